@@ -16,6 +16,7 @@ target_link_libraries(daybook_profile
   PRIVATE daybook_protocol)
 
 add_subdirectory(cli)
+add_subdirectory(examples/todo EXCLUDE_FROM_ALL)
 if(DAYBOOK_SERVER)
   add_subdirectory(server)
 endif()

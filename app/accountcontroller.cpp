@@ -21,11 +21,7 @@ AccountController::AccountController(ProfilePaths paths, Preferences &preference
     connectLocalEntries();
 }
 
-void AccountController::startMaintenance()
-{
-    m_transfer.purgeSearchIndex();
-    m_transfer.purgeExpiredData();
-}
+void AccountController::startMaintenance() { m_transfer.purgeExpiredData(); }
 
 void AccountController::reload()
 {
@@ -107,7 +103,7 @@ void AccountController::connectLocalEntries()
 }
 
 /// Signs out first, so that the sync service cannot send the changes while they are being discarded.
-void AccountController::signOutAndDiscard(AccountId id, const QList<Entry> &unsynced, bool isExported)
+void AccountController::signOutAndDiscard(AccountId id, const QList<Record> &unsynced, bool isExported)
 {
     if (account().id == id) // Another process may have switched accounts during the export.
         m_sessions.signOut();

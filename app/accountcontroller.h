@@ -27,7 +27,7 @@ public:
     AccountController(ProfilePaths paths, Preferences &preferences, SessionController &sessions,
                       MainWindow &window, QObject *parent = nullptr);
 
-    /// Starts two background jobs: removing discarded text from the search index, and purging expired data.
+    /// Starts purging expired data in the background.
     void startMaintenance();
     /// Updates the session and the local entry count after another process has signed in, signed out or moved
     /// local entries.
@@ -54,7 +54,7 @@ private:
     void connectSignIn();
     void connectSignOut();
     void connectLocalEntries();
-    void signOutAndDiscard(AccountId id, const QList<Entry> &unsynced, bool isExported);
+    void signOutAndDiscard(AccountId id, const QList<Record> &unsynced, bool isExported);
     void handleSignOutError(const Error &error);
     void promptAboutLocalData();
     const Account &account() const;

@@ -1,5 +1,6 @@
 #include "app/accountsession.h"
 
+#include "models/store/daybookschema.h"
 #include "sync/core/logging.h"
 
 #include <QNetworkInformation>
@@ -54,14 +55,15 @@ AccountSession::AccountSession(std::unique_ptr<EntryStore> store, CredentialScop
                                const Clock &clock)
     : m_credentials(std::move(credentials)),
       m_store(std::move(store)),
-      m_model(std::make_unique<EntryTableModel>(*m_store, clock))
+      m_model(std::make_unique<EntryTableModel>(*m_store, clock)),
+      m_faultInjector(clock)
 {
     m_viewStateTimer.setSingleShot(true);
     m_viewStateTimer.setInterval(viewStateInterval);
     connect(&m_viewStateTimer, &QTimer::timeout, this, &AccountSession::viewStateChanged);
-    connect(m_store.get(), &EntryStore::entriesChanged, this, &AccountSession::entriesChanged);
-    connect(this, &AccountSession::entriesChanged, m_model.get(), &EntryTableModel::entriesChanged);
-    connect(this, &AccountSession::entriesChanged, this, &AccountSession::scheduleViewStateChanged);
+    connect(m_store.get(), &EntryStore::recordsChanged, this, &AccountSession::recordsChanged);
+    connect(this, &AccountSession::recordsChanged, m_model.get(), &EntryTableModel::recordsChanged);
+    connect(this, &AccountSession::recordsChanged, this, &AccountSession::scheduleViewStateChanged);
     connect(m_store.get(), &EntryStore::undoStateChanged, this, &AccountSession::viewStateChanged);
 }
 
@@ -73,17 +75,18 @@ void AccountSession::startService(const ProfilePaths &paths, bool workingOffline
         return;
     SyncService::Configuration configuration{
         paths.databasePath(),
+        daybookSchema(),
         account().id,
         [scope = m_credentials] { return std::make_unique<CredentialStore>(scope); },
-        {},
     };
     configuration.longPollTimeout = changesLongPollTimeout;
     configuration.trustedCertificates = TrustedCertificates(paths.certificatesPath());
+    configuration.pushDecorator = m_faultInjector.decorator();
     m_service = std::make_unique<SyncService>(configuration);
-    connect(m_service.get(), &SyncService::entriesChanged, this, &AccountSession::entriesChanged);
+    connect(m_service.get(), &SyncService::recordsChanged, this, &AccountSession::recordsChanged);
     connect(m_service.get(), &SyncService::statusChanged, this, &AccountSession::scheduleViewStateChanged);
     connect(m_service.get(), &SyncService::storeFailed, this, &AccountSession::storeFailed);
-    connect(m_service.get(), &SyncService::faultHit, this, [this](const FaultHit &hit) {
+    connect(&m_faultInjector, &FaultInjector::faultHit, this, [this](const FaultHit &hit) {
         Q_EMIT faultHit(hit);
         scheduleViewStateChanged();
     });
@@ -105,7 +108,7 @@ ViewState AccountSession::viewState() const
     else
         state.lastErrorCode = QStringLiteral("STORE_FAILED");
     state.isQueueKnown = state.lastErrorCode.isEmpty();
-    if (const auto counts = m_store->entryCounts())
+    if (const auto counts = m_store->recordCounts())
         state.entryCounts = *counts;
     if (state.entryCounts.needAttention > 0) {
         if (const auto causes = m_store->failureGroups())
@@ -113,11 +116,13 @@ ViewState AccountSession::viewState() const
     }
     if (const auto hasPulled = m_store->hasPulled())
         state.hasPulled = *hasPulled;
+    if (const auto invalidRecords = m_store->invalidRecords())
+        state.invalidRecordCount = invalidRecords->size();
     state.undo = m_store->undoState();
     state.nextAttemptAt = state.queue.nextAttemptAt;
     if (!m_service)
         return state;
-    for (const Fault &fault : m_service->faults())
+    for (const Fault &fault : m_faultInjector.faults())
         state.faults.append(fault.toText());
     const ServiceStatus &status = m_service->status();
     state.connection = toViewConnection(status.connection);
@@ -135,7 +140,7 @@ void AccountSession::setFaults(const QList<Fault> &faults)
 {
     if (!m_service)
         return;
-    m_service->setFaults(faults);
+    m_faultInjector.setFaults(faults);
     Q_EMIT viewStateChanged();
 }
 

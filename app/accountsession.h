@@ -4,6 +4,7 @@
 #include "models/items/entrytablemodel.h"
 #include "models/store/entrystore.h"
 #include "sync/client/auth/credentialstore.h"
+#include "sync/client/network/faultinjection.h"
 #include "sync/client/syncservice.h"
 #include "ui/presentation/viewstate.h"
 
@@ -51,7 +52,7 @@ public:
 
 Q_SIGNALS:
     /// Emitted for changes by the user and by the sync service.
-    void entriesChanged(const QList<daybook::ClientEntryId> &ids);
+    void recordsChanged(const QList<daybook::RecordId> &ids);
     void viewStateChanged();
     void faultHit(const daybook::FaultHit &hit);
     void storeFailed(const daybook::Error &error); ///< Emitted if the sync service cannot use the database.
@@ -63,6 +64,7 @@ private:
     CredentialScope m_credentials;
     std::unique_ptr<EntryStore> m_store;
     std::unique_ptr<EntryTableModel> m_model;
+    FaultInjector m_faultInjector; ///< Must outlive the service.
     std::unique_ptr<SyncService> m_service;
     QTimer m_viewStateTimer; ///< Limits the rate of viewStateChanged() while the queue drains.
 };

@@ -46,7 +46,7 @@ void EntryController::setSession(AccountSession *session)
     m_session = session;
     if (!session)
         return;
-    connect(session, &AccountSession::entriesChanged, this, &EntryController::handleEntriesChanged);
+    connect(session, &AccountSession::recordsChanged, this, &EntryController::handleEntriesChanged);
     m_window.setEntryModel(&session->model());
     updateCategories();
 }
@@ -69,16 +69,16 @@ void EntryController::connectCommands()
     connect(&m_window, &MainWindow::retryRequested, this, &EntryController::retryEntry);
     connect(&m_window, &MainWindow::retryCauseRequested, this, &EntryController::retryRejectedChanges);
     connect(&m_window, &MainWindow::undoDeletionRequested, this,
-            [this](const ClientEntryId &id) { reportIfFailed(store().undoDeletion(id)); });
+            [this](const RecordId &id) { reportIfFailed(store().undoDeletion(id)); });
     connect(&m_window, &MainWindow::sendAsNewRequested, this,
-            [this](const ClientEntryId &id) { reportIfFailed(store().sendAsNew(id)); });
+            [this](const RecordId &id) { reportIfFailed(store().sendAsNew(id)); });
     connect(&m_window, &MainWindow::discardRequested, this,
-            [this](const ClientEntryId &id) { reportIfFailed(store().discardChange(id)); });
+            [this](const RecordId &id) { reportIfFailed(store().discardChange(id)); });
     connect(&m_window, &MainWindow::undoRequested, this,
-            [this] { applyEdit(store().undoState().undoEntryCount, &EntryStore::undo); });
+            [this] { applyEdit(store().undoState().undoRecordCount, &EntryStore::undo); });
     connect(&m_window, &MainWindow::redoRequested, this,
-            [this] { applyEdit(store().undoState().redoEntryCount, &EntryStore::redo); });
-    connect(&m_window, &MainWindow::detailsRequested, this, [this](const std::optional<ClientEntryId> &id) {
+            [this] { applyEdit(store().undoState().redoRecordCount, &EntryStore::redo); });
+    connect(&m_window, &MainWindow::detailsRequested, this, [this](const std::optional<RecordId> &id) {
         m_detailsId = id;
         updateDetails();
     });
@@ -86,7 +86,7 @@ void EntryController::connectCommands()
 
 void EntryController::connectBulkEdit()
 {
-    connect(&m_bulkEdit, &BulkEditJob::entriesChanged, this, &EntryController::reloadAfterJob);
+    connect(&m_bulkEdit, &BulkEditJob::recordsChanged, this, &EntryController::reloadAfterJob);
     connect(&m_bulkEdit, &BulkEditJob::finished, this,
             [this](const Result<void> &result, const UndoHistory &history) {
                 Q_EMIT bulkEditStateChanged();
@@ -110,7 +110,7 @@ void EntryController::connectImportExport()
     connect(&m_importExport, &ImportExportJob::exportProgressed, dialogs, &Dialogs::setExportProgress);
     connect(&m_importExport, &ImportExportJob::exported, dialogs, &Dialogs::handleExportFinished);
     connect(&m_importExport, &ImportExportJob::exportFailed, dialogs, &Dialogs::handleExportFailed);
-    connect(&m_importExport, &ImportExportJob::entriesChanged, this, &EntryController::reloadAfterJob);
+    connect(&m_importExport, &ImportExportJob::recordsChanged, this, &EntryController::reloadAfterJob);
 }
 
 void EntryController::addEntry(const EntryFields &fields)
@@ -124,9 +124,9 @@ void EntryController::addEntry(const EntryFields &fields)
     updateCategories();
 }
 
-void EntryController::editEntry(const EntryEdit &edit)
+void EntryController::editEntry(const RecordEdit &edit)
 {
-    if (!reportIfFailed(store().editEntry(edit)))
+    if (!reportIfFailed(store().update(edit)))
         return;
     m_window.entryEdited(edit.id);
     updateCategories();
@@ -142,13 +142,13 @@ void EntryController::resolveConflict(const ConflictResolution &resolution)
     updateCategories();
 }
 
-void EntryController::deleteEntries(const QList<ClientEntryId> &ids)
+void EntryController::deleteEntries(const QList<RecordId> &ids)
 {
-    applyEdit(ids.size(), [ids](EntryStore &target) { return target.deleteEntries(ids); });
+    applyEdit(ids.size(), [ids](EntryStore &target) { return target.remove(ids); });
 }
 
 /// Requeues the entry's change if it was rejected, then syncs immediately, ignoring any backoff.
-void EntryController::retryEntry(const ClientEntryId &id)
+void EntryController::retryEntry(const RecordId &id)
 {
     const auto entry = store().entry(id);
     const bool isQueued =
@@ -196,7 +196,7 @@ void EntryController::finishImport(const ImportReport &report)
     store().restoreUndoHistory(history);
 }
 
-void EntryController::handleEntriesChanged(const QList<ClientEntryId> &ids)
+void EntryController::handleEntriesChanged(const QList<RecordId> &ids)
 {
     if (m_detailsId && ids.contains(*m_detailsId))
         updateDetails();

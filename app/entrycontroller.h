@@ -46,16 +46,16 @@ private:
     void connectImportExport();
 
     void addEntry(const EntryFields &fields);
-    void editEntry(const EntryEdit &edit);
+    void editEntry(const RecordEdit &edit);
     void resolveConflict(const ConflictResolution &resolution);
-    void deleteEntries(const QList<ClientEntryId> &ids);
-    void retryEntry(const ClientEntryId &id);
+    void deleteEntries(const QList<RecordId> &ids);
+    void retryEntry(const RecordId &id);
     void retryRejectedChanges(const QString &errorCode);
     void applyEdit(qsizetype entryCount, const BulkEditJob::Edit &edit);
     void startImport(const ImportRequest &request);
     void finishImport(const ImportReport &report);
 
-    void handleEntriesChanged(const QList<ClientEntryId> &ids);
+    void handleEntriesChanged(const QList<RecordId> &ids);
     void reloadAfterJob();
     void updateCategories();
     void updateDetails();
@@ -64,7 +64,7 @@ private:
 
     MainWindow &m_window;
     AccountSession *m_session = nullptr;
-    std::optional<ClientEntryId> m_detailsId; ///< The entry that the Sync Details panel shows.
+    std::optional<RecordId> m_detailsId; ///< The entry that the Sync Details panel shows.
     QTimer m_categoryTimer;
     /// The undo history from before the running import. Keeping it apart lets finishImport() record the
     /// import before any edit that the user made in the meantime.

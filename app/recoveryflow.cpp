@@ -2,6 +2,7 @@
 
 #include "app/jobs/jobqueue.h"
 #include "app/profile/profilepaths.h"
+#include "models/store/daybookschema.h"
 #include "sync/store/integrity/recovery.h"
 #include "ui/diagnostics/databaseerrordialog.h"
 
@@ -34,7 +35,7 @@ std::optional<Result<RecoveryReport>> recoverWithProgress(const QString &path)
         [path](JobPromise &) {
             SystemClock clock;
             SystemRandom random;
-            return recoverDatabase(path, clock, random);
+            return recoverDatabase(path, daybookSchema(), clock, random);
         },
         [&](const Result<RecoveryReport> &result, bool) {
             report = result;

@@ -13,15 +13,17 @@ add_library(daybook_core STATIC
   core/servercertificate.h
   core/text.cpp core/text.h
   record/attempt.cpp record/attempt.h
+  record/collection.cpp record/collection.h
   record/conflict.cpp record/conflict.h
+  record/fields.cpp record/fields.h
   record/merge.cpp record/merge.h
   record/operation.cpp record/operation.h
+  record/record.h
   record/recorddetails.h
   record/recoveryreport.h
   record/syncstate.cpp record/syncstate.h
-  testhooks/failpoint.cpp testhooks/failpoint.h
-  testhooks/mutant.cpp testhooks/mutant.h)
-target_link_libraries(daybook_core PUBLIC daybook_options Qt6::Core)
+  testhooks/failpoint.cpp testhooks/failpoint.h)
+target_link_libraries(daybook_core PUBLIC $<BUILD_INTERFACE:daybook_options> Qt6::Core)
 
 # The messages that the client and the server exchange, and their JSON encoding.
 add_library(daybook_protocol STATIC
@@ -29,11 +31,12 @@ add_library(daybook_protocol STATIC
   protocol/changemessages.cpp protocol/changemessages.h
   protocol/configmessages.cpp
   protocol/endpoints.h
-  protocol/entrycodec.cpp protocol/entrycodec.h
+  protocol/fieldcodec.cpp protocol/fieldcodec.h
   protocol/fingerprint.cpp protocol/fingerprint.h
   protocol/membernames.h
   protocol/messages.h
   protocol/problem.cpp protocol/problem.h
+  protocol/recordcodec.cpp protocol/recordcodec.h
   protocol/recordmessages.cpp
   protocol/sessionmessages.cpp
   protocol/json/jsonreader.cpp protocol/json/jsonreader.h
@@ -44,7 +47,6 @@ target_link_libraries(daybook_protocol PUBLIC daybook_core PRIVATE Boost::json)
 # The client's SQLite database: records and the operation queue.
 add_library(daybook_store STATIC
   sql/connection.cpp sql/connection.h
-  sql/migrator.cpp sql/migrator.h
   sql/sqlerror.cpp sql/sqlerror.h
   sql/statement.cpp sql/statement.h
   sql/transaction.cpp sql/transaction.h
@@ -59,17 +61,20 @@ add_library(daybook_store STATIC
   queue/statesql.h
   store/accountrepository.cpp store/accountrepository.h
   store/accounttransfer.cpp store/accounttransfer.h
-  store/ftsquery.cpp store/ftsquery.h
+  store/collectionlayout.cpp store/collectionlayout.h
+  store/database.cpp store/database.h
+  store/migrator.cpp store/migrator.h
+  store/recordlistmodel.cpp store/recordlistmodel.h
+  store/collectiontable.cpp store/collectiontable.h
+  store/recordstore.cpp store/recordstore.h
   store/recordtable.cpp store/recordtable.h
   store/revisionlog.cpp store/revisionlog.h
-  store/schema.cpp store/schema.h
   store/storecontext.cpp store/storecontext.h
   store/pulltypes.h
   store/secureerase.cpp store/secureerase.h
   store/syncstore.cpp store/syncstore.h
   store/integrity/btreescanner.cpp store/integrity/btreescanner.h
   store/integrity/databaseinfo.cpp store/integrity/databaseinfo.h
-  store/integrity/ftscheck.cpp store/integrity/ftscheck.h
   store/integrity/integritycheck.cpp store/integrity/integritycheck.h
   store/integrity/queuecheck.cpp store/integrity/queuecheck.h
   store/integrity/queuerepair.cpp store/integrity/queuerepair.h
@@ -82,20 +87,24 @@ add_library(daybook_store STATIC
   store/mutations/undohistory.cpp store/mutations/undohistory.h
   store/mutations/undowriter.cpp store/mutations/undowriter.h)
 target_link_libraries(daybook_store PUBLIC daybook_core Qt6::Sql PRIVATE daybook_protocol)
+# Embeds schema.sql in the library.
+file(READ store/schema.sql DAYBOOK_SCHEMA_SQL)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS store/schema.sql)
+configure_file(store/schemasql.h.in generated/schemasql.h @ONLY)
+target_include_directories(daybook_store PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/generated)
 
 # The sync service, which sends queued operations and pulls changes on its own thread.
 add_library(daybook_client STATIC
-  client/attemptrecorder.cpp client/attemptrecorder.h
   client/connectionmonitor.cpp client/connectionmonitor.h
   client/idlepurge.cpp client/idlepurge.h
   client/leaseowner.cpp client/leaseowner.h
-  client/operationbatch.cpp client/operationbatch.h
   client/puller.cpp client/puller.h
   client/pusher.cpp client/pusher.h
-  client/requestpool.cpp client/requestpool.h
+  client/requestoutcome.h
   client/servicestatus.h
   client/syncphase.cpp client/syncphase.h
   client/syncservice.cpp client/syncservice.h
+  client/syncsession.cpp client/syncsession.h
   client/syncstatemachine.cpp client/syncstatemachine.h
   client/syncworker.cpp client/syncworker.h
   client/auth/authclient.cpp client/auth/authclient.h
@@ -119,7 +128,7 @@ add_library(daybook_client STATIC
   client/retry/retryafter.cpp client/retry/retryafter.h
   client/retry/retrypolicy.cpp client/retry/retrypolicy.h
   client/auth/keychain.h)
-target_link_libraries(daybook_client PUBLIC daybook_core PRIVATE daybook_store daybook_protocol Qt6::Network)
+target_link_libraries(daybook_client PUBLIC daybook_store daybook_protocol Qt6::Network)
 if(DAYBOOK_KEYCHAIN)
   find_package(Qt6Keychain QUIET)
   if(NOT Qt6Keychain_FOUND)
@@ -133,6 +142,8 @@ endif()
 
 set_target_properties(daybook_store daybook_client PROPERTIES AUTOMOC ON)
 daybook_use_pch(core daybook_core daybook_protocol daybook_store daybook_client)
+
+include(package/Install.cmake)
 
 if(DAYBOOK_SERVER)
   add_subdirectory(server)

@@ -1,9 +1,10 @@
 find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
 find_package(rapidcheck REQUIRED)
+find_package(SQLite3 REQUIRED)
 include(support/TestGroup.cmake)
 
 daybook_test_group(core FOLDERS sync/core sync/record models/entry models/io LINK daybook_entry LABELS asan)
-daybook_test_group(protocol FOLDERS sync/protocol LINK daybook_protocol rapidcheck LABELS asan)
+daybook_test_group(protocol FOLDERS sync/protocol LINK daybook_entry daybook_protocol rapidcheck LABELS asan)
 daybook_test_group(store
   FOLDERS sync/sql sync/queue sync/store models/store
   LINK daybook_entrystore daybook_protocol rapidcheck
@@ -20,6 +21,7 @@ daybook_rapidcheck_parameters("max_success=20 max_size=600" tst_queueproperties)
 
 add_test(NAME layering COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/layering/check)
 add_test(NAME layering_selftest COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/layering/selftest)
+add_test(NAME tutorial_snippets COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/library/snippets)
 add_test(NAME translations COMMAND ${CMAKE_SOURCE_DIR}/resources/translations/update --check)
 
 if(NOT DAYBOOK_SERVER)
@@ -39,7 +41,7 @@ endif()
 
 # Runs the server's request handlers in the test process.
 add_library(daybook_service_fixture STATIC sync/server/twouserservice.cpp sync/server/servicefixture.cpp)
-target_link_libraries(daybook_service_fixture PUBLIC daybook_server_core daybook_server_process)
+target_link_libraries(daybook_service_fixture PUBLIC daybook_entry daybook_server_core daybook_server_process)
 set_target_properties(daybook_service_fixture PROPERTIES AUTOMOC ON)
 
 # Runs daybook and daybook-cli as child processes.
@@ -74,7 +76,7 @@ daybook_test_group(blackbox
 daybook_test_group(integration WIDGETS
   SOURCES integration/servercluster.cpp
   EXCLUDE robustness/
-  LINK daybook_programs daybook_blackbox daybook_profile daybook_protocol daybook_store
+  LINK daybook_programs daybook_blackbox daybook_profile daybook_protocol daybook_store SQLite::SQLite3
   PROGRAMS daybook daybook-cli daybook-server)
 daybook_test_group(robustness WIDGETS
   FOLDERS integration/robustness
@@ -89,11 +91,21 @@ daybook_test_group(app WIDGETS
   PROGRAMS daybook daybook-cli daybook-server
   EXCLUDE server/ ${excluded_tests})
 
+daybook_test_group(library WIDGETS
+  SOURCES ${PROJECT_SOURCE_DIR}/app/examples/todo/todowindow.cpp
+  LINK daybook_client daybook_server_process
+  PROGRAMS daybook-server daybook-todo)
+if(NOT DAYBOOK_SANITIZE) # A separate project could not link the instrumented libraries.
+  add_test(NAME library_install COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/library/install ${CMAKE_BINARY_DIR})
+  set_tests_properties(library_install PROPERTIES ENVIRONMENT "CXX=${CMAKE_CXX_COMPILER};CXXFLAGS=" PROCESSORS 2)
+endif()
+
 # SQLite and PostgreSQL must behave identically.
-foreach(name batch changefeed serverintegrity entrycommands exactcontent idempotency idempotencyproperties retentionjob sessions webhooks)
+foreach(name batch changefeed collections exactcontent idempotency idempotencyproperties legacytables recordcommands
+    retentionjob serverintegrity sessions webhooks)
   daybook_add_test(server tst_${name} SUFFIX _postgresql ENVIRONMENT DAYBOOK_TEST_POSTGRESQL=1)
 endforeach()
-foreach(name blackboxidempotency blackboxvalidation)
+foreach(name blackboxcollections blackboxidempotency blackboxvalidation)
   foreach(count 1 2)
     daybook_add_test(blackbox tst_${name} SUFFIX _postgresql_${count}
       ENVIRONMENT "DAYBOOK_SUBJECT=exec $<TARGET_FILE:daybook-servers> ${count}")

@@ -16,6 +16,7 @@ add_library(daybook_ui STATIC
   details/syncdetailspanel.cpp details/syncdetailspanel.h
   diagnostics/databaseerrordialog.cpp diagnostics/databaseerrordialog.h
   diagnostics/diagnosticsdialog.cpp diagnostics/diagnosticsdialog.h diagnostics/diagnosticsdialog.ui
+  diagnostics/invalidrecordsbanner.cpp diagnostics/invalidrecordsbanner.h
   editor/categoryedit.cpp editor/categoryedit.h
   editor/entryeditdialog.cpp editor/entryeditdialog.h editor/entryeditdialog.ui
   editor/entryvalidation.cpp editor/entryvalidation.h
@@ -23,6 +24,7 @@ add_library(daybook_ui STATIC
   editor/timestampedit.cpp editor/timestampedit.h
   editor/valueedit.cpp editor/valueedit.h
   entries/columnlayout.cpp entries/columnlayout.h
+  entries/datefilter.cpp entries/datefilter.h
   entries/entryactions.cpp entries/entryactions.h
   entries/entrybrowser.cpp entries/entrybrowser.h
   entries/entrydelegate.cpp entries/entrydelegate.h

@@ -3,6 +3,7 @@
 #include "app/cli/commands.h"
 #include "app/cli/csvoptions.h"
 #include "app/platform/compacthelpformatter.h"
+#include "models/entry/fieldtext.h"
 #include "models/io/datetimeparser.h"
 
 #include <QRegularExpression>
@@ -110,6 +111,28 @@ Result<OffsetDateTime> parseTime(const QString &text)
     return invalidArgument(u"'%1' does not exist in the calendar or the local time zone"_s.arg(text));
 }
 
+Result<QDate> parseDate(const QString &text)
+{
+    if (const QDate date = QDate::fromString(text, u"yyyy-MM-dd"); date.isValid())
+        return date;
+    return expectedError(u"a date such as 2026-05-01"_s, text);
+}
+
+QStringList sortFieldNames()
+{
+    QStringList names;
+    for (const FieldSpec &field : entryCollection().fields)
+        names += field.name == EntryOrder::timeField ? u"time"_s : field.name;
+    return names << EntryOrder::syncStateField;
+}
+
+Result<EntryOrder> parseOrder(const QString &text)
+{
+    if (!sortFieldNames().contains(text))
+        return expectedError(u"one of "_s + sortFieldNames().join(", "_L1), text);
+    return text == "time"_L1 ? EntryOrder() : EntryOrder{text, Qt::AscendingOrder};
+}
+
 Result<QString> parseServerOrigin(const QString &text)
 {
     const QUrl url(text, QUrl::StrictMode);
@@ -123,13 +146,14 @@ Result<QString> parseServerOrigin(const QString &text)
 
 Result<QByteArray> parseFingerprint(const QString &text) { return QByteArray::fromHex(text.toLatin1()); }
 
-/// Returns the names in \p choices as "a, b or c".
+/// Returns the names in \p choices, followed by \p furtherNames, as "a, b or c".
 template<typename T>
-QString joinChoices(const Choices<T> &choices)
+QString joinChoices(const Choices<T> &choices, const QStringList &furtherNames = {})
 {
     QStringList names;
     for (const auto &[name, value] : choices)
         names += QLatin1StringView(name);
+    names += furtherNames;
     const QString last = names.takeLast();
     return names.join(", "_L1) + " or "_L1 + last;
 }
@@ -144,20 +168,36 @@ Result<T> parseChoice(const Choices<T> &choices, const QString &text)
     return expectedError(joinChoices(choices), text);
 }
 
+QStringList additionalFieldNames()
+{
+    QStringList names;
+    for (const FieldSpec &field : additionalEntryFields())
+        names += field.name;
+    return names;
+}
+
+QString columnRoleNames() { return joinChoices(columnRoleChoices, additionalFieldNames()); }
+
 /// Applies an assignment such as `value=2` to \p format. The first column is 1, and 0 means no column.
 Result<void> assignColumn(const QString &text, CsvFormat &format)
 {
-    TRY_ASSIGN(const ColumnRole role, parseChoice(columnRoleChoices, text.section(u'=', 0, 0)));
     bool isNumber = false;
     const int number = text.section(u'=', 1).toInt(&isNumber);
+    const QString name = text.section(u'=', 0, 0);
+    const auto role = parseChoice(columnRoleChoices, name);
+    if (!role && !additionalFieldNames().contains(name))
+        return expectedError(columnRoleNames(), name);
     if (!isNumber || number < 0)
         return expectedError(u"a role and a column number, such as value=2"_s, text);
-    format.column(role) = number - 1;
+    if (role)
+        format.column(*role) = number - 1;
+    else
+        format.additionalColumns[name] = number - 1;
     return {};
 }
 
 /// Adds an option or positional argument that calls \p apply for each occurrence.
-CLI::Option *addHandledOption(CLI::App *command, const char *name, const char *valueName,
+CLI::Option *addHandledOption(CLI::App *command, const std::string &name, const char *valueName,
                               const std::string &help,
                               const std::function<Result<void>(const QString &)> &apply)
 {
@@ -273,7 +313,10 @@ void ArgumentParser::addEntryCommands()
         ->required();
 
     command = addCommand("list", runList, "List entries, newest first",
-                         {"--category Weight --limit 10", "--show unsynced", "--all --json"});
+                         {"--category Weight --limit 10", "--show unsynced", "--all --json",
+                          "--from 2026-05-01 --to 2026-05-31 --sort value --reverse"},
+                         "DATE has the form 2026-05-01 and refers to the UTC offset of each entry.\n"
+                         "Sorting by any field other than time lists the lowest value first.");
     using enum EntryFilter::Sync;
     EntryFilter &filter = m_arguments.filter;
     addChoiceOption(
@@ -282,7 +325,12 @@ void ArgumentParser::addEntryCommands()
             {"all", All}, {"unsynced", NotSynced}, {"attention", NeedsAttention}, {"conflicts", Conflicts}});
     addOption(command, "--cause", "CODE", "Only entries with this error code", filter.errorCode);
     addOption(command, "--category", "TEXT", "Only entries in this category", filter.category);
-    addOption(command, "--search", "WORDS", "Search the category and note by word prefix", filter.search);
+    addOption(command, "--search", "WORDS", "Only entries whose text contains every word", filter.search);
+    addOption(command, "--from", "DATE", "Only entries on or after this date", filter.from, parseDate);
+    addOption(command, "--to", "DATE", "Only entries on or before this date", filter.to, parseDate);
+    addOption(command, "--sort", "FIELD", "Sort by " + sortFieldNames().join(", "_L1).toStdString(),
+              m_arguments.order, parseOrder);
+    command->add_flag("--reverse", m_arguments.reverse, "Reverse the sort order");
     CLI::Option *limit = addOption(command, "--limit", "N", "List at most N entries (default: 50)",
                                    m_arguments.limit, parsePositive);
     command->add_flag("--all", m_arguments.all, "List all matching entries")->excludes(limit);
@@ -367,7 +415,7 @@ void ArgumentParser::addFileCommands()
         addCommand("import", runImport, "Import entries from a CSV or JSON file",
                    {"scale.csv --dry-run", "scale.csv --dates day-first --column value=2"},
                    "The format of a CSV file is detected, and the options override it. ROLE is\n" +
-                       joinChoices(columnRoleChoices).toStdString() + ". Column 0 means none.");
+                       columnRoleNames().toStdString() + ". Column 0 means none.");
     CsvFormat &format = m_arguments.csvFormat;
     addOption(command, "FILE", "", "The file, or - for standard input", m_arguments.path, parseNonEmpty)
         ->required();
@@ -422,7 +470,7 @@ void ArgumentParser::addCommonOptions(CLI::App *command)
 
 CLI::Option *ArgumentParser::addEntryId(CLI::App *command)
 {
-    return addOption(command, "ENTRY-ID", "", "An id from 'list', or its first 4 or more characters",
+    return addOption(command, "ENTRY-ID", "", "An id, or 4 or more characters of its end or start",
                      m_arguments.entryId);
 }
 
@@ -431,6 +479,17 @@ void ArgumentParser::addFieldOptions(CLI::App *command)
     addOption(command, "--at", "TIME", "The time of the entry", m_arguments.recordedAt, parseTime);
     addOption(command, "--category", "TEXT", "The category, up to 64 characters", m_arguments.category);
     addOption(command, "--note", "TEXT", "The note, up to 2000 characters", m_arguments.note);
+    for (const FieldSpec &field : additionalEntryFields()) {
+        const bool isText = field.type == FieldType::Text;
+        const QString limit = isText ? u"%1 characters"_s.arg(field.maximumCodePoints) : u"3 decimals"_s;
+        addHandledOption(command, "--" + field.name.toStdString(), isText ? "TEXT" : "VALUE",
+                         u"The %1, up to %2"_s.arg(field.name, limit).toStdString(),
+                         [this, field](const QString &text) -> Result<void> {
+                             TRY_ASSIGN(m_arguments.additionalFields[field.name],
+                                        parseFieldValue(field, text));
+                             return {};
+                         });
+    }
 }
 
 void ArgumentParser::addTimeoutOption(CLI::App *command)

@@ -23,7 +23,7 @@ struct Arguments
 {
     CommandHandler handler = nullptr; ///< null if the help or the version was requested
     QString dataFolder;               ///< empty for the default folder
-    QString entryId;                  ///< a complete id or a prefix
+    QString entryId;                  ///< a complete id, a prefix or a suffix
     QString path;                     ///< the file to import or export; "-" is standard input or output
     bool all = false;
 
@@ -32,9 +32,12 @@ struct Arguments
     std::optional<OffsetDateTime> recordedAt;
     std::optional<QString> category;
     std::optional<QString> note;
+    QMap<QString, FieldValue> additionalFields; ///< by field name; an absent value clears the field
 
     // Options for: list, retry, resolve
     EntryFilter filter;
+    EntryOrder order;
+    bool reverse = false;
     std::optional<int> limit;
     KeptVersion keptVersion = KeptVersion::Remote;
 

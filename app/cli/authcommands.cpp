@@ -7,6 +7,7 @@
 #include "app/profile/signoutjob.h"
 #include "sync/client/auth/authclient.h"
 #include "sync/core/serveraddress.h"
+#include "sync/core/text.h"
 
 #include <QTextStream>
 #include <QUrl>
@@ -182,7 +183,7 @@ Result<void> confirmDiscard(const CommandContext &context, const Account &accoun
 Result<ExitCode> signOutAccount(const CommandContext &context, const Account &account, bool shouldDiscard)
 {
     const QString &exportPath = context.arguments.path;
-    QList<Entry> unsynced;
+    QList<Record> unsynced;
     if (shouldDiscard) {
         TRY_ASSIGN(unsynced, exportUnsynced(context.paths, account.id, exportPath, ExistingFile::Fail));
     }
@@ -197,7 +198,6 @@ Result<ExitCode> signOutAccount(const CommandContext &context, const Account &ac
         warnIfNotRevoked(context.console, account, outcome);
     TRY(discarded);
     TRY(outcome.removal);
-    TRY(purgeSearchIndex(context.paths, [] { return true; }));
 
     TRY_ASSIGN(const QueueSummary queue, loadQueueSummary(context, account));
     QString text = u"Signed out %1. Kept %2 %3 on this computer.\n"_s.arg(

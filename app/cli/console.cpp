@@ -74,8 +74,11 @@ void Console::printWarning(const QString &message)
 ExitCode Console::printError(const Error &error, std::optional<ExitCode> exitCode)
 {
     const ExitCode code = exitCode.value_or(exitCodeFor(error.kind));
-    printMessage(u"error"_s, {{u"code"_s, error.code}, {u"exitCode"_s, static_cast<int>(code)}}, {},
-                 error.detail);
+    // The sync library reports errors about "the record", but the commands operate on entries.
+    QString message = error.detail;
+    if (const auto subject = "the record "_L1; message.startsWith(subject))
+        message.replace(0, subject.size(), u"the entry "_s);
+    printMessage(u"error"_s, {{u"code"_s, error.code}, {u"exitCode"_s, static_cast<int>(code)}}, {}, message);
     return code;
 }
 

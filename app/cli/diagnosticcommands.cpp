@@ -1,8 +1,9 @@
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
 #include "app/profile/supportreport.h"
-#include "sync/sql/connection.h"
+#include "models/store/daybookschema.h"
 #include "sync/store/accountrepository.h"
+#include "sync/store/database.h"
 #include "sync/store/integrity/integritycheck.h"
 #include "sync/store/integrity/recovery.h"
 
@@ -19,8 +20,8 @@ namespace {
 Result<IntegrityReport> checkDatabase(const CommandContext &context)
 {
     context.console.showProgress(u"Checking the database..."_s);
-    TRY_ASSIGN(const auto connection, Connection::open(context.paths.databasePath()));
-    return checkIntegrity(*connection);
+    TRY_ASSIGN(const auto connection, openDatabase(context.paths.databasePath(), daybookSchema()));
+    return checkIntegrity(*connection, daybookSchema());
 }
 
 /// Counts all violations. IntegrityReport::violations lists only the first few for each invariant.
@@ -31,7 +32,7 @@ qint64 countViolations(const IntegrityReport &report)
 
 QString describeIntegrity(const IntegrityReport &report)
 {
-    QString text = u"entries: %1, operations: %2, attempts: %3, violations: %4\n"_s.arg(report.entries)
+    QString text = u"entries: %1, operations: %2, attempts: %3, violations: %4\n"_s.arg(report.records)
                        .arg(report.operations)
                        .arg(report.attempts)
                        .arg(countViolations(report));
@@ -49,7 +50,7 @@ Result<ExitCode> runVerify(const CommandContext &context)
     for (const Violation &violation : report.violations)
         violations.append(
             QJsonObject{{u"invariant"_s, violation.invariant}, {u"detail"_s, violation.detail}});
-    context.console.printResult({{u"entries"_s, report.entries},
+    context.console.printResult({{u"entries"_s, report.records},
                                  {u"operations"_s, report.operations},
                                  {u"attempts"_s, report.attempts},
                                  {u"found"_s, countViolations(report)},
@@ -62,16 +63,16 @@ Result<ExitCode> runRescue(const CommandContext &context)
 {
     context.console.showProgress(u"Recovering the database..."_s);
     TRY_ASSIGN(const auto recovery,
-               recoverDatabase(context.paths.databasePath(), context.clock, context.random));
+               recoverDatabase(context.paths.databasePath(), daybookSchema(), context.clock, context.random));
     // Print the location of the previous file even if the following check fails.
     if (!context.console.isJson())
         context.console.print(
             u"recovered: %1 (%2 unsynced), lost: %3\nThe previous file was kept as %4\n"_s.arg(
-                formatEntryCount(recovery.entryCount), QString::number(recovery.unsyncedCount),
+                formatEntryCount(recovery.recordCount), QString::number(recovery.unsyncedCount),
                 recovery.lostCount ? QString::number(*recovery.lostCount) : u"unknown"_s,
                 recovery.damagedFilePath));
     TRY_ASSIGN(const IntegrityReport report, checkDatabase(context));
-    context.console.printResult({{u"entries"_s, recovery.entryCount},
+    context.console.printResult({{u"entries"_s, recovery.recordCount},
                                  {u"unsynced"_s, recovery.unsyncedCount},
                                  {u"lost"_s, recovery.lostCount ? *recovery.lostCount : QJsonValue()},
                                  {u"kept"_s, recovery.damagedFilePath},
@@ -82,7 +83,7 @@ Result<ExitCode> runRescue(const CommandContext &context)
 
 Result<ExitCode> runMetrics(const CommandContext &context)
 {
-    TRY_ASSIGN(const auto connection, Connection::open(context.paths.databasePath()));
+    TRY_ASSIGN(const auto connection, openDatabase(context.paths.databasePath(), daybookSchema()));
     TRY_ASSIGN(const Account account, AccountRepository(*connection).current());
     const Instant now = context.clock.now();
     TRY_ASSIGN(const QueueMetrics metrics, queueMetrics(*connection, account.id, now));
@@ -94,10 +95,11 @@ Result<ExitCode> runMetrics(const CommandContext &context)
 Result<ExitCode> runReport(const CommandContext &context)
 {
     context.console.showProgress(u"Checking the database..."_s);
-    TRY_ASSIGN(const auto connection, Connection::open(context.paths.databasePath()));
-    TRY_ASSIGN(const Account account, AccountRepository(*connection).current());
-    TRY_ASSIGN(const QString report,
-               supportReport(*connection, account.id, std::nullopt, context.clock.now()));
+    TRY_ASSIGN(const auto connection, openDatabase(context.paths.databasePath(), daybookSchema()));
+    TRY_ASSIGN(const auto store, context.openStore());
+    TRY_ASSIGN(const auto invalidRecords, store->invalidRecords());
+    TRY_ASSIGN(const QString report, supportReport(*connection, store->account().id, invalidRecords,
+                                                   std::nullopt, context.clock.now()));
     context.console.printResult({{u"report"_s, report}}, report);
     return ExitCode::Success;
 }

@@ -14,50 +14,46 @@ namespace {
 constexpr int defaultListLimit = 50;
 constexpr int listPageSize = 1000;
 
-/// Returns the id that \p text spells out, or the only id in \p store that starts with \p text.
-Result<ClientEntryId> resolveEntryId(const EntryStore &store, const QString &text)
+/// Returns the id that \p text spells out, or the only id in \p store that starts or ends with \p text.
+Result<RecordId> resolveEntryId(const EntryStore &store, const QString &text)
 {
-    if (const auto id = ClientEntryId::fromString(text))
+    if (const auto id = RecordId::fromString(text))
         return *id;
-    static const QRegularExpression prefixPattern(u"^[0-9a-fA-F]{4,32}$"_s);
+    static const QRegularExpression abbreviationPattern(u"^[0-9a-fA-F]{4,32}$"_s);
     const QString digits = QString(text).remove(u'-');
-    if (!prefixPattern.match(digits).hasMatch())
+    if (!abbreviationPattern.match(digits).hasMatch())
         return Error{
             ErrorKind::InvalidArgument,
-            u"'%1' is not an entry id. Use at least the first 4 characters of an id from 'list'."_s.arg(
-                text)};
+            u"'%1' is not an entry id. Use at least the last 4 characters of an id from 'list'."_s.arg(text)};
 
-    const auto paddedId = [&digits](QChar fill) {
-        return ClientEntryId(
-            QUuid::fromRfc4122(QByteArray::fromHex(digits.leftJustified(32, fill).toLatin1())));
-    };
-    TRY_ASSIGN(const auto ids, store.idsInRange(paddedId(u'0'), paddedId(u'f'), 2));
+    TRY_ASSIGN(const auto ids, store.idsMatching(digits, 2));
     if (ids.isEmpty())
-        return Error{ErrorKind::NotFound, u"No entry has an id that starts with '%1'."_s.arg(text)};
+        return Error{ErrorKind::NotFound, u"No entry has an id that starts or ends with '%1'."_s.arg(text)};
     if (ids.size() > 1)
-        return Error{ErrorKind::InvalidArgument,
-                     u"'%1' matches several entries, including %2 and %3. Use a longer prefix."_s.arg(
-                         text, ids[0].toString(), ids[1].toString())};
+        return Error{
+            ErrorKind::InvalidArgument,
+            u"'%1' matches several entries, including %2 and %3. Use more characters from the end of the id."_s
+                .arg(text, ids[0].toString(), ids[1].toString())};
     return ids.first();
 }
 
-QJsonObject deletedEntryJson(const ClientEntryId &id)
+QJsonObject deletedEntryJson(const RecordId &id)
 {
     return {{u"clientEntryId"_s, id.toString()}, {u"deleted"_s, true}};
 }
 
 /// Notifies the desktop application of a change to entry \p id, and prints the entry.
-ExitCode reportChange(const CommandContext &context, const EntryStore &store, const ClientEntryId &id)
+ExitCode reportChange(const CommandContext &context, const EntryStore &store, const RecordId &id)
 {
     context.notifyDataChanged();
-    const auto entry = store.entry(id);
+    const auto entry = store.record(id);
     context.console.printResult(entry ? toJson(*entry) : deletedEntryJson(id), id.toString() + u'\n');
     return ExitCode::Success;
 }
 
 /// Applies \p mutate to the entry that the command line names.
 Result<ExitCode> mutateEntry(const CommandContext &context,
-                             const std::function<Result<void>(EntryStore &, const ClientEntryId &)> &mutate)
+                             const std::function<Result<void>(EntryStore &, const RecordId &)> &mutate)
 {
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const auto id, resolveEntryId(*store, context.arguments.entryId));
@@ -66,13 +62,16 @@ Result<ExitCode> mutateEntry(const CommandContext &context,
 }
 
 /// Returns \p fields with the values that the command line sets.
-EntryFields withFieldOptions(EntryFields fields, const Arguments &arguments)
+Fields withFieldOptions(EntryFields fields, const Arguments &arguments)
 {
     fields.value = arguments.value.value_or(fields.value);
     fields.recordedAt = arguments.recordedAt.value_or(fields.recordedAt);
     fields.category = arguments.category.value_or(fields.category);
     fields.note = arguments.note.value_or(fields.note);
-    return fields;
+    Fields result = fields;
+    for (const auto &[name, value] : arguments.additionalFields.asKeyValueRange())
+        result.set(name, value);
+    return result;
 }
 
 /// Warns if a user has signed out. A user who has never signed in does not expect entries to sync.
@@ -109,25 +108,25 @@ Result<ExitCode> runAdd(const CommandContext &context)
     TRY_ASSIGN(const auto store, context.openStore());
     EntryFields defaults;
     defaults.recordedAt = withLocalOffset(context.clock.now());
-    TRY_ASSIGN(const auto id, store->addEntry(withFieldOptions(defaults, context.arguments)));
+    TRY_ASSIGN(const auto id,
+               store->create(entryCollection().name, withFieldOptions(defaults, context.arguments)));
     warnIfSignedOut(context, store->account());
     return reportChange(context, *store, id);
 }
 
 Result<ExitCode> runEdit(const CommandContext &context)
 {
-    return mutateEntry(context, [&context](EntryStore &store, const ClientEntryId &id) -> Result<void> {
+    return mutateEntry(context, [&context](EntryStore &store, const RecordId &id) -> Result<void> {
         TRY_ASSIGN(const Entry entry, store.entry(id));
         const auto baseVersion = entry.server ? std::optional(entry.server->version) : std::nullopt;
-        return store.editEntry(
+        return store.update(
             {id, entry.fields, baseVersion, withFieldOptions(entry.fields, context.arguments)});
     });
 }
 
 Result<ExitCode> runDelete(const CommandContext &context)
 {
-    return mutateEntry(context,
-                       [](EntryStore &store, const ClientEntryId &id) { return store.deleteEntries({id}); });
+    return mutateEntry(context, [](EntryStore &store, const RecordId &id) { return store.remove({id}); });
 }
 
 Result<ExitCode> runUndelete(const CommandContext &context)
@@ -151,7 +150,7 @@ Result<ExitCode> runRetry(const CommandContext &context)
         return retryAllRejected(context);
     if (context.arguments.entryId.isEmpty())
         return Error{ErrorKind::InvalidArgument, u"Specify an ENTRY-ID or --all."_s};
-    return mutateEntry(context, [](EntryStore &store, const ClientEntryId &id) {
+    return mutateEntry(context, [](EntryStore &store, const RecordId &id) {
         const auto entry = store.entry(id);
         const bool isAlreadyPending = entry && entry->sync.state == SyncState::Pending;
         return isAlreadyPending ? Result<void>() : store.retryChange(id);
@@ -161,8 +160,8 @@ Result<ExitCode> runRetry(const CommandContext &context)
 Result<ExitCode> runResolve(const CommandContext &context)
 {
     const KeptVersion kept = context.arguments.keptVersion;
-    return mutateEntry(context, [kept](EntryStore &store, const ClientEntryId &id) -> Result<void> {
-        TRY_ASSIGN(const EntryDetails details, store.details(id));
+    return mutateEntry(context, [kept](EntryStore &store, const RecordId &id) -> Result<void> {
+        TRY_ASSIGN(const RecordDetails details, store.details(id));
         const auto conflict = findConflict(details);
         if (!conflict)
             return Error{ErrorKind::Stale, u"The entry is not in conflict."_s};
@@ -177,31 +176,39 @@ Result<ExitCode> runList(const CommandContext &context)
     const Arguments &arguments = context.arguments;
     Console &console = context.console;
     TRY_ASSIGN(const auto store, context.openStore());
-    int remaining =
-        arguments.all ? std::numeric_limits<int>::max() : arguments.limit.value_or(defaultListLimit);
+    const int limit =
+        std::min(arguments.all ? EntrySource::noLimit : arguments.limit.value_or(defaultListLimit),
+                 EntrySource::noLimit - 1);
+    if (arguments.filter.to.isValid() && arguments.filter.from > arguments.filter.to)
+        return Error{ErrorKind::InvalidArgument,
+                     u"The --from date is after the --to date. Swap the dates."_s};
+    EntryOrder order = arguments.order;
+    if (arguments.reverse)
+        order.direction = order.direction == Qt::AscendingOrder ? Qt::DescendingOrder : Qt::AscendingOrder;
+    // The extra id shows whether the list continues.
+    TRY_ASSIGN(auto ids, store->entryIds(arguments.filter, order, limit + 1));
+    const bool hasMore = ids.size() > limit;
+    if (hasMore)
+        ids.removeLast();
     QJsonArray entries;
-    std::optional<EntryKey> lastKey;
-    bool hasMore = true;
-    while (hasMore && remaining > 0) {
-        const int pageSize = std::min(remaining, listPageSize);
-        // The extra entry shows whether the list continues.
-        TRY_ASSIGN(const auto page, store->entriesAfter(arguments.filter, lastKey, pageSize + 1));
-        hasMore = page.size() > pageSize;
-        remaining -= pageSize;
+    for (qsizetype first = 0; first < ids.size(); first += listPageSize) {
+        TRY_ASSIGN(const auto page, store->entriesById(ids.mid(first, listPageSize)));
         QString text;
-        for (const Entry &entry : page.mid(0, pageSize)) {
+        for (const Entry &entry : page) {
+            const Record record{entryCollection(), entry.id,     entry.fields,
+                                entry.deleted,     entry.server, entry.sync};
             if (console.isJson())
-                entries.append(toJson(entry));
+                entries.append(toJson(record));
             else
-                text += toLine(entry);
-            lastKey = keyOf(entry);
+                text += toLine(record);
         }
         console.print(text);
     }
     console.printResult({{u"entries"_s, entries}, {u"hasMore"_s, hasMore}}, {});
     if (hasMore && !arguments.limit && !console.isJson())
-        console.printDiagnostic(
-            u"Showing the newest %1 entries. Use --all or --limit to see more.\n"_s.arg(defaultListLimit));
+        console.printDiagnostic(u"Showing the %1 %2 entries. Use --all or --limit to see more.\n"_s
+                                    .arg(order == EntryOrder() ? "newest"_L1 : "first"_L1)
+                                    .arg(defaultListLimit));
     return ExitCode::Success;
 }
 
@@ -215,15 +222,15 @@ Result<ExitCode> runShow(const CommandContext &context)
     if (!details && (details.error().kind != ErrorKind::NotFound || operations.isEmpty()))
         return details.error();
 
-    QJsonObject json = details ? toJson(details->entry) : deletedEntryJson(id);
-    QString text = details ? toLine(details->entry) : u"deleted  %1\n"_s.arg(id.toString());
+    QJsonObject json = details ? toJson(details->record) : deletedEntryJson(id);
+    QString text = details ? toLine(details->record) : u"deleted  %1\n"_s.arg(id.toString());
     if (const auto conflict = details ? findConflict(*details) : std::nullopt) {
         json[u"conflict"_s] = toJson(*conflict);
         text += toText(*conflict);
     }
     QJsonArray operationArray;
     for (const Operation &operation : operations) {
-        TRY_ASSIGN(const auto attempts, store->attempts(operation.id));
+        TRY_ASSIGN(const auto attempts, store->attempts(operation));
         operationArray.append(toJson(operation, attempts));
         text += toText(operation, attempts);
     }
@@ -244,8 +251,8 @@ Result<ExitCode> runHistory(const CommandContext &context)
     }
     QJsonArray revisionArray;
     for (const Revision &revision : revisions) {
-        revisionArray.append(toJson(revision));
-        text += toLine(revision);
+        revisionArray.append(toJson(entryCollection(), revision));
+        text += toLine(entryCollection(), revision);
     }
     context.console.printResult({{u"clientEntryId"_s, id.toString()}, {u"revisions"_s, revisionArray}}, text);
     return ExitCode::Success;

@@ -4,6 +4,7 @@
 #include "app/io/exporter.h"
 #include "app/io/importer.h"
 #include "app/profile/accountregistry.h"
+#include "sync/core/text.h"
 
 #include <QFile>
 #include <QJsonArray>
@@ -34,6 +35,8 @@ QString formatAsOptions(const CsvFormat &format)
         choiceName(decimalPointChoices, format.decimalPoint), choiceName(dateOrderChoices, format.dateOrder));
     for (const auto &[name, role] : columnRoleChoices)
         text += u" --column %1=%2"_s.arg(QLatin1StringView(name)).arg(format.columnIndex(role) + 1);
+    for (const auto &[name, column] : format.additionalColumns.asKeyValueRange())
+        text += u" --column %1=%2"_s.arg(name).arg(column + 1);
     return text;
 }
 
@@ -42,7 +45,7 @@ QString describeRowError(ErrorKind reason)
     switch (reason) {
     case ErrorKind::InvalidValue: return u"invalid value"_s;
     case ErrorKind::InvalidTime: return u"invalid time"_s;
-    case ErrorKind::InvalidText: return u"category or note too long"_s;
+    case ErrorKind::InvalidText: return u"text too long"_s;
     case ErrorKind::NotFound: return u"deleted before the export"_s;
     default: return u"malformed row"_s;
     }

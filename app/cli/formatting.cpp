@@ -1,9 +1,7 @@
 #include "app/cli/formatting.h"
 
-#include "app/io/exporter.h"
+#include "models/entry/fieldtext.h"
 #include "sync/core/text.h"
-
-#include <QJsonArray>
 
 namespace daybook {
 
@@ -18,25 +16,48 @@ QJsonValue toJsonOrNull(const std::optional<Instant> &instant)
 
 QJsonValue toJsonOrNull(const std::optional<qint64> &number) { return number ? *number : QJsonValue(); }
 
-/// Returns the category and the note, each preceded by two spaces. Omits empty fields.
-QString formatCategoryAndNote(const EntryFields &fields)
+/// The text output lists at most this many invalid records.
+constexpr qsizetype maxListedInvalidRecords = 10;
+
+/// Returns the described fields. Additional fields are omitted if they are absent, and other fields are
+/// empty.
+QJsonObject toJson(const Collection &collection, const Fields &fields)
+{
+    QJsonObject object;
+    for (const FieldSpec &field : collection.fields) {
+        const FieldValue value = fields.value(field.name);
+        // A decimal has at most 15 significant digits, so a double preserves it.
+        if (const auto *number = std::get_if<Decimal>(&value))
+            object[field.name] = static_cast<double>(number->thousandths()) / 1000.0;
+        else if (fields.contains(field.name) || !additionalEntryFields().contains(field))
+            object[field.name] = formatFieldValue(value);
+    }
+    return object;
+}
+
+/// Returns the optional fields that have a value, each preceded by two spaces. Additional fields have the
+/// form `name=value`.
+QString formatOptionalFields(const Collection &collection, const Fields &fields)
 {
     QString text;
-    for (const QString &field : {fields.category, fields.note}) {
-        if (!field.isEmpty())
-            text += "  "_L1 + toSingleLine(field);
+    for (const FieldSpec &field : collection.fields) {
+        if (field.isRequired || !fields.contains(field.name))
+            continue;
+        const QString prefix = additionalEntryFields().contains(field) ? field.name + u'=' : QString();
+        text += "  "_L1 + prefix + toSingleLine(formatFieldValue(fields.value(field.name)));
     }
     return text;
 }
 
-QString formatTimeAndValue(const EntryFields &fields)
+QString formatTimeAndValue(const Fields &fields)
 {
-    return u"%1  %2"_s.arg(fields.recordedAt.toRfc3339(), -25).arg(fields.value.toString(), 12);
+    const EntryFields entry = EntryFields::from(fields);
+    return u"%1  %2"_s.arg(entry.recordedAt.toRfc3339(), -25).arg(entry.value.toString(), 12);
 }
 
-QString formatFields(const EntryFields &fields)
+QString formatFields(const Collection &collection, const Fields &fields)
 {
-    return formatTimeAndValue(fields) + formatCategoryAndNote(fields);
+    return formatTimeAndValue(fields) + formatOptionalFields(collection, fields);
 }
 
 QLatin1StringView reasonName(RevisionReason reason)
@@ -99,15 +120,15 @@ QLatin1StringView name(SyncState state)
     return {};
 }
 
-QJsonObject toJson(const Entry &entry)
+QJsonObject toJson(const Record &entry)
 {
-    QJsonObject object = toJson(entry.fields);
+    QJsonObject object = toJson(entry.collection, entry.fields);
     object[u"clientEntryId"_s] = entry.id.toString();
     object[u"deleted"_s] = entry.deleted;
     object[u"syncState"_s] = QString(name(entry.sync.state));
     object[u"syncError"_s] = entry.sync.errorCode;
     object[u"nextAttemptAt"_s] = toJsonOrNull(entry.sync.nextAttemptAt);
-    object[u"entryId"_s] = entry.server ? QJsonValue(entry.server->entryId) : QJsonValue();
+    object[u"entryId"_s] = entry.server ? QJsonValue(entry.server->serverId) : QJsonValue();
     object[u"version"_s] = entry.server ? QJsonValue(entry.server->version) : QJsonValue();
     return object;
 }
@@ -151,12 +172,12 @@ QJsonObject toJson(const QueueSummary &summary)
     };
 }
 
-QString toLine(const Entry &entry)
+QString toLine(const Record &entry)
 {
     return u"%1  %2  %3%4%5\n"_s.arg(QString(name(entry.sync.state)).leftJustified(21),
                                      formatTimeAndValue(entry.fields), entry.id.toString(),
                                      entry.deleted ? u"  [deleted]"_s : QString(),
-                                     formatCategoryAndNote(entry.fields));
+                                     formatOptionalFields(entry.collection, entry.fields));
 }
 
 QString toText(const Operation &operation, const QList<Attempt> &attempts)
@@ -213,26 +234,26 @@ QString toLine(const FaultHit &hit)
     return line + QLatin1Char('\n');
 }
 
-QJsonObject toJson(const Revision &revision)
+QJsonObject toJson(const Collection &collection, const Revision &revision)
 {
-    QJsonObject object = toJson(revision.fields);
+    QJsonObject object = toJson(collection, revision.fields);
     object[u"reason"_s] = reasonName(revision.reason);
     object[u"replacedAt"_s] = formatInstant(revision.replacedAt);
     object[u"version"_s] = toJsonOrNull(revision.version);
     return object;
 }
 
-QString toLine(const Revision &revision)
+QString toLine(const Collection &collection, const Revision &revision)
 {
     return u"%1  %2  %3\n"_s.arg(formatInstant(revision.replacedAt).leftJustified(24),
                                  QString(reasonName(revision.reason)).leftJustified(17),
-                                 formatFields(revision.fields));
+                                 formatFields(collection, revision.fields));
 }
 
-QJsonObject toJson(const EntryConflict &conflict)
+QJsonObject toJson(const RecordConflict &conflict)
 {
-    const auto fieldsOrNull = [](const std::optional<EntryFields> &fields) {
-        return fields ? toJson(*fields) : QJsonValue();
+    const auto fieldsOrNull = [&conflict](const std::optional<Fields> &fields) {
+        return fields ? toJson(conflict.collection, *fields) : QJsonValue();
     };
     return {{u"base"_s, fieldsOrNull(conflict.base)},
             {u"mine"_s, fieldsOrNull(conflict.local)},
@@ -240,10 +261,10 @@ QJsonObject toJson(const EntryConflict &conflict)
             {u"version"_s, toJsonOrNull(conflict.serverVersion)}};
 }
 
-QString toText(const EntryConflict &conflict)
+QString toText(const RecordConflict &conflict)
 {
-    const auto describe = [](const std::optional<EntryFields> &fields, const QString &fallback) {
-        return fields ? formatFields(*fields) : fallback;
+    const auto describe = [&conflict](const std::optional<Fields> &fields, const QString &fallback) {
+        return fields ? formatFields(conflict.collection, *fields) : fallback;
     };
     return u"  conflict:\n"
            "    merge base:       %1\n"
@@ -251,6 +272,32 @@ QString toText(const EntryConflict &conflict)
            "    theirs (server):  %3\n"_s.arg(describe(conflict.base, u"unknown"_s),
                                               describe(conflict.local, u"deleted"_s),
                                               describe(conflict.remote, u"deleted"_s));
+}
+
+QJsonArray toJson(const QList<InvalidRecord> &records)
+{
+    QJsonArray array;
+    for (const InvalidRecord &record : records)
+        array.append(QJsonObject{{u"collection"_s, record.collection},
+                                 {u"id"_s, record.id.isNull() ? QJsonValue() : record.id.toString()},
+                                 {u"version"_s, record.version},
+                                 {u"detail"_s, record.detail}});
+    return array;
+}
+
+QString toText(const QList<InvalidRecord> &records)
+{
+    if (records.isEmpty())
+        return {};
+    QString text =
+        u"invalid records on the server: %1 (not shown; update Daybook, or correct them on another device)\n"_s
+            .arg(records.size());
+    for (const InvalidRecord &record : records.mid(0, maxListedInvalidRecords))
+        text += toSingleLine(u"  %1 %2: %3"_s.arg(record.collection, record.id.toString(), record.detail)) +
+                u'\n';
+    if (records.size() > maxListedInvalidRecords)
+        text += u"  Use --json to list all of them.\n"_s;
+    return text;
 }
 
 QString formatInstant(Instant instant) { return OffsetDateTime{instant, {}}.toRfc3339(); }

@@ -5,24 +5,27 @@
 #include "sync/queue/queuemetrics.h"
 #include "sync/record/conflict.h"
 
+#include <QJsonArray>
 #include <QJsonObject>
 
 namespace daybook {
 
 // JSON output. Scripts depend on the keys.
-QJsonObject toJson(const Entry &entry);
-QJsonObject toJson(const Revision &revision);
-QJsonObject toJson(const EntryConflict &conflict);
+QJsonObject toJson(const Record &entry);
+QJsonObject toJson(const Collection &collection, const Revision &revision);
+QJsonObject toJson(const RecordConflict &conflict);
 QJsonObject toJson(const Operation &operation, const QList<Attempt> &attempts);
+QJsonArray toJson(const QList<InvalidRecord> &records);
 QJsonObject toJson(const QueueSummary &summary);
 QJsonObject toJson(const QueueMetrics &metrics);
 QJsonObject toJson(const FaultHit &hit);
 
 // Text output. Each result ends with a line feed.
-QString toLine(const Entry &entry);
-QString toLine(const Revision &revision);
+QString toLine(const Record &entry);
+QString toLine(const Collection &collection, const Revision &revision);
 QString toLine(const FaultHit &hit);
-QString toText(const EntryConflict &conflict);
+QString toText(const RecordConflict &conflict);
+QString toText(const QList<InvalidRecord> &records); ///< empty if there are no records
 QString toText(const Operation &operation, const QList<Attempt> &attempts);
 
 /// Returns the identifier of \p state in text and JSON output, such as `needs_attention`.

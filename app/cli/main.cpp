@@ -1,5 +1,6 @@
 #include "app/cli/commands.h"
 #include "app/platform/platform.h"
+#include "models/store/daybookschema.h"
 #include "sync/core/outputcheck.h"
 #include "sync/queue/retention.h"
 
@@ -21,7 +22,9 @@ void purgeAfterCommand(const CommandContext &context, ExitCode code)
         code == ExitCode::Success || code == ExitCode::ChangesPending || code == ExitCode::NeedsAttention;
     if (!changesEntries || !hasCommandCompleted)
         return;
-    if (const auto purged = purgeExpiredData(context.paths.databasePath(), [] { return true; }); !purged)
+    if (const auto purged =
+            purgeExpiredData(context.paths.databasePath(), daybookSchema(), [] { return true; });
+        !purged)
         context.console.printWarning(
             QStringLiteral("Cannot purge expired data: %1").arg(purged.error().detail));
 }

@@ -2,7 +2,9 @@
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
 #include "app/profile/accountregistry.h"
+#include "models/store/daybookschema.h"
 #include "sync/client/syncservice.h"
+#include "sync/core/text.h"
 
 #include <QJsonArray>
 #include <QTimer>
@@ -18,8 +20,10 @@ struct SyncRun
 {
     ServiceStatus status;
     QJsonArray faultHits;
+    std::optional<Error> serverTooOld; ///< kept here, because a later success clears the error in the status
     QueueSummary queue;
-    EntryCounts entries;
+    RecordCounts entries;
+    QList<InvalidRecord> invalidRecords;
 };
 
 /// Syncs the current account, ignoring any backoff, until the service is idle or the timeout expires.
@@ -34,14 +38,17 @@ Result<SyncRun> syncOnce(const CommandContext &context)
     std::optional<Error> storeError;
     std::optional<ServiceStatus> finalStatus;
     QEventLoop loop;
+    FaultInjector faultInjector(context.clock);
+    faultInjector.setFaults(context.arguments.faults);
     SyncService service(
         {context.paths.databasePath(),
+         daybookSchema(),
          account.id,
          [scope = context.credentialScope(account)] { return std::make_unique<CredentialStore>(scope); },
-         context.arguments.faults,
          storeRetryInterval,
          {},
-         TrustedCertificates(context.paths.certificatesPath())});
+         TrustedCertificates(context.paths.certificatesPath()),
+         faultInjector.decorator()});
     const auto stop = [&] {
         if (!finalStatus) // Stopping aborts the requests in flight, which changes the status.
             finalStatus = service.status();
@@ -52,7 +59,11 @@ Result<SyncRun> syncOnce(const CommandContext &context)
             u"Syncing: %1 sent, %2 received"_s.arg(status.totalSent).arg(status.totalReceived));
     };
     QObject::connect(&service, &SyncService::statusChanged, &loop, showProgress);
-    QObject::connect(&service, &SyncService::faultHit, &loop, [&](const FaultHit &hit) {
+    QObject::connect(&service, &SyncService::statusChanged, &loop, [&run](const ServiceStatus &status) {
+        if (status.lastErrorCode == clientcode::serverTooOld)
+            run.serverTooOld = Error{ErrorKind::Network, status.lastErrorDetail, status.lastErrorCode};
+    });
+    QObject::connect(&faultInjector, &FaultInjector::faultHit, &loop, [&](const FaultHit &hit) {
         run.faultHits.append(toJson(hit));
         context.console.printDiagnostic(toLine(hit));
     });
@@ -71,7 +82,8 @@ Result<SyncRun> syncOnce(const CommandContext &context)
         return *storeError;
     run.status = finalStatus.value_or(service.status());
     TRY_ASSIGN(run.queue, store->queueSummary());
-    TRY_ASSIGN(run.entries, store->entryCounts());
+    TRY_ASSIGN(run.entries, store->recordCounts());
+    TRY_ASSIGN(run.invalidRecords, store->invalidRecords());
     return run;
 }
 
@@ -92,6 +104,8 @@ Result<ExitCode> checkQueue(Console &console, const SyncRun &run)
         if (!run.status.lastErrorDetail.isEmpty())
             console.printError({ErrorKind::Network, run.status.lastErrorDetail, run.status.lastErrorCode},
                                ExitCode::ChangesPending);
+        else if (run.serverTooOld)
+            console.printError(*run.serverTooOld, ExitCode::ChangesPending);
         return ExitCode::ChangesPending;
     }
     return run.queue.unfinished() > 0 ? ExitCode::NeedsAttention : ExitCode::Success;
@@ -164,15 +178,17 @@ Result<ExitCode> runSync(const CommandContext &context)
     json[u"sent"_s] = status.totalSent;
     json[u"received"_s] = status.totalReceived;
     json[u"faultHits"_s] = run.faultHits;
+    json[u"invalidRecords"_s] = toJson(run.invalidRecords);
     json[u"clockDifferenceSeconds"_s] =
         status.clockOffset ? std::chrono::duration<double>(*status.clockOffset).count() : QJsonValue();
     context.console.printResult(
         json,
         u"sent: %1, received: %2\npending: %3, needs attention: %4, conflicts: %5\n"_s.arg(status.totalSent)
-            .arg(status.totalReceived)
-            .arg(run.queue.queued())
-            .arg(run.queue.needAttention())
-            .arg(run.queue.conflict));
+                .arg(status.totalReceived)
+                .arg(run.queue.queued())
+                .arg(run.queue.needAttention())
+                .arg(run.queue.conflict) +
+            toText(run.invalidRecords));
 
     TRY_ASSIGN(const ExitCode code, checkQueue(context.console, run));
     const bool isUpToDate =
@@ -195,13 +211,15 @@ Result<ExitCode> runStatus(const CommandContext &context)
 {
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const QueueSummary queue, store->queueSummary());
+    TRY_ASSIGN(const auto invalidRecords, store->invalidRecords());
     TRY_ASSIGN(const ProfileSummary profile, profileSummary(context.paths));
     Account account = store->account();
     account.signedIn = account.signedIn && hasStoredSession(context, account);
 
     QJsonObject accountJson = accountIdentityJson(account);
     accountJson[u"signedIn"_s] = account.signedIn;
-    QString text = u"account: %1\n"_s.arg(describeAccount(account)) + describeQueue(queue);
+    QString text =
+        u"account: %1\n"_s.arg(describeAccount(account)) + describeQueue(queue) + toText(invalidRecords);
     QJsonArray unsyncedAccounts;
     for (const UnsyncedAccountSummary &summary : profile.unsyncedAccounts) {
         QJsonObject json = accountIdentityJson(summary.account);
@@ -214,6 +232,7 @@ Result<ExitCode> runStatus(const CommandContext &context)
         text += adoptionHint(profile.localEntryCount);
     context.console.printResult({{u"account"_s, accountJson},
                                  {u"queue"_s, toJson(queue)},
+                                 {u"invalidRecords"_s, toJson(invalidRecords)},
                                  {u"kept"_s, unsyncedAccounts},
                                  {u"localEntries"_s, profile.localEntryCount}},
                                 text);

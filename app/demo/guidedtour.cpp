@@ -83,8 +83,8 @@ void GuidedTour::start()
     }
     m_timeout.start(tourTimeout);
     m_application.window().resize(screenshotSize);
-    connect(session, &AccountSession::entriesChanged, this, &GuidedTour::printStates);
-    connect(session, &AccountSession::entriesChanged, this, &GuidedTour::checkDrained, Qt::QueuedConnection);
+    connect(session, &AccountSession::recordsChanged, this, &GuidedTour::printStates);
+    connect(session, &AccountSession::recordsChanged, this, &GuidedTour::checkDrained, Qt::QueuedConnection);
     connect(&m_application.window(), &MainWindow::addEntryRequested, this, &GuidedTour::saveNext,
             Qt::QueuedConnection);
     goOffline();
@@ -127,9 +127,9 @@ void GuidedTour::goOnline()
     m_application.window().findChild<QAction *>(QStringLiteral("workOfflineAction"))->trigger();
 }
 
-void GuidedTour::printStates(const QList<ClientEntryId> &ids)
+void GuidedTour::printStates(const QList<RecordId> &ids)
 {
-    for (const ClientEntryId &id : ids) {
+    for (const RecordId &id : ids) {
         const auto entry = m_application.sessions().session()->store().entry(id);
         if (!entry)
             continue;
@@ -161,10 +161,10 @@ void GuidedTour::printAttempts()
 {
     printLine(QStringLiteral("Attempts:"));
     const EntryStore &store = m_application.sessions().session()->store();
-    for (const ClientEntryId &id : m_ids) {
+    for (const RecordId &id : m_ids) {
         const auto operations = store.operations(id);
         for (const Operation &operation : operations ? *operations : QList<Operation>()) {
-            const auto attempts = store.attempts(operation.id);
+            const auto attempts = store.attempts(operation);
             for (const Attempt &attempt : attempts ? *attempts : QList<Attempt>()) {
                 printLine(QStringLiteral("  entry %1: operation %2, attempt %3: %4%5")
                               .arg(m_ids.indexOf(id) + 1)
@@ -184,11 +184,11 @@ void GuidedTour::printAttempts()
 }
 
 /// Selects the entry, so that the screenshot shows its sync details.
-void GuidedTour::selectEntry(const ClientEntryId &id)
+void GuidedTour::selectEntry(const RecordId &id)
 {
     auto *table = m_application.window().findChild<EntryTableView *>();
     for (int row = 0; row < table->model()->rowCount(); ++row) {
-        if (table->model()->index(row, 0).data(EntryTableModel::IdRole).value<ClientEntryId>() == id)
+        if (table->model()->index(row, 0).data(EntryTableModel::IdRole).value<RecordId>() == id)
             table->selectRow(row);
     }
 }
@@ -216,26 +216,28 @@ void GuidedTour::fetchNextEntry(const QString &accessToken)
         finish(m_foundCount == static_cast<int>(samples.size()) && m_replayedCount == 1);
         return;
     }
-    const ClientEntryId id = m_ids[m_fetchedCount++];
+    const RecordId id = m_ids[m_fetchedCount++];
     const Account &account = m_application.sessions().session()->account();
-    m_call = m_network.sendForAccount(
-        readEntryRequest(account, id, accessToken), [this, id, accessToken](const TransportReply &reply) {
-            printServerEntry(id, reply);
-            QMetaObject::invokeMethod(
-                this, [this, accessToken] { fetchNextEntry(accessToken); }, Qt::QueuedConnection);
-        });
+    m_call = m_network.sendForAccount(readRecordRequest(account, entryCollection(), id, accessToken),
+                                      [this, id, accessToken](const TransportReply &reply) {
+                                          printServerEntry(id, reply);
+                                          QMetaObject::invokeMethod(
+                                              this, [this, accessToken] { fetchNextEntry(accessToken); },
+                                              Qt::QueuedConnection);
+                                      });
 }
 
-void GuidedTour::printServerEntry(const ClientEntryId &id, const TransportReply &reply)
+void GuidedTour::printServerEntry(const RecordId &id, const TransportReply &reply)
 {
-    const auto entry = reply.status == 200 ? decodeEntry(reply.body) : std::nullopt;
+    const auto entry = reply.status == 200 ? decodeRecord(entryCollection(), reply.body) : std::nullopt;
     if (!entry) {
         printLine(QStringLiteral("  %1: HTTP %2").arg(id.toString()).arg(reply.status));
         return;
     }
     ++m_foundCount;
+    const EntryFields fields = EntryFields::from(entry->fields);
     printLine(QStringLiteral("  %1: %2 %3, version %4")
-                  .arg(id.toString(), entry->fields.value.toString(), entry->fields.category)
+                  .arg(id.toString(), fields.value.toString(), fields.category)
                   .arg(entry->version));
 }
 

@@ -38,21 +38,21 @@ private:
     void goOffline();
     void saveNext();
     void goOnline();
-    void printStates(const QList<ClientEntryId> &ids);
+    void printStates(const QList<RecordId> &ids);
     void checkDrained();
     void printAttempts();
-    void selectEntry(const ClientEntryId &id);
+    void selectEntry(const RecordId &id);
     void verifyOnServer();
     void fetchNextEntry(const QString &accessToken);
-    void printServerEntry(const ClientEntryId &id, const TransportReply &reply);
+    void printServerEntry(const RecordId &id, const TransportReply &reply);
     void finish(bool success);
 
     Application &m_application;
     QString m_screenshotPath;
     QTextStream m_out;
     QTimer m_timeout;
-    QList<ClientEntryId> m_ids;
-    QHash<ClientEntryId, QString> m_lastState;
+    QList<RecordId> m_ids;
+    QHash<RecordId, QString> m_lastState;
     NetworkTransport m_network;
     std::unique_ptr<TransportCall> m_call;
     qsizetype m_fetchedCount = 0;

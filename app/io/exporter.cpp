@@ -2,9 +2,11 @@
 
 #include "app/platform/platform.h"
 #include "app/profile/profilepaths.h"
+#include "models/entry/fieldtext.h"
+#include "models/io/csvformat.h"
 #include "models/io/csvreader.h"
 #include "models/store/entrycursor.h"
-#include "sync/protocol/entrycodec.h"
+#include "sync/protocol/fieldcodec.h"
 #include "sync/protocol/json/jsonwriter.h"
 
 #include <QCoreApplication>
@@ -23,7 +25,7 @@ struct Exporter
     Q_DECLARE_TR_FUNCTIONS(Exporter)
 };
 
-QString changeType(const Entry &entry)
+QString changeType(const Record &entry)
 {
     if (entry.deleted)
         return QStringLiteral("deleted");
@@ -31,7 +33,7 @@ QString changeType(const Entry &entry)
 }
 
 /// Returns the server version, or 0 for a new entry. An import uses it to detect later changes.
-qint64 serverVersion(const Entry &entry) { return entry.server ? entry.server->version : 0; }
+qint64 serverVersion(const Record &entry) { return entry.server ? entry.server->version : 0; }
 
 bool isJsonPath(const QString &path)
 {
@@ -43,9 +45,11 @@ class ExportFormatter
 {
 public:
     /// If \p includesSyncState is true, each entry also has its change type, error code and version.
-    ExportFormatter(bool isJson, bool includesSyncState)
+    /// \p additionalColumns names the fields that a CSV file has after all other columns.
+    ExportFormatter(bool isJson, bool includesSyncState, QStringList additionalColumns)
         : m_isJson(isJson),
-          m_includesSyncState(includesSyncState)
+          m_includesSyncState(includesSyncState),
+          m_additionalColumns(std::move(additionalColumns))
     {
     }
 
@@ -53,14 +57,17 @@ public:
     {
         if (m_isJson)
             return "{\"entries\":[";
-        const QLatin1StringView columnNames("recordedAt,value,category,note");
-        return QByteArray(columnNames.data()) +
-               (m_includesSyncState ? ",change,problem,clientEntryId,version\r\n" : "\r\n");
+        QByteArray names = "recordedAt,value,category,note";
+        if (m_includesSyncState)
+            names += ",change,problem,clientEntryId,version";
+        for (const QString &name : m_additionalColumns)
+            names += ',' + name.toUtf8();
+        return names + "\r\n";
     }
-    QByteArray format(const QList<Entry> &entries)
+    QByteArray format(const QList<Record> &entries)
     {
         QByteArray text;
-        for (const Entry &entry : entries) {
+        for (const Record &entry : entries) {
             if (m_isJson)
                 text += std::exchange(m_isFirst, false) ? "\n" : ",\n";
             text += m_isJson ? toJsonText(entry) : toCsvRow(toCells(entry)).toUtf8();
@@ -70,32 +77,53 @@ public:
     QByteArray footer() const { return m_isJson ? "\n]}\n" : ""; }
 
 private:
-    QByteArray toJsonText(const Entry &entry) const
+    QByteArray toJsonText(const Record &entry) const
     {
         JsonWriter writer;
-        writer.text(QLatin1StringView("clientEntryId"), entry.id.toString());
-        writeFields(writer, entry.fields);
+        const EntryFields fields = EntryFields::from(entry.fields);
+        writer.text(QLatin1StringView("clientEntryId"), entry.id.toString())
+            .number(QLatin1StringView("value"), fields.value)
+            .text(QLatin1StringView("recordedAt"), fields.recordedAt.toRfc3339())
+            .text(QLatin1StringView("category"), fields.category)
+            .text(QLatin1StringView("note"), fields.note);
+        if (const Fields nested = entry.collection.nestedFields(entry.fields); !nested.isEmpty())
+            writer.rawJson(QLatin1StringView("fields"), encodeFields(nested));
         if (m_includesSyncState)
             writer.text(QLatin1StringView("change"), changeType(entry))
                 .text(QLatin1StringView("problem"), entry.sync.errorCode)
                 .number(QLatin1StringView("version"), serverVersion(entry));
         return writer.object();
     }
-    QStringList toCells(const Entry &entry) const
+    QStringList toCells(const Record &entry) const
     {
-        const EntryFields &fields = entry.fields;
+        const EntryFields fields = EntryFields::from(entry.fields);
         QStringList cells = {fields.recordedAt.toRfc3339(), fields.value.toString(),
                              escapeFormula(fields.category), escapeFormula(fields.note)};
         if (m_includesSyncState)
             cells << changeType(entry) << entry.sync.errorCode << entry.id.toString()
                   << QString::number(serverVersion(entry));
+        for (const QString &name : m_additionalColumns)
+            cells += toCsvCell(entry.fields.value(name));
         return cells;
     }
 
     bool m_isJson;
     bool m_includesSyncState;
+    QStringList m_additionalColumns;
     bool m_isFirst = true;
 };
+
+/// Returns a formatter for all entries of \p cursor. A CSV file has no columns for unused additional fields.
+Result<ExportFormatter> createExportFormatter(EntryCursor &cursor, bool isJson)
+{
+    QStringList columns;
+    for (const FieldSpec &field : isJson ? QList<FieldSpec>() : additionalEntryFields()) {
+        TRY_ASSIGN(const bool isUsed, cursor.hasValues(field));
+        if (isUsed)
+            columns += field.name;
+    }
+    return ExportFormatter(isJson, false, columns);
+}
 
 Error writeError(const QString &path, const QString &reason)
 {
@@ -148,20 +176,15 @@ Result<void> writeFile(const QString &path, ExistingFile existing, const ChunkSo
 
 } // namespace
 
-QJsonObject toJson(const EntryFields &fields)
+Result<void> writeEntries(const QString &path, const QList<Record> &entries, ExistingFile existing)
 {
-    return {
-        // A value has at most 15 significant digits, so a double preserves it.
-        {QStringLiteral("value"), static_cast<double>(fields.value.thousandths()) / 1000.0},
-        {QStringLiteral("recordedAt"), fields.recordedAt.toRfc3339()},
-        {QStringLiteral("category"), fields.category},
-        {QStringLiteral("note"), fields.note},
-    };
-}
-
-Result<void> writeEntries(const QString &path, const QList<Entry> &entries, ExistingFile existing)
-{
-    ExportFormatter formatter(isJsonPath(path), true);
+    QStringList columns;
+    for (const FieldSpec &field : additionalEntryFields()) {
+        if (std::ranges::any_of(entries,
+                                [&field](const Record &entry) { return entry.fields.contains(field.name); }))
+            columns += field.name;
+    }
+    ExportFormatter formatter(isJsonPath(path), true, columns);
     QList<QByteArray> chunks = {formatter.header() + formatter.format(entries) + formatter.footer()};
     return writeFile(path, existing, [&] { return chunks.isEmpty() ? QByteArray() : chunks.takeFirst(); });
 }
@@ -170,7 +193,7 @@ Result<qint64> exportEntries(const ProfilePaths &paths, AccountId account, const
                              ExistingFile existing, const std::function<bool(qint64)> &shouldContinue)
 {
     TRY_ASSIGN(const auto cursor, EntryCursor::open(paths.databasePath(), account));
-    ExportFormatter formatter(isJsonPath(path), false);
+    TRY_ASSIGN(auto formatter, createExportFormatter(*cursor, isJsonPath(path)));
     QByteArray header = formatter.header();
     QByteArray footer = formatter.footer();
     qint64 count = 0;
@@ -189,7 +212,7 @@ Result<void> streamEntries(const ProfilePaths &paths, AccountId account, bool is
                            const std::function<void(const QByteArray &)> &write)
 {
     TRY_ASSIGN(const auto cursor, EntryCursor::open(paths.databasePath(), account));
-    ExportFormatter formatter(isJson, false);
+    TRY_ASSIGN(auto formatter, createExportFormatter(*cursor, isJson));
     write(formatter.header());
     for (;;) {
         TRY_ASSIGN(const auto entries, cursor->next());

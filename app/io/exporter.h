@@ -2,7 +2,6 @@
 
 #include "models/entry/entry.h"
 
-#include <QJsonObject>
 #include <QList>
 
 #include <functional>
@@ -11,8 +10,6 @@ namespace daybook {
 
 class AccountId;
 class ProfilePaths;
-
-QJsonObject toJson(const EntryFields &fields);
 
 /// Specifies how an export treats an existing file.
 enum class ExistingFile {
@@ -24,7 +21,7 @@ enum class ExistingFile {
 ///
 /// The format is JSON if the name ends in `.json`, and otherwise CSV (RFC 4180, UTF-8). On success, the file
 /// is flushed to disk and only its owner can read it. On failure, an existing file is unchanged.
-Result<void> writeEntries(const QString &path, const QList<Entry> &entries, ExistingFile existing);
+Result<void> writeEntries(const QString &path, const QList<Record> &entries, ExistingFile existing);
 
 /// Writes a snapshot of all entries of \p account to \p path, in a form that importFile() reads without loss.
 /// Formats and durability are the same as for writeEntries().

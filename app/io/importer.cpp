@@ -1,11 +1,12 @@
 #include "app/io/importer.h"
 
 #include "app/profile/profilepaths.h"
+#include "models/entry/fieldtext.h"
 #include "models/io/csvreader.h"
 #include "models/io/csvsniffer.h"
 #include "models/io/jsonarraysplitter.h"
 #include "models/store/importwriter.h"
-#include "sync/protocol/entrycodec.h"
+#include "sync/protocol/fieldcodec.h"
 #include "sync/protocol/json/objectreader.h"
 #include "sync/sql/transaction.h"
 
@@ -36,6 +37,20 @@ constexpr qint64 minImportPauseMs = 3;
 
 InvalidRow invalidJsonRow(qint64 line) { return {line, ErrorKind::InvalidArgument, {}}; }
 
+/// Reads the described fields at the top level of \p object, and all fields in its member \p nested, which
+/// may be null.
+Result<Fields> readImportedFields(const JsonValue &object, const JsonValue *nested)
+{
+    const Collection &collection = entryCollection();
+    TRY_ASSIGN(const Fields topLevel, fieldsFromJson(collection, object));
+    TRY_ASSIGN(Fields fields, nested ? fieldsFromJson(collection, *nested) : Result<Fields>(Fields()));
+    for (const auto &[name, value] : topLevel) {
+        if (collection.field(name))
+            fields.set(name, value);
+    }
+    return prepareFields(collection, fields);
+}
+
 std::variant<ImportedEntry, InvalidRow> parseJsonEntry(const JsonElement &element)
 {
     const Decoded<JsonValue> json = readJson(element.text);
@@ -43,9 +58,12 @@ std::variant<ImportedEntry, InvalidRow> parseJsonEntry(const JsonElement &elemen
     if (value == nullptr)
         return invalidJsonRow(element.line);
     ObjectReader members(*value);
-    ImportedEntry entry{readFields(members), {}};
+    const auto fields = readImportedFields(*value, members.any(QLatin1StringView("fields")));
+    if (!fields)
+        return InvalidRow{element.line, ErrorKind::InvalidArgument, fields.error().detail};
+    ImportedEntry entry{*fields};
     if (members.has(QLatin1StringView("clientEntryId")))
-        entry.id = members.entryId(QLatin1StringView("clientEntryId"));
+        entry.id = members.recordId(QLatin1StringView("clientEntryId"));
     const QString change =
         members.has(QLatin1StringView("change")) ? members.text(QLatin1StringView("change")) : QString();
     const QLatin1StringView version("version");
@@ -54,7 +72,7 @@ std::variant<ImportedEntry, InvalidRow> parseJsonEntry(const JsonElement &elemen
     if (!members.isValid())
         return InvalidRow{element.line, ErrorKind::InvalidArgument, members.problem().detail};
     if (change == QLatin1StringView("deleted"))
-        return InvalidRow{element.line, ErrorKind::NotFound, entry.fields.value.toString()};
+        return InvalidRow{element.line, ErrorKind::NotFound, EntryFields::from(*fields).value.toString()};
     return entry;
 }
 
@@ -162,6 +180,10 @@ private:
 
     void importCsv()
     {
+        for (const FieldSpec &field : additionalEntryFields()) {
+            if (m_report.format.additionalColumns.value(field.name, noColumn) == noColumn)
+                m_writer.ignoreField(field.name);
+        }
         std::optional<Instant> previousTime;
         QStringList columnNames;
         const bool isComplete = forEachRow([&](const CsvRow &row) {
@@ -179,7 +201,7 @@ private:
                 return row.cells.value(columnNames.indexOf(QLatin1StringView(name)));
             };
             if (m_report.format.isDaybookExport && cell("change") == QLatin1StringView("changed")) {
-                entry.id = ClientEntryId::fromString(cell("clientEntryId"));
+                entry.id = RecordId::fromString(cell("clientEntryId"));
                 entry.baseVersion = cell("version").toLongLong();
             }
             append(entry);
@@ -211,9 +233,9 @@ private:
     void append(const ImportedEntry &entry)
     {
         if (m_report.preview.size() < maxPreviewEntries)
-            m_report.preview.append(entry.fields);
+            m_report.preview.append(EntryFields::from(entry.fields));
         m_batch.append(entry);
-        if (m_batch.size() == entriesPerTransaction)
+        if (m_batch.size() == recordsPerTransaction)
             flush();
     }
 

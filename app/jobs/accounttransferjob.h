@@ -9,7 +9,7 @@
 namespace daybook {
 
 /// Runs the background work of signing in and out: moving local entries into an account, and exporting and
-/// discarding unsynced changes. Also purges obsolete data while none of that work is queued.
+/// discarding unsynced changes. Also purges expired data while none of that work is queued.
 ///
 /// An export or discard belongs to a sign-out, so it outlives the session of its account. Lives on the GUI
 /// thread.
@@ -36,7 +36,7 @@ public:
     /// error.
     ///
     /// \p account must be signed out, so that none of the changes is sent in the meantime.
-    void discardUnsynced(AccountId account, const QList<Entry> &unsynced, bool isExported);
+    void discardUnsynced(AccountId account, const QList<Record> &unsynced, bool isExported);
 
     /// Moves all local entries into \p account. See daybook::moveLocalEntries().
     ///
@@ -45,27 +45,22 @@ public:
     /// Stops moving after the current batch. The remaining entries stay in their source account.
     void cancelMove() { m_move.cancel(); }
 
-    /// Removes the text of discarded entries from the search index. Resumes after other work interrupts it.
-    void purgeSearchIndex();
     /// Enforces retention for all accounts. Stops when other work is requested.
     void purgeExpiredData();
 
 Q_SIGNALS:
     /// Emitted when exportUnsynced() succeeds. \p isExported is false if no export path was given.
-    void exported(daybook::AccountId account, const QList<daybook::Entry> &unsynced, bool isExported);
+    void exported(daybook::AccountId account, const QList<daybook::Record> &unsynced, bool isExported);
     /// Emitted at most twice a second during a move, and once at its end.
     void entriesMoved();
     void failed(const daybook::Error &error);
     void discardFailed(const daybook::Error &error);
 
 private:
-    void cancelPurges();
-
     ProfilePaths m_paths;
     JobFuture m_export;
     JobFuture m_move;
     AccountId m_moveTarget;
-    JobFuture m_indexPurge;
     JobFuture m_retentionPurge;
     JobQueue m_queue;
 };

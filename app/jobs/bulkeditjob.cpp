@@ -58,7 +58,7 @@ void BulkEditJob::start(EntryStore &store, const Edit &edit)
         },
         [this, throttle = ReloadThrottle()](const JobProgress &) mutable {
             if (throttle.tryAcquire())
-                Q_EMIT entriesChanged();
+                Q_EMIT recordsChanged();
         });
 }
 

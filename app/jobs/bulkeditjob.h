@@ -36,7 +36,7 @@ public:
 
 Q_SIGNALS:
     /// Emitted at most twice a second while an edit commits batches.
-    void entriesChanged();
+    void recordsChanged();
     /// Emitted once for each edit. \p history is empty while more edits are queued; after the last edit it
     /// holds the undo history of all of them.
     void finished(const daybook::Result<void> &result, const daybook::UndoHistory &history);

@@ -1,6 +1,7 @@
 #include "app/jobs/diagnosticrows.h"
 
 #include "sync/queue/queuemetrics.h"
+#include "sync/record/record.h"
 #include "ui/details/attempttext.h"
 #include "ui/presentation/errortext.h"
 #include "ui/presentation/timetext.h"
@@ -96,6 +97,18 @@ QList<DiagnosticMetric> diagnosticRows(const QueueMetrics &metrics, std::optiona
                QStringLiteral("offline_database_bytes"));
     device.add(DiagnosticRows::tr("Server clock"), clockOffsetText(clockOffset),
                QStringLiteral("offline_clock_difference_seconds"));
+    return rows;
+}
+
+QList<DiagnosticMetric> invalidRecordRows(const QList<InvalidRecord> &records)
+{
+    constexpr qsizetype maxListedRecords = 20;
+    QList<DiagnosticMetric> rows;
+    RowGroup group(DiagnosticRows::tr("Invalid Records on the Server"), rows);
+    if (!records.isEmpty())
+        group.add(DiagnosticRows::tr("Total"), records.size(), {});
+    for (const InvalidRecord &record : records.mid(0, maxListedRecords))
+        group.add(capitalized(record.detail), record.collection, record.id.toString());
     return rows;
 }
 

@@ -2,8 +2,10 @@
 
 #include "app/jobs/diagnosticrows.h"
 #include "app/profile/supportreport.h"
+#include "models/store/daybookschema.h"
+#include "models/store/entrystore.h"
 #include "sync/queue/queuemetrics.h"
-#include "sync/sql/connection.h"
+#include "sync/store/database.h"
 #include "sync/store/integrity/integritycheck.h"
 
 #include <QDir>
@@ -25,7 +27,7 @@ VerificationResult toVerificationResult(const IntegrityReport &report)
                                              : Diagnostics::tr("%Ln problem(s) were found.", nullptr,
                                                                static_cast<int>(problemCount));
     const QString totals = Diagnostics::tr("Entries: %1, operations: %2, attempts: %3")
-                               .arg(locale.toString(report.entries), locale.toString(report.operations),
+                               .arg(locale.toString(report.records), locale.toString(report.operations),
                                     locale.toString(report.attempts));
     VerificationResult result;
     result.isClean = report.isClean();
@@ -34,6 +36,14 @@ VerificationResult toVerificationResult(const IntegrityReport &report)
         result.violations +=
             Diagnostics::tr("Invariant %1: %2").arg(violation.invariant).arg(violation.detail);
     return result;
+}
+
+Result<QList<InvalidRecord>> loadInvalidRecords(const QString &databasePath, AccountId account)
+{
+    SystemClock clock;
+    SystemRandom random;
+    TRY_ASSIGN(const auto store, EntryStore::open(databasePath, account, clock, random));
+    return store->invalidRecords();
 }
 
 Result<void> writeReportFile(const QString &path, const QString &text)
@@ -55,14 +65,19 @@ Diagnostics::Diagnostics(QString databasePath, QObject *parent)
 
 void Diagnostics::loadMetrics(const Context &context)
 {
+    using Metrics = std::pair<QueueMetrics, QList<InvalidRecord>>;
     m_metricsQueue.run(
-        [path = m_databasePath, account = context.account](JobPromise &) -> Result<QueueMetrics> {
-            TRY_ASSIGN(const auto connection, Connection::open(path));
-            return queueMetrics(*connection, account, SystemClock().now());
+        [path = m_databasePath, account = context.account](JobPromise &) -> Result<Metrics> {
+            TRY_ASSIGN(const auto connection, openDatabase(path, daybookSchema()));
+            TRY_ASSIGN(const auto queue, queueMetrics(*connection, account, SystemClock().now()));
+            TRY_ASSIGN(const auto invalidRecords, loadInvalidRecords(path, account));
+            return Metrics{queue, invalidRecords};
         },
-        [this, context](const Result<QueueMetrics> &metrics, bool) {
+        [this, context](const Result<Metrics> &metrics, bool) {
             if (metrics)
-                Q_EMIT metricsLoaded(diagnosticRows(*metrics, context.clockOffset, SystemClock().now()));
+                Q_EMIT metricsLoaded(
+                    invalidRecordRows(metrics->second) +
+                    diagnosticRows(metrics->first, context.clockOffset, SystemClock().now()));
             else
                 Q_EMIT failed(metrics.error());
         });
@@ -72,8 +87,8 @@ void Diagnostics::verify()
 {
     m_verifyQueue.run(
         [path = m_databasePath](JobPromise &) -> Result<IntegrityReport> {
-            TRY_ASSIGN(const auto connection, Connection::open(path));
-            return checkIntegrity(*connection);
+            TRY_ASSIGN(const auto connection, openDatabase(path, daybookSchema()));
+            return checkIntegrity(*connection, daybookSchema());
         },
         [this](const Result<IntegrityReport> &report, bool) {
             if (!report) {
@@ -90,9 +105,10 @@ void Diagnostics::saveReport(const Context &context, const QString &path)
 {
     m_reportQueue.run(
         [databasePath = m_databasePath, context, path](JobPromise &) -> Result<void> {
-            TRY_ASSIGN(const auto connection, Connection::open(databasePath));
-            TRY_ASSIGN(const auto text,
-                       supportReport(*connection, context.account, context.clockOffset, SystemClock().now()));
+            TRY_ASSIGN(const auto connection, openDatabase(databasePath, daybookSchema()));
+            TRY_ASSIGN(const auto invalidRecords, loadInvalidRecords(databasePath, context.account));
+            TRY_ASSIGN(const auto text, supportReport(*connection, context.account, invalidRecords,
+                                                      context.clockOffset, SystemClock().now()));
             return writeReportFile(path, text);
         },
         [this, path](const Result<void> &result, bool) {

@@ -27,7 +27,7 @@ void ImportExportJob::startImport(AccountId account, const ImportRequest &reques
             if (isPreview && isCanceled)
                 return;
             if (!isPreview)
-                Q_EMIT entriesChanged();
+                Q_EMIT recordsChanged();
             ImportReport notStarted;
             notStarted.isWriteRequested = true;
             Q_EMIT imported(report ? *report : notStarted);
@@ -35,7 +35,7 @@ void ImportExportJob::startImport(AccountId account, const ImportRequest &reques
         [this, throttle = ReloadThrottle()](const JobProgress &progress) mutable {
             Q_EMIT importProgressed(progress.count, progress.fraction);
             if (throttle.tryAcquire())
-                Q_EMIT entriesChanged();
+                Q_EMIT recordsChanged();
         });
 }
 

@@ -33,7 +33,7 @@ Q_SIGNALS:
     /// \p fraction is the part of the file that has been read, from 0 to 1.
     void importProgressed(qint64 added, double fraction);
     /// Emitted at most twice a second during an import, and once at its end.
-    void entriesChanged();
+    void recordsChanged();
     void imported(const daybook::ImportReport &report);
     void exportProgressed(qint64 count);
     void exported(qint64 count, const QString &path);

@@ -1,7 +1,8 @@
 #include "app/jobs/trendloader.h"
 
+#include "models/store/daybookschema.h"
 #include "models/store/trendquery.h"
-#include "sync/sql/connection.h"
+#include "sync/store/database.h"
 
 #include <QElapsedTimer>
 
@@ -65,7 +66,7 @@ void TrendLoader::restart()
          range = *m_range](JobPromise &promise) -> Result<TimedTrend> {
             QElapsedTimer timer;
             timer.start();
-            TRY_ASSIGN(const auto connection, Connection::open(path));
+            TRY_ASSIGN(const auto connection, openDatabase(path, daybookSchema()));
             TRY_ASSIGN(auto trend,
                        readTrend(*connection, account, range, [&promise] { return !promise.isCanceled(); }));
             return TimedTrend{std::move(trend), Milliseconds(timer.elapsed())};

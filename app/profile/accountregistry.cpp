@@ -3,10 +3,11 @@
 #include "app/io/exporter.h"
 #include "app/profile/accountselector.h"
 #include "app/profile/profilepaths.h"
-#include "sync/sql/connection.h"
+#include "models/store/daybookschema.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/accountrepository.h"
 #include "sync/store/accounttransfer.h"
+#include "sync/store/database.h"
 #include "sync/store/secureerase.h"
 #include "sync/testhooks/failpoint.h"
 
@@ -23,20 +24,20 @@ constexpr unsigned long batchPauseMs = 10;
 
 Result<Account> currentAccount(const ProfilePaths &paths)
 {
-    TRY_ASSIGN(const auto connection, Connection::open(paths.databasePath()));
+    TRY_ASSIGN(const auto connection, openDatabase(paths.databasePath(), daybookSchema()));
     return AccountRepository(*connection).current();
 }
 
 Result<QList<Account>> serverAccounts(const ProfilePaths &paths)
 {
-    TRY_ASSIGN(const auto connection, Connection::open(paths.databasePath()));
+    TRY_ASSIGN(const auto connection, openDatabase(paths.databasePath(), daybookSchema()));
     return AccountRepository(*connection).serverAccounts();
 }
 
 Result<Account> setCurrentAccount(const ProfilePaths &paths, const Account &account)
 {
     failpoint(Failpoint::SessionStored);
-    TRY_ASSIGN(const auto connection, Connection::open(paths.databasePath()));
+    TRY_ASSIGN(const auto connection, openDatabase(paths.databasePath(), daybookSchema()));
     return runInTransaction(*connection, [&](Transaction &transaction) {
         return AccountRepository(*connection).signIn(transaction, account);
     });
@@ -44,7 +45,7 @@ Result<Account> setCurrentAccount(const ProfilePaths &paths, const Account &acco
 
 Result<Account> markSignedOut(const ProfilePaths &paths, AccountId id)
 {
-    TRY_ASSIGN(const auto connection, Connection::open(paths.databasePath()));
+    TRY_ASSIGN(const auto connection, openDatabase(paths.databasePath(), daybookSchema()));
     AccountRepository accounts(*connection);
     const auto signedOut = runInTransaction(
         *connection, [&](Transaction &transaction) { return accounts.signOut(transaction, id); });
@@ -55,7 +56,7 @@ Result<Account> markSignedOut(const ProfilePaths &paths, AccountId id)
 
 Result<void> clearPendingRevocation(const ProfilePaths &paths, AccountId id)
 {
-    TRY_ASSIGN(const auto connection, Connection::open(paths.databasePath()));
+    TRY_ASSIGN(const auto connection, openDatabase(paths.databasePath(), daybookSchema()));
     return runInTransaction(*connection, [&](Transaction &transaction) {
         return AccountRepository(*connection).clearPendingRevocation(transaction, id);
     });
@@ -63,59 +64,47 @@ Result<void> clearPendingRevocation(const ProfilePaths &paths, AccountId id)
 
 Result<QList<Account>> accountsWithPendingSignOut(const ProfilePaths &paths)
 {
-    TRY_ASSIGN(const auto connection, Connection::open(paths.databasePath()));
+    TRY_ASSIGN(const auto connection, openDatabase(paths.databasePath(), daybookSchema()));
     return AccountRepository(*connection).pendingRevocations();
 }
 
 Result<ProfileSummary> profileSummary(const ProfilePaths &paths)
 {
-    TRY_ASSIGN(const auto connection, Connection::open(paths.databasePath()));
+    TRY_ASSIGN(const auto connection, openDatabase(paths.databasePath(), daybookSchema()));
     const AccountRepository accounts(*connection);
     TRY_ASSIGN(const auto knownAccounts, accounts.serverAccounts());
     TRY_ASSIGN(auto unsyncedAccounts, accounts.unsyncedSummaries());
     for (UnsyncedAccountSummary &summary : unsyncedAccounts)
         summary.exportCommand = cliCommandLine(paths, QStringLiteral("export entries.csv"),
                                                selectorFor(summary.account, knownAccounts));
-    TRY_ASSIGN(const auto localEntryCount, accounts.transferableEntryCount());
+    TRY_ASSIGN(const auto localEntryCount, accounts.transferableRecordCount(daybookSchema()));
     TRY_ASSIGN(const auto lastAccount, accounts.lastSignedIn());
     return ProfileSummary{unsyncedAccounts, localEntryCount, lastAccount};
 }
 
-Result<QList<Entry>> exportUnsynced(const ProfilePaths &paths, AccountId id, const QString &exportPath,
-                                    ExistingFile existing)
+Result<QList<Record>> exportUnsynced(const ProfilePaths &paths, AccountId id, const QString &exportPath,
+                                     ExistingFile existing)
 {
     SystemClock clock;
     SystemRandom random;
-    TRY_ASSIGN(const auto erase, SecureErase::open(paths.databasePath(), id, clock, random));
-    TRY_ASSIGN(const auto unsynced, erase->unsyncedEntries());
-    if (!exportPath.isEmpty())
-        TRY(writeEntries(exportPath, unsynced, existing));
+    TRY_ASSIGN(const auto erase, SecureErase::open(paths.databasePath(), daybookSchema(), id, clock, random));
+    TRY_ASSIGN(auto unsynced, erase->unsyncedRecords());
+    if (exportPath.isEmpty())
+        return unsynced;
+    // The file holds only entries. Other records must not be discarded as if they had been exported.
+    unsynced.removeIf([](const Record &record) { return record.collection.name != entryCollection().name; });
+    TRY(writeEntries(exportPath, unsynced, existing));
     return unsynced;
 }
 
-Result<void> discardUnsynced(const ProfilePaths &paths, AccountId id, const QList<Entry> &unsynced,
+Result<void> discardUnsynced(const ProfilePaths &paths, AccountId id, const QList<Record> &unsynced,
                              bool isExported)
 {
     SystemClock clock;
     SystemRandom random;
-    TRY_ASSIGN(const auto erase, SecureErase::open(paths.databasePath(), id, clock, random));
+    TRY_ASSIGN(const auto erase, SecureErase::open(paths.databasePath(), daybookSchema(), id, clock, random));
     const auto policy = isExported ? SecureErase::InFlightPolicy::Keep : SecureErase::InFlightPolicy::Cancel;
     TRY(erase->discard(unsynced, policy));
-    return {};
-}
-
-Result<void> purgeSearchIndex(const ProfilePaths &paths, const std::function<bool()> &shouldContinue)
-{
-    SystemClock clock;
-    SystemRandom random;
-    TRY_ASSIGN(const auto current, currentAccount(paths));
-    TRY_ASSIGN(const auto erase, SecureErase::open(paths.databasePath(), current.id, clock, random));
-    while (shouldContinue()) {
-        TRY_ASSIGN(const bool hasPurged, erase->purgeSearchIndex());
-        if (!hasPurged)
-            break;
-        QThread::msleep(batchPauseMs);
-    }
     return {};
 }
 
@@ -124,7 +113,8 @@ Result<qint64> moveLocalEntries(const ProfilePaths &paths, AccountId id,
 {
     SystemClock clock;
     SystemRandom random;
-    TRY_ASSIGN(const auto transfer, AccountTransfer::open(paths.databasePath(), id, clock, random));
+    TRY_ASSIGN(const auto transfer,
+               AccountTransfer::open(paths.databasePath(), daybookSchema(), id, clock, random));
     for (qint64 adopted = 0;;) {
         TRY_ASSIGN(const auto batchSize, transfer->transferBatch());
         adopted += batchSize;

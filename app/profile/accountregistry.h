@@ -41,19 +41,16 @@ struct ProfileSummary
 };
 Result<ProfileSummary> profileSummary(const ProfilePaths &paths);
 
-/// Returns the unsynced entries of account \p id after writing them to \p exportPath. Writes no file if the
-/// path is empty.
-Result<QList<Entry>> exportUnsynced(const ProfilePaths &paths, AccountId id, const QString &exportPath,
-                                    ExistingFile existing);
-/// Discards the changes to the entries in \p unsynced.
+/// Returns the unsynced records of account \p id. If \p exportPath is not empty, returns only the entries and
+/// writes them to that file.
+Result<QList<Record>> exportUnsynced(const ProfilePaths &paths, AccountId id, const QString &exportPath,
+                                     ExistingFile existing);
+/// Discards the changes to the records in \p unsynced.
 ///
 /// If \p isExported is true, operations that may have reached the server stay queued until the account signs
 /// in again.
-Result<void> discardUnsynced(const ProfilePaths &paths, AccountId id, const QList<Entry> &unsynced,
+Result<void> discardUnsynced(const ProfilePaths &paths, AccountId id, const QList<Record> &unsynced,
                              bool isExported);
-/// Removes the text of discarded entries from the search index, in batches, while \p shouldContinue returns
-/// true. Also completes a purge that an earlier process left unfinished.
-Result<void> purgeSearchIndex(const ProfilePaths &paths, const std::function<bool()> &shouldContinue);
 /// Moves the entries of the local-only account, and of any deleted account that account \p id replaces, into
 /// account \p id. Works in batches until \p shouldContinue returns false.
 /// \returns the number of moved entries.

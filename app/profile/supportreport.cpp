@@ -1,6 +1,6 @@
 #include "app/profile/supportreport.h"
 
-#include "models/entry/entry.h"
+#include "models/store/daybookschema.h"
 #include "sync/core/text.h"
 #include "sync/queue/queuemetrics.h"
 #include "sync/store/integrity/databaseinfo.h"
@@ -14,6 +14,8 @@
 namespace daybook {
 
 namespace {
+
+constexpr qsizetype maxReportedInvalidRecords = 100;
 
 /// Writes metric families in the Prometheus text exposition format.
 class PrometheusWriter
@@ -79,7 +81,7 @@ QString formatIntegrityReport(const IntegrityReport &report)
 {
     QString text =
         QStringLiteral("all accounts: entries: %1, operations: %2, attempts: %3, violations: %4\n")
-            .arg(report.entries)
+            .arg(report.records)
             .arg(report.operations)
             .arg(report.attempts)
             .arg(std::accumulate(report.violationCounts.begin(), report.violationCounts.end(), qint64(0)));
@@ -120,11 +122,12 @@ QString prometheusText(const QueueMetrics &metrics, std::optional<Milliseconds> 
 }
 
 Result<QString> supportReport(Connection &connection, AccountId account,
+                              const QList<InvalidRecord> &invalidRecords,
                               std::optional<Milliseconds> clockOffset, Instant now)
 {
     TRY_ASSIGN(const auto info, readDatabaseInfo(connection, account));
     TRY_ASSIGN(const auto metrics, queueMetrics(connection, account, now));
-    TRY_ASSIGN(const auto integrity, checkIntegrity(connection));
+    TRY_ASSIGN(const auto integrity, checkIntegrity(connection, daybookSchema()));
     QString text =
         QStringLiteral("Daybook support report. It contains no values, notes, names or addresses.\n\n");
     text += formatSystemInfo(info, now);
@@ -132,6 +135,12 @@ Result<QString> supportReport(Connection &connection, AccountId account,
     text += QStringLiteral("\nRecent attempts, newest first\n");
     for (const Attempt &attempt : info.lastAttempts)
         text += formatReportAttempt(attempt);
+    text += QStringLiteral("\nInvalid records on the server: %1\n").arg(invalidRecords.size());
+    for (const InvalidRecord &record : invalidRecords.mid(0, maxReportedInvalidRecords))
+        text += toSingleLine(QStringLiteral("  %1 %2, version %3: %4")
+                                 .arg(record.collection, record.id.toString(),
+                                      QString::number(record.version), record.detail)) +
+                u'\n';
     text += QStringLiteral("\nIntegrity check\n") + formatIntegrityReport(integrity);
     return text;
 }

@@ -3,6 +3,7 @@
 #include "sync/core/clock.h"
 #include "sync/core/ids.h"
 #include "sync/core/result.h"
+#include "sync/record/record.h"
 
 #include <optional>
 
@@ -19,8 +20,10 @@ QString prometheusText(const QueueMetrics &metrics, std::optional<Milliseconds> 
 /// Returns a diagnostic report on the database and on the queue of \p account, for use in a support request.
 ///
 /// The report is always in English. It contains no values, notes, categories, names, hosts, tokens or paths.
-/// It includes an integrity check, which reads the whole database.
+/// It includes an integrity check, which reads the whole database. \p invalidRecords is the result of
+/// RecordStore::invalidRecords().
 Result<QString> supportReport(Connection &connection, AccountId account,
+                              const QList<InvalidRecord> &invalidRecords,
                               std::optional<Milliseconds> clockOffset, Instant now);
 
 } // namespace daybook

@@ -1,7 +1,7 @@
 # The command line is a library so that tests can link it.
 add_library(daybook_server_options STATIC serveroptions.cpp serveroptions.h ../platform/compacthelpformatter.h)
 target_link_libraries(daybook_server_options
-  PUBLIC daybook_server_http daybook_server_core
+  PUBLIC daybook_entry daybook_server_http daybook_server_core
   PRIVATE CLI11::CLI11)
 
 add_executable(daybook-server main.cpp ../platform/passwordprompt.cpp ../platform/passwordprompt.h)

@@ -97,8 +97,9 @@ int serve(const ServerOptions &options, const Clock &clock)
         return fail(GeneralFailure, service.error());
 
     Metrics &metrics = (*service)->metrics();
-    const auto handle = [&service, &metrics](const ServerRequest &request, ResponseCallback respond) {
-        (*service)->handle(request, withAccessLog(request, metrics, std::move(respond)));
+    const auto handle = [&](const ServerRequest &request, ResponseCallback respond) {
+        (*service)->handle(request,
+                           withAccessLog(options.service.schema, request, metrics, std::move(respond)));
     };
     const auto server = HttpServer::listen(withMonitoring(options.http, metrics), handle);
     if (!server)
@@ -196,9 +197,10 @@ int runMaintenance(const ServerOptions &options, const Clock &clock)
     return report((*service)->beginEpoch(), "Recorded the restore. Clients will download all entries again.");
 }
 
-int checkDatabase(const QString &location)
+int checkDatabase(const ServiceOptions &options)
 {
-    const auto violations = checkIntegrity(location);
+    const QString &location = options.databaseLocation;
+    const auto violations = checkIntegrity(location, options.schema);
     if (!violations)
         return fail(GeneralFailure, withDatabaseName(violations.error(), location));
     for (const QString &violation : *violations)
@@ -211,7 +213,7 @@ int checkDatabase(const QString &location)
 int main(int argc, char *argv[])
 {
     checkStandardOutputAtExit("daybook-server");
-    const QCoreApplication application(argc, argv); // required to load the SQL driver plugins
+    const QCoreApplication application(argc, argv);
     const auto options =
         parseServerOptions(QCoreApplication::arguments(), QProcessEnvironment::systemEnvironment());
     if (!options)
@@ -226,7 +228,7 @@ int main(int argc, char *argv[])
     case ServerOptions::Command::AddWebhook:
     case ServerOptions::Command::ListWebhooks:
     case ServerOptions::Command::RemoveWebhook: return manageWebhooks(*options, clock);
-    case ServerOptions::Command::Check: return checkDatabase(options->service.databaseLocation);
+    case ServerOptions::Command::Check: return checkDatabase(options->service);
     case ServerOptions::Command::Purge:
     case ServerOptions::Command::BeginEpoch: return runMaintenance(*options, clock);
     case ServerOptions::Command::ShowHelp: std::fputs(qPrintable(options->helpText), stdout); return Success;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/entry/entry.h"
 #include "sync/core/result.h"
 #include "sync/server/http/httpserver.h"
 #include "sync/server/service.h"
@@ -8,6 +9,14 @@
 #include <QStringList>
 
 namespace daybook::server {
+
+/// Returns the default settings of the service, which validates entries and serves them at `/v1/entries`.
+inline ServiceOptions defaultServiceOptions()
+{
+    ServiceOptions options;
+    options.schema = {{entryCollection()}};
+    return options;
+}
 
 /// The command and settings for one run of daybook-server.
 struct ServerOptions
@@ -28,7 +37,7 @@ struct ServerOptions
     };
 
     Command command = Command::ShowHelp;
-    ServiceOptions service;
+    ServiceOptions service = defaultServiceOptions();
     HttpOptions http = {.port = 8640};
     bool allowPlainHttp = false;
     QString logLevel = QStringLiteral("warning"); ///< see installJsonLogger()

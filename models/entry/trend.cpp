@@ -14,18 +14,19 @@ void M4Downsampler::add(const TrendPoint &point)
 {
     if (++m_trend.count <= 4 * bucketCount)
         m_allPoints.append(point);
+    const std::pair numbered(m_trend.count, point);
     auto &[first, lowest, highest, last] = m_bucketPoints;
     if (const qint64 bucket = (point.recordedAt.instant - m_first) / m_bucketLength; bucket != m_bucket) {
         flushBucket();
         m_bucket = bucket;
-        m_bucketPoints.fill(point);
+        m_bucketPoints.fill(numbered);
         return;
     }
-    last = point;
-    if (point.value.thousandths() < lowest.value.thousandths())
-        lowest = point;
-    if (point.value.thousandths() > highest.value.thousandths())
-        highest = point;
+    last = numbered;
+    if (point.value.thousandths() < lowest.second.value.thousandths())
+        lowest = numbered;
+    if (point.value.thousandths() > highest.second.value.thousandths())
+        highest = numbered;
 }
 
 void M4Downsampler::flushBucket()
@@ -33,9 +34,10 @@ void M4Downsampler::flushBucket()
     if (m_bucket < 0)
         return;
     std::sort(m_bucketPoints.begin(), m_bucketPoints.end(),
-              [](const TrendPoint &a, const TrendPoint &b) { return comesBefore(b.key, a.key); });
+              [](const auto &a, const auto &b) { return a.first < b.first; });
     const auto end = std::unique(m_bucketPoints.begin(), m_bucketPoints.end());
-    std::copy(m_bucketPoints.begin(), end, std::back_inserter(m_trend.points));
+    for (auto point = m_bucketPoints.begin(); point != end; ++point)
+        m_trend.points.append(point->second);
 }
 
 Trend M4Downsampler::finish()

@@ -1,15 +1,15 @@
 #pragma once
 
-#include "models/entry/entrysource.h"
+#include "models/entry/entry.h"
 
 #include <array>
 
 namespace daybook {
 
-/// One data point of a chart. The key identifies its entry.
+/// One data point of a chart.
 struct TrendPoint
 {
-    EntryKey key;
+    RecordId id; ///< the entry
     OffsetDateTime recordedAt;
     Decimal value;
 
@@ -56,8 +56,9 @@ private:
     Instant m_first;
     Milliseconds m_bucketLength;
     qint64 m_bucket = -1;
-    std::array<TrendPoint, 4> m_bucketPoints; ///< first, minimum, maximum, last
-    QList<TrendPoint> m_allPoints;            ///< used if no downsampling is needed
+    /// The first, minimum, maximum and last point, each with its position in the series.
+    std::array<std::pair<qint64, TrendPoint>, 4> m_bucketPoints;
+    QList<TrendPoint> m_allPoints; ///< used if no downsampling is needed
     Trend m_trend;
 };
 

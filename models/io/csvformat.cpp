@@ -1,6 +1,8 @@
 #include "models/io/csvformat.h"
 
+#include "models/entry/fieldtext.h"
 #include "models/io/csvreader.h"
+#include "sync/core/text.h"
 
 namespace daybook {
 
@@ -74,6 +76,12 @@ std::optional<QString> normalizeNumber(QStringView text, QChar decimalPoint)
     return digits > 0 && isLastGroupValid ? std::optional(normalized) : std::nullopt;
 }
 
+QString toCsvCell(const FieldValue &value, const QLocale &locale)
+{
+    const QString text = formatFieldValue(value, locale);
+    return hasType(value, FieldType::Text) ? escapeFormula(text) : text;
+}
+
 std::variant<EntryFields, InvalidRow> readCsvEntry(const CsvRow &row, const CsvFormat &format,
                                                    std::optional<Instant> previous)
 {
@@ -102,13 +110,25 @@ std::variant<EntryFields, InvalidRow> readCsvEntry(const CsvRow &row, const CsvF
 
     const bool hasCategory = format.columnIndex(ColumnRole::Category) != noColumn;
     const QString category = hasCategory ? unescapeFormula(cell(ColumnRole::Category)) : format.category;
-    const EntryFields fields{
-        *value, *recordedAt,
-        removeUnstorableCharacters(format.isDaybookExport ? category : category.trimmed()),
-        removeUnstorableCharacters(unescapeFormula(cell(ColumnRole::Note)))};
-    if (const auto checked = checkFields(fields); !checked)
-        return invalidRow(row, ErrorKind::InvalidText, fields.note);
-    return fields;
+    Fields fields =
+        EntryFields{*value, *recordedAt,
+                    removeUnstorableCharacters(format.isDaybookExport ? category : category.trimmed()),
+                    removeUnstorableCharacters(unescapeFormula(cell(ColumnRole::Note)))};
+    for (const FieldSpec &field : entryCollection().fields) {
+        if (const auto checked = field.check(fields.value(field.name)); !checked)
+            return invalidRow(row, checked.error().kind, formatFieldValue(fields.value(field.name)));
+    }
+    for (const FieldSpec &field : additionalEntryFields()) {
+        QString text = row.cells.value(format.additionalColumns.value(field.name, noColumn));
+        text = removeUnstorableCharacters(unescapeFormula(format.isDaybookExport ? text : text.trimmed()));
+        if (field.type == FieldType::Decimal)
+            text = normalizeNumber(text, *format.decimalPoint).value_or(text);
+        const auto parsed = parseFieldValue(field, text);
+        if (!parsed)
+            return invalidRow(row, parsed.error().kind, text);
+        fields.set(field.name, *parsed);
+    }
+    return EntryFields::from(fields);
 }
 
 } // namespace daybook

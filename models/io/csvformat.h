@@ -39,6 +39,9 @@ struct CsvFormat
     QString category;                   ///< used for all entries if there is no category column
     std::optional<qint64> headerLine{}; ///< 0 if there is no header; earlier lines are skipped
     bool isDaybookExport = false;       ///< if true, whitespace around categories is preserved
+    /// The zero-based index or noColumn for additionalEntryFields(), by field name. A field that is not
+    /// listed is detected by its column name.
+    QMap<QString, int> additionalColumns{};
 
     std::optional<int> &column(ColumnRole role) { return columns[static_cast<size_t>(role)]; }
     int columnIndex(ColumnRole role) const { return columns[static_cast<size_t>(role)].value_or(noColumn); }
@@ -73,6 +76,9 @@ struct InvalidRow
 /// Converts \p text, which may contain group separators and a currency sign, to the form `-1234.5`.
 /// \returns no value if \p text is not a number with the given \p decimalPoint.
 std::optional<QString> normalizeNumber(QStringView text, QChar decimalPoint);
+
+/// Formats \p value for a cell. Escapes text that a spreadsheet would run as a formula.
+QString toCsvCell(const FieldValue &value, const QLocale &locale = QLocale::c());
 
 /// Converts \p row to entry fields. \p format must be complete.
 ///

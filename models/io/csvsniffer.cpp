@@ -1,5 +1,6 @@
 #include "models/io/csvsniffer.h"
 
+#include "models/entry/fieldtext.h"
 #include "models/io/csvreader.h"
 
 #include <algorithm>
@@ -69,6 +70,13 @@ bool isNumberCell(const QString &cell)
 
 bool isDateCell(const QString &cell) { return ParsedDateTime::parse(cell).has_value(); }
 
+bool isAssignedColumn(const CsvFormat &format, int column)
+{
+    return std::find(format.columns.begin(), format.columns.end(), column) != format.columns.end() ||
+           std::find(format.additionalColumns.begin(), format.additionalColumns.end(), column) !=
+               format.additionalColumns.end();
+}
+
 qsizetype nonEmptyCellCount(const QStringList &cells) { return cells.size() - cells.count(QString()); }
 
 } // namespace
@@ -106,7 +114,7 @@ void CsvSniffer::addRow(const CsvRow &row)
 void CsvSniffer::addCell(Column &column, const QString &cell) const
 {
     ++column.nonEmptyCount;
-    column.hasLongText |= cell.size() > maximumCategoryCodePoints;
+    column.maxLength = std::max(column.maxLength, cell.size());
     if (!hasDigit(cell))
         return;
     const auto numbers = parseNumberCandidates(cell);
@@ -134,7 +142,8 @@ bool CsvSniffer::Column::matchesRole(ColumnRole role) const
     case ColumnRole::Value: return isNumber && !isDate;
     case ColumnRole::Time: return isDate;
     case ColumnRole::TimeOfDay: return isAtLeastHalf(timeOfDayCount);
-    case ColumnRole::Category: return nonEmptyCount > 0 && !isNumber && !isDate && !hasLongText;
+    case ColumnRole::Category:
+        return nonEmptyCount > 0 && !isNumber && !isDate && maxLength <= maximumCategoryCodePoints;
     case ColumnRole::Note: return nonEmptyCount > 0 && !isNumber && !isDate && !isAtLeastHalf(timeOfDayCount);
     case ColumnRole::Change: break;
     }
@@ -146,7 +155,7 @@ int CsvSniffer::findColumn(ColumnRole role, const CsvFormat &assigned) const
     const bool isText = role >= ColumnRole::Category; // A matching header is sufficient for text columns.
     int firstMatch = noColumn;
     for (int i = 0; i < m_columns.size(); ++i) {
-        if (std::find(assigned.columns.begin(), assigned.columns.end(), i) != assigned.columns.end())
+        if (isAssignedColumn(assigned, i))
             continue;
         const bool matches = m_columns[i].matchesRole(role);
         if (isColumnNameForRole(role, m_columnNames.value(i)) && (matches || isText))
@@ -182,8 +191,25 @@ int CsvSniffer::requiredColumnsFound() const
            (findColumn(ColumnRole::Time, {}) == noColumn ? 0 : 1);
 }
 
+/// Assigns the columns that have the name or the title of an additional field. In a file from another
+/// application, a column with longer text than the field allows is not assigned, so it can become the note.
+void CsvSniffer::findAdditionalColumns(CsvFormat &format) const
+{
+    for (const FieldSpec &field : additionalEntryFields()) {
+        const QStringList names = {field.name, fieldTitle(field.name)};
+        for (int i = 0; i < m_columns.size() && !format.additionalColumns.contains(field.name); ++i) {
+            if (names.contains(m_columnNames.value(i).trimmed(), Qt::CaseInsensitive) &&
+                !isAssignedColumn(format, i) &&
+                (format.isDaybookExport || m_columns[i].maxLength <= field.maximumCodePoints))
+                format.additionalColumns[field.name] = i;
+        }
+    }
+}
+
 CsvFormat CsvSniffer::completeFormat(CsvFormat format) const
 {
+    format.isDaybookExport = m_columnNames.contains(exportTimeColumnName);
+    findAdditionalColumns(format);
     for (const ColumnRole role : {ColumnRole::Time, ColumnRole::TimeOfDay, ColumnRole::Value,
                                   ColumnRole::Change, ColumnRole::Category, ColumnRole::Note}) {
         if (format.column(role))
@@ -195,7 +221,6 @@ CsvFormat CsvSniffer::completeFormat(CsvFormat format) const
         format.column(role) =
             role != ColumnRole::Value || isUnambiguousValueColumn(detected, format) ? detected : noColumn;
     }
-    format.isDaybookExport = m_columnNames.contains(exportTimeColumnName);
     const Column valueColumn = m_columns.value(format.columnIndex(ColumnRole::Value));
     // Detect the decimal point even in a Daybook export, because a spreadsheet may have rewritten the file.
     if (const auto best = valueColumn.numbers.best(); best && !format.decimalPoint)

@@ -70,7 +70,7 @@ private:
         qint64 dateTimeCount = 0; ///< excludes midnight, which databases append to plain dates
         FormatCandidates<QString, 2> numbers;
         FormatCandidates<QDate, 3> dates;
-        bool hasLongText = false; ///< some cell is too long for a category
+        qsizetype maxLength = 0; ///< of the longest cell, in UTF-16 code units
 
         bool matchesRole(ColumnRole role) const;
     };
@@ -78,6 +78,7 @@ private:
     bool isHeaderRow(const CsvRow &row) const;
     void addCell(Column &column, const QString &cell) const;
     int findColumn(ColumnRole role, const CsvFormat &assigned) const;
+    void findAdditionalColumns(CsvFormat &format) const;
     bool isUnambiguousValueColumn(int valueColumn, const CsvFormat &assigned) const;
 
     QStringList m_columnNames;

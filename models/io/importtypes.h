@@ -31,7 +31,7 @@ struct ImportReport
     qint64 invalid = 0;
     QList<InvalidRow> invalidRows; ///< the first few invalid rows
     QList<EntryFields> preview;    ///< the first few parsed entries
-    QList<EntryChange> changes;    ///< for undo; see ImportWriter::undoableChanges()
+    QList<RecordChange> changes;   ///< for undo; see ImportWriter::undoableChanges()
     std::optional<Error> error;    ///< the error that stopped the import; earlier entries remain imported
 
     qint64 importedCount() const { return added + changed; }

@@ -24,7 +24,7 @@ void AttemptModel::setOperations(const QList<OperationDetails> &operations)
     target.reserve(operations.size());
     std::transform(operations.crbegin(), operations.crend(), std::back_inserter(target), newestFirst);
     const bool isSameEntry = !target.isEmpty() && !m_operations.isEmpty() &&
-                             target.first().operation.entryId == m_operations.first().operation.entryId;
+                             target.first().operation.recordId == m_operations.first().operation.recordId;
     if (!isSameEntry) {
         beginResetModel();
         m_operations = target;

@@ -47,12 +47,17 @@ QString timeFormat(const QLocale &locale)
     return format;
 }
 
-QString dateTimeFormat(const QLocale &locale)
+QString dateFormat(const QLocale &locale)
 {
     QString date = locale.dateFormat(QLocale::ShortFormat);
     if (!date.contains(QLatin1String("yyyy")))
         date.replace(QLatin1String("yy"), QLatin1String("yyyy"));
-    return date + QLatin1Char(' ') + timeFormat(locale);
+    return date;
+}
+
+QString dateTimeFormat(const QLocale &locale)
+{
+    return dateFormat(locale) + QLatin1Char(' ') + timeFormat(locale);
 }
 
 QString dateTimeText(const OffsetDateTime &recordedAt, const QLocale &locale)

@@ -2,9 +2,8 @@
 
 #include "models/items/datetimeformat.h"
 #include "models/items/entrycolumns.h"
-#include "models/items/rowdiff.h"
 
-#include <QSet>
+#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <utility>
@@ -15,395 +14,359 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// The delay between detecting a stale cache and recounting.
-constexpr Milliseconds recountDelay = 100ms;
-constexpr Milliseconds refreshDelay = 50ms;
-/// The number of changed entries read per event loop iteration. Keeps the UI responsive.
-constexpr int changeBatchSize = 256;
-/// Changes up to this size, such as a user edit or one acknowledged batch, are applied synchronously.
-constexpr int maxImmediateChanges = 64;
-/// If the size of a cached range is wrong by more rows than this, the range is replaced instead of compared
-/// row by row.
-constexpr int maxReconciledRows = 512;
+/// The minimum time between two scans that changes cause. It also keeps the first scan from competing with
+/// the first paint.
+constexpr Milliseconds minScanDelay = 50ms;
+constexpr Milliseconds scanRetryDelay = 1s;
+
+/// Returns how many rows can be updated individually without stalling the GUI thread. Each update takes time
+/// proportional to \p rowCount, both in the model and in the view.
+qsizetype maxImmediateChanges(qsizetype rowCount)
+{
+    return std::clamp<qsizetype>(2'000'000 / (rowCount + 1), 1, 64);
+}
 
 } // namespace
 
 EntryTableModel::EntryTableModel(const EntrySource &source, const Clock &clock, QObject *parent)
     : QAbstractTableModel(parent),
       m_source(source),
-      m_counter(new RowCounter(source, m_cache, this)),
-      m_changeTimer(new QTimer(this)),
-      m_refreshTimer(new QTimer(this)),
-      m_dateWatcher(new DateWatcher(clock, this))
+      m_dateWatcher(clock)
 {
-    connect(m_counter, &RowCounter::rowsFound, this, &EntryTableModel::appendRows);
-    connect(m_counter, &RowCounter::countMismatch, this, &EntryTableModel::handleCountMismatch);
-    connect(m_counter, &RowCounter::finished, this, &EntryTableModel::handleCountFinished);
-    connect(m_counter, &RowCounter::failed, this, &EntryTableModel::readFailed);
-    m_changeTimer->setSingleShot(true);
-    m_changeTimer->setInterval(0);
-    connect(m_changeTimer, &QTimer::timeout, this, &EntryTableModel::applyNextBatch);
-    m_refreshTimer->setSingleShot(true);
-    m_refreshTimer->setInterval(refreshDelay);
-    connect(m_refreshTimer, &QTimer::timeout, this, &EntryTableModel::reload);
-    connect(m_dateWatcher, &DateWatcher::dateChanged, this, &EntryTableModel::refreshDayLabels);
-    resetFromSource();
+    m_scanDelay.setSingleShot(true);
+    connect(&m_scanDelay, &QTimer::timeout, this, &EntryTableModel::startScan);
+    connect(&m_scan, &QFutureWatcherBase::finished, this, &EntryTableModel::finishScan);
+    connect(&m_dateWatcher, &DateWatcher::dateChanged, this, [this] {
+        if (rowCount() > 0)
+            Q_EMIT dataChanged(index(0, Day), index(rowCount() - 1, Day));
+    });
+
+    if (const auto firstPage = m_source.entryIds(m_filter, m_order, pageSize))
+        m_ids = *firstPage;
+    else
+        reportError(firstPage.error());
+    m_needsScan = m_ids.size() == pageSize;
+    // Start the delay from the event loop, so that the scan does not compete with building the window.
+    QTimer::singleShot(0, this, [this] {
+        if (m_needsScan)
+            scheduleScan();
+    });
 }
+
+EntryTableModel::~EntryTableModel() { m_scan.cancel(); }
 
 void EntryTableModel::setFilter(const EntryFilter &filter)
 {
-    if (filter == m_filter)
-        return;
-    m_filter = filter;
-    resetFromSource();
+    if (std::exchange(m_filter, filter) != filter)
+        restartScan();
 }
 
-void EntryTableModel::resetFromSource()
+void EntryTableModel::sort(int column, Qt::SortOrder direction)
 {
-    beginResetModel();
-    const auto firstPage = m_source.entriesAfter(m_filter, {}, EntryPageCache::pageSize);
-    m_seekKey.reset();
-    m_cache.reset(firstPage ? *firstPage : QList<Entry>());
-    m_counter->reset(m_filter);
-    m_pendingChanges.clear();
-    m_changeTimer->stop();
-    m_isStale = false;
-    m_countOnFirstAccess = m_cache.size() == EntryPageCache::pageSize;
-    endResetModel();
-    if (!firstPage) {
-        m_counter->restart(RowCounter::retryDelay);
-        reportError(firstPage.error());
-    }
+    const EntryOrder order = column < 0 ? EntryOrder() : EntryOrder{columnField(column), direction};
+    if (std::exchange(m_order, order) != order)
+        restartScan();
 }
 
 std::optional<Entry> EntryTableModel::entry(int row) const
 {
-    const Entry *cached = loadRow(row);
-    return cached ? std::optional(*cached) : std::nullopt;
+    if (row < 0 || row >= m_ids.size())
+        return {};
+    if (!m_cache.contains(m_ids[row]))
+        loadPage(row);
+    return *m_cache.object(m_ids[row]);
 }
 
-const Entry *EntryTableModel::loadRow(int row) const
+bool EntryTableModel::matchesFilter(const RecordId &id) const
 {
-    if (std::exchange(m_countOnFirstAccess, false))
-        m_counter->scheduleCount();
-    if (const Entry *cached = m_cache.find(row))
-        return cached;
-    if (m_isStale || row < 0 || row >= m_cache.size())
-        return nullptr;
-    const EntryPageCache::Gap gap = m_cache.gapAt(row);
-    const auto entries =
-        m_source.entriesAfter(m_filter, gap.above.last, gap.length, gap.first - gap.above.rowCount);
-    if (entries && m_cache.fill(gap, *entries))
-        return m_cache.find(row);
-    m_isStale = true;
-    m_counter->restart(entries ? recountDelay : RowCounter::retryDelay);
+    const auto stored = readEntry(id);
+    return stored && m_filter.matches(*stored);
+}
+
+/// Reads one entry without caching it.
+std::optional<Entry> EntryTableModel::readEntry(const RecordId &id) const
+{
+    const auto entries = m_source.entriesById({id});
     if (!entries)
         reportError(entries.error());
-    return nullptr;
+    return entries && !entries->isEmpty() ? std::optional(entries->first()) : std::nullopt;
 }
 
-/// Emits readFailed() from the event loop, because the view may be painting.
+void EntryTableModel::loadPage(int row) const
+{
+    QList<RecordId> ids = m_ids.mid(row - row % pageSize, pageSize);
+    ids.removeIf([this](const RecordId &id) { return m_cache.contains(id); });
+    for (const RecordId &id : ids)
+        m_cache.insert(id, new std::optional<Entry>);
+    const auto entries = m_source.entriesById(ids);
+    if (!entries) {
+        reportError(entries.error());
+        return;
+    }
+    for (const Entry &loadedEntry : *entries)
+        *m_cache.object(loadedEntry.id) = loadedEntry;
+    if (entries->size() < ids.size()) // An entry was deleted, and the change has not been reported yet.
+        const_cast<EntryTableModel *>(this)->refresh();
+}
+
+/// Emits readFailed() and schedules a retry. Does both from the event loop, because the view may be painting.
 void EntryTableModel::reportError(const Error &error) const
 {
     auto *self = const_cast<EntryTableModel *>(this);
-    QMetaObject::invokeMethod(
-        self, [self, error] { Q_EMIT self->readFailed(error); }, Qt::QueuedConnection);
-}
-
-std::optional<EntryKey> EntryTableModel::visibleKey(const ClientEntryId &id) const
-{
-    const auto visible = m_source.entriesById(m_filter, {id});
-    return visible && !visible->isEmpty() ? std::optional(keyOf(visible->first())) : std::nullopt;
-}
-
-void EntryTableModel::seek(const EntryKey &key)
-{
-    m_seekKey = key;
-    tryFinishSeek(false);
-    if (m_seekKey)
-        m_counter->scheduleCount();
-}
-
-void EntryTableModel::tryFinishSeek(bool isCountComplete)
-{
-    const auto row = m_seekKey ? rowForKey(*m_seekKey) : std::nullopt;
-    const auto candidate = row ? entry(*row) : std::nullopt;
-    const bool isFound = candidate && keyOf(*candidate) == m_seekKey;
-    if (!m_seekKey || (!isFound && !isCountComplete))
-        return;
-    m_seekKey.reset();
-    Q_EMIT seekFinished(isFound ? row : std::nullopt);
+    QTimer::singleShot(0, self, [self, error] {
+        if (error.kind != ErrorKind::StoreCorrupt) {
+            self->m_scanDelay.start(scanRetryDelay);
+            self->refresh();
+        }
+        Q_EMIT self->readFailed(error);
+    });
 }
 
 int EntryTableModel::rowCount(const QModelIndex &parent) const
 {
-    return parent.isValid() ? 0 : m_cache.size();
+    return parent.isValid() ? 0 : static_cast<int>(m_ids.size()) + m_blankRowCount;
 }
 
 int EntryTableModel::columnCount(const QModelIndex &parent) const
 {
-    return parent.isValid() ? 0 : ColumnCount;
+    return parent.isValid() ? 0 : entryColumnCount();
 }
 
 QVariant EntryTableModel::data(const QModelIndex &index, int role) const
 {
     if (!checkIndex(index, CheckIndexOption::IndexIsValid))
         return {};
-    const auto column = static_cast<Column>(index.column());
     if (role == Qt::TextAlignmentRole)
-        return QVariant(columnAlignment(column));
+        return QVariant(columnAlignment(index.column()));
+    if (role == DayStartRole)
+        return startsDay(index.row());
     const bool isText = role == Qt::DisplayRole || role == Qt::ToolTipRole || role == Qt::AccessibleTextRole;
-    if (!isText && (role < EntryRole || role > DayStartRole))
-        return {};
-    const Entry *entry = loadRow(index.row());
-    if (!entry)
+    const auto shown = isText || role >= EntryRole ? entry(index.row()) : std::nullopt;
+    if (!shown)
         return {};
     switch (role) {
-    case Qt::DisplayRole: return columnText(column, *entry, m_dateWatcher->today());
-    case EntryRole: return QVariant::fromValue(*entry);
-    case IdRole: return QVariant::fromValue(entry->id);
-    case KeyRole: return QVariant::fromValue(keyOf(*entry));
-    case SyncStatusRole: return QVariant::fromValue(entry->sync);
-    case DayStartRole: return startsDay(index.row());
-    default: return fullColumnText(column, *entry, m_dateWatcher->today());
+    case Qt::DisplayRole: return columnText(index.column(), *shown, m_dateWatcher.today());
+    case Qt::ToolTipRole:
+    case Qt::AccessibleTextRole: return fullColumnText(index.column(), *shown, m_dateWatcher.today());
+    case EntryRole: return QVariant::fromValue(*shown);
+    case IdRole: return QVariant::fromValue(shown->id);
+    case SyncStatusRole: return QVariant::fromValue(shown->sync);
+    default: return {};
     }
 }
 
-bool EntryTableModel::startsDay(int row) const
+QVariant EntryTableModel::startsDay(int row) const
 {
-    const std::optional<Entry> above = entry(row - 1);
-    const Entry *current = loadRow(row);
-    return current &&
-           (!above || recordedDay(above->fields.recordedAt) != recordedDay(current->fields.recordedAt));
+    const auto current = m_rowOrder.isByTime() ? entry(row) : std::nullopt;
+    if (!current)
+        return {};
+    const auto above = entry(row - 1);
+    return !above || recordedDay(above->fields.recordedAt) != recordedDay(current->fields.recordedAt);
 }
 
 QVariant EntryTableModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
-    if (orientation != Qt::Horizontal)
+    if (orientation != Qt::Horizontal || section < 0 || section >= entryColumnCount())
         return {};
-    const auto column = static_cast<Column>(section);
-    if (role == Qt::TextAlignmentRole)
-        return QVariant(columnAlignment(column));
-    return role == Qt::DisplayRole ? columnTitle(column) : QVariant();
-}
-
-void EntryTableModel::entriesChanged(const QList<ClientEntryId> &ids)
-{
-    if (ids.size() <= maxImmediateChanges) {
-        applyChanges(ids);
-        return;
-    }
-    m_pendingChanges += ids;
-    m_changeTimer->start();
-}
-
-void EntryTableModel::applyNextBatch()
-{
-    const QList<ClientEntryId> ids =
-        m_pendingChanges.first(std::min<qsizetype>(changeBatchSize, m_pendingChanges.size()));
-    m_pendingChanges.remove(0, ids.size());
-    if (!m_pendingChanges.isEmpty())
-        m_changeTimer->start();
-    applyChanges(ids);
-}
-
-void EntryTableModel::refresh()
-{
-    if (!m_refreshTimer->isActive())
-        m_refreshTimer->start();
-}
-
-void EntryTableModel::reload()
-{
-    const auto firstPage = m_source.entriesAfter(m_filter, {}, EntryPageCache::pageSize);
-    if (!firstPage) {
-        reportError(firstPage.error());
-        return;
-    }
-    QHash<ClientEntryId, int> ids = m_cache.rowsById();
-    for (const Entry &entry : *firstPage)
-        ids.insert(entry.id, 0);
-    entriesChanged(ids.keys());
-    m_counter->scheduleCount();
-}
-
-void EntryTableModel::applyChanges(const QList<ClientEntryId> &ids)
-{
-    const auto visible = m_source.entriesById(m_filter, ids);
-    if (!visible) {
-        reportError(visible.error());
-        return;
-    }
-    const RowDiff diff(m_cache, ids, *visible);
-    for (const RowDiff::Edit &edit : diff.edited)
-        m_cache.replace(edit.row, edit.entry);
-    // Emit only after all replacements: a slot may load other rows and evict these pages.
-    for (const RowDiff::Edit &edit : diff.edited) {
-        emitRowChanged(edit.row);
-        if (edit.dayChanged)
-            emitDayStartChanged(edit.row + 1);
-    }
-    removeCachedRows(diff.removed);
-    for (const Entry &entry : diff.moved)
-        moveEntry(entry);
-    const bool allPlaced = insertEntries(diff.inserted);
-    if (!allPlaced || diff.hasUnknownIds)
-        m_counter->scheduleCount();
-}
-
-void EntryTableModel::emitRowChanged(int row)
-{
-    Q_EMIT dataChanged(index(row, 0), index(row, ColumnCount - 1));
-}
-
-/// Call this after the row above \p row has changed.
-void EntryTableModel::emitDayStartChanged(int row)
-{
-    if (row < m_cache.size())
-        Q_EMIT dataChanged(index(row, 0), index(row, ColumnCount - 1), {DayStartRole});
-}
-
-void EntryTableModel::refreshDayLabels()
-{
-    if (m_cache.size() > 0)
-        Q_EMIT dataChanged(index(0, Day), index(m_cache.size() - 1, Day));
-}
-
-void EntryTableModel::removeCachedRows(QList<int> rows)
-{
-    std::sort(rows.begin(), rows.end());
-    while (!rows.isEmpty()) {
-        const int last = rows.takeLast();
-        int first = last;
-        while (!rows.isEmpty() && rows.last() == first - 1)
-            first = rows.takeLast();
-        beginRemoveRows({}, first, last);
-        m_cache.remove(first, last - first + 1);
-        endRemoveRows();
-        emitDayStartChanged(first);
+    switch (role) {
+    case Qt::DisplayRole: return columnTitle(section);
+    case Qt::TextAlignmentRole: return QVariant(columnAlignment(section));
+    case Qt::InitialSortOrderRole:
+        return section == Day || section == Time ? Qt::DescendingOrder : Qt::AscendingOrder;
+    default: return {};
     }
 }
 
-void EntryTableModel::moveEntry(const Entry &entry)
+/// Emits dataChanged() for the rows from \p first to \p last that exist.
+void EntryTableModel::emitRowsChanged(int first, int last, const QList<int> &roles)
 {
-    const int from = m_cache.rowsById().value(entry.id, -1);
-    const std::optional<int> to = from < 0 ? std::nullopt : rowForKey(keyOf(entry));
-    if (!to) {
-        if (from < 0) // An earlier move evicted its page, so its old row is unknown.
-            insertEntries({entry});
-        else
-            removeCachedRows({from});
-        m_counter->scheduleCount();
-        return;
-    }
-    const int row = *to > from ? *to - 1 : *to;
-    const bool isMoved = beginMoveRows({}, from, from, {}, *to);
-    m_cache.remove(from, 1);
-    m_cache.insert(row, {entry});
-    if (isMoved)
-        endMoveRows();
-    emitRowChanged(row);
-    emitDayStartChanged(row + 1);
-    emitDayStartChanged(row > from ? from : from + 1);
+    last = std::min(last, rowCount() - 1);
+    if (first <= last)
+        Q_EMIT dataChanged(index(first, 0), index(last, columnCount() - 1), roles);
 }
 
-bool EntryTableModel::insertEntries(QList<Entry> entries)
+void EntryTableModel::recordsChanged(const QList<RecordId> &ids)
 {
-    std::sort(entries.begin(), entries.end(),
-              [](const Entry &a, const Entry &b) { return comesBefore(keyOf(a), keyOf(b)); });
-    bool allPlaced = true;
-    for (qsizetype first = 0, end = 0; first < entries.size(); first = end) {
-        // A slot connected to an earlier signal may already have loaded this entry.
-        const auto isCached = [&](qsizetype position) { return m_cache.contains(entries[position].id); };
-        const std::optional<int> row =
-            isCached(first) ? std::nullopt : m_cache.rowForKey(keyOf(entries[first]));
-        for (end = first + 1;
-             end < entries.size() && !isCached(end) && m_cache.rowForKey(keyOf(entries[end])) == row;)
-            ++end;
-        allPlaced = allPlaced && row;
-        if (!row)
-            continue;
-        beginInsertRows({}, *row, *row + static_cast<int>(end - first) - 1);
-        m_cache.insert(*row, entries.sliced(first, end - first));
-        endInsertRows();
-        emitDayStartChanged(*row + static_cast<int>(end - first));
-    }
-    return allPlaced;
-}
-
-/// Returns the row for \p key, which must exist in the source. Returns nothing if that part of the list is
-/// not counted yet.
-std::optional<int> EntryTableModel::rowForKey(const EntryKey &key)
-{
-    if (const std::optional<int> row = m_cache.rowForKey(key))
-        return row;
-    const EntryPageCache::Anchor above = m_cache.anchorAbove(keyBefore(key));
-    const std::optional<EntryPageCache::Anchor> below = m_cache.anchorBelow(above);
-    if (!below || below->rowCount > m_cache.size())
-        return {};
-    const auto chunk = m_source.countRange(m_filter, above.last, 2 * RowCounter::chunkSize, key);
-    if (!chunk)
-        reportError(chunk.error());
-    if (!chunk || chunk->last != key)
-        return {};
-    return std::min(above.rowCount + static_cast<int>(chunk->count) - 1, below->rowCount);
-}
-
-void EntryTableModel::appendRows(int count)
-{
-    beginInsertRows({}, m_cache.size(), m_cache.size() + count - 1);
-    m_cache.append(count);
-    endInsertRows();
-    tryFinishSeek(false);
-}
-
-/// Corrects the number of rows after \p from. A cached range with a small difference is compared row by row.
-///
-/// Any other range is replaced as a whole, because it is unknown which rows were inserted or removed. This
-/// clears a selection in the range instead of moving it to a wrong entry.
-void EntryTableModel::handleCountMismatch(const EntryPageCache::Anchor &from, int cachedCount,
-                                          int actualCount)
-{
-    if (cachedCount > 0 && m_cache.contains(from.rowCount) &&
-        std::abs(actualCount - cachedCount) <= maxReconciledRows) {
-        reconcileCachedRows(from, cachedCount, actualCount);
-        return;
-    }
-    if (cachedCount > 0) {
-        beginRemoveRows({}, from.rowCount, from.rowCount + cachedCount - 1);
-        m_cache.remove(from.rowCount, cachedCount);
-        endRemoveRows();
-    }
-    if (actualCount > 0) {
-        beginInsertRows({}, from.rowCount, from.rowCount + actualCount - 1);
-        m_cache.insertUncached(from, actualCount);
-        endInsertRows();
-    }
-    emitDayStartChanged(from.rowCount + actualCount);
-}
-
-void EntryTableModel::reconcileCachedRows(const EntryPageCache::Anchor &from, int cachedCount,
-                                          int actualCount)
-{
-    const auto entries = m_source.entriesAfter(m_filter, from.last, actualCount);
+    const bool isImmediate = ids.size() <= maxImmediateChanges(m_ids.size());
+    QList<RecordId> readIds = ids;
+    if (!isImmediate)
+        readIds.removeIf([this](const RecordId &id) { return !m_cache.contains(id); });
+    const auto entries = m_source.entriesById(readIds);
     if (!entries) {
         reportError(entries.error());
         return;
     }
-    QSet<ClientEntryId> ids;
-    for (int row = from.rowCount; row < from.rowCount + cachedCount; ++row)
-        ids.insert(m_cache.at(row).id);
-    for (const Entry &entry : *entries)
-        ids.insert(entry.id);
-    applyChanges(ids.values());
+    QHash<RecordId, std::optional<Entry>> changed;
+    for (const Entry &changedEntry : *entries) {
+        changed.insert(changedEntry.id, changedEntry);
+        if (m_cache.contains(changedEntry.id))
+            *m_cache.object(changedEntry.id) = changedEntry;
+    }
+    if (isImmediate) {
+        for (const RecordId &id : ids)
+            updateRow(id, changed.value(id));
+    } else if (!readIds.isEmpty()) {
+        emitRowsChanged(0, rowCount() - 1);
+    }
+    // An immediate update can be misplaced by other changes that have not been reported yet.
+    scheduleScan();
 }
 
-void EntryTableModel::handleCountFinished()
+/// Inserts, moves or removes the row of \p id. \p entry is empty if the entry no longer exists.
+void EntryTableModel::updateRow(const RecordId &id, const std::optional<Entry> &entry)
 {
-    // Rows were displayed empty while the cache was stale.
-    if (std::exchange(m_isStale, false) && m_cache.size() > 0)
-        Q_EMIT dataChanged(index(0, 0), index(m_cache.size() - 1, ColumnCount - 1));
-    tryFinishSeek(true);
+    const int from = rowOf(id);
+    const int to = entry && m_filter.matches(*entry) ? sortedRow(*entry, from) : -1;
+    if (from != to && m_isScanning) {
+        // The scan would compute its update for the previous rows.
+        m_scan.cancel();
+    }
+    if (from < 0 && to >= 0) {
+        beginInsertRows({}, to, to);
+        m_ids.insert(to, id);
+        endInsertRows();
+    } else if (from >= 0 && to < 0) {
+        beginRemoveRows({}, from, from);
+        m_ids.remove(from);
+        m_cache.remove(id);
+        endRemoveRows();
+    } else if (from != to) {
+        beginMoveRows({}, from, from, {}, to > from ? to + 1 : to);
+        m_ids.move(from, to);
+        endMoveRows();
+    }
+    if (from >= 0 && from != to)
+        emitRowsChanged(from, from + 1, {DayStartRole});
+    if (from >= 0 && to >= 0)
+        emitRowsChanged(to, to);
+    if (to >= 0)
+        emitRowsChanged(to + 1, to + 1, {DayStartRole});
+}
+
+/// Returns the row that \p entry should have. \p currentRow is -1 if it has no row.
+int EntryTableModel::sortedRow(const Entry &entry, int currentRow) const
+{
+    // A new entry is the newest of the entries that have its time.
+    const bool followsTies = m_rowOrder.isByTime() && m_rowOrder.direction == Qt::AscendingOrder;
+    const auto isAbove = [&](const RecordId &id, bool ifTied) {
+        const auto other = m_cache.contains(id) ? *m_cache.object(id) : readEntry(id);
+        return other && (ifTied ? !m_rowOrder.precedes(entry, *other) : m_rowOrder.precedes(*other, entry));
+    };
+    const auto search = [&](qsizetype first, qsizetype end) {
+        const auto position =
+            std::partition_point(m_ids.begin() + first, m_ids.begin() + end,
+                                 [&](const RecordId &id) { return isAbove(id, followsTies); });
+        return static_cast<int>(position - m_ids.begin());
+    };
+    if (currentRow < 0)
+        return search(0, m_ids.size());
+    if (currentRow > 0 && !isAbove(m_ids[currentRow - 1], true))
+        return search(0, currentRow);
+    if (currentRow + 1 < m_ids.size() && isAbove(m_ids[currentRow + 1], false))
+        return search(currentRow + 1, m_ids.size()) - 1;
+    return currentRow;
+}
+
+void EntryTableModel::refresh()
+{
+    m_isCacheStale = true;
+    scheduleScan();
+}
+
+void EntryTableModel::scheduleScan()
+{
+    m_needsScan = true;
+    if (!m_isScanning && !m_scanDelay.isActive())
+        m_scanDelay.start(minScanDelay);
+}
+
+/// Starts a scan as soon as possible, because the user is waiting for it.
+void EntryTableModel::restartScan()
+{
+    m_needsScan = true;
+    m_scanDelay.stop();
+    if (m_isScanning)
+        m_scan.cancel();
+    else
+        startScan();
+}
+
+void EntryTableModel::startScan()
+{
+    if (m_isScanning || !std::exchange(m_needsScan, false))
+        return;
+    m_isScanning = true;
+    m_scanDuration.start();
+    m_scan.setFuture(QtConcurrent::run(&m_scanThread, [scan = m_source.idScan(m_filter, m_order),
+                                                       oldIds = m_ids](QPromise<Result<RowUpdate>> &promise) {
+        const auto ids = scan([&promise] { return promise.isCanceled(); });
+        promise.addResult(ids ? Result<RowUpdate>(RowUpdate::between(oldIds, *ids)) : ids.error());
+    }));
+}
+
+void EntryTableModel::finishScan()
+{
+    m_isScanning = false;
+    if (m_scan.isCanceled()) {
+        m_needsScan = true;
+        startScan();
+        return;
+    }
+    // During a long sync, the scans take at most a third of the time.
+    m_scanDelay.start(std::max(minScanDelay, Milliseconds(2 * m_scanDuration.elapsed())));
+    const Result<RowUpdate> update = m_scan.future().takeResult();
+    if (!update) {
+        reportError(update.error());
+        return;
+    }
+    const bool wasReordered = std::exchange(m_rowOrder, m_order) != m_order;
+    applyUpdate(*update);
+    if (std::exchange(m_isCacheStale, false)) {
+        m_cache.clear();
+        emitRowsChanged(0, rowCount() - 1);
+    } else if (wasReordered || update->removedCount + update->addedCount > 0) {
+        emitRowsChanged(0, rowCount() - 1, {DayStartRole});
+    }
+    Q_EMIT loaded();
+}
+
+void EntryTableModel::applyUpdate(const RowUpdate &update)
+{
+    const int first = update.firstRow;
+    if (update.newRows.isEmpty()) {
+        if (update.addedCount > 0) {
+            beginInsertRows({}, first, first + update.addedCount - 1);
+            m_ids = update.ids;
+            endInsertRows();
+        } else if (update.removedCount > 0) {
+            beginRemoveRows({}, first, first + update.removedCount - 1);
+            m_ids = update.ids;
+            endRemoveRows();
+        }
+        return;
+    }
+
+    // One signal per range would take quadratic time, and a layout change must keep the number of rows. So
+    // append blank rows for the added entries, rearrange all rows, and remove the blank rows that remain.
+    if (update.addedCount > 0) {
+        beginInsertRows({}, rowCount(), rowCount() + update.addedCount - 1);
+        m_blankRowCount = update.addedCount;
+        endInsertRows();
+    }
+    Q_EMIT layoutAboutToBeChanged({}, VerticalSortHint);
+    const QModelIndexList oldIndexes = persistentIndexList();
+    QModelIndexList newIndexes;
+    for (const QModelIndex &oldIndex : oldIndexes)
+        newIndexes += index(update.newRows.value(oldIndex.row(), -1), oldIndex.column());
+    m_ids = update.ids;
+    m_blankRowCount = update.removedCount;
+    changePersistentIndexList(oldIndexes, newIndexes);
+    Q_EMIT layoutChanged({}, VerticalSortHint);
+    if (update.removedCount > 0) {
+        beginRemoveRows({}, rowCount() - update.removedCount, rowCount() - 1);
+        m_blankRowCount = 0;
+        endRemoveRows();
+    }
 }
 
 } // namespace daybook

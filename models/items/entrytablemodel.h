@@ -1,51 +1,59 @@
 #pragma once
 
+#include "models/entry/entrysource.h"
 #include "models/items/datewatcher.h"
-#include "models/items/entrypagecache.h"
-#include "models/items/rowcounter.h"
+#include "models/items/rowupdate.h"
 
 #include <QAbstractTableModel>
+#include <QCache>
+#include <QElapsedTimer>
+#include <QFutureWatcher>
+#include <QThreadPool>
 #include <QTimer>
 
 namespace daybook {
 
-/// A table of one account's entries, newest first, that caches a bounded number of rows.
+/// A table of one account's entries that can be filtered and sorted.
 ///
-/// The first page is available immediately. Shortly after the first access, the remaining rows are counted
-/// and appended incrementally. Lives on the thread of its source.
+/// The model holds the id of every row, and loads the entries by page into a bounded cache. The constructor
+/// reads the first page. A worker thread scans for the complete list of ids, and does so again after every
+/// change. The previous rows remain until the scan has finished. The model is never reset, so persistent
+/// indexes stay on their entries. Lives on the thread of its source.
 class EntryTableModel final : public QAbstractTableModel
 {
     Q_OBJECT
 
 public:
-    enum Column { Badge, Day, Time, Category, Value, Note, ColumnCount };
+    /// Each of the additionalEntryFields() has a column, starting at FirstExtraColumn.
+    enum Column : int { Badge, Day, Time, Category, Value, Note, FirstExtraColumn };
     enum Role {
         EntryRole = Qt::UserRole, ///< daybook::Entry
-        IdRole,                   ///< daybook::ClientEntryId
-        KeyRole,                  ///< daybook::EntryKey
+        IdRole,                   ///< daybook::RecordId
         SyncStatusRole,           ///< daybook::SyncStatus
-        DayStartRole,             ///< bool: true for the first row of each day.
+        DayStartRole, ///< bool: true for the first row of each day; invalid unless the rows are sorted by
+                      ///< time
     };
+
+    static constexpr int pageSize = 64;
+    static constexpr int maxCachedRows = 8 * pageSize;
 
     /// \p source and \p clock must outlive the model.
     EntryTableModel(const EntrySource &source, const Clock &clock, QObject *parent = nullptr);
+    ~EntryTableModel() override; ///< Cancels a running scan and waits for it.
 
     const EntryFilter &filter() const { return m_filter; }
     void setFilter(const EntryFilter &filter);
+    const EntryOrder &order() const { return m_order; }
+    void sort(int column, Qt::SortOrder direction = Qt::AscendingOrder) override;
+    /// Returns true while a scan is scheduled or running.
+    bool isLoading() const { return m_needsScan || m_isScanning; }
 
     /// Returns the entry in \p row and loads its page if necessary. Returns nothing if loading fails.
     std::optional<Entry> entry(int row) const;
-    /// Returns the number of cached entries.
-    int cachedRowCount() const { return m_cache.cachedCount(); }
-
-    /// Returns the sort key of the entry, or nothing if it does not exist or the filter hides it.
-    std::optional<EntryKey> visibleKey(const ClientEntryId &id) const;
-    /// Keeps the entry \p id cached until another entry is pinned, so that a selection stays on it.
-    void pin(const std::optional<ClientEntryId> &id) { m_cache.pin(id); }
-    /// Completes any pending row count synchronously. See RowCounter::finishCounting().
-    void finishCounting() { m_counter->finishCounting(); }
-    /// Looks up the row of \p key, including rows that are not counted yet, and emits seekFinished().
-    void seek(const EntryKey &key);
+    /// Returns the row of the entry \p id, or -1 if it has none. Takes linear time.
+    int rowOf(const RecordId &id) const { return static_cast<int>(m_ids.indexOf(id)); }
+    /// Returns true if the source has the entry \p id and it matches the filter, even if it has no row yet.
+    bool matchesFilter(const RecordId &id) const;
 
     int rowCount(const QModelIndex &parent = {}) const override;
     int columnCount(const QModelIndex &parent = {}) const override;
@@ -55,51 +63,50 @@ public:
 public Q_SLOTS:
     /// Updates the rows of entries that were added, edited or deleted, or whose sync status changed.
     ///
-    /// Cached rows are updated individually; long lists are processed in batches. Changes to uncached rows
-    /// are found by a later count.
-    void entriesChanged(const QList<daybook::ClientEntryId> &ids);
-    /// Schedules a comparison of the cached rows and the first page with the source. Call this if the changed
-    /// ids are unknown, for example after another process has written.
+    /// Cached entries are updated immediately. Rows are inserted, moved and removed immediately if there are
+    /// few \p ids, and otherwise by the next scan.
+    void recordsChanged(const QList<daybook::RecordId> &ids);
+    /// Schedules a scan and reloads the cached entries afterwards. Call this if the changed ids are unknown,
+    /// for example after another process has written.
     void refresh();
 
 Q_SIGNALS:
-    void seekFinished(const std::optional<int> &row); ///< \p row is empty if the entry is not in the list.
-    /// Emitted if the source cannot be read. Rows may be missing until the next change.
+    void loaded(); ///< Emitted after the result of a scan has been applied.
+    /// Emitted if the source cannot be read. The model tries again after a delay, unless it is corrupt.
     void readFailed(const daybook::Error &error);
 
 private:
-    const Entry *loadRow(int row) const;
-    bool startsDay(int row) const;
+    std::optional<Entry> readEntry(const RecordId &id) const;
+    void loadPage(int row) const;
+    QVariant startsDay(int row) const;
     void reportError(const Error &error) const;
-    void resetFromSource();
-    void applyNextBatch();
-    void applyChanges(const QList<ClientEntryId> &ids);
-    void emitRowChanged(int row);
-    void emitDayStartChanged(int row);
-    void removeCachedRows(QList<int> rows);
-    void moveEntry(const Entry &entry);
-    bool insertEntries(QList<Entry> entries);
-    void reload();
-    void refreshDayLabels();
-    std::optional<int> rowForKey(const EntryKey &key);
-    void appendRows(int count);
-    void handleCountMismatch(const EntryPageCache::Anchor &from, int cachedCount, int actualCount);
-    void reconcileCachedRows(const EntryPageCache::Anchor &from, int cachedCount, int actualCount);
-    void handleCountFinished();
-    void tryFinishSeek(bool isCountComplete);
+    void emitRowsChanged(int first, int last, const QList<int> &roles = {});
+
+    void updateRow(const RecordId &id, const std::optional<Entry> &entry);
+    int sortedRow(const Entry &entry, int currentRow) const;
+
+    void scheduleScan();
+    void restartScan();
+    void startScan();
+    void finishScan();
+    void applyUpdate(const RowUpdate &update);
 
     const EntrySource &m_source;
     EntryFilter m_filter;
-    mutable EntryPageCache m_cache;
-    std::optional<EntryKey> m_seekKey;
-    mutable bool m_isStale = false; ///< An unreported change was detected. No page loads until a recount.
-    /// Defers counting, so that it does not delay the first paint.
-    mutable bool m_countOnFirstAccess = false;
-    RowCounter *m_counter;
-    QList<ClientEntryId> m_pendingChanges;
-    QTimer *m_changeTimer;
-    QTimer *m_refreshTimer; ///< Coalesces calls to refresh().
-    DateWatcher *m_dateWatcher;
+    EntryOrder m_order;
+    EntryOrder m_rowOrder; ///< the order of m_ids; differs from m_order until a scan has finished
+    QList<RecordId> m_ids;
+    int m_blankRowCount = 0; ///< rows after m_ids, which exist only during applyUpdate()
+    /// An empty value marks an entry that could not be read, so that painting does not query it repeatedly.
+    mutable QCache<RecordId, std::optional<Entry>> m_cache{maxCachedRows};
+    bool m_isCacheStale = false;
+    bool m_needsScan = false;
+    bool m_isScanning = false;
+    QThreadPool m_scanThread; ///< separate from the global pool, which an import can occupy for minutes
+    QFutureWatcher<Result<RowUpdate>> m_scan;
+    QElapsedTimer m_scanDuration;
+    QTimer m_scanDelay; ///< no scan starts while this timer is active
+    DateWatcher m_dateWatcher;
 };
 
 } // namespace daybook

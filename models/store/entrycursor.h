@@ -3,9 +3,9 @@
 #include "models/entry/entry.h"
 #include "sync/core/account.h"
 #include "sync/sql/connection.h"
+#include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
-
-#include <limits>
+#include "sync/store/collectiontable.h"
 
 namespace daybook {
 
@@ -18,7 +18,9 @@ public:
     static Result<std::unique_ptr<EntryCursor>> open(const QString &databasePath, AccountId account);
 
     /// Returns the next page, or an empty list at the end.
-    Result<QList<Entry>> next();
+    Result<QList<Record>> next();
+    /// Returns true if any entry in the snapshot has a value in \p field. Can scan all entries.
+    Result<bool> hasValues(const FieldSpec &field);
 
 private:
     EntryCursor(std::unique_ptr<Connection> connection, ReadTransaction snapshot, AccountId account);
@@ -26,7 +28,9 @@ private:
     std::unique_ptr<Connection> m_connection;
     ReadTransaction m_snapshot; ///< must be destroyed before m_connection
     AccountId m_account;
-    qint64 m_lastPosition = std::numeric_limits<qint64>::min();
+    CollectionTable m_table{entryCollection()};
+    Statement m_rows;
+    bool m_isAtEnd = false;
 };
 
 } // namespace daybook

@@ -1,17 +1,23 @@
 #include "models/store/entryquery.h"
 
+#include "models/entry/textsearch.h"
 #include "sync/sql/statement.h"
-#include "sync/store/ftsquery.h"
-#include "sync/store/recordtable.h"
+#include "sync/store/collectiontable.h"
+
+#include <QDateTime>
+
+#include <algorithm>
+#include <numeric>
+
+using namespace Qt::StringLiterals;
 
 namespace daybook {
 
 namespace {
 
-/// One lookup in the search index costs about as much as scanning 100 matches, so lookups pay off only for
-/// few entries.
-constexpr int maxEntriesForLookup = 200;
-constexpr qsizetype idLookupBatchSize = 50;
+/// These limits keep categories() cheap, because it runs after every save.
+constexpr int maxSampledCategories = 500;
+constexpr int maxRecentEntries = 2000;
 
 /// A piece of SQL together with the values of its parameters.
 struct SqlFragment
@@ -20,18 +26,10 @@ struct SqlFragment
     QVariantList values{};
 
     template<typename... Values>
-    SqlFragment &add(const QString &text, const Values &...parameters)
+    void add(const QString &text, const Values &...parameters)
     {
         sql += text;
         (values.append(toColumn(parameters)), ...);
-        return *this;
-    }
-
-    SqlFragment &add(const SqlFragment &other)
-    {
-        sql += other.sql;
-        values += other.values;
-        return *this;
     }
 };
 
@@ -39,204 +37,151 @@ struct SqlFragment
 QString syncStateCondition(EntryFilter::Sync sync)
 {
     switch (sync) {
-    case EntryFilter::Sync::All: return QStringLiteral("deleted = 0");
-    case EntryFilter::Sync::NotSynced: return QStringLiteral("sync_state BETWEEN 1 AND 6");
-    case EntryFilter::Sync::NeedsAttention: return QStringLiteral("sync_state = 5");
-    case EntryFilter::Sync::Conflicts: return QStringLiteral("sync_state = 6");
+    case EntryFilter::Sync::All: return u"deleted = 0"_s;
+    case EntryFilter::Sync::NotSynced: return u"sync_state BETWEEN 1 AND 6"_s;
+    case EntryFilter::Sync::NeedsAttention: return u"sync_state BETWEEN 1 AND 6 AND sync_state = 5"_s;
+    case EntryFilter::Sync::Conflicts: return u"sync_state BETWEEN 1 AND 6 AND sync_state = 6"_s;
     }
     Q_UNREACHABLE();
 }
 
-SqlFragment syncFilter(const EntryFilter &filter, AccountId account)
+Instant startOfUtcDay(QDate date)
 {
-    SqlFragment query;
-    query.add(QStringLiteral("account_id = ? AND ") + syncStateCondition(filter.sync), account);
-    if (filter.errorCode)
-        query.add(QStringLiteral(" AND sync_error = ?"), *filter.errorCode);
-    return query;
+    return fromEpochMilliseconds(date.startOfDay(Qt::UTC).toMSecsSinceEpoch());
 }
 
 /// Returns the condition for \p filter without its search text.
 SqlFragment filterCondition(const EntryFilter &filter, AccountId account)
 {
-    SqlFragment query = syncFilter(filter, account);
-    // The unary plus disables the category index, so that SQLite uses the smaller sync state index.
+    SqlFragment condition;
+    condition.add(u"account_id = ? AND "_s + syncStateCondition(filter.sync), account);
+    if (filter.errorCode)
+        condition.add(u" AND sync_error = ?"_s, *filter.errorCode);
     if (filter.category)
-        query.add(filter.sync == EntryFilter::Sync::All ? QStringLiteral(" AND category = ?")
-                                                        : QStringLiteral(" AND +category = ?"),
-                  *filter.category);
-    return query;
+        condition.add(u" AND category = ?"_s, *filter.category);
+    // A UTC offset is less than a day. The first comparison of each pair limits the index range accordingly.
+    if (filter.from.isValid())
+        condition.add(u" AND recorded_at > ? AND recorded_at + recorded_at_offset * 60000 >= ?"_s,
+                      startOfUtcDay(filter.from.addDays(-1)), startOfUtcDay(filter.from));
+    if (filter.to.isValid())
+        condition.add(u" AND recorded_at < ? AND recorded_at + recorded_at_offset * 60000 < ?"_s,
+                      startOfUtcDay(filter.to.addDays(2)), startOfUtcDay(filter.to.addDays(1)));
+    return condition;
 }
 
-/// Returns a `FROM … WHERE` clause that scans the entries and, if \p expression is not empty, looks each up
-/// in the search index. \p index is an optional `INDEXED BY` clause.
-SqlFragment fromEntries(const EntryFilter &filter, AccountId account, const QString &expression,
-                        const QString &index = {})
+QString quotedColumnOf(const FieldSpec &field)
 {
-    SqlFragment query{QStringLiteral(" FROM entries ") + index};
-    if (expression.isEmpty())
-        query.add(QStringLiteral(" WHERE "));
-    else
-        query.add(QStringLiteral(" CROSS JOIN entries_search "
-                                 "ON entries_search.rowid = position WHERE entries_search MATCH ? AND "),
-                  expression);
-    return query.add(filterCondition(filter, account));
+    return u'"' + CollectionTable::columnsOf(field).first().name + u'"';
 }
 
-/// Returns a `FROM … WHERE` clause that scans the search index and stops at the oldest entry that matches the
-/// sync filter.
-SqlFragment fromSearch(const EntryFilter &filter, AccountId account, const QString &expression)
+/// Returns an expression that joins all text fields with spaces, which a search word cannot contain.
+QString searchedTextSql()
 {
-    SqlFragment query;
-    query.add(QStringLiteral(" FROM entries_search CROSS JOIN entries "
-                             "ON position = entries_search.rowid WHERE entries_search MATCH ? AND "),
-              expression);
-    query.add(filterCondition(filter, account));
-    if (filter.sync != EntryFilter::Sync::All)
-        query.add(QStringLiteral(" AND entries_search.rowid >= (SELECT min(position) FROM entries WHERE "))
-            .add(syncFilter(filter, account))
-            .add(QStringLiteral(")"));
-    return query;
+    QStringList columns;
+    for (const FieldSpec &field : entryCollection().fields) {
+        if (field.type == FieldType::Text)
+            columns += quotedColumnOf(field);
+    }
+    return columns.join(u" || ' ' || "_s);
 }
 
-/// These limits keep categories() cheap, because it runs after every save.
-constexpr int maxSampledCategories = 500;
-constexpr int maxRecentEntries = 2000;
+/// Returns the ids of the first \p limit rows after sorting them by their values. Ties keep their order.
+template<typename Value>
+QList<RecordId> sortedIds(const QList<RecordId> &ids, const QList<Value> &values, Qt::SortOrder direction,
+                          qsizetype limit)
+{
+    std::vector<qsizetype> rows(static_cast<size_t>(ids.size()));
+    std::iota(rows.begin(), rows.end(), 0);
+    std::stable_sort(rows.begin(), rows.end(), [&](qsizetype a, qsizetype b) {
+        return direction == Qt::AscendingOrder ? values[a] < values[b] : values[b] < values[a];
+    });
+    QList<RecordId> sorted(std::min(limit, ids.size()));
+    std::transform(rows.begin(), rows.begin() + sorted.size(), sorted.begin(),
+                   [&ids](qsizetype row) { return ids[row]; });
+    return sorted;
+}
 
 } // namespace
 
-/// The `FROM … WHERE` clause for a filter and the column that orders its rows.
-struct EntryQuery::Scan
+/// Reads the rows in the order of the time index. Searching and sorting by other fields happen here, because
+/// SQLite ignores case only for ASCII, and Qt SQL cannot interrupt a statement that is sorting.
+Result<QList<RecordId>> EntryQuery::entryIds(const EntryFilter &filter, const EntryOrder &order, int limit,
+                                             const std::function<bool()> &isCanceled) const
 {
-    SqlFragment from;
-    QString orderColumn;
+    const FieldSpec *sortField = entryCollection().field(order.field);
+    if (!sortField && order.field != EntryOrder::syncStateField)
+        return Error{ErrorKind::InvalidArgument, u"Entries have no field '%1'."_s.arg(order.field)};
+    const bool isByTime = order.isByTime();
+    const bool isByText = sortField && sortField->type == FieldType::Text;
+    const TextSearch search(filter.search);
 
-    SqlFragment select(const QString &columns, const std::optional<EntryKey> &after,
-                       const std::optional<EntryKey> &until, qint64 limit, qint64 skip) const
-    {
-        SqlFragment query{QStringLiteral("SELECT ") + columns};
-        query.add(from);
-        if (after)
-            query.add(QStringLiteral(" AND %1 < ?").arg(orderColumn), after->position);
-        if (until)
-            query.add(QStringLiteral(" AND %1 >= ?").arg(orderColumn), until->position);
-        return query.add(QStringLiteral(" ORDER BY %1 DESC LIMIT ? OFFSET ?").arg(orderColumn), limit, skip);
+    QStringList columns{u"local_id"_s};
+    if (!isByTime)
+        columns += sortField ? quotedColumnOf(*sortField) : u"sync_state"_s;
+    if (!search.isEmpty())
+        columns += searchedTextSql();
+    const int searchColumn = static_cast<int>(columns.size()) - 1;
+    const SqlFragment condition = filterCondition(filter, m_account);
+    Statement row(m_connection,
+                  u"SELECT %1 FROM entries WHERE %2 ORDER BY recorded_at %3, record_key %3"_s.arg(
+                      columns.join(u", "_s), condition.sql,
+                      isByTime && order.direction == Qt::AscendingOrder ? u"ASC"_s : u"DESC"_s));
+    row.bind(condition.values);
+
+    QList<RecordId> ids;
+    QStringList texts;
+    QList<qint64> numbers;
+    while (!isByTime || ids.size() < limit) {
+        if (isCanceled && isCanceled())
+            return Error{ErrorKind::Stale, u"The query was canceled."_s};
+        TRY_ASSIGN(const bool hasRow, row.next());
+        if (!hasRow)
+            break;
+        if (!search.isEmpty() && !search.matches(row.text(searchColumn)))
+            continue;
+        ids += row.id<RecordId>(0);
+        if (isByText)
+            texts += foldText(row.text(1));
+        else if (!isByTime)
+            numbers += row.number(1);
     }
-};
-
-/// Chooses between scanning the entries that match the sync filter and scanning the matches of the search.
-Result<EntryQuery::Scan> EntryQuery::planScan(const EntryFilter &filter) const
-{
-    TRY_ASSIGN(const auto expression, searchExpression(m_connection, m_account, filter));
-    TRY_ASSIGN(const auto useLookup, expression.isEmpty() ? Result<bool>(true) : matchesFewEntries(filter));
-    return useLookup
-               ? Scan{fromEntries(filter, m_account, expression), QStringLiteral("position")}
-               : Scan{fromSearch(filter, m_account, expression), QStringLiteral("entries_search.rowid")};
+    if (isByTime)
+        return ids;
+    return isByText ? sortedIds(ids, texts, order.direction, limit)
+                    : sortedIds(ids, numbers, order.direction, limit);
 }
 
-Result<bool> EntryQuery::matchesFewEntries(const EntryFilter &filter) const
+Result<QList<Entry>> EntryQuery::entriesById(const QList<RecordId> &ids) const
 {
-    if (filter.sync == EntryFilter::Sync::All)
-        return false;
-    SqlFragment query{QStringLiteral("SELECT count(*) FROM (SELECT 1 FROM entries WHERE ")};
-    query.add(syncFilter(filter, m_account)).add(QStringLiteral(" LIMIT ?)"), maxEntriesForLookup + 1);
-    TRY_ASSIGN(const auto count, selectOne(m_connection, query.sql, readNumber, query.values));
-    return count <= maxEntriesForLookup;
-}
-
-Result<QList<Entry>> EntryQuery::entriesAfter(const EntryFilter &filter, const std::optional<EntryKey> &after,
-                                              int limit, qint64 skip) const
-{
-    TRY_ASSIGN(const auto scan, planScan(filter));
-    const SqlFragment query = scan.select(entryColumns(), after, {}, limit, skip);
-    return selectAll(m_connection, query.sql, readEntry, query.values);
-}
-
-Result<EntryRange> EntryQuery::countRange(const EntryFilter &filter, const std::optional<EntryKey> &after,
-                                          qint64 limit, const std::optional<EntryKey> &until) const
-{
-    TRY_ASSIGN(const auto scan, planScan(filter));
-    const SqlFragment range = scan.select(QStringLiteral("position"), after, until, limit, 0);
-    return selectOne(
-        m_connection, QStringLiteral("SELECT count(*), min(position) FROM (%1)").arg(range.sql),
-        [](const Statement &row) -> Result<EntryRange> {
-            const auto last = row.optionalNumber(1);
-            return EntryRange{row.number(0), last ? std::optional(EntryKey{*last}) : std::nullopt};
-        },
-        range.values);
-}
-
-Result<QList<Entry>> EntryQuery::entriesById(const EntryFilter &filter, const QList<ClientEntryId> &ids) const
-{
-    TRY_ASSIGN(const auto expression, searchExpression(m_connection, m_account, filter));
-    // Without INDEXED BY, SQLite would scan a whole category instead of looking up 50 ids.
-    const SqlFragment from =
-        fromEntries(filter, m_account, expression, QStringLiteral("INDEXED BY entries_by_id"));
+    static const CollectionTable table(entryCollection());
+    static const QString sql =
+        u"SELECT %1 FROM entries WHERE account_id = ? AND local_id = ?"_s.arg(table.recordColumns());
+    const auto read = [](const Statement &row) { return table.readRecord(row); };
     QList<Entry> entries;
-    for (qsizetype first = 0, count = 0; first < ids.size(); first += count) {
-        // Using only two list lengths keeps the number of cached statements small.
-        count = ids.size() - first >= idLookupBatchSize ? idLookupBatchSize : 1;
-        SqlFragment query{QStringLiteral("SELECT ") + entryColumns()};
-        query.add(from).add(QStringLiteral(" AND local_id IN (?%1)")
-                                .arg(QStringLiteral(", ?").repeated(static_cast<int>(count) - 1)));
-        for (const ClientEntryId &id : ids.sliced(first, count))
-            query.values.append(toColumn(id));
-        TRY_ASSIGN(const auto batch, selectAll(m_connection, query.sql, readEntry, query.values));
-        entries += batch;
+    for (const RecordId &id : ids) {
+        TRY_ASSIGN(const auto record, selectFirst(m_connection, sql, read, m_account, id));
+        if (record)
+            entries += Entry::from(*record);
     }
     return entries;
-}
-
-Result<EntryCounts> EntryQuery::counts() const
-{
-    const auto countOf = [](EntryFilter::Sync sync) {
-        return QStringLiteral("(SELECT count(*) FROM entries WHERE account_id = @account AND %1)")
-            .arg(syncStateCondition(sync));
-    };
-    using Sync = EntryFilter::Sync;
-    return selectOne(
-        m_connection,
-        QStringLiteral("SELECT %1, %2, %3")
-            .arg(countOf(Sync::NotSynced), countOf(Sync::NeedsAttention), countOf(Sync::Conflicts)),
-        [](const Statement &row) -> Result<EntryCounts> {
-            return EntryCounts{row.number(0), row.number(1), row.number(2)};
-        },
-        m_account);
-}
-
-Result<QList<FailureGroup>> EntryQuery::failureGroups() const
-{
-    return selectAll(
-        m_connection,
-        QStringLiteral("SELECT sync_error, count(*) FROM entries WHERE account_id = ? AND sync_state = 5 "
-                       "GROUP BY sync_error ORDER BY count(*) DESC, sync_error"),
-        [](const Statement &row) -> Result<FailureGroup> {
-            return FailureGroup{row.text(0), row.number(1)};
-        },
-        m_account);
 }
 
 /// Considers only the first maxSampledCategories categories in alphabetical order. Imported bank data can
 /// have tens of thousands.
 Result<QStringList> EntryQuery::sampleCategories(int limit, Instant now) const
 {
-    // The recursive query emulates a loose index scan, which SQLite lacks. It compares positions because the
-    // index does not contain the timestamp.
-    TRY_ASSIGN(
-        const auto names,
-        selectAll(m_connection,
-                  QStringLiteral(
-                      "WITH RECURSIVE used (category) AS ("
-                      "SELECT min(category) FROM entries WHERE account_id = @account AND deleted = 0 "
-                      "UNION ALL SELECT (SELECT min(entries.category) FROM entries "
-                      "WHERE account_id = @account AND deleted = 0 AND entries.category > used.category) "
-                      "FROM used WHERE used.category IS NOT NULL LIMIT @sampleSize) "
-                      "SELECT category FROM used WHERE category <> '' ORDER BY "
-                      "(SELECT max(position) FROM entries WHERE account_id = @account AND deleted = 0 "
-                      "AND entries.category = used.category AND position < (@now + 1) * 32768) DESC, "
-                      "category LIMIT @limit"),
-                  readText, m_account, maxSampledCategories, now, limit));
-    return QStringList(names);
+    // The recursive query emulates a loose index scan, which SQLite lacks.
+    return selectAll(m_connection,
+                     u"WITH RECURSIVE used (category) AS ("
+                     "SELECT min(category) FROM entries WHERE account_id = @account AND deleted = 0 "
+                     "UNION ALL SELECT (SELECT min(entries.category) FROM entries "
+                     "WHERE account_id = @account AND deleted = 0 AND entries.category > used.category) "
+                     "FROM used WHERE used.category IS NOT NULL LIMIT @sampleSize) "
+                     "SELECT category FROM used WHERE category <> '' ORDER BY "
+                     "(SELECT max(recorded_at) FROM entries WHERE account_id = @account AND deleted = 0 "
+                     "AND entries.category = used.category AND recorded_at <= @now) DESC, "
+                     "category LIMIT @limit"_s,
+                     readText, m_account, maxSampledCategories, now, limit);
 }
 
 Result<QStringList> EntryQuery::categories(int limit, Instant now) const
@@ -247,10 +192,9 @@ Result<QStringList> EntryQuery::categories(int limit, Instant now) const
     TRY_ASSIGN(
         const auto recent,
         selectAll(m_connection,
-                  QStringLiteral(
-                      "SELECT category FROM (SELECT category, position FROM entries WHERE account_id = ? "
-                      "AND deleted = 0 AND position < (? + 1) * 32768 ORDER BY position DESC LIMIT ?) "
-                      "WHERE category <> '' GROUP BY category ORDER BY max(position) DESC, category LIMIT ?"),
+                  u"SELECT category FROM (SELECT category, recorded_at FROM entries WHERE account_id = ? "
+                  "AND deleted = 0 AND recorded_at <= ? ORDER BY recorded_at DESC LIMIT ?) "
+                  "WHERE category <> '' GROUP BY category ORDER BY max(recorded_at) DESC, category LIMIT ?"_s,
                   readText, m_account, now, maxRecentEntries, limit));
     QStringList merged = recent + sample;
     merged.removeDuplicates();

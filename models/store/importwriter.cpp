@@ -1,7 +1,9 @@
 #include "models/store/importwriter.h"
 
+#include "models/entry/entry.h"
+#include "models/store/daybookschema.h"
+#include "sync/protocol/fieldcodec.h"
 #include "sync/sql/connection.h"
-#include "sync/sql/migrator.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/mutations/mutationwriter.h"
@@ -13,20 +15,10 @@
 
 namespace daybook {
 
-namespace {
-
-size_t importedContentHash(const EntryFields &fields)
-{
-    return qHashMulti(0, toEpochMilliseconds(fields.recordedAt.instant), fields.value.thousandths(),
-                      fields.category, fields.note);
-}
-
-} // namespace
-
 Result<std::unique_ptr<ImportWriter>> ImportWriter::open(const QString &databasePath, AccountId account,
                                                          bool skipDuplicates, Clock &clock, Random &random)
 {
-    TRY_ASSIGN(auto context, StoreContext::open(databasePath, account, clock, random));
+    TRY_ASSIGN(auto context, StoreContext::open(databasePath, daybookSchema(), account, clock, random));
     // An fsync after every batch would dominate the import time and delay other writers.
     TRY(execute(*context->connection, QStringLiteral("PRAGMA synchronous = NORMAL")));
     return std::unique_ptr<ImportWriter>(new ImportWriter(std::move(context), skipDuplicates));
@@ -34,52 +26,59 @@ Result<std::unique_ptr<ImportWriter>> ImportWriter::open(const QString &database
 
 ImportWriter::ImportWriter(std::unique_ptr<StoreContext> context, bool skipDuplicates)
     : m_context(std::move(context)),
-      m_skipDuplicates(skipDuplicates)
+      m_skipDuplicates(skipDuplicates),
+      m_comparedFields(entryCollection().fields)
 {
 }
 
 ImportWriter::~ImportWriter() = default;
 
-Result<qint64> ImportWriter::add(QList<ImportedEntry> entries)
+void ImportWriter::ignoreField(const QString &name)
 {
-    // FTS5 starts a new segment whenever a row id decreases, and many files list the newest entry first.
-    std::stable_sort(entries.begin(), entries.end(), [](const ImportedEntry &a, const ImportedEntry &b) {
-        return a.fields.recordedAt.instant < b.fields.recordedAt.instant;
-    });
+    m_comparedFields.removeIf([&name](const FieldSpec &field) { return field.name == name; });
+}
+
+Result<qint64> ImportWriter::add(const QList<ImportedEntry> &entries)
+{
+    TRY(loadRevisions());
     MutationWriter writer(*m_context);
-    QList<EntryChange> changes;
+    QList<RecordChange> changes;
     TRY_ASSIGN(
         const auto added,
         runInTransaction(*m_context->connection, [&](Transaction &transaction) -> Result<qint64> {
             qint64 notUndoable = 0;
-            for (const ImportedEntry &entry : std::as_const(entries)) {
+            for (const ImportedEntry &entry : entries) {
                 TRY_ASSIGN(const auto existing, entryToEdit(entry));
                 if (existing) {
-                    const EntryFields &before = existing->fields;
+                    const Fields &before = existing->fields;
                     TRY(writer.edit(transaction, {existing->id, before, entry.baseVersion, entry.fields}));
-                    changes.append({existing->id, before, entry.fields});
+                    changes.append({existing->id, before,
+                                    entryCollection().withUnknownFields(entry.fields, before),
+                                    entryCollection().name});
+                    addRevision(existing->id, before, entry.fields, RevisionReason::Edited);
                     continue;
                 }
                 TRY_ASSIGN(const auto id, idToAdd(entry));
                 if (!id)
                     continue;
                 const bool isNewId = id->isNull();
-                const ClientEntryId target = isNewId ? ClientEntryId::random(m_context->random) : *id;
+                const RecordId target =
+                    isNewId ? RecordId::timeOrdered(m_context->random, m_context->clock.now()) : *id;
                 TRY_ASSIGN(const auto restored,
                            isNewId ? Result<bool>(false) : restore(transaction, target, entry.fields));
                 if (!restored)
-                    TRY(writer.add(transaction, target, entry.fields, !isNewId));
+                    TRY(writer.add(transaction, entryCollection(), target, entry.fields, !isNewId));
                 // If the server already has this id, undoing the import would delete an entry that predates
                 // it.
                 if (isNewId || restored || m_context->account.isLocalOnly())
-                    changes.append({target, std::nullopt, entry.fields});
+                    changes.append({target, std::nullopt, entry.fields, entryCollection().name});
                 else
                     ++notUndoable;
             }
             return changes.size() + notUndoable;
         }));
     m_editCount += std::count_if(changes.begin(), changes.end(),
-                                 [](const EntryChange &change) { return change.before.has_value(); });
+                                 [](const RecordChange &change) { return change.before.has_value(); });
     if (m_undoableChanges.size() <= UndoHistory::maxChanges)
         m_undoableChanges += changes;
     return added;
@@ -97,6 +96,7 @@ Result<void> ImportWriter::flush()
 
 Result<qint64> ImportWriter::count(const QList<ImportedEntry> &entries)
 {
+    TRY(loadRevisions());
     qint64 added = 0;
     for (const ImportedEntry &entry : entries) {
         TRY_ASSIGN(const auto existing, entryToEdit(entry));
@@ -113,44 +113,46 @@ Result<qint64> ImportWriter::count(const QList<ImportedEntry> &entries)
 
 /// Returns the stored entry to which the exported edit \p entry applies. Returns an empty value if the row is
 /// not an edit or the stored entry has changed since.
-Result<std::optional<Entry>> ImportWriter::entryToEdit(const ImportedEntry &entry)
+Result<std::optional<Record>> ImportWriter::entryToEdit(const ImportedEntry &entry)
 {
     if (!m_skipDuplicates || !entry.id || !entry.baseVersion)
-        return std::optional<Entry>();
-    TRY_ASSIGN(auto stored, m_context->entries.find(*entry.id));
+        return std::optional<Record>();
+    TRY_ASSIGN(auto stored, m_context->records.find(*entry.id));
     if (!stored)
         return stored;
-    const Entry &current = *stored;
-    const bool isUnchanged = !current.deleted && current.server &&
-                             current.server->version == *entry.baseVersion &&
-                             current.server->fields == current.fields && current.fields != entry.fields;
+    const Record &current = *stored;
+    const bool isUnchanged =
+        !current.deleted && current.server && current.server->version == *entry.baseVersion &&
+        current.server->fields == current.fields &&
+        current.fields != entryCollection().withUnknownFields(entry.fields, current.fields);
     if (!isUnchanged)
-        return std::optional<Entry>();
+        return std::optional<Record>();
     countOccurrence(entry.fields); // The edited entry must not also match a later row as a duplicate.
     return stored;
 }
 
-qint64 ImportWriter::countOccurrence(const EntryFields &fields)
+qint64 ImportWriter::countOccurrence(const Fields &fields)
 {
-    return ++m_occurrences[importedContentHash(fields)];
+    return ++m_occurrences[qHash(contentKey(fields))];
 }
 
 /// Returns the id under which \p entry is added: a null id if it needs a new one, or nothing if it is
 /// skipped.
-Result<std::optional<ClientEntryId>> ImportWriter::idToAdd(const ImportedEntry &entry)
+Result<std::optional<RecordId>> ImportWriter::idToAdd(const ImportedEntry &entry)
 {
-    const std::optional<ClientEntryId> skipped;
+    const std::optional<RecordId> skipped;
     TRY_ASSIGN(const auto stored,
-               entry.id ? m_context->entries.find(*entry.id) : Result<std::optional<Entry>>(std::nullopt));
+               entry.id ? m_context->records.find(*entry.id) : Result<std::optional<Record>>(std::nullopt));
     const bool isInUse = stored && (!stored->deleted || stored->sync.state == SyncState::Conflict);
-    const ClientEntryId id = entry.id && !isInUse ? *entry.id : ClientEntryId();
+    const RecordId id = entry.id && !isInUse ? *entry.id : RecordId();
     if (!m_skipDuplicates)
         return std::optional(id);
     const bool isPresent = isInUse && !entry.baseVersion;
-    if (isPresent && (stored->deleted || stored->fields != entry.fields))
+    if (isPresent && (stored->deleted ||
+                      stored->fields != entryCollection().withUnknownFields(entry.fields, stored->fields)))
         return skipped;
     TRY_ASSIGN(const auto duplicate, isDuplicate(entry));
-    const size_t hash = importedContentHash(entry.fields);
+    const size_t hash = qHash(contentKey(entry.fields));
     if (duplicate) {
         if (!id.isNull())
             m_skippedIds.insert(hash, id);
@@ -164,22 +166,22 @@ Result<std::optional<ClientEntryId>> ImportWriter::idToAdd(const ImportedEntry &
 }
 
 /// Restores an entry that was deleted on this device. Returns false if no such deletion is recorded.
-Result<bool> ImportWriter::restore(Transaction &transaction, const ClientEntryId &id,
-                                   const EntryFields &fields)
+Result<bool> ImportWriter::restore(Transaction &transaction, const RecordId &id, const Fields &fields)
 {
-    TRY_ASSIGN(const auto stored, m_context->entries.find(id));
-    std::optional<Entry> deleted = stored;
+    TRY_ASSIGN(const auto stored, m_context->records.find(id));
+    std::optional<Record> deleted = stored;
     if (!deleted) {
         TRY_ASSIGN(const auto operations, m_context->queue.operationsOf(id));
         const auto tombstone = tombstoneOf(operations);
         if (!tombstone)
             return false;
-        deleted = Entry{id, tombstone->fields, true, tombstone, {}};
-        TRY(m_context->entries.insert(transaction, *deleted));
+        deleted = Record{entryCollection(), id, tombstone->fields, true, tombstone, {}};
+        TRY(m_context->records.insert(transaction, *deleted));
     }
     MutationWriter writer(*m_context);
     TRY_ASSIGN(const auto pending, writer.pendingOperations(id));
-    Mutation mutation{fields, deleted->fields, serverVersion(*deleted)};
+    Mutation mutation{entryCollection().withUnknownFields(fields, deleted->fields), deleted->fields,
+                      serverVersion(*deleted)};
     mutation.isUndo = true;
     TRY(writer.write(transaction, *deleted, mutation, pending));
     return true;
@@ -189,30 +191,78 @@ Result<bool> ImportWriter::restore(Transaction &transaction, const ClientEntryId
 /// duplicate if the account has at least n entries with that content.
 Result<bool> ImportWriter::isDuplicate(const ImportedEntry &entry)
 {
-    const EntryFields &fields = entry.fields;
-    const Instant at = fields.recordedAt.instant;
-    const qint64 occurrence = countOccurrence(fields);
-    // A millisecond has 32768 positions, and further entries overflow into later milliseconds, so the
-    // position range is wider. An edited entry also matches by its revisions, except for a discarded change
-    // that this row is meant to apply again.
-    const auto excludedReason = entry.baseVersion ? std::optional(RevisionReason::Discarded) : std::nullopt;
-    TRY_ASSIGN(
-        const auto matches,
-        selectOne(
-            *m_context->connection,
-            QStringLiteral(
-                "SELECT (SELECT count(*) FROM entries WHERE position BETWEEN @at * 32768 "
-                "AND (@at + 32) * 32768 AND recorded_at = @at AND account_id = @account AND deleted = 0 "
-                "AND value = @value AND category = @category AND note = @note) + "
-                "(SELECT count(DISTINCT r.local_id) FROM entry_history r JOIN entries e "
-                "ON e.account_id = r.account_id AND e.local_id = r.local_id "
-                "WHERE r.account_id = @account AND r.recorded_at = @at AND r.value = @value "
-                "AND r.category = @category AND r.note = @note AND e.deleted = 0 "
-                "AND r.reason IS NOT @excludedReason "
-                "AND (e.recorded_at, e.value, e.category, e.note) <> (@at, @value, @category, @note))"),
-            readNumber, at, m_context->account.id, fields.value, fields.category, fields.note,
-            excludedReason));
-    return matches >= occurrence;
+    TRY_ASSIGN(const qint64 stored, countStoredEntries(entry.fields));
+    // An edited entry also matches by its revisions, except for a discarded change that this row is meant to
+    // apply again.
+    const FormerOwners edited = m_revisions.value(contentKey(entry.fields));
+    return stored + (entry.baseVersion ? edited.notDiscarded : edited.all).size() >=
+           countOccurrence(entry.fields);
+}
+
+/// Returns the number of entries whose compared fields equal \p fields. Uses the index on the time.
+Result<qint64> ImportWriter::countStoredEntries(const Fields &fields) const
+{
+    const CollectionTable &table = m_context->records.table(entryCollection());
+    const QVariantList values = table.fieldValues(fields);
+    QString sql = QStringLiteral("SELECT count(*) FROM entries WHERE account_id = ? AND deleted = 0");
+    QVariantList parameters = {toColumn(m_context->account.id)};
+    for (const FieldSpec &field : m_comparedFields) {
+        // The second column of a time is its UTC offset, which is not compared.
+        const QString column = u'"' + CollectionTable::columnsOf(field).first().name + u'"';
+        sql += QStringLiteral(" AND %1 IS ?").arg(column);
+        parameters += values.at(table.fieldColumns().indexOf(column));
+    }
+    return selectOne(*m_context->connection, sql, readNumber, parameters);
+}
+
+/// Reads the revisions of all existing entries once, because the history has no index on their content.
+Result<void> ImportWriter::loadRevisions()
+{
+    if (m_isHistoryLoaded || !m_skipDuplicates)
+        return {};
+    const CollectionTable &table = m_context->records.table(entryCollection());
+    Statement row(
+        *m_context->connection,
+        QStringLiteral(
+            "SELECT %1, revision_reason, revision_fields FROM (SELECT local_id AS revision_id, reason AS "
+            "revision_reason, fields AS revision_fields "
+            "FROM record_history WHERE account_id = @account) "
+            "CROSS JOIN entries ON account_id = @account AND local_id = revision_id WHERE deleted = 0")
+            .arg(table.recordColumns()));
+    row.bind(m_context->account.id);
+    for (;;) {
+        TRY_ASSIGN(const bool hasRow, row.next());
+        if (!hasRow)
+            break;
+        TRY_ASSIGN(const Record current, table.readRecord(row));
+        const int column = table.recordColumnCount();
+        TRY_ASSIGN(const Fields revision, decodeFields(entryCollection(), row.text(column + 1).toUtf8()));
+        addRevision(current.id, revision, current.fields, static_cast<RevisionReason>(row.number(column)));
+    }
+    m_isHistoryLoaded = true;
+    return {};
+}
+
+void ImportWriter::addRevision(const RecordId &id, const Fields &revision, const Fields &current,
+                               RevisionReason reason)
+{
+    const QByteArray key = contentKey(revision);
+    if (key == contentKey(current))
+        return;
+    m_revisions[key].all += id;
+    if (reason != RevisionReason::Discarded)
+        m_revisions[key].notDiscarded += id;
+}
+
+QByteArray ImportWriter::contentKey(const Fields &fields) const
+{
+    Fields content;
+    for (const FieldSpec &field : m_comparedFields) {
+        const FieldValue value = fields.value(field.name);
+        const auto *time = std::get_if<OffsetDateTime>(&value);
+        content.set(field.name, time ? OffsetDateTime{time->instant, {}} : value);
+    }
+    return encodeFields(content);
 }
 
 } // namespace daybook

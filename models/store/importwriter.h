@@ -6,6 +6,7 @@
 
 #include <QHash>
 #include <QList>
+#include <QSet>
 
 #include <memory>
 
@@ -17,8 +18,8 @@ class Transaction;
 /// An entry read from an import file.
 struct ImportedEntry
 {
-    EntryFields fields;
-    std::optional<ClientEntryId> id{}; ///< the exported id; empty for CSV rows
+    Fields fields;                ///< valid for entryCollection()
+    std::optional<RecordId> id{}; ///< the exported id; empty for CSV rows
     /// For an exported unsynced edit, the server version that it is based on, or 0 if that is unknown.
     std::optional<qint64> baseVersion{};
 };
@@ -37,12 +38,15 @@ public:
                                                       bool skipDuplicates, Clock &clock, Random &random);
     ~ImportWriter();
 
+    /// Excludes the field \p name from duplicate detection, because the file has no column for it. Call this
+    /// before add() and count().
+    void ignoreField(const QString &name);
     /// Imports \p entries and returns the number that were not skipped. Uses one transaction, so the list
     /// should be short.
     ///
     /// Entries keep their exported ids; see "Importing an export" in queue.md. An exported unsynced edit is
     /// applied again if its entry has not changed since.
-    Result<qint64> add(QList<ImportedEntry> entries);
+    Result<qint64> add(const QList<ImportedEntry> &entries);
     /// Writes all added entries to disk. Until then, a power failure can lose the entries added since the
     /// last durable commit of any connection.
     Result<void> flush();
@@ -50,28 +54,44 @@ public:
     /// UndoHistory::maxChanges.
     ///
     /// Excludes entries that the server may already have had before the import.
-    const QList<EntryChange> &undoableChanges() const { return m_undoableChanges; }
+    const QList<RecordChange> &undoableChanges() const { return m_undoableChanges; }
     /// Returns the number that add() would return, without writing.
     Result<qint64> count(const QList<ImportedEntry> &entries);
     /// Returns how many of the imported rows were applied as edits of existing entries.
     qint64 editCount() const { return m_editCount; }
 
 private:
+    /// The ids of the entries that had some content in an earlier revision, but have other content now.
+    struct FormerOwners
+    {
+        QSet<RecordId> all;
+        QSet<RecordId> notDiscarded; ///< excludes entries that had the content only in a discarded change
+    };
+
     ImportWriter(std::unique_ptr<StoreContext> context, bool skipDuplicates);
-    Result<std::optional<ClientEntryId>> idToAdd(const ImportedEntry &entry);
-    Result<bool> restore(Transaction &transaction, const ClientEntryId &id, const EntryFields &fields);
+    Result<std::optional<RecordId>> idToAdd(const ImportedEntry &entry);
+    Result<bool> restore(Transaction &transaction, const RecordId &id, const Fields &fields);
     Result<bool> isDuplicate(const ImportedEntry &entry);
-    Result<std::optional<Entry>> entryToEdit(const ImportedEntry &entry);
+    Result<std::optional<Record>> entryToEdit(const ImportedEntry &entry);
+    Result<qint64> countStoredEntries(const Fields &fields) const;
+    Result<void> loadRevisions();
+    void addRevision(const RecordId &id, const Fields &revision, const Fields &current,
+                     RevisionReason reason);
+    /// Returns the compared fields of \p fields in serialized form, without UTC offsets.
+    QByteArray contentKey(const Fields &fields) const;
     /// Counts a row with \p fields and returns how many such rows have been read.
-    qint64 countOccurrence(const EntryFields &fields);
+    qint64 countOccurrence(const Fields &fields);
 
     std::unique_ptr<StoreContext> m_context;
     bool m_skipDuplicates;
+    QList<FieldSpec> m_comparedFields;
+    QHash<QByteArray, FormerOwners> m_revisions; ///< by content key
+    bool m_isHistoryLoaded = false;
     QHash<size_t, qint64> m_occurrences; ///< number of rows read, by content hash
     /// Unused ids of rows that were skipped because of their content, by content hash.
-    QMultiHash<size_t, ClientEntryId> m_skippedIds;
+    QMultiHash<size_t, RecordId> m_skippedIds;
     qint64 m_editCount = 0;
-    QList<EntryChange> m_undoableChanges;
+    QList<RecordChange> m_undoableChanges;
 };
 
 } // namespace daybook

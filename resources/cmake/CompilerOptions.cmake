@@ -4,8 +4,7 @@ target_include_directories(daybook_options INTERFACE ${CMAKE_SOURCE_DIR})
 target_compile_definitions(daybook_options INTERFACE
   QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_KEYWORDS QT_NO_FOREACH
   DAYBOOK_VERSION="${PROJECT_VERSION}"
-  $<$<BOOL:${DAYBOOK_CRASH_POINTS}>:DAYBOOK_CRASH_POINTS>
-  $<$<BOOL:${DAYBOOK_MUTANTS}>:DAYBOOK_MUTANTS>)
+  $<$<BOOL:${DAYBOOK_CRASH_POINTS}>:DAYBOOK_CRASH_POINTS>)
 
 # The remaining options use GCC and Clang syntax.
 if(MSVC)

@@ -4,17 +4,10 @@
 <context>
     <name>EntryValidation</name>
     <message numerus="yes">
-        <source>The category has %n character(s). Shorten it to %1 or fewer.</source>
+        <source>The field “%1” has %n character(s). Shorten it to %2 or fewer.</source>
         <translation>
-            <numerusform>The category has %n character. Shorten it to %1 or fewer.</numerusform>
-            <numerusform>The category has %n characters. Shorten it to %1 or fewer.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The note has %n character(s). Shorten it to %1 or fewer.</source>
-        <translation>
-            <numerusform>The note has %n character. Shorten it to %1 or fewer.</numerusform>
-            <numerusform>The note has %n characters. Shorten it to %1 or fewer.</numerusform>
+            <numerusform>The field “%1” has %n character. Shorten it to %2 or fewer.</numerusform>
+            <numerusform>The field “%1” has %n characters. Shorten it to %2 or fewer.</numerusform>
         </translation>
     </message>
 </context>
@@ -182,6 +175,16 @@
         <translation>
             <numerusform>%Ln entry exported to %1.</numerusform>
             <numerusform>%Ln entries exported to %1.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::InvalidRecordsBanner</name>
+    <message numerus="yes">
+        <source>%Ln entry(s) on the server cannot be read. Update Daybook, or correct them on another device.</source>
+        <translation>
+            <numerusform>%Ln entry on the server cannot be read. Update Daybook, or correct it on another device.</numerusform>
+            <numerusform>%Ln entries on the server cannot be read. Update Daybook, or correct them on another device.</numerusform>
         </translation>
     </message>
 </context>

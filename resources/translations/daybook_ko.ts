@@ -229,6 +229,14 @@
         <source>Server clock</source>
         <translation>서버 시계</translation>
     </message>
+    <message>
+        <source>Invalid Records on the Server</source>
+        <translation>서버의 잘못된 레코드</translation>
+    </message>
+    <message>
+        <source>Total</source>
+        <translation>합계</translation>
+    </message>
 </context>
 <context>
     <name>EntryColumns</name>
@@ -240,40 +248,12 @@
         <source>Day</source>
         <translation>날짜</translation>
     </message>
-    <message>
-        <source>Time</source>
-        <translation>시간</translation>
-    </message>
-    <message>
-        <source>Category</source>
-        <translation>분류</translation>
-    </message>
-    <message>
-        <source>Value</source>
-        <translation>값</translation>
-    </message>
-    <message>
-        <source>Note</source>
-        <translation>메모</translation>
-    </message>
 </context>
 <context>
     <name>EntryText</name>
     <message>
-        <source>Value</source>
-        <translation>값</translation>
-    </message>
-    <message>
-        <source>Time</source>
-        <translation>시간</translation>
-    </message>
-    <message>
-        <source>Category</source>
-        <translation>분류</translation>
-    </message>
-    <message>
-        <source>Note</source>
-        <translation>메모</translation>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
     </message>
 </context>
 <context>
@@ -311,15 +291,9 @@
         <translation>일광 절약 시간 전환으로 존재하지 않는 시간입니다. 다른 시간을 선택하세요.</translation>
     </message>
     <message numerus="yes">
-        <source>The category has %n character(s). Shorten it to %1 or fewer.</source>
+        <source>The field “%1” has %n character(s). Shorten it to %2 or fewer.</source>
         <translation>
-            <numerusform>분류가 %n자입니다. %1자 이하로 줄이세요.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The note has %n character(s). Shorten it to %1 or fewer.</source>
-        <translation>
-            <numerusform>메모가 %n자입니다. %1자 이하로 줄이세요.</numerusform>
+            <numerusform>“%1” 항목이 %n자입니다. %2자 이하로 줄이세요.</numerusform>
         </translation>
     </message>
 </context>
@@ -344,10 +318,6 @@
     <message>
         <source>This time does not exist in your time zone.</source>
         <translation>현재 시간대에 존재하지 않는 시간입니다.</translation>
-    </message>
-    <message>
-        <source>The category or note is too long.</source>
-        <translation>분류 또는 메모가 너무 깁니다.</translation>
     </message>
     <message>
         <source>The action failed: %1.</source>
@@ -468,6 +438,10 @@
     <message>
         <source>Diagnostics are unavailable because the database cannot be read. Check that the data folder exists and is readable.</source>
         <translation>데이터베이스를 읽을 수 없어 진단을 사용할 수 없습니다. 데이터 폴더가 있는지, 읽기 권한이 있는지 확인하세요.</translation>
+    </message>
+    <message>
+        <source>A field contains too much text. Shorten it and try again.</source>
+        <translation>입력한 텍스트가 너무 깁니다. 줄인 뒤 다시 시도하세요.</translation>
     </message>
 </context>
 <context>
@@ -592,6 +566,29 @@
         <translation>
             <numerusform>%Ln회 남음</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>FieldTitle</name>
+    <message>
+        <source>Value</source>
+        <translation>값</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>시간</translation>
+    </message>
+    <message>
+        <source>Category</source>
+        <translation>분류</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>메모</translation>
+    </message>
+    <message>
+        <source>Label</source>
+        <translation>레이블</translation>
     </message>
 </context>
 <context>
@@ -1261,6 +1258,22 @@
         <source>the attempt was interrupted on this device</source>
         <translation>이 기기에서 시도가 중단되었습니다</translation>
     </message>
+    <message>
+        <source>the server must be updated before this change can be sent</source>
+        <translation>이 변경 사항을 보내려면 먼저 서버를 업데이트해야 합니다</translation>
+    </message>
+    <message>
+        <source>Contact the server administrator, or edit or discard the change.</source>
+        <translation>서버 관리자에게 문의하거나 변경 사항을 편집 또는 폐기하세요.</translation>
+    </message>
+    <message>
+        <source>the server does not accept this kind of data</source>
+        <translation>서버가 이 종류의 데이터를 받지 않습니다</translation>
+    </message>
+    <message>
+        <source>the account has too many kinds of data</source>
+        <translation>계정에 데이터 종류가 너무 많습니다</translation>
+    </message>
 </context>
 <context>
     <name>RecoveryFlow</name>
@@ -1464,6 +1477,18 @@ Last error: %2</source>
         <source>Move &amp;Right</source>
         <translation>오른쪽으로 이동(&amp;R)</translation>
     </message>
+    <message>
+        <source>&amp;Sort By</source>
+        <translation>정렬 기준(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Ascending</source>
+        <translation>오름차순(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Descending</source>
+        <translation>내림차순(&amp;D)</translation>
+    </message>
 </context>
 <context>
     <name>daybook::ConflictDialog</name>
@@ -1657,6 +1682,10 @@ Last error: %2</source>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
     </message>
+    <message>
+        <source>%1:</source>
+        <translation>%1:</translation>
+    </message>
 </context>
 <context>
     <name>daybook::DatabaseErrorDialog</name>
@@ -1763,6 +1792,57 @@ Last error: %2</source>
 %1</source>
         <translation>손상된 데이터베이스는 다음 위치에 보관되었습니다.
 %1</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::DateFilter</name>
+    <message>
+        <source>Dates</source>
+        <translation>날짜</translation>
+    </message>
+    <message>
+        <source>Show only entries in this period</source>
+        <translation>이 기간의 기록만 표시합니다</translation>
+    </message>
+    <message>
+        <source>All Dates</source>
+        <translation>모든 날짜</translation>
+    </message>
+    <message>
+        <source>Today</source>
+        <translation>오늘</translation>
+    </message>
+    <message>
+        <source>Last 7 Days</source>
+        <translation>최근 7일</translation>
+    </message>
+    <message>
+        <source>Last 30 Days</source>
+        <translation>최근 30일</translation>
+    </message>
+    <message>
+        <source>This Month</source>
+        <translation>이번 달</translation>
+    </message>
+    <message>
+        <source>Last Month</source>
+        <translation>지난달</translation>
+    </message>
+    <message>
+        <source>This Year</source>
+        <translation>올해</translation>
+    </message>
+    <message>
+        <source>Custom Range</source>
+        <translation>직접 지정</translation>
+    </message>
+    <message>
+        <source>From:</source>
+        <translation>시작:</translation>
+    </message>
+    <message>
+        <source>To:</source>
+        <translation>끝:</translation>
     </message>
 </context>
 <context>
@@ -2054,6 +2134,10 @@ Sign in to sync your entries with other devices.</source>
         <source>Note</source>
         <translation>메모</translation>
     </message>
+    <message>
+        <source>%1:</source>
+        <translation>%1:</translation>
+    </message>
 </context>
 <context>
     <name>daybook::EntryTableView</name>
@@ -2300,10 +2384,6 @@ Sign in to sync your entries with other devices.</source>
         <translation>검색</translation>
     </message>
     <message>
-        <source>Search categories and notes</source>
-        <translation>분류 및 메모 검색</translation>
-    </message>
-    <message>
         <source>Not Synced</source>
         <translation>동기화 안 됨</translation>
     </message>
@@ -2332,8 +2412,12 @@ Sign in to sync your entries with other devices.</source>
         <translation>모든 분류</translation>
     </message>
     <message>
-        <source>Search for words that start with this text (Ctrl+F)</source>
-        <translation>입력한 글자로 시작하는 단어를 검색합니다 (Ctrl+F)</translation>
+        <source>Search entries</source>
+        <translation>기록 검색</translation>
+    </message>
+    <message>
+        <source>Show only entries that contain these words (Ctrl+F)</source>
+        <translation>이 단어가 포함된 기록만 표시합니다 (Ctrl+F)</translation>
     </message>
 </context>
 <context>
@@ -2402,22 +2486,6 @@ Sign in to sync your entries with other devices.</source>
         <translation>%1 가져오기</translation>
     </message>
     <message>
-        <source>Time</source>
-        <translation>시간</translation>
-    </message>
-    <message>
-        <source>Category</source>
-        <translation>분류</translation>
-    </message>
-    <message>
-        <source>Value</source>
-        <translation>값</translation>
-    </message>
-    <message>
-        <source>Note</source>
-        <translation>메모</translation>
-    </message>
-    <message>
         <source>Line</source>
         <translation>줄</translation>
     </message>
@@ -2448,10 +2516,6 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>Invalid date or time</source>
         <translation>잘못된 날짜 또는 시간</translation>
-    </message>
-    <message>
-        <source>Category or note too long</source>
-        <translation>분류 또는 메모 길이 초과</translation>
     </message>
     <message>
         <source>Deleted before the export</source>
@@ -2575,6 +2639,10 @@ Sign in to sync your entries with other devices.</source>
         <source>The date “%1” is ambiguous. Choose the date format.</source>
         <translation>날짜 “%1”의 형식이 명확하지 않습니다. 날짜 형식을 선택하세요.</translation>
     </message>
+    <message>
+        <source>Text too long</source>
+        <translation>텍스트가 너무 김</translation>
+    </message>
 </context>
 <context>
     <name>daybook::ImportExportController</name>
@@ -2640,6 +2708,19 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>Close message</source>
         <translation>메시지 닫기</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::InvalidRecordsBanner</name>
+    <message>
+        <source>Show Details</source>
+        <translation>자세히 보기</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) on the server cannot be read. Update Daybook, or correct them on another device.</source>
+        <translation>
+            <numerusform>서버에 있는 기록 %Ln개를 읽을 수 없습니다. Daybook을 업데이트하거나 다른 기기에서 수정하세요.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -3255,10 +3336,6 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>%1 (deleted on this device)</source>
         <translation>%1 (이 기기에서 삭제됨)</translation>
-    </message>
-    <message>
-        <source>Note: %1</source>
-        <translation>메모: %1</translation>
     </message>
     <message>
         <source>Sync Details</source>

@@ -2,6 +2,7 @@
 
 #include "sync/client/retry/httpdate.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace daybook {
@@ -13,28 +14,29 @@ constexpr Milliseconds clockOffsetTolerance = std::chrono::seconds(1);
 
 } // namespace
 
-bool ConnectionMonitor::recordResponse(const ClassifiedResponse &response, const TransportReply &reply,
-                                       Instant sentAt, Instant now, Direction direction)
+void ConnectionMonitor::recordOutcome(const RequestOutcome &outcome, Instant now, Direction direction)
 {
-    const bool isServerResponse =
-        hasProtocolHeader(reply) && response.kind != ClassifiedResponse::Kind::Unexpected;
+    // In a batch, a success must not hide the error of another operation.
+    const auto failure = std::ranges::find_if(
+        outcome.responses, [](const ClassifiedResponse &each) { return !each.outcome.errorCode.isEmpty(); });
+    const bool isError = failure != outcome.responses.end();
+    const ClassifiedResponse &response = isError ? *failure : outcome.responses.first();
+    const bool isServerResponse = outcome.isFromServer(response);
     m_hasResponseSinceEmptyQueue |= isServerResponse;
     m_status.connection = isServerResponse ? ServiceStatus::Connection::Online
                           : response.kind == ClassifiedResponse::Kind::NotReachable
                               ? ServiceStatus::Connection::NotReachable
                               : ServiceStatus::Connection::NotResponding;
-    m_status.untrustedCertificate = reply.untrustedCertificate;
-    const bool isError = !response.outcome.errorCode.isEmpty();
+    m_status.untrustedCertificate = outcome.reply.untrustedCertificate;
     if (isError || direction == Direction::Push || !m_isPushError) {
         m_status.lastErrorCode = response.outcome.errorCode;
         m_status.lastErrorDetail = response.outcome.errorDetail;
         m_isPushError = isError && direction == Direction::Push;
     }
-    const auto offset = isServerResponse ? clockOffset(reply, sentAt, now) : std::nullopt;
+    const auto offset = isServerResponse ? clockOffset(outcome.reply, outcome.sentAt, now) : std::nullopt;
     const auto &previous = m_status.clockOffset;
     if (offset && (!previous || std::chrono::abs(*offset - *previous) > clockOffsetTolerance))
         m_status.clockOffset = offset;
-    return isServerResponse;
 }
 
 void ConnectionMonitor::recordTokenResult(const TokenResult &result)

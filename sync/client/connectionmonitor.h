@@ -1,7 +1,7 @@
 #pragma once
 
 #include "sync/client/auth/tokenprovider.h"
-#include "sync/client/retry/responseclassifier.h"
+#include "sync/client/requestoutcome.h"
 #include "sync/client/servicestatus.h"
 #include "sync/client/syncphase.h"
 
@@ -14,12 +14,10 @@ public:
     /// Specifies whether a request sent operations or read the change feed.
     enum class Direction { Push, Pull };
 
-    /// Records a completed request.
+    /// Records a completed request, which must have at least one response.
     ///
     /// Any error replaces the last error. A successful pull does not clear the error of a push.
-    /// \returns true if \p reply came from a Daybook server.
-    bool recordResponse(const ClassifiedResponse &response, const TransportReply &reply, Instant sentAt,
-                        Instant now, Direction direction = Direction::Push);
+    void recordOutcome(const RequestOutcome &outcome, Instant now, Direction direction);
     /// Records a token refresh that failed because of the network or the server. Ignores other results.
     void recordTokenResult(const TokenResult &result);
     /// Records that the queue is empty. Updates the last sync time if the server has responded since the

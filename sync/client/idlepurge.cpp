@@ -7,7 +7,7 @@ namespace daybook {
 
 namespace {
 
-/// Limits a batch to a few milliseconds in a database with a million entries.
+/// Limits a batch to a few milliseconds in a database with a million records.
 constexpr int purgeBatchSize = 50;
 /// Lets other connections acquire the write lock between batches.
 constexpr Milliseconds purgeBatchPause = std::chrono::milliseconds(20);

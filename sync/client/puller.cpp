@@ -15,21 +15,23 @@ using Kind = ClassifiedResponse::Kind;
 /// The delay after a page was discarded because a push response or another process changed the checkpoint.
 constexpr Milliseconds stalePageRetryDelay = std::chrono::seconds(1);
 
-std::optional<ChangePage> parseChangePage(const TransportReply &reply)
+std::optional<ChangePage> parseChangePage(const Schema &schema, const TransportReply &reply)
 {
     const bool isSuccess = reply.completion == TransportReply::Completion::Complete && reply.status == 200;
-    auto page = isSuccess && hasProtocolHeader(reply) ? decodeChangePage(reply.body) : std::nullopt;
+    auto page = isSuccess && hasProtocolHeader(reply) ? decodeChangePage(schema, reply.body) : std::nullopt;
     const bool makesNoProgress =
         page && (page->nextCursor.isEmpty() || (page->hasMore && page->changes.empty()));
-    return makesNoProgress ? std::nullopt : page;
+    return makesNoProgress ? std::nullopt : std::move(page);
 }
 
-QList<RemoteEntry> toRemoteEntries(const ChangePage &page)
+QList<RemoteRecord> toRemoteRecords(const ChangePage &page)
 {
-    QList<RemoteEntry> entries;
-    for (const auto &[entry, deleted] : page.changes)
-        entries.append({entry.clientEntryId, {entry.entryId, entry.version, entry.fields, deleted}});
-    return entries;
+    QList<RemoteRecord> records;
+    records.reserve(static_cast<qsizetype>(page.changes.size()));
+    for (const auto &[collection, record, deleted, error] : page.changes)
+        records.append(
+            {collection, record.id, {record.serverId, record.version, record.fields, deleted}, error});
+    return records;
 }
 
 /// Returns true if \p response may mean only that an intermediary ended an idle connection. A gateway reports
@@ -44,7 +46,7 @@ bool isDroppedLongPoll(const ClassifiedResponse &response, const TransportReply 
 } // namespace
 
 Puller::Puller(SyncStore &store, Transport &transport, const Clock &clock,
-               std::chrono::seconds longPollTimeout, Handler handler)
+               std::chrono::seconds longPollTimeout, RequestOutcome::Handler handler)
     : m_store(store),
       m_transport(transport),
       m_clock(clock),
@@ -61,13 +63,13 @@ Result<void> Puller::fetch(const QString &accessToken)
     TRY_ASSIGN(const auto checkpoint, m_store.pullCheckpoint());
     m_isLongPoll = !m_isCatchingUp && m_longPollTimeout.count() > 0;
     m_requestStartedAt = m_clock.steady();
-    const PullOutcome pending{{}, {}, m_clock.now(), accessToken, ChangedEntries()};
+    m_sentAt = m_clock.now();
     const auto timeout = m_isLongPoll ? m_longPollTimeout : std::chrono::seconds(0);
-    m_call =
-        m_transport.sendForAccount(changesRequest(m_store.account(), checkpoint.cursor, timeout, accessToken),
-                                   [this, checkpoint, pending](const TransportReply &reply) {
-                                       handleReply(checkpoint, pending, reply);
-                                   });
+    m_call = m_transport.sendForAccount(
+        changesRequest(m_store.account(), m_store.schema(), checkpoint.cursor, timeout, accessToken),
+        [this, checkpoint, accessToken](const TransportReply &reply) {
+            handleReply(checkpoint, accessToken, reply);
+        });
     return {};
 }
 
@@ -87,47 +89,46 @@ std::optional<Milliseconds> Puller::timeUntilDue() const
     return std::max(m_dueAt - m_clock.steady(), Milliseconds(0));
 }
 
-void Puller::handleReply(const PullCheckpoint &checkpoint, const PullOutcome &pending,
+void Puller::handleReply(const PullCheckpoint &checkpoint, const QString &accessToken,
                          const TransportReply &reply)
 {
     const auto finishedCall = std::move(m_call); // Keep the call alive, because it owns the calling lambda.
-    PullOutcome outcome = pending;
-    outcome.reply = reply;
-    outcome.changed = processReply(checkpoint, reply, outcome.response);
-    if (m_isLongPoll)
-        outcome.sentAt = m_clock.now();
+    ClassifiedResponse response;
+    const auto changed = processReply(checkpoint, reply, response);
+    const RequestOutcome outcome{
+        {response}, reply, m_isLongPoll ? m_clock.now() : m_sentAt, accessToken, changed};
     // A dropped long poll does not indicate an outage. Check with a regular request.
-    if (m_isLongPoll && isDroppedLongPoll(outcome.response, reply)) {
+    if (m_isLongPoll && isDroppedLongPoll(response, reply)) {
         m_nextLongPollAt = m_requestStartedAt + m_longPollTimeout;
         restart();
-        if (fetch(pending.accessToken))
+        if (fetch(accessToken))
             return;
     }
     m_handler(outcome);
 }
 
-Result<ChangedEntries> Puller::processReply(const PullCheckpoint &checkpoint, const TransportReply &reply,
+Result<ChangedRecords> Puller::processReply(const PullCheckpoint &checkpoint, const TransportReply &reply,
                                             ClassifiedResponse &response)
 {
-    const std::optional<ChangePage> page = parseChangePage(reply);
+    const std::optional<ChangePage> page = parseChangePage(m_store.schema(), reply);
     if (!page) {
         response = classifyFailure(reply, m_clock.now());
-        return response.kind == Kind::Rejected ? handleRejection(checkpoint, response) : ChangedEntries();
+        return response.kind == Kind::Rejected ? handleRejection(checkpoint, response) : ChangedRecords();
     }
     response.kind = Kind::Acknowledged;
-    const QList<RemoteEntry> entries = toRemoteEntries(*page);
-    if (!m_isCatchingUp && entries.isEmpty()) {
+    const QList<RemoteRecord> records = toRemoteRecords(*page);
+    if (!m_isCatchingUp && records.isEmpty()) {
         markCaughtUp(false);
-        return ChangedEntries();
+        return ChangedRecords();
     }
     m_isCatchingUp = true;
     TRY_ASSIGN(const auto pulled,
-               m_store.applyChanges(checkpoint, entries, page->nextCursor, !page->hasMore));
+               m_store.applyChanges(checkpoint, records, page->nextCursor, !page->hasMore));
     // Delay the retry of a discarded page only in long polling mode. Otherwise the caller is waiting for the
     // pull to complete.
     if (!pulled.isApplied && m_longPollTimeout.count() > 0)
         m_dueAt = m_clock.steady() + stalePageRetryDelay;
-    m_receivedCount += entries.size();
+    m_receivedCount += records.size();
     if (pulled.isUpToDate)
         markCaughtUp(true);
     return pulled.changed;
@@ -135,7 +136,7 @@ Result<ChangedEntries> Puller::processReply(const PullCheckpoint &checkpoint, co
 
 /// Starts a full resync if the server rejects the cursor, which happens after its database is restored. Other
 /// rejections only postpone the next pull.
-Result<ChangedEntries> Puller::handleRejection(const PullCheckpoint &checkpoint,
+Result<ChangedRecords> Puller::handleRejection(const PullCheckpoint &checkpoint,
                                                const ClassifiedResponse &response)
 {
     const QString &code = response.outcome.errorCode;
@@ -143,12 +144,12 @@ Result<ChangedEntries> Puller::handleRejection(const PullCheckpoint &checkpoint,
                                  code == problemInfo(ProblemCode::InvalidCursor).name;
     if (!isCursorInvalid || checkpoint.cursor.isEmpty()) {
         m_dueAt = m_clock.steady() + pollInterval;
-        return ChangedEntries();
+        return ChangedRecords();
     }
     qCWarning(lcSync) << "the server rejected the cursor; starting a full resync";
     restart();
     TRY(m_store.beginFullResync(checkpoint));
-    return ChangedEntries();
+    return ChangedRecords();
 }
 
 /// Schedules the next request. If a long poll ended early without changes, for example because the server is

@@ -1,19 +1,9 @@
 #pragma once
 
-#include "sync/client/retry/responseclassifier.h"
+#include "sync/client/requestoutcome.h"
 #include "sync/store/syncstore.h"
 
 namespace daybook {
-
-/// The outcome of one pull request.
-struct PullOutcome
-{
-    ClassifiedResponse response;
-    TransportReply reply;
-    Instant sentAt; ///< for a long poll, the time at which the response arrived
-    QString accessToken;
-    Result<ChangedEntries> changed; ///< the changed entries, or the error from applying the page
-};
 
 /// Reads the server's change feed and applies it to the store.
 ///
@@ -25,14 +15,12 @@ struct PullOutcome
 class Puller
 {
 public:
-    using Handler = std::function<void(const PullOutcome &)>;
-
     static constexpr Milliseconds pollInterval = std::chrono::minutes(5);
 
     /// Constructs a puller that calls \p handler after each request. A zero \p longPollTimeout disables long
     /// polling.
     Puller(SyncStore &store, Transport &transport, const Clock &clock, std::chrono::seconds longPollTimeout,
-           Handler handler);
+           RequestOutcome::Handler handler);
     Q_DISABLE_COPY_MOVE(Puller)
 
     /// Requests the next page if a pull is due and no request is in flight. Fails if the checkpoint cannot be
@@ -58,15 +46,15 @@ public:
     std::optional<Milliseconds> timeUntilDue() const;
     /// Returns true if a request other than a long poll is in flight.
     bool isFetching() const { return m_call != nullptr && !m_isLongPoll; }
-    /// Returns the number of entries received while catching up, or 0 if the puller has caught up.
+    /// Returns the number of records received while catching up, or 0 if the puller has caught up.
     qint64 receivedCount() const { return m_isCatchingUp ? m_receivedCount : 0; }
 
 private:
-    void handleReply(const PullCheckpoint &checkpoint, const PullOutcome &pending,
+    void handleReply(const PullCheckpoint &checkpoint, const QString &accessToken,
                      const TransportReply &reply);
-    Result<ChangedEntries> processReply(const PullCheckpoint &checkpoint, const TransportReply &reply,
+    Result<ChangedRecords> processReply(const PullCheckpoint &checkpoint, const TransportReply &reply,
                                         ClassifiedResponse &response);
-    Result<ChangedEntries> handleRejection(const PullCheckpoint &checkpoint,
+    Result<ChangedRecords> handleRejection(const PullCheckpoint &checkpoint,
                                            const ClassifiedResponse &response);
     void markCaughtUp(bool hadChanges);
 
@@ -74,12 +62,13 @@ private:
     Transport &m_transport;
     const Clock &m_clock;
     const std::chrono::seconds m_longPollTimeout;
-    Handler m_handler;
+    RequestOutcome::Handler m_handler;
 
     std::unique_ptr<TransportCall> m_call;
     bool m_isLongPoll = false;  ///< applies to the latest request
     bool m_isCatchingUp = true; ///< the server may have more pages
     qint64 m_receivedCount = 0;
+    Instant m_sentAt;
     // The following times are steady times.
     Milliseconds m_requestStartedAt{};
     Milliseconds m_dueAt{};

@@ -1,158 +1,234 @@
 #include "sync/client/pusher.h"
 
 #include "sync/client/network/requestbuilder.h"
+#include "sync/client/retry/retrypolicy.h"
+#include "sync/protocol/batchmessages.h"
 #include "sync/testhooks/failpoint.h"
 
 #include <algorithm>
 
 namespace daybook {
 
+using Kind = ClassifiedResponse::Kind;
+
 namespace {
 
-/// Returns \p response as Unexpected if it is a gateway's 5xx response without Retry-After. The content of
-/// the request may have caused such a response, so it must not throttle the account.
-ClassifiedResponse withoutGatewayThrottling(ClassifiedResponse response)
-{
-    if (response.kind == ClassifiedResponse::Kind::Throttled && !response.retryAfter &&
-        response.outcome.httpStatus >= 500 && response.outcome.errorCode == clientcode::unexpectedReply)
-        response.kind = ClassifiedResponse::Kind::Unexpected;
-    return response;
-}
+/// An upper bound for the size of a batch operation or its result, without the fields of the record.
+constexpr qint64 batchElementOverhead = 1024;
 
 } // namespace
 
 // An attempt makes at most two requests, for the operation and its receipt. The lease must outlast both.
 static_assert(leaseDuration > 2 * requestTimeout);
+// The response to a batch repeats its records, so the limit for the request must also suit the response.
+static_assert(maximumBatchBytes <= maximumReplyBytes);
 
 Pusher::Pusher(SyncStore &store, Transport &transport, const SyncStateMachine &stateMachine,
-               const Clock &clock, Random &random, Handler handler)
+               const Clock &clock, Random &random, RequestOutcome::Handler handler)
     : m_store(store),
       m_transport(transport),
       m_stateMachine(stateMachine),
       m_clock(clock),
       m_random(random),
       m_handler(std::move(handler)),
-      m_requestPool(transport)
+      m_batchSize(maximumBatchOperations)
 {
 }
 
-PushStartResult Pusher::start(const QString &accessToken, AttemptTrigger trigger)
+int Pusher::freeSlots() const
+{
+    return maxRequestsInFlight(m_stateMachine.phase()) - static_cast<int>(m_requests.size());
+}
+
+bool Pusher::isBatchingEnabled() const
+{
+    return m_stateMachine.phase() == SyncPhase::Sending && m_transport.supportsBatches();
+}
+
+Result<bool> Pusher::start(const QString &accessToken, AttemptTrigger trigger, ChangedRecords &changed)
 {
     m_trigger = trigger;
-    PushStartResult result;
+    bool hasLeased = false;
     bool leaseAsBatch = isBatchingEnabled();
-    for (int slotCount = freeSlots(); slotCount > 0;) {
-        const auto leased =
-            leaseAsBatch ? m_store.leaseBatch(m_batchSize, m_trigger) : m_store.lease(slotCount, m_trigger);
-        if (!leased) {
-            result.error = leased.error();
-            break;
-        }
-        result.changed += leased->changed;
-        result.hasLeased |= !leased->leases.isEmpty();
-        const bool fitsInSlots = leased->leases.size() <= slotCount;
-        slotCount -= distribute(slotCount, leased->leases, accessToken);
-        if (fitsInSlots && !std::exchange(leaseAsBatch, false))
+    for (int slotCount = freeSlots(); slotCount > 0; slotCount = freeSlots()) {
+        TRY_ASSIGN(const auto leased, leaseAsBatch ? m_store.leaseBatch(m_batchSize, m_trigger)
+                                                   : m_store.lease(slotCount, m_trigger));
+        changed += leased.changed;
+        hasLeased |= !leased.leases.isEmpty();
+        distribute(leased.leases, accessToken);
+        // After the last batch, lease the operations that need their own request.
+        if (leased.leases.size() <= slotCount && !std::exchange(leaseAsBatch, false))
             break;
     }
-    return result;
+    return hasLeased;
 }
 
-/// Sends \p leases as individual requests if they fit into \p slotCount slots, otherwise as one batch.
-/// \returns the number of slots used.
-int Pusher::distribute(int slotCount, const QList<Lease> &leases, const QString &accessToken)
-{
-    if (leases.size() > slotCount) {
-        sendRequest(leases, accessToken);
-        return 1;
-    }
-    for (const Lease &lease : leases)
-        sendRequest({lease}, accessToken);
-    return static_cast<int>(leases.size());
-}
-
-void Pusher::sendRequest(const QList<Lease> &leases, const QString &accessToken)
-{
-    QList<OperationId> operations;
-    for (const Lease &lease : leases)
-        operations.append(lease.operation.id);
-    m_requestPool.send(operations, buildPushRequest(m_store.account(), leases, accessToken),
-                       [this, request = InFlightRequest{leases, accessToken, m_clock.now()}](
-                           const TransportReply &reply) { handleReply(request, reply); });
-}
-
-void Pusher::handleReply(const InFlightRequest &request, const TransportReply &reply)
-{
-    failpoint(Failpoint::ReplyReceived);
-    const QList<ClassifiedResponse> responses = classifyPushResponse(request.leases, reply, m_clock.now());
-    if (responses.first().kind != ClassifiedResponse::Kind::ReceiptRequired)
-        return commitResults(request, responses, reply);
-    const OperationId &operation = request.leases.first().operation.id;
-    m_requestPool.send(
-        {operation}, receiptRequest(m_store.account(), operation, request.accessToken),
-        [this, receipt = InFlightRequest{request.leases, request.accessToken, m_clock.now()}](
-            const TransportReply &receiptReply) { handleReceiptReply(receipt, receiptReply); });
-}
-
-void Pusher::handleReceiptReply(const InFlightRequest &request, const TransportReply &reply)
-{
-    ClassifiedResponse response = classifyReceipt(request.leases.first().operation, reply, m_clock.now());
-    // The server reported that it applied the operation, so a missing receipt must not reject it.
-    if (response.kind == ClassifiedResponse::Kind::Rejected)
-        response.kind = ClassifiedResponse::Kind::ServerError;
-    commitResults(request, {response}, reply);
-}
-
-bool Pusher::isBatchFullyAcknowledged(const QList<ClassifiedResponse> &responses) const
-{
-    return isBatchingEnabled() && responses.size() > 1 &&
-           std::all_of(responses.begin(), responses.end(), [](const ClassifiedResponse &response) {
-               return response.kind == ClassifiedResponse::Kind::Acknowledged;
-           });
-}
-
-/// Commits the results of \p request and calls the handler.
+/// Sends \p leases as individual requests if they fit into the free slots, otherwise as a batch.
 ///
-/// If the commit fails, the operations remain leased and are sent again later, and the server replays its
-/// responses. After a fully acknowledged batch, the next batch is leased in the same transaction, which
-/// halves the number of fsyncs.
-void Pusher::commitResults(const InFlightRequest &request, const QList<ClassifiedResponse> &responses,
-                           const TransportReply &reply)
+/// A batch of large records is split at the server's size limit. The transport queues the parts that exceed
+/// the number of slots.
+void Pusher::distribute(const QList<Lease> &leases, const QString &accessToken)
 {
-    QList<FinishedAttempt> attempts;
-    for (qsizetype i = 0; i < responses.size(); ++i)
-        attempts.append({request.leases[i], withoutGatewayThrottling(responses[i])});
-    QList<Lease> nextLeases;
-    const auto changed = m_store.inTransaction([&]() -> Result<ChangedEntries> {
-        TRY_ASSIGN(const auto recorded,
-                   recordAttempts(attempts, m_stateMachine.backoffState().probeStep, m_store, m_random));
-        if (!isBatchFullyAcknowledged(responses))
-            return recorded;
-        TRY_ASSIGN(const auto leased, m_store.leaseBatch(m_batchSize, m_trigger));
-        nextLeases = leased.leases;
-        return recorded + leased.changed;
-    });
-    if (changed) {
-        distribute(freeSlots(), nextLeases, request.accessToken);
-        adjustBatchSize(responses, reply);
-    } else {
-        attempts.clear();
+    const bool isBatch = leases.size() > freeSlots();
+    QList<Lease> part;
+    qint64 bytes = 0;
+    for (const Lease &lease : leases) {
+        const qint64 size = lease.operation.payload.size() + batchElementOverhead;
+        if (!part.isEmpty() && (!isBatch || bytes + size > maximumBatchBytes)) {
+            send({std::exchange(part, {}), accessToken});
+            bytes = 0;
+        }
+        part.append(lease);
+        bytes += size;
     }
-    m_handler({attempts, reply, request.sentAt, request.accessToken, changed});
+    if (!part.isEmpty())
+        send({part, accessToken});
+}
+
+void Pusher::send(Request request)
+{
+    // A lease can expire in flight, for example while the system is suspended. Abort the earlier request, so
+    // that an operation is never in flight twice.
+    for (const Lease &lease : std::as_const(request.leases)) {
+        const auto isSame = [&lease](const Lease &other) { return other.operation.id == lease.operation.id; };
+        if (lease.attemptNumber > 1)
+            m_requests.remove_if(
+                [&](const Request &other) { return std::ranges::any_of(other.leases, isSame); });
+    }
+    const Account &account = m_store.account();
+    const Operation &first = request.leases.constFirst().operation;
+    const TransportRequest message =
+        request.leases.size() > 1 ? batchRequest(account, request.leases, request.accessToken)
+        : request.isReceipt       ? receiptRequest(account, first.id, request.accessToken)
+                                  : operationRequest(account, first, request.accessToken);
+    request.sentAt = m_clock.now();
+    const auto slot = m_requests.insert(m_requests.end(), std::move(request));
+    slot->call = m_transport.sendForAccount(message, [this, slot](const TransportReply &reply) {
+        const Request finished = std::move(*slot); // Keeps the call alive, because it owns this lambda.
+        m_requests.erase(slot);
+        handleReply(finished, reply);
+    });
+}
+
+void Pusher::handleReply(const Request &request, const TransportReply &reply)
+{
+    const Operation &first = request.leases.first().operation;
+    QList<ClassifiedResponse> responses;
+    if (request.isReceipt) {
+        responses = {classifyReceipt(first, reply, m_clock.now())};
+        // The server reported that it applied the operation, so a missing receipt must not reject it.
+        if (responses.first().kind == Kind::Rejected)
+            responses.first().kind = Kind::ServerError;
+    } else {
+        failpoint(Failpoint::ReplyReceived);
+        responses = request.leases.size() > 1 ? classifyBatch(request.leases, reply, m_clock.now())
+                                              : QList{classifyResponse(first, reply, m_clock.now())};
+    }
+    if (responses.first().kind == Kind::ReceiptRequired)
+        return send({request.leases, request.accessToken, true});
+
+    QList<Lease> nextLeases;
+    const auto changed = m_store.inTransaction([&] { return commit(request.leases, responses, nextLeases); });
+    if (changed) {
+        distribute(nextLeases, request.accessToken);
+        adjustBatchSize(responses, reply);
+    } else { // The operations remain leased and are sent again later. The server then replays its responses.
+        responses.clear();
+    }
+    m_handler({responses, reply, request.sentAt, request.accessToken, changed});
+}
+
+/// Records the \p responses to the \p leases of one request. Must run in SyncStore::inTransaction().
+///
+/// After a fully acknowledged batch, also leases the next batch and stores it in \p nextLeases. This halves
+/// the number of fsyncs.
+Result<ChangedRecords> Pusher::commit(const QList<Lease> &leases, QList<ClassifiedResponse> &responses,
+                                      QList<Lease> &nextLeases)
+{
+    const bool isBatch = leases.size() > 1;
+    ChangedRecords changed;
+    QList<Acknowledgment> acknowledgments;
+    acknowledgments.reserve(leases.size());
+    bool isFullyAcknowledged = true;
+    for (qsizetype i = 0; i < leases.size(); ++i) {
+        ClassifiedResponse &response = responses[i];
+        response.recordId = leases[i].operation.recordId;
+        isFullyAcknowledged &= response.kind == Kind::Acknowledged;
+        if (response.kind == Kind::Acknowledged || response.kind == Kind::AlreadyDeleted) {
+            acknowledgments.append({leases[i], response.outcome, *response.serverState});
+        } else {
+            TRY_ASSIGN(const auto failed, recordFailure(leases[i], response, isBatch));
+            changed += failed;
+        }
+    }
+    TRY_ASSIGN(const auto acknowledged, m_store.recordAcknowledged(acknowledgments));
+    changed += acknowledged;
+    if (!isBatch || !isFullyAcknowledged || !isBatchingEnabled())
+        return changed;
+    TRY_ASSIGN(const auto leased, m_store.leaseBatch(m_batchSize, m_trigger));
+    nextLeases = leased.leases;
+    return changed + leased.changed;
+}
+
+/// Records an attempt that was not acknowledged, and sets the backoff in \p response.
+Result<ChangedRecords> Pusher::recordFailure(const Lease &lease, ClassifiedResponse &response, bool isInBatch)
+{
+    const AttemptOutcome &outcome = response.outcome;
+    // The content of the request may have caused a gateway's 5xx response without Retry-After, so such a
+    // response must not throttle the account.
+    if (response.kind == Kind::Throttled && !response.retryAfter && outcome.httpStatus >= 500 &&
+        outcome.errorCode == clientcode::unexpectedReply)
+        response.kind = Kind::Unexpected;
+
+    switch (response.kind) {
+    case Kind::Conflict: return m_store.recordConflict(lease, outcome, response.serverState);
+    case Kind::Rejected: return m_store.recordRejected(lease, outcome);
+    case Kind::Throttled:
+        response.backoff =
+            throttleBackoff(response.retryAfter, m_stateMachine.backoffState().probeStep, m_random);
+        return m_store.recordRetry(lease, outcome, response.backoff);
+    case Kind::InProgress:
+        if (response.retryAfter)
+            return m_store.recordRetry(lease, outcome, retryAfterWithJitter(*response.retryAfter, m_random));
+        break;
+    case Kind::Unexpected:
+        if (isInBatch) // Another operation may be the cause. The next attempt is a single request.
+            return m_store.recordRetry(lease, outcome, {});
+        break;
+    case Kind::ServerError:
+    case Kind::ServerTooOld:
+    case Kind::Unknown: break;
+    case Kind::Acknowledged:
+    case Kind::AlreadyDeleted:
+    case Kind::ReceiptRequired:
+    case Kind::DependencyFailed:
+    case Kind::BatchRejected:
+    case Kind::SessionExpired:
+    case Kind::AccountMismatch:
+    case Kind::NotReachable:
+    case Kind::Aborted: return m_store.recordImmediateRetry(lease, outcome);
+    }
+    TRY_ASSIGN(const auto backoffAttempts, m_store.backoffAttemptCount(lease.operation));
+    const int step = backoffAttempts + 1; // This attempt is not recorded yet.
+    // An unexpected response often means an outage. Use the probe backoff (at most 5 minutes) instead of
+    // the operation backoff (at most 1 hour), so that syncing resumes soon after the outage ends.
+    return m_store.recordRetry(lease, outcome,
+                               response.kind == Kind::Unexpected ? probeBackoff(step, m_random)
+                                                                 : operationBackoff(step, m_random));
 }
 
 /// Halves the batch size after a batch is rejected or times out, and doubles it after a full batch succeeds.
 ///
 /// Halving isolates an invalid operation, because only the rejection of a single request is final. It also
-/// adapts to slow connections.
+/// adapts to slow connections and to the server's limit for the number of JSON values.
 void Pusher::adjustBatchSize(const QList<ClassifiedResponse> &responses, const TransportReply &reply)
 {
     const int size = static_cast<int>(responses.size());
     const bool timedOut = reply.status == 408 || reply.completion == TransportReply::Completion::NoReply;
-    if (responses.first().kind == ClassifiedResponse::Kind::BatchRejected || (timedOut && size > 1))
+    if (responses.first().kind == Kind::BatchRejected || (timedOut && size > 1))
         m_batchSize = std::clamp(size / 2, 1, m_batchSize);
     else if (reply.status / 100 == 2 && size >= m_batchSize)
-        m_batchSize = std::min(2 * m_batchSize, maxOperationsPerRequest);
+        m_batchSize = std::min(2 * m_batchSize, maximumBatchOperations);
 }
 
 } // namespace daybook

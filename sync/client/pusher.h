@@ -1,69 +1,53 @@
 #pragma once
 
-#include "sync/client/attemptrecorder.h"
-#include "sync/client/operationbatch.h"
-#include "sync/client/requestpool.h"
+#include "sync/client/requestoutcome.h"
 #include "sync/client/syncstatemachine.h"
+#include "sync/store/syncstore.h"
+
+#include <list>
 
 namespace daybook {
 
-/// The result of Pusher::start().
-struct PushStartResult
-{
-    bool hasLeased = false;
-    ChangedEntries changed;
-    std::optional<Error> error; ///< the store error that stopped leasing
-};
-
-/// The outcome of one push request.
-struct PushOutcome
-{
-    QList<FinishedAttempt> attempts; ///< empty if the results could not be committed
-    TransportReply reply;
-    Instant sentAt;
-    QString accessToken;
-    Result<ChangedEntries> changed;
-};
-
 /// Sends operations: leases them, builds the requests, classifies the responses and commits the results.
 ///
-/// The phase of the SyncStateMachine limits the number of concurrent requests. Use it only in the thread of
-/// the transport. The destructor aborts all requests without calling the handler.
+/// Each request occupies one slot until it completes, and the phase of the SyncStateMachine determines the
+/// number of slots. Use the pusher only in the thread of the transport. The destructor aborts all requests
+/// without calling the handler.
 class Pusher
 {
 public:
-    using Handler = std::function<void(const PushOutcome &)>;
-
+    /// Constructs a pusher that calls \p handler after committing the results of each request.
     Pusher(SyncStore &store, Transport &transport, const SyncStateMachine &stateMachine, const Clock &clock,
-           Random &random, Handler handler);
+           Random &random, RequestOutcome::Handler handler);
     Q_DISABLE_COPY_MOVE(Pusher)
 
-    /// Leases and sends ready operations until all slots are occupied or no operation is ready.
-    PushStartResult start(const QString &accessToken, AttemptTrigger trigger);
+    /// Leases and sends ready operations until all slots are occupied or no operation is ready. Appends the
+    /// affected records to \p changed, even if a later lease fails.
+    /// \returns true if an operation was leased.
+    Result<bool> start(const QString &accessToken, AttemptTrigger trigger, ChangedRecords &changed);
     bool hasFreeSlot() const { return freeSlots() > 0; }
-    bool isIdle() const { return m_requestPool.isEmpty(); }
-    void abortAll() { m_requestPool.abortAll(); }
+    bool isIdle() const { return m_requests.empty(); }
+    /// Aborts all requests without calling the handler. Their operations remain leased.
+    void abortAll() { m_requests.clear(); }
 
 private:
-    struct InFlightRequest
+    struct Request
     {
         QList<Lease> leases;
         QString accessToken;
-        Instant sentAt;
+        bool isReceipt = false; ///< asks for the outcome of an operation whose stored response has expired
+        Instant sentAt = {};
+        std::unique_ptr<TransportCall> call = {};
     };
 
-    int freeSlots() const { return m_requestPool.freeSlots(maxRequestsInFlight(m_stateMachine.phase())); }
-    bool isBatchingEnabled() const
-    {
-        return m_stateMachine.phase() == SyncPhase::Sending && m_transport.supportsBatches();
-    }
-    int distribute(int slotCount, const QList<Lease> &leases, const QString &accessToken);
-    void sendRequest(const QList<Lease> &leases, const QString &accessToken);
-    void handleReply(const InFlightRequest &request, const TransportReply &reply);
-    void handleReceiptReply(const InFlightRequest &request, const TransportReply &reply);
-    bool isBatchFullyAcknowledged(const QList<ClassifiedResponse> &responses) const;
-    void commitResults(const InFlightRequest &request, const QList<ClassifiedResponse> &responses,
-                       const TransportReply &reply);
+    int freeSlots() const;
+    bool isBatchingEnabled() const;
+    void distribute(const QList<Lease> &leases, const QString &accessToken);
+    void send(Request request);
+    void handleReply(const Request &request, const TransportReply &reply);
+    Result<ChangedRecords> commit(const QList<Lease> &leases, QList<ClassifiedResponse> &responses,
+                                  QList<Lease> &nextLeases);
+    Result<ChangedRecords> recordFailure(const Lease &lease, ClassifiedResponse &response, bool isInBatch);
     void adjustBatchSize(const QList<ClassifiedResponse> &responses, const TransportReply &reply);
 
     SyncStore &m_store;
@@ -71,11 +55,11 @@ private:
     const SyncStateMachine &m_stateMachine;
     const Clock &m_clock;
     Random &m_random;
-    Handler m_handler;
+    RequestOutcome::Handler m_handler;
 
-    RequestPool m_requestPool;
+    std::list<Request> m_requests;                    ///< in flight
     AttemptTrigger m_trigger = AttemptTrigger::Start; ///< recorded for the next leases
-    int m_batchSize = maxOperationsPerRequest;        ///< see adjustBatchSize()
+    int m_batchSize;                                  ///< see adjustBatchSize()
 };
 
 } // namespace daybook

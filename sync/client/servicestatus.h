@@ -25,7 +25,7 @@ struct ServiceStatus
 
     Connection connection = Connection::Unknown;
     bool isBusy = false;                 ///< requests other than a long poll are in flight
-    qint64 receivedCount = 0;            ///< entries pulled while catching up; 0 after catching up
+    qint64 receivedCount = 0;            ///< records pulled while catching up; 0 after catching up
     std::optional<Instant> lastSyncedAt; ///< when the queue was last found empty after a server response
     std::optional<Instant> nextAttemptAt;
     QString lastErrorCode; ///< empty after a success
@@ -34,7 +34,7 @@ struct ServiceStatus
     std::optional<Milliseconds> clockOffset; ///< how far the server's clock is ahead of the local clock
     bool isPullComplete = false;             ///< the change feed has been read to its end
     qint64 totalSent = 0;     ///< operations that the server acknowledged since the service started
-    qint64 totalReceived = 0; ///< entry changes that pulls applied since the service started
+    qint64 totalReceived = 0; ///< record changes that pulls applied since the service started
 
     bool operator==(const ServiceStatus &) const = default;
 };

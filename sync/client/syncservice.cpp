@@ -30,13 +30,11 @@ public:
     /// Runs \p task on the worker. Retries opening the database first, and skips the task if that fails.
     void withWorker(const std::function<void(SyncWorker &)> &task);
     void setWorkingOffline(bool offline);
-    void setFaults(const QList<Fault> &faults, int generation);
 
 private:
     std::unique_ptr<SyncWorker> createWorker(std::unique_ptr<SyncStore> store);
     void connectSignals();
     void reportOpenFailure(const Error &error);
-    void reportFaultHit(const FaultHit &hit, const QList<Fault> &remaining);
 
     Configuration m_configuration;
     SyncService &m_service; ///< outlives the thread; use only through queued calls
@@ -44,10 +42,8 @@ private:
     SystemRandom m_random;
     QTimer m_reopenTimer{this}; ///< a child, so that moveToThread() moves it too
     bool m_isWorkingOffline = false;
-    int m_faultGeneration = 0;
     std::optional<LeaseOwner> m_leaseOwner;
-    FaultInjectingTransport *m_transport = nullptr; ///< owned by the worker
-    std::unique_ptr<SyncWorker> m_worker;           ///< null while the database cannot be opened
+    std::unique_ptr<SyncWorker> m_worker; ///< null while the database cannot be opened
 };
 
 void SyncService::WorkerHost::open()
@@ -56,9 +52,9 @@ void SyncService::WorkerHost::open()
     if (m_worker)
         return;
     m_leaseOwner.emplace(m_configuration.databasePath);
-    auto store =
-        SyncStore::open(m_configuration.databasePath, m_configuration.account, m_leaseOwner->name(), m_clock,
-                        m_random, [this](const QString &owner) { return m_leaseOwner->isDead(owner); });
+    auto store = SyncStore::open(m_configuration.databasePath, m_configuration.schema,
+                                 m_configuration.account, m_leaseOwner->name(), m_clock, m_random,
+                                 [this](const QString &owner) { return m_leaseOwner->isDead(owner); });
     if (!store) {
         m_reopenTimer.start(m_configuration.reopenDelay);
         return reportOpenFailure(store.error());
@@ -72,11 +68,10 @@ void SyncService::WorkerHost::open()
 
 std::unique_ptr<SyncWorker> SyncService::WorkerHost::createWorker(std::unique_ptr<SyncStore> store)
 {
-    auto transport = std::make_unique<FaultInjectingTransport>(
-        std::make_unique<NetworkTransport>(m_configuration.trustedCertificates), m_configuration.faults,
-        m_clock,
-        [this](const FaultHit &hit, const QList<Fault> &remaining) { reportFaultHit(hit, remaining); });
-    m_transport = transport.get();
+    std::unique_ptr<Transport> transport =
+        std::make_unique<NetworkTransport>(m_configuration.trustedCertificates);
+    if (m_configuration.pushDecorator)
+        transport = m_configuration.pushDecorator(std::move(transport));
     return std::make_unique<SyncWorker>(SyncWorker::Dependencies{
         std::move(store), std::move(transport),
         std::make_unique<NetworkTransport>(m_configuration.trustedCertificates),
@@ -88,7 +83,7 @@ std::unique_ptr<SyncWorker> SyncService::WorkerHost::createWorker(std::unique_pt
 /// The service lives in another thread, so these connections are queued.
 void SyncService::WorkerHost::connectSignals()
 {
-    connect(m_worker.get(), &SyncWorker::entriesChanged, &m_service, &SyncService::entriesChanged);
+    connect(m_worker.get(), &SyncWorker::recordsChanged, &m_service, &SyncService::recordsChanged);
     connect(m_worker.get(), &SyncWorker::statusChanged, &m_service, &SyncService::setStatus);
     connect(m_worker.get(), &SyncWorker::idle, &m_service, &SyncService::idle);
     connect(m_worker.get(), &SyncWorker::storeFailed, &m_service, &SyncService::storeFailed);
@@ -103,14 +98,6 @@ void SyncService::WorkerHost::reportOpenFailure(const Error &error)
         service->setStatus(status);
         Q_EMIT service->storeFailed(error);
         Q_EMIT service->idle();
-    };
-    QMetaObject::invokeMethod(&m_service, notify, Qt::QueuedConnection);
-}
-
-void SyncService::WorkerHost::reportFaultHit(const FaultHit &hit, const QList<Fault> &remaining)
-{
-    const auto notify = [service = &m_service, hit, remaining, generation = m_faultGeneration] {
-        service->handleFaultHit(hit, remaining, generation);
     };
     QMetaObject::invokeMethod(&m_service, notify, Qt::QueuedConnection);
 }
@@ -137,17 +124,8 @@ void SyncService::WorkerHost::setWorkingOffline(bool offline)
     withWorker([offline](SyncWorker &worker) { worker.setWorkingOffline(offline); });
 }
 
-void SyncService::WorkerHost::setFaults(const QList<Fault> &faults, int generation)
-{
-    m_configuration.faults = faults;
-    m_faultGeneration = generation;
-    if (m_worker)
-        m_transport->setFaults(faults);
-}
-
 SyncService::SyncService(const Configuration &configuration, QObject *parent)
     : QObject(parent),
-      m_faults(configuration.faults),
       m_host(std::make_unique<WorkerHost>(configuration, *this))
 {
     m_thread.setObjectName(QStringLiteral("sync"));
@@ -197,13 +175,6 @@ void SyncService::setWorkingOffline(bool offline)
     post([offline](WorkerHost &host) { host.setWorkingOffline(offline); });
 }
 
-void SyncService::setFaults(const QList<Fault> &faults)
-{
-    m_faults = faults;
-    post(
-        [faults, generation = ++m_faultGeneration](WorkerHost &host) { host.setFaults(faults, generation); });
-}
-
 void SyncService::resumeAfterSignIn()
 {
     post([](WorkerHost &host) { host.withWorker([](SyncWorker &worker) { worker.resumeAfterSignIn(); }); });
@@ -223,14 +194,6 @@ void SyncService::setStatus(const ServiceStatus &status)
 {
     m_status = status;
     Q_EMIT statusChanged(m_status);
-}
-
-/// Ignores \p remaining if setFaults() was called while the hit was queued.
-void SyncService::handleFaultHit(const FaultHit &hit, const QList<Fault> &remaining, int faultGeneration)
-{
-    if (faultGeneration == m_faultGeneration)
-        m_faults = remaining;
-    Q_EMIT faultHit(hit, m_faults);
 }
 
 } // namespace daybook

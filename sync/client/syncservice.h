@@ -1,13 +1,14 @@
 #pragma once
 
 #include "sync/client/auth/tokenstore.h"
-#include "sync/client/network/faultinjection.h"
+#include "sync/client/network/transport.h"
 #include "sync/client/network/trustedcertificates.h"
 #include "sync/client/retry/abstracttimer.h"
 #include "sync/client/servicestatus.h"
 #include "sync/core/ids.h"
 #include "sync/core/result.h"
 #include "sync/record/attempt.h"
+#include "sync/record/collection.h"
 
 #include <QObject>
 #include <QThread>
@@ -30,12 +31,15 @@ public:
     struct Configuration
     {
         QString databasePath;
+        Schema schema; ///< the collections to sync; the same as for the RecordStore
         AccountId account;
         TokenStoreFactory tokenStoreFactory;
-        QList<Fault> faults;                           ///< active from the start
         Milliseconds reopenDelay = storeRetryInterval; ///< delay before retrying to open the database
         std::chrono::seconds longPollTimeout{};        ///< zero disables long polling
         TrustedCertificates trustedCertificates{};
+        /// If set, called in the sync thread to wrap the transport that sends operations. Pulls and token
+        /// refreshes use other transports.
+        TransportDecorator pushDecorator{};
     };
 
     explicit SyncService(const Configuration &configuration, QObject *parent = nullptr);
@@ -52,27 +56,20 @@ public:
     void syncNow();
     /// Suspends or resumes syncing. Going offline aborts the requests in flight.
     void setWorkingOffline(bool offline);
-    /// Replaces the simulated network faults.
-    void setFaults(const QList<Fault> &faults);
     /// Reloads the tokens and resumes syncing after the user has signed in again.
     void resumeAfterSignIn();
 
     const ServiceStatus &status() const { return m_status; }
-    /// Returns the simulated faults that are still active.
-    const QList<Fault> &faults() const { return m_faults; }
 
 Q_SIGNALS:
-    /// Emitted after the worker has committed changes to the entries \p ids or to their sync status.
-    void entriesChanged(const QList<daybook::ClientEntryId> &ids);
+    /// Emitted after the worker has committed changes to the records \p ids or to their sync status.
+    void recordsChanged(const QList<daybook::RecordId> &ids);
     void statusChanged(const daybook::ServiceStatus &status);
     /// Emitted when no operation is ready or in flight and the pull has paused. Remaining operations wait for
     /// a backoff or for user action.
     void idle();
     /// Emitted if the database or the token store fails. The service retries automatically.
     void storeFailed(const daybook::Error &error);
-    /// Emitted after a simulated fault affected a request. \p remaining lists the faults that are still
-    /// active.
-    void faultHit(const daybook::FaultHit &hit, const QList<daybook::Fault> &remaining);
     void stopped();
 
 private:
@@ -81,11 +78,8 @@ private:
     template<typename Task>
     void post(Task task);
     void setStatus(const ServiceStatus &status);
-    void handleFaultHit(const FaultHit &hit, const QList<Fault> &remaining, int faultGeneration);
 
     ServiceStatus m_status;
-    QList<Fault> m_faults;
-    int m_faultGeneration = 0; ///< incremented by setFaults()
     QThread m_thread;
     std::unique_ptr<WorkerHost> m_host; ///< lives in m_thread
     bool m_isStopping = false;

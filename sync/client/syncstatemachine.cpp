@@ -10,8 +10,8 @@ namespace daybook {
 
 namespace {
 
-/// If this many different entries fail in a row, the server is the likely cause.
-constexpr int maxConsecutiveEntryFailures = 5;
+/// If this many different records fail in a row, the server is the likely cause.
+constexpr int maxConsecutiveRecordFailures = 5;
 
 } // namespace
 
@@ -43,24 +43,25 @@ std::optional<Instant> SyncStateMachine::nextRunAt(Instant now) const
     }
 }
 
-void SyncStateMachine::handleAttempt(const FinishedAttempt &attempt, Instant now)
+void SyncStateMachine::handleResponse(const ClassifiedResponse &response, Instant now)
 {
-    switch (attempt.response.kind) {
+    switch (response.kind) {
     case ClassifiedResponse::Kind::Acknowledged:
     case ClassifiedResponse::Kind::AlreadyDeleted:
     case ClassifiedResponse::Kind::Conflict:
     case ClassifiedResponse::Kind::Rejected:
     case ClassifiedResponse::Kind::BatchRejected:
+    case ClassifiedResponse::Kind::ServerTooOld:
     case ClassifiedResponse::Kind::InProgress: return handleSuccess();
     case ClassifiedResponse::Kind::ServerError:
-    case ClassifiedResponse::Kind::Unknown: return handleEntryFailure(attempt.lease.operation.entryId, now);
+    case ClassifiedResponse::Kind::Unknown: return handleRecordFailure(response.recordId, now);
     case ClassifiedResponse::Kind::NotReachable:
-    // Only the first unfinished operation of an entry is sent, so it has no dependency that could fail. Back
+    // Only the first unfinished operation of a record is sent, so it has no dependency that could fail. Back
     // off to avoid a busy loop.
     case ClassifiedResponse::Kind::DependencyFailed:
     case ClassifiedResponse::Kind::Unexpected: return handleUnreachable(now);
     case ClassifiedResponse::Kind::Throttled:
-        return handleThrottled(attempt.backoff, attempt.response.outcome.errorCode, now);
+        return handleThrottled(response.backoff, response.outcome.errorCode, now);
     case ClassifiedResponse::Kind::SessionExpired: handleEvent(SyncEvent::SessionExpired); return;
     case ClassifiedResponse::Kind::AccountMismatch: handleEvent(SyncEvent::AccountMismatch); return;
     case ClassifiedResponse::Kind::Aborted:
@@ -70,23 +71,23 @@ void SyncStateMachine::handleAttempt(const FinishedAttempt &attempt, Instant now
 
 void SyncStateMachine::handleSuccess()
 {
-    m_failingEntries.clear();
+    m_failingRecords.clear();
     handleEvent(SyncEvent::Responded);
     if (m_phase != SyncPhase::Throttled)
         m_backoffState = {};
 }
 
-void SyncStateMachine::handleEntryFailure(const ClientEntryId &entry, Instant now)
+void SyncStateMachine::handleRecordFailure(const RecordId &record, Instant now)
 {
-    m_failingEntries.insert(entry);
+    m_failingRecords.insert(record);
     const bool isRetryProbe = m_phase == SyncPhase::Probing && m_backoffState.probeStep > 0;
-    if (isRetryProbe || m_failingEntries.size() >= maxConsecutiveEntryFailures)
+    if (isRetryProbe || m_failingRecords.size() >= maxConsecutiveRecordFailures)
         handleUnreachable(now);
 }
 
 void SyncStateMachine::handleUnreachable(Instant now)
 {
-    m_failingEntries.clear();
+    m_failingRecords.clear();
     if (!handleEvent(SyncEvent::Unreachable))
         return;
     ++m_backoffState.probeStep;
@@ -125,7 +126,7 @@ bool SyncStateMachine::handleStoreFailure(Instant now)
 void SyncStateMachine::handleSyncRequest()
 {
     m_backoffState = {};
-    m_failingEntries.clear();
+    m_failingRecords.clear();
     handleEvent(SyncEvent::SyncRequested);
 }
 

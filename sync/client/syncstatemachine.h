@@ -1,7 +1,9 @@
 #pragma once
 
-#include "sync/client/attemptrecorder.h"
+#include "sync/client/retry/responseclassifier.h"
 #include "sync/client/syncphase.h"
+#include "sync/core/random.h"
+#include "sync/queue/backoffstate.h"
 
 #include <QSet>
 
@@ -29,13 +31,13 @@ public:
 
     /// Applies the state that an earlier run or another process has stored. Drops an expired throttle.
     void restoreBackoff(const BackoffState &stored, Instant now);
-    /// Applies the account-wide effect of \p attempt.
-    void handleAttempt(const FinishedAttempt &attempt, Instant now);
+    /// Applies the account-wide effect of \p response.
+    void handleResponse(const ClassifiedResponse &response, Instant now);
     /// Records that the server is working. Resets the backoff unless the account is throttled.
     void handleSuccess();
-    /// Records a failed attempt for \p entry. Calls handleUnreachable() if the attempt was a probe after a
-    /// backoff, or if five different entries have failed in a row.
-    void handleEntryFailure(const ClientEntryId &entry, Instant now);
+    /// Records a failed attempt for \p record. Calls handleUnreachable() if the attempt was a probe after a
+    /// backoff, or if five different records have failed in a row.
+    void handleRecordFailure(const RecordId &record, Instant now);
     /// Starts the backoff before the next probe. Concurrent failures increase the backoff only once.
     void handleUnreachable(Instant now);
     /// Ends and resets the backoff of the Unreachable phase, so that the next probe is due immediately.
@@ -56,7 +58,7 @@ private:
     SyncPhase m_phase = SyncPhase::Idle;
     BackoffPeriod m_backoff;
     BackoffState m_backoffState;
-    QSet<ClientEntryId> m_failingEntries; ///< entries that failed since the last success
+    QSet<RecordId> m_failingRecords; ///< records that failed since the last success
 };
 
 } // namespace daybook

@@ -24,9 +24,9 @@ SyncWorker::SyncWorker(Dependencies dependencies)
       m_stateMachine(m_dependencies.random),
       m_backoffStore(m_store, m_stateMachine, m_dependencies.clock),
       m_pusher(m_store, *m_dependencies.pushTransport, m_stateMachine, m_dependencies.clock,
-               m_dependencies.random, [this](const PushOutcome &outcome) { handlePushOutcome(outcome); }),
+               m_dependencies.random, [this](const RequestOutcome &outcome) { handlePushOutcome(outcome); }),
       m_puller(m_store, *m_dependencies.pullTransport, m_dependencies.clock, m_dependencies.longPollTimeout,
-               [this](const PullOutcome &outcome) { handlePullOutcome(outcome); })
+               [this](const RequestOutcome &outcome) { handlePullOutcome(outcome); })
 {
     m_dependencies.timer->setCallback([this] { handleTimeout(); });
 }
@@ -123,11 +123,12 @@ void SyncWorker::push()
 {
     if (m_pusher.isIdle() && std::exchange(m_mayHaveOrphanedLeases, false))
         emitChanges(m_store.releaseLeases());
-    const PushStartResult started = m_pusher.start(m_accessToken, m_trigger);
-    emitChanges(started.changed);
-    if (started.error)
-        return handleStoreError(*started.error);
-    if (started.hasLeased) {
+    ChangedRecords changed;
+    const Result<bool> hasLeased = m_pusher.start(m_accessToken, m_trigger, changed);
+    emitChanges(changed);
+    if (!hasLeased)
+        return handleStoreError(hasLeased.error());
+    if (*hasLeased) {
         m_isIdleSignalPending = true;
         m_stateMachine.handleEvent(SyncEvent::Leased);
     } else if (m_pusher.isIdle()) {
@@ -136,19 +137,19 @@ void SyncWorker::push()
     }
 }
 
-void SyncWorker::handlePushOutcome(const PushOutcome &outcome)
+void SyncWorker::handlePushOutcome(const RequestOutcome &outcome)
 {
     emitChanges(outcome.changed);
-    for (const FinishedAttempt &attempt : outcome.attempts) {
-        if (attempt.response.kind == ClassifiedResponse::Kind::Acknowledged)
+    if (!outcome.responses.isEmpty())
+        m_connectionMonitor.recordOutcome(outcome, now(), ConnectionMonitor::Direction::Push);
+    for (const ClassifiedResponse &response : outcome.responses) {
+        if (response.kind == ClassifiedResponse::Kind::Acknowledged)
             ++m_totalSent;
-        const bool isServerResponse =
-            m_connectionMonitor.recordResponse(attempt.response, outcome.reply, outcome.sentAt, now());
-        processAttempt(attempt, outcome.accessToken, isServerResponse);
+        processResponse(response, outcome);
     }
-    // A pull request contains no entry, so its result shows whether the server or an entry caused the
+    // A pull request contains no record, so its result shows whether the server or a record caused the
     // failure.
-    const bool isAmbiguous = m_outageDetector.recordPush(outcome.attempts);
+    const bool isAmbiguous = m_outageDetector.recordPush(outcome.responses);
     if (isAmbiguous && m_stateMachine.phase() == SyncPhase::Unreachable &&
         (!m_outageDetector.isPullFailing() || m_puller.isOverdue())) {
         m_pullsDuringBackoff = true;
@@ -158,20 +159,19 @@ void SyncWorker::handlePushOutcome(const PushOutcome &outcome)
     run();
 }
 
-/// Updates the token provider and the state machine with the result of \p attempt.
-void SyncWorker::processAttempt(const FinishedAttempt &attempt, const QString &accessToken,
-                                bool isServerResponse)
+/// Updates the token provider and the state machine with one \p response of \p outcome.
+void SyncWorker::processResponse(const ClassifiedResponse &response, const RequestOutcome &outcome)
 {
-    if (attempt.response.kind == ClassifiedResponse::Kind::SessionExpired) {
-        if (accessToken != m_accessToken)
+    if (response.kind == ClassifiedResponse::Kind::SessionExpired) {
+        if (outcome.accessToken != m_accessToken)
             return; // A newer token has already been requested.
         m_rejectedToken = std::exchange(m_accessToken, {});
-    } else if (isServerResponse) {
-        m_tokenProvider.markAccepted(accessToken);
+    } else if (outcome.isFromServer(response)) {
+        m_tokenProvider.markAccepted(outcome.accessToken);
     }
-    if (attempt.response.kind == ClassifiedResponse::Kind::Conflict)
+    if (response.kind == ClassifiedResponse::Kind::Conflict)
         m_puller.scheduleNow();
-    m_stateMachine.handleAttempt(attempt, now());
+    m_stateMachine.handleResponse(response, now());
 }
 
 /// Pushes take priority unless the pull is overdue. During a probe, the pull waits for the push to finish.
@@ -182,34 +182,35 @@ bool SyncWorker::canPull() const
     return m_pullsDuringBackoff || (maxRequestsInFlight(phase) > 0 && (!isBusy || m_puller.isOverdue()));
 }
 
-void SyncWorker::handlePullOutcome(const PullOutcome &outcome)
+void SyncWorker::handlePullOutcome(const RequestOutcome &outcome)
 {
     if (outcome.changed)
         m_totalReceived += outcome.changed->size();
-    const bool isServerUp = m_outageDetector.recordPull(outcome.response);
+    ClassifiedResponse response = outcome.responses.first();
+    const bool isServerUp = m_outageDetector.recordPull(response);
     if (m_pullsDuringBackoff && isServerUp) {
         m_tokenProvider.markAccepted(outcome.accessToken);
-        // If pushes fail for many entries, a successful pull changes neither the backoff nor the status.
+        // If pushes fail for many records, a successful pull changes neither the backoff nor the status.
         if (!m_outageDetector.isPushFailing()) {
-            m_connectionMonitor.recordResponse(outcome.response, outcome.reply, outcome.sentAt, now(),
-                                               ConnectionMonitor::Direction::Pull);
+            m_connectionMonitor.recordOutcome(outcome, now(), ConnectionMonitor::Direction::Pull);
             m_stateMachine.endUnreachableBackoff();
         }
         emitChanges(outcome.changed);
         return run();
     }
     m_pullsDuringBackoff = false;
-    FinishedAttempt attempt{
-        {},
-        outcome.response,
-        throttleBackoff(outcome.response, m_stateMachine.backoffState().probeStep, m_dependencies.random)};
-    const bool isServerResponse = m_connectionMonitor.recordResponse(
-        outcome.response, outcome.reply, outcome.sentAt, now(), ConnectionMonitor::Direction::Pull);
+    m_connectionMonitor.recordOutcome(outcome, now(), ConnectionMonitor::Direction::Pull);
+    response.backoff =
+        throttleBackoff(response.retryAfter, m_stateMachine.backoffState().probeStep, m_dependencies.random);
     // A pull has no backoff of its own, so the account backs off.
-    if (attempt.response.kind == ClassifiedResponse::Kind::Unknown ||
-        attempt.response.kind == ClassifiedResponse::Kind::ServerError)
-        attempt.response.kind = ClassifiedResponse::Kind::Unexpected;
-    processAttempt(attempt, outcome.accessToken, isServerResponse);
+    if (response.kind == ClassifiedResponse::Kind::Unknown ||
+        response.kind == ClassifiedResponse::Kind::ServerError) {
+        if (outcome.isFromServer(response))
+            m_tokenProvider.markAccepted(outcome.accessToken);
+        m_stateMachine.handleUnreachable(now());
+    } else {
+        processResponse(response, outcome);
+    }
     emitChanges(outcome.changed);
     run();
 }
@@ -319,12 +320,12 @@ void SyncWorker::publishStatus(std::optional<Instant> runAt)
     Q_EMIT statusChanged(m_status);
 }
 
-void SyncWorker::emitChanges(const Result<ChangedEntries> &changed)
+void SyncWorker::emitChanges(const Result<ChangedRecords> &changed)
 {
     if (!changed)
         handleStoreError(changed.error());
     else if (!changed->isEmpty())
-        Q_EMIT entriesChanged(*changed);
+        Q_EMIT recordsChanged(*changed);
 }
 
 void SyncWorker::checkStoreResult(const Result<void> &result)

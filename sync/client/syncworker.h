@@ -54,7 +54,7 @@ public:
     void resumeAfterSignIn();
 
 Q_SIGNALS:
-    void entriesChanged(const QList<daybook::ClientEntryId> &ids);
+    void recordsChanged(const QList<daybook::RecordId> &ids);
     void statusChanged(const daybook::ServiceStatus &status);
     void idle();
     void storeFailed(const daybook::Error &error);
@@ -64,10 +64,10 @@ private:
     void handleTimeout();
     void run();
     void push();
-    void handlePushOutcome(const PushOutcome &outcome);
-    void processAttempt(const FinishedAttempt &attempt, const QString &accessToken, bool isServerResponse);
+    void handlePushOutcome(const RequestOutcome &outcome);
+    void processResponse(const ClassifiedResponse &response, const RequestOutcome &outcome);
     bool canPull() const;
-    void handlePullOutcome(const PullOutcome &outcome);
+    void handlePullOutcome(const RequestOutcome &outcome);
 
     void requestAccessToken();
     void handleTokenResult(const TokenResult &result);
@@ -84,7 +84,7 @@ private:
     void emitIdle();
     std::optional<Instant> computeNextRunTime();
     void publishStatus(std::optional<Instant> runAt);
-    void emitChanges(const Result<ChangedEntries> &changed);
+    void emitChanges(const Result<ChangedRecords> &changed);
     void checkStoreResult(const Result<void> &result);
     void handleStoreError(const Error &error);
 

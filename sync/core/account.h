@@ -28,13 +28,13 @@ struct Account
     bool operator==(const Account &) const = default;
 };
 
-/// Describes the unsynced entries of an account that is not signed in.
+/// Describes the unsynced records of an account that is not signed in.
 struct UnsyncedAccountSummary
 {
     Account account;
-    qint64 unsyncedCount = 0; ///< entries with changes that the server has not acknowledged
+    qint64 unsyncedCount = 0; ///< records with changes that the server has not acknowledged
     bool isReplaced = false; ///< the username now belongs to another server account, so sign-in is impossible
-    QString exportCommand{}; ///< shell command that exports all entries of the account
+    QString exportCommand{}; ///< shell command that exports all records of the account
 
     bool operator==(const UnsyncedAccountSummary &) const = default;
 };

@@ -12,13 +12,13 @@ namespace {
 
 constexpr qsizetype uuidTextLength = 36;
 
-QUuid randomUuid(Random &random)
+/// Returns a UUID of \p version with the remaining bits taken from \p high and \p low.
+QUuid makeUuid(uchar version, quint64 high, quint64 low)
 {
-    std::array<quint64, 2> bits = {random.next64(), random.next64()};
     std::array<uchar, 16> bytes{};
-    qToBigEndian(bits[0], bytes.data());
-    qToBigEndian(bits[1], bytes.data() + 8);
-    bytes[6] = static_cast<uchar>((bytes[6] & 0x0FU) | 0x40U); // version 4
+    qToBigEndian(high, bytes.data());
+    qToBigEndian(low, bytes.data() + 8);
+    bytes[6] = static_cast<uchar>((bytes[6] & 0x0FU) | (uint{version} << 4U));
     bytes[8] = static_cast<uchar>((bytes[8] & 0x3FU) | 0x80U); // variant of RFC 9562
     return QUuid::fromRfc4122(QByteArrayView(bytes.data(), static_cast<qsizetype>(bytes.size())));
 }
@@ -28,7 +28,16 @@ QUuid randomUuid(Random &random)
 template<typename Tag>
 UuidId<Tag> UuidId<Tag>::random(Random &random)
 {
-    return UuidId(randomUuid(random));
+    const quint64 high = random.next64();
+    return UuidId(makeUuid(4, high, random.next64()));
+}
+
+template<typename Tag>
+UuidId<Tag> UuidId<Tag>::timeOrdered(Random &random, Instant now)
+{
+    const quint64 high =
+        (static_cast<quint64>(toEpochMilliseconds(now)) << 16U) | (random.next64() & 0xFFFFU);
+    return UuidId(makeUuid(7, high, random.next64()));
 }
 
 template<typename Tag>
@@ -42,7 +51,7 @@ std::optional<UuidId<Tag>> UuidId<Tag>::fromString(QStringView text)
     return UuidId(uuid);
 }
 
-template class UuidId<ClientEntryIdTag>;
+template class UuidId<RecordIdTag>;
 template class UuidId<OperationIdTag>;
 
 } // namespace daybook

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "sync/core/clock.h"
+
 #include <QHashFunctions>
 #include <QMetaType>
 #include <QString>
@@ -24,6 +26,9 @@ public:
 
     /// Generates a version 4 UUID (RFC 9562).
     static UuidId random(Random &random);
+    /// Generates a version 7 UUID (RFC 9562), which starts with the time \p now. Such ids are adjacent in a
+    /// database index, so a batch of them changes few pages.
+    static UuidId timeOrdered(Random &random, Instant now);
     /// Parses the canonical 36-character form, ignoring case. Returns no value for other forms and for the
     /// nil UUID.
     static std::optional<UuidId> fromString(QStringView text);
@@ -47,8 +52,9 @@ size_t qHash(const UuidId<Tag> &id, size_t seed = 0)
     return qHash(id.uuid(), seed);
 }
 
-/// Identifies an entry on all devices and on the server (`clientEntryId`). The client generates it.
-using ClientEntryId = UuidId<struct ClientEntryIdTag>;
+/// Identifies a record on all devices and on the server. The client generates it. It is unique within an
+/// account, across all collections.
+using RecordId = UuidId<struct RecordIdTag>;
 /// Identifies an operation. Every attempt sends it in the Idempotency-Key header.
 using OperationId = UuidId<struct OperationIdTag>;
 
@@ -67,5 +73,5 @@ private:
 
 } // namespace daybook
 
-Q_DECLARE_METATYPE(daybook::ClientEntryId)
+Q_DECLARE_METATYPE(daybook::RecordId)
 Q_DECLARE_METATYPE(daybook::OperationId)

@@ -4,7 +4,7 @@
 
 namespace daybook {
 
-// One category per module. Never log passwords, tokens, entry values or notes.
+// One category per module. Never log passwords, tokens, or the values of fields.
 Q_DECLARE_LOGGING_CATEGORY(lcStore)
 Q_DECLARE_LOGGING_CATEGORY(lcSync)
 Q_DECLARE_LOGGING_CATEGORY(lcServer)

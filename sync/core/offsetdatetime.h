@@ -11,7 +11,7 @@ namespace daybook {
 
 /// A point in time together with the UTC offset at which it was recorded.
 ///
-/// Entries are sorted by the instant and displayed in the original offset.
+/// Sort by the instant, and display the time in the original offset.
 struct OffsetDateTime
 {
     Instant instant;                  ///< years 0001 to 9999 in UTC

@@ -15,7 +15,7 @@ enum class ErrorKind {
     InvalidTime,      ///< a nonexistent time or a missing UTC offset
     InvalidText,      ///< too long, invalid Unicode, or contains a character that cannot be stored
     InvalidArgument,  ///< any other invalid input
-    NotFound,         ///< the entry, operation or account does not exist locally
+    NotFound,         ///< the record, operation or account does not exist locally
     Stale,            ///< the row was changed concurrently
     StoreUnavailable, ///< the database file or its folder cannot be opened or created
     StoreReadOnly,    ///< the database file, its folder or the file system is read-only
@@ -106,7 +106,7 @@ private:
 
 /// Like TRY(), but moves the value into \p target, which is a declaration or an existing variable.
 ///
-///     TRY_ASSIGN(const auto entry, store.entry(id));
+///     TRY_ASSIGN(const auto record, store.record(id));
 ///
 /// Expands to several statements, so it needs braces if it is the body of an `if` or a loop.
 #define TRY_ASSIGN(target, ...)                                                                              \

@@ -21,7 +21,7 @@ CodeUnitKind codeUnitKindAt(const QString &text, qsizetype index)
 
 } // namespace
 
-Result<void> checkText(const QString &text, int maximumCodePoints, QLatin1StringView name)
+Result<void> checkText(const QString &text, int maximumCodePoints, QAnyStringView name)
 {
     qsizetype codePoints = 0;
     for (qsizetype i = 0; i < text.size(); ++i, ++codePoints) {
@@ -29,7 +29,7 @@ Result<void> checkText(const QString &text, int maximumCodePoints, QLatin1String
         if (kind == CodeUnitKind::Unstorable)
             return Error{ErrorKind::InvalidText,
                          QStringLiteral("the %1 contains a character that cannot be stored (U+%2)")
-                             .arg(name)
+                             .arg(name.toString())
                              .arg(uint{text[i].unicode()}, 4, 16, QLatin1Char('0'))};
         if (kind == CodeUnitKind::SurrogatePair)
             ++i;
@@ -37,7 +37,7 @@ Result<void> checkText(const QString &text, int maximumCodePoints, QLatin1String
     if (codePoints > maximumCodePoints)
         return Error{ErrorKind::InvalidText,
                      QStringLiteral("the %1 has %2 characters; at most %3 are allowed")
-                         .arg(name)
+                         .arg(name.toString())
                          .arg(codePoints)
                          .arg(maximumCodePoints)};
     return {};

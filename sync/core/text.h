@@ -6,14 +6,11 @@
 
 namespace daybook {
 
-constexpr int maximumCategoryCodePoints = 64;
-constexpr int maximumNoteCodePoints = 2000;
-
 /// Fails with InvalidText if \p text exceeds \p maximumCodePoints or contains U+0000, U+FFFE, U+FFFF or an
 /// unpaired surrogate.
 ///
 /// \p name, such as "note", identifies the field in the error message.
-Result<void> checkText(const QString &text, int maximumCodePoints, QLatin1StringView name);
+Result<void> checkText(const QString &text, int maximumCodePoints, QAnyStringView name);
 
 /// Returns \p text without the characters that checkText() rejects. Use it for pasted and imported text.
 QString removeUnstorableCharacters(const QString &text);

@@ -3,6 +3,7 @@
 #include "sync/protocol/json/jsonwriter.h"
 #include "sync/protocol/json/objectreader.h"
 #include "sync/protocol/membernames.h"
+#include "sync/protocol/recordcodec.h"
 
 namespace daybook {
 
@@ -32,15 +33,16 @@ QByteArray readBody(ObjectReader &members)
     return value ? serializeJson(*value) : QByteArray();
 }
 
-/// Returns the entry id in \p body, even if other members are invalid. The server needs the id to fail later
-/// operations on an entry whose create is rejected.
-ClientEntryId entryIdInBody(const JsonValue &body)
+/// Returns the record id in \p body, even if other members are invalid. The server needs the id to fail later
+/// operations on a record whose create is rejected.
+RecordId recordIdInBody(const Schema &schema, const QByteArray &target, const JsonValue &body)
 {
-    ObjectReader members(body);
-    return members.entryId(member::clientEntryId);
+    const Collection *flat = schema.flatCollection();
+    const bool isFlat = flat && target.startsWith(flat->flatEndpoint->path);
+    return ObjectReader(body).recordId(isFlat ? idMember(*flat) : idMember({}));
 }
 
-BatchElement readOperation(const JsonValue &value)
+BatchElement readBatchElement(const Schema &schema, const JsonValue &value)
 {
     ObjectReader members(value);
     BatchElement element;
@@ -50,7 +52,7 @@ BatchElement readOperation(const JsonValue &value)
     element.operation.ifMatch = readNullableText(members, ifMatch).toUtf8();
     element.operation.body = readBody(members);
     if (const JsonValue *body = members.any(content))
-        element.entryId = entryIdInBody(*body);
+        element.recordId = recordIdInBody(schema, element.operation.path, *body);
     members.rejectUnknownMembers();
     if (!members.isValid())
         element.problem = members.problem();
@@ -98,9 +100,9 @@ QByteArray encodeBatch(const std::vector<BatchOperation> &batch)
     return JsonWriter().rawJson(operations, jsonArray(elements)).object();
 }
 
-Decoded<std::vector<BatchElement>> decodeBatch(const QByteArray &text)
+Decoded<std::vector<BatchElement>> decodeBatch(const Schema &schema, const QByteArray &text)
 {
-    return decodeRequest(text, [](ObjectReader &members) {
+    return decodeRequest(text, [&schema](ObjectReader &members) {
         std::vector<BatchElement> elements;
         const JsonArray &array = members.array(operations);
         if (array.size() > maximumBatchOperations) {
@@ -109,7 +111,7 @@ Decoded<std::vector<BatchElement>> decodeBatch(const QByteArray &text)
             return elements;
         }
         for (const JsonValue &value : array)
-            elements.push_back(readOperation(value));
+            elements.push_back(readBatchElement(schema, value));
         return elements;
     });
 }

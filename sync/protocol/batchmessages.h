@@ -26,13 +26,14 @@ struct BatchOperation
 struct BatchElement
 {
     BatchOperation operation;
-    ClientEntryId entryId = {};          ///< the id in the body, even if the body is invalid; else null
+    RecordId recordId = {};              ///< the id in the body, even if the body is invalid; else null
     std::optional<Problem> problem = {}; ///< set if the element is invalid
 };
 
 QByteArray encodeBatch(const std::vector<BatchOperation> &operations);
 /// Decodes a batch request. Returns a Problem only if the request as a whole is invalid.
-Decoded<std::vector<BatchElement>> decodeBatch(const QByteArray &body);
+/// \p schema provides the name of the id member of its FlatEndpoint.
+Decoded<std::vector<BatchElement>> decodeBatch(const Schema &schema, const QByteArray &body);
 
 /// The result of one operation in a batch. It has the same parts as a single response.
 struct BatchResult

@@ -1,9 +1,10 @@
 #include "sync/protocol/changemessages.h"
 
-#include "sync/protocol/entrycodec.h"
+#include "sync/protocol/fieldcodec.h"
 #include "sync/protocol/json/jsonwriter.h"
 #include "sync/protocol/json/objectreader.h"
 #include "sync/protocol/membernames.h"
+#include "sync/protocol/recordcodec.h"
 
 namespace daybook {
 
@@ -12,18 +13,32 @@ namespace {
 constexpr QLatin1StringView changes("changes");
 constexpr QLatin1StringView nextCursor("nextCursor");
 constexpr QLatin1StringView hasMore("hasMore");
-constexpr QLatin1StringView deleted("deleted");
+constexpr QLatin1StringView collectionMember("collection");
 
-RemoteChange readChange(ObjectReader &members)
+RemoteChange readChange(const Schema &schema, const JsonValue &element)
 {
-    RemoteChange change;
-    change.deleted = members.boolean(deleted);
-    if (!change.deleted) {
-        change.entry = readEntry(members);
-        return change;
+    ObjectReader members(element);
+    const QString name = members.optionalText(collectionMember);
+    const Collection *known = name.isEmpty() ? schema.flatCollection() : schema.find(name);
+    RemoteChange change{known ? *known : Collection{name}, {}, members.boolean(member::deleted)};
+    if (change.deleted) {
+        change.record.id = members.recordId(idMember(change.collection));
+        change.record.version = members.integer(member::version, 1);
+    } else {
+        change.record = readResource(members, change.collection);
     }
-    change.entry.clientEntryId = members.entryId(member::clientEntryId);
-    change.entry.version = members.integer(member::version, 1);
+
+    if (!known) {
+        change.error = QStringLiteral("the collection is unknown");
+    } else if (!members.isValid()) {
+        const ValidationError first = members.problem().errors.first();
+        change.error = (first.pointer + u' ' + first.detail).trimmed();
+    } else if (!change.deleted) {
+        if (const auto checked = known->check(change.record.fields); !checked)
+            change.error = checked.error().detail;
+        else if (const auto limited = checkFieldLimits(*known, change.record.fields); !limited)
+            change.error = limited.error().detail;
+    }
     return change;
 }
 
@@ -32,12 +47,14 @@ RemoteChange readChange(ObjectReader &members)
 QByteArray encodeChange(const RemoteChange &change)
 {
     JsonWriter writer;
+    if (!change.collection.flatEndpoint)
+        writer.text(collectionMember, change.collection.name);
     if (change.deleted)
-        writer.text(member::clientEntryId, change.entry.clientEntryId.toString())
-            .number(member::version, change.entry.version);
+        writer.text(idMember(change.collection), change.record.id.toString())
+            .number(member::version, change.record.version);
     else
-        writeEntry(writer, change.entry);
-    return writer.boolean(deleted, change.deleted).object();
+        writeResource(writer, change.collection, change.record);
+    return writer.boolean(member::deleted, change.deleted).object();
 }
 
 QByteArray encodeChangePage(const ChangePage &page)
@@ -52,16 +69,12 @@ QByteArray encodeChangePage(const ChangePage &page)
         .object();
 }
 
-std::optional<ChangePage> decodeChangePage(const QByteArray &body)
+std::optional<ChangePage> decodeChangePage(const Schema &schema, const QByteArray &body)
 {
-    return decodeResponse(body, [](ObjectReader &members) {
+    return decodeResponse(body, [&schema](ObjectReader &members) {
         ChangePage page;
-        for (const JsonValue &element : members.array(changes)) {
-            ObjectReader change(element);
-            page.changes.push_back(readChange(change));
-            if (!change.isValid())
-                members.reject(changes, QStringLiteral("must contain valid entries"));
-        }
+        for (const JsonValue &element : members.array(changes))
+            page.changes.push_back(readChange(schema, element));
         page.nextCursor = members.text(nextCursor);
         page.hasMore = members.boolean(hasMore);
         return page;

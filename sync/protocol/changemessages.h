@@ -6,16 +6,20 @@
 
 namespace daybook {
 
-/// The current state of an entry in the change feed.
+/// The current state of a record in the change feed.
 struct RemoteChange
 {
-    EntryResource entry; ///< only clientEntryId and version are valid for a tombstone
+    Collection collection;
+    RecordResource record; ///< only the id and the version are valid for a tombstone
     bool deleted = false;
+    /// Set by decodeChangePage() if the change is malformed or violates the descriptor. The id and the
+    /// version are then valid only if they could be read.
+    QString error = {};
 
     bool operator==(const RemoteChange &) const = default;
 };
 
-/// A response to `GET /v1/changes`. The changes are in commit order and include each entry at most once.
+/// A response to `GET /v1/changes`. The changes are in commit order and include each record at most once.
 struct ChangePage
 {
     std::vector<RemoteChange> changes;
@@ -28,6 +32,8 @@ struct ChangePage
 /// Encodes \p change as it appears in the `changes` array.
 QByteArray encodeChange(const RemoteChange &change);
 QByteArray encodeChangePage(const ChangePage &page);
-std::optional<ChangePage> decodeChangePage(const QByteArray &body);
+/// Returns no value if the page itself is malformed. A change of a collection that \p schema lacks has an
+/// error.
+std::optional<ChangePage> decodeChangePage(const Schema &schema, const QByteArray &body);
 
 } // namespace daybook

@@ -2,6 +2,8 @@
 #include "sync/protocol/json/objectreader.h"
 #include "sync/protocol/messages.h"
 
+using namespace Qt::StringLiterals;
+
 namespace daybook {
 
 namespace {
@@ -13,8 +15,7 @@ constexpr QLatin1StringView responseRetention("responseRetentionSeconds");
 constexpr QLatin1StringView tombstoneRetention("tombstoneRetentionSeconds");
 constexpr QLatin1StringView maximumBody("maximumBodyBytes");
 constexpr QLatin1StringView maximumBatch("maximumBatchOperations");
-constexpr QLatin1StringView maximumCategory("maximumCategoryCodePoints");
-constexpr QLatin1StringView maximumNote("maximumNoteCodePoints");
+constexpr QLatin1StringView collectionLimit("maximumCollections");
 
 QByteArray versionArray(const QList<int> &versions)
 {
@@ -28,17 +29,17 @@ QByteArray versionArray(const QList<int> &versions)
 
 QByteArray encodeConfig(const ServerConfig &config)
 {
-    return JsonWriter()
-        .rawJson(schemaVersions, versionArray(config.schemaVersions))
+    JsonWriter writer;
+    writer.rawJson(schemaVersions, versionArray(config.schemaVersions))
         .time(serverTime, config.serverTime)
         .boolean(registrationOpen, config.registrationOpen)
         .number(responseRetention, config.responseRetention.count())
         .number(tombstoneRetention, config.tombstoneRetention.count())
         .number(maximumBody, config.maximumBodyBytes)
-        .number(maximumBatch, config.maximumBatch)
-        .number(maximumCategory, config.maximumCategory)
-        .number(maximumNote, config.maximumNote)
-        .object();
+        .number(maximumBatch, config.maximumBatch);
+    for (const auto &[name, limit] : config.maximumCodePoints.asKeyValueRange())
+        writer.number(u"maximum%1%2CodePoints"_s.arg(name.first(1).toUpper(), name.sliced(1)), limit);
+    return writer.number(collectionLimit, config.collectionLimit).object();
 }
 
 std::optional<ServerConfig> decodeConfig(const QByteArray &body)
@@ -53,8 +54,8 @@ std::optional<ServerConfig> decodeConfig(const QByteArray &body)
         config.maximumBodyBytes = members.integer(maximumBody);
         if (members.has(maximumBatch))
             config.maximumBatch = static_cast<int>(members.integer(maximumBatch, 0, unlimitedLength));
-        config.maximumCategory = static_cast<int>(members.integer(maximumCategory, 0, unlimitedLength));
-        config.maximumNote = static_cast<int>(members.integer(maximumNote, 0, unlimitedLength));
+        if (members.has(collectionLimit))
+            config.collectionLimit = static_cast<int>(members.integer(collectionLimit, 0, unlimitedLength));
         return config;
     });
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sync/core/ids.h"
+#include "sync/record/collection.h"
 
 #include <QByteArray>
 
@@ -8,7 +9,7 @@ namespace daybook {
 
 // Paths and header names of protocol version 1. See resources/docs/protocol.md.
 namespace path {
-inline constexpr const char *entries = "/v1/entries";
+inline constexpr const char *collections = "/v1/collections";
 inline constexpr const char *batch = "/v1/batch";
 inline constexpr const char *changes = "/v1/changes";
 inline constexpr const char *receipts = "/v1/receipts";
@@ -23,9 +24,16 @@ inline constexpr const char *ready = "/readyz";
 inline constexpr const char *metrics = "/metrics";
 inline constexpr const char *openApi = "/openapi.json";
 
-inline QByteArray entry(const ClientEntryId &id)
+/// Returns the path to which new records of \p collection are posted.
+inline QByteArray records(const Collection &collection)
 {
-    return QByteArray(entries) + '/' + id.toString().toLatin1();
+    return collection.flatEndpoint ? collection.flatEndpoint->path
+                                   : QByteArray(collections) + '/' + collection.name.toLatin1() + "/records";
+}
+
+inline QByteArray record(const Collection &collection, const RecordId &id)
+{
+    return records(collection) + '/' + id.toString().toLatin1();
 }
 } // namespace path
 

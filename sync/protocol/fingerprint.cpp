@@ -1,5 +1,7 @@
 #include "sync/protocol/fingerprint.h"
 
+#include "sync/protocol/fieldcodec.h"
+
 #include <QCryptographicHash>
 #include <QtEndian>
 
@@ -14,34 +16,46 @@ void appendBigEndian(QByteArray &bytes, Integer value)
     bytes.append(reinterpret_cast<const char *>(&bigEndian), sizeof bigEndian);
 }
 
-void appendText(QByteArray &bytes, const QString &text)
+void appendWithLength(QByteArray &bytes, const QByteArray &part)
 {
-    const QByteArray utf8 = text.toUtf8();
-    appendBigEndian(bytes, static_cast<quint32>(utf8.size()));
-    bytes += utf8;
+    appendBigEndian(bytes, static_cast<quint32>(part.size()));
+    bytes += part;
+}
+
+void appendTopLevelField(QByteArray &bytes, const FieldSpec &spec, const Fields &fields)
+{
+    if (spec.type == FieldType::Decimal)
+        appendBigEndian(bytes, fields.get<Decimal>(spec.name).thousandths());
+    else if (spec.type == FieldType::Time)
+        appendBigEndian(bytes, toEpochMilliseconds(fields.get<OffsetDateTime>(spec.name).instant));
+    else
+        appendWithLength(bytes, fields.get<QString>(spec.name).toUtf8());
 }
 
 } // namespace
 
-QByteArray canonicalForm(OperationType type, const ClientEntryId &entryId, const EntryFields *fields)
+QByteArray canonicalForm(const Collection &collection, const RecordRequest &request)
 {
+    const bool isNested = request.schemaVersion != flatSchemaVersion;
     QByteArray bytes = QByteArrayLiteral("daybook-fingerprint");
-    appendBigEndian(bytes, static_cast<quint8>(fingerprintVersion));
-    appendBigEndian(bytes, static_cast<quint8>(type));
-    bytes += entryId.uuid().toRfc4122();
-    if (type == OperationType::DeleteEntry)
+    appendBigEndian(bytes, static_cast<quint8>(request.schemaVersion));
+    appendBigEndian(bytes, static_cast<quint8>(request.type));
+    bytes += request.id.uuid().toRfc4122();
+    if (isNested)
+        appendWithLength(bytes, collection.name.toUtf8());
+    if (request.type == OperationType::Delete)
         return bytes;
-    Q_ASSERT(fields);
-    appendBigEndian(bytes, fields->value.thousandths());
-    appendBigEndian(bytes, toEpochMilliseconds(fields->recordedAt.instant));
-    appendText(bytes, fields->category);
-    appendText(bytes, fields->note);
+    if (collection.flatEndpoint)
+        for (const QString &name : collection.flatEndpoint->fields)
+            appendTopLevelField(bytes, *collection.field(name), request.fields);
+    if (isNested)
+        appendWithLength(bytes, encodeFields(collection.nestedFields(request.fields)));
     return bytes;
 }
 
-QByteArray fingerprint(OperationType type, const ClientEntryId &entryId, const EntryFields *fields)
+QByteArray fingerprint(const Collection &collection, const RecordRequest &request)
 {
-    return QCryptographicHash::hash(canonicalForm(type, entryId, fields), QCryptographicHash::Sha256);
+    return QCryptographicHash::hash(canonicalForm(collection, request), QCryptographicHash::Sha256);
 }
 
 } // namespace daybook

@@ -5,7 +5,8 @@
 /// Names of the JSON members that several messages share.
 namespace daybook::member {
 
-inline constexpr QLatin1StringView clientEntryId("clientEntryId");
+inline constexpr QLatin1StringView deleted("deleted");
+inline constexpr QLatin1StringView fields("fields");
 inline constexpr QLatin1StringView status("status");
 inline constexpr QLatin1StringView version("version");
 

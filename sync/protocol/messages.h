@@ -1,6 +1,5 @@
 #pragma once
 
-#include "models/entry/entry.h"
 #include "sync/protocol/problem.h"
 #include "sync/record/operation.h"
 
@@ -13,53 +12,69 @@
 
 namespace daybook {
 
-/// The `schemaVersion` of entry request bodies.
-constexpr int currentPayloadVersion = 1;
+/// The `schemaVersion` of a request body that has only the top-level fields of a FlatEndpoint.
+constexpr int flatSchemaVersion = 1;
+/// The `schemaVersion` of a request body with the member `fields`.
+constexpr int nestedSchemaVersion = 2;
 /// Length limits in Unicode code points.
 constexpr int maximumUsernameCodePoints = 64;
 constexpr int maximumDisplayNameCodePoints = 64;
 constexpr int maximumDeviceNameCodePoints = 64;
 
-/// The body of `POST /v1/entries` or `PUT /v1/entries/{id}`.
-struct EntryRequest
+/// The content of a request that creates, updates or deletes a record.
+struct RecordRequest
 {
-    ClientEntryId clientEntryId; ///< null for an update, which has the id in its path
-    EntryFields fields;
+    OperationType type = OperationType::Create;
+    RecordId id;        ///< in the body only for a create; otherwise in the path
+    Fields fields = {}; ///< empty for a deletion, which has no body
+    /// An update of flatSchemaVersion leaves the nested fields on the server unchanged.
+    int schemaVersion = nestedSchemaVersion;
+    /// A precondition for an update of a FlatEndpoint: the server responds with 412 if the record has nested
+    /// fields. It protects fields that a client from before nestedSchemaVersion has not stored.
+    bool ifNoFields = false;
 
-    bool operator==(const EntryRequest &) const = default;
+    bool operator==(const RecordRequest &) const = default;
 };
 
-/// Encodes a request body. Like encodeUpdateEntry(), it always returns the same bytes for the same input.
-QByteArray encodeCreateEntry(const ClientEntryId &id, const EntryFields &fields);
-QByteArray encodeUpdateEntry(const EntryFields &fields);
-/// Decodes a request strictly: duplicate or unknown members and values out of range are errors. An absent or
-/// null category or note is empty.
-Decoded<EntryRequest> decodeCreateEntry(const QByteArray &body);
-Decoded<EntryRequest> decodeUpdateEntry(const QByteArray &body);
+/// Returns a request of the oldest schema version that can change the state \p base into \p fields.
+RecordRequest makeRecordRequest(const Collection &collection, OperationType type, const RecordId &id,
+                                const Fields &fields = {}, const Fields &base = {});
 
-/// An entry in a response.
-struct EntryResource
+/// Returns the request body, which is empty for a deletion. Equal requests have identical bodies.
+QByteArray encodeRecordRequest(const Collection &collection, const RecordRequest &request);
+
+/// Decodes the body of a create or an update strictly: duplicate or unknown members and invalid top-level
+/// fields are errors. RecordRequest::id is null for an update. See also checkRecordRequest().
+Decoded<RecordRequest> decodeRecordRequest(const Collection &collection, OperationType type,
+                                           const QByteArray &body);
+/// Returns a VALIDATION_FAILED problem if the nested fields of \p request exceed the limits in fieldcodec.h
+/// or violate the descriptor.
+std::optional<Problem> checkRecordRequest(const Collection &collection, const RecordRequest &request);
+
+/// A record in a response.
+struct RecordResource
 {
-    QString entryId;
-    ClientEntryId clientEntryId;
+    QString serverId; ///< only for a FlatEndpoint
+    RecordId id;
     qint64 version = 0;
-    EntryFields fields;
+    Fields fields;
     Instant createdAt;
     Instant updatedAt;
 
-    bool operator==(const EntryResource &) const = default;
+    bool operator==(const RecordResource &) const = default;
 };
 
-QByteArray encodeEntry(const EntryResource &entry);
-/// Returns no value if \p body is invalid. Like all response decoders, it ignores unknown members.
-std::optional<EntryResource> decodeEntry(const QByteArray &body);
+QByteArray encodeRecord(const Collection &collection, const RecordResource &record);
+/// Returns no value if \p body is malformed. Does not validate nested fields. Like all response decoders, it
+/// ignores unknown members.
+std::optional<RecordResource> decodeRecord(const Collection &collection, const QByteArray &body);
 
 /// The outcome of an operation, as returned by `GET /v1/receipts`.
 struct Receipt
 {
     int status = 0;
-    OperationType operationType = OperationType::CreateEntry;
-    ClientEntryId clientEntryId;
+    OperationType operationType = OperationType::Create;
+    RecordId recordId;
     qint64 version = 0;
     Instant completedAt;
     Instant responseExpiresAt;
@@ -145,12 +160,13 @@ struct ServerConfig
     std::chrono::seconds responseRetention{};
     std::chrono::seconds tombstoneRetention{};
     qint64 maximumBodyBytes = 0;
-    int maximumCategory = maximumCategoryCodePoints;
-    int maximumNote = maximumNoteCodePoints;
+    /// The limits of the top-level text fields, by field name. decodeConfig() does not read them.
+    QMap<QString, int> maximumCodePoints;
     QList<int> schemaVersions;
     Instant serverTime;
     bool registrationOpen = false;
-    int maximumBatch = 0; ///< operations per batch; 0 if the server does not support batches
+    int maximumBatch = 0;    ///< operations per batch; 0 if the server does not support batches
+    int collectionLimit = 0; ///< collections per account; 0 if the server lacks `/v1/collections`
 
     bool operator==(const ServerConfig &) const = default;
 };

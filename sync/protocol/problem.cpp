@@ -1,8 +1,8 @@
 #include "sync/protocol/problem.h"
 
-#include "sync/protocol/entrycodec.h"
 #include "sync/protocol/json/jsonwriter.h"
 #include "sync/protocol/json/objectreader.h"
+#include "sync/protocol/recordcodec.h"
 
 #include <QRegularExpression>
 
@@ -54,6 +54,8 @@ constexpr auto problems = std::to_array<ProblemInfo>({
     {UnsupportedMediaType, "UNSUPPORTED_MEDIA_TYPE"_L1, 415, "The body must be application/json"_L1, false},
     {HeadersTooLarge, "HEADERS_TOO_LARGE"_L1, 431, "The headers are too large"_L1, false},
     {ValidationFailed, "VALIDATION_FAILED"_L1, 422, "Validation failed"_L1, false},
+    {InvalidCollection, "INVALID_COLLECTION"_L1, 400, "The collection name is not valid"_L1, false},
+    {TooManyCollections, "TOO_MANY_COLLECTIONS"_L1, 422, "The account has too many collections"_L1, false},
     {SchemaVersionUnsupported, "SCHEMA_VERSION_UNSUPPORTED"_L1, 422, "The schema version is not supported"_L1,
      false},
     {DependencyFailed, "DEPENDENCY_FAILED"_L1, 424, "An earlier operation on the entry failed"_L1, true},
@@ -77,34 +79,25 @@ QByteArray encodeValidationError(const ValidationError &error)
     return JsonWriter().text("pointer"_L1, error.pointer).text("detail"_L1, error.detail).object();
 }
 
-QByteArray encodeCurrentEntry(const CurrentEntry &current)
+QByteArray encodeCurrentRecord(const CurrentRecord &current)
 {
     JsonWriter writer;
     if (current.deleted)
         return writer.number("version"_L1, current.version).boolean("deleted"_L1, true).object();
-    writer.text("entryId"_L1, current.entryId).text("clientEntryId"_L1, current.clientEntryId.toString());
-    writer.number("version"_L1, current.version);
-    writeFields(writer, current.fields);
-    writer.time("createdAt"_L1, current.createdAt).time("updatedAt"_L1, current.updatedAt);
+    writeResource(writer, current.collection,
+                  {current.serverId, current.id, current.version, current.fields, current.createdAt,
+                   current.updatedAt});
     return writer.boolean("deleted"_L1, false).object();
 }
 
-CurrentEntry readCurrentEntry(ObjectReader &members)
+CurrentRecord readCurrentRecord(ObjectReader &members, const Collection &collection)
 {
-    CurrentEntry current;
-    current.version = members.integer("version"_L1, 1);
-    current.deleted = members.has("deleted"_L1) && members.boolean("deleted"_L1);
-    if (current.deleted)
-        return current;
-    current.entryId = members.text("entryId"_L1);
-    current.clientEntryId = members.entryId("clientEntryId"_L1);
-    current.fields = readFields(members);
+    if (members.has("deleted"_L1) && members.boolean("deleted"_L1))
+        return {.version = members.integer("version"_L1, 1), .deleted = true, .collection = collection};
     // Responses stored by earlier server versions lack the timestamps.
-    if (members.has("createdAt"_L1))
-        current.createdAt = members.time("createdAt"_L1).instant;
-    if (members.has("updatedAt"_L1))
-        current.updatedAt = members.time("updatedAt"_L1).instant;
-    return current;
+    const auto [serverId, id, version, fields, createdAt, updatedAt] =
+        readResource(members, collection, true);
+    return {serverId, id, version, false, fields, createdAt, updatedAt, collection};
 }
 
 QList<ValidationError> readErrors(ObjectReader &members, QLatin1StringView name)
@@ -119,7 +112,7 @@ QList<ValidationError> readErrors(ObjectReader &members, QLatin1StringView name)
     return errors;
 }
 
-Problem readProblem(ObjectReader &members, int status)
+Problem readProblem(ObjectReader &members, int status, const Collection &collection)
 {
     Problem problem;
     const QString name = members.text("code"_L1);
@@ -134,11 +127,12 @@ Problem readProblem(ObjectReader &members, int status)
         problem.errors = readErrors(members, "errors"_L1);
     if (members.has("differingFields"_L1))
         problem.differingFields = members.texts("differingFields"_L1);
-    if (const JsonValue *object = members.has("current"_L1) ? members.object("current"_L1) : nullptr) {
+    const bool hasCurrent = !collection.name.isEmpty() && members.has("current"_L1);
+    if (const JsonValue *object = hasCurrent ? members.object("current"_L1) : nullptr) {
         ObjectReader current(*object);
-        problem.current = readCurrentEntry(current);
+        problem.current = readCurrentRecord(current, collection);
         if (!current.isValid())
-            members.reject("current"_L1, QStringLiteral("is not an entry"));
+            members.reject("current"_L1, QStringLiteral("is not a record"));
     }
     return problem;
 }
@@ -177,7 +171,7 @@ QByteArray encodeProblem(const Problem &problem)
     if (!elements.isEmpty())
         writer.rawJson("errors"_L1, jsonArray(elements));
     if (problem.current)
-        writer.rawJson("current"_L1, encodeCurrentEntry(*problem.current));
+        writer.rawJson("current"_L1, encodeCurrentRecord(*problem.current));
     elements.clear();
     for (const QString &field : problem.differingFields)
         elements.append(jsonString(field));
@@ -186,9 +180,10 @@ QByteArray encodeProblem(const Problem &problem)
     return writer.object();
 }
 
-std::optional<Problem> decodeProblem(const QByteArray &body, int status)
+std::optional<Problem> decodeProblem(const QByteArray &body, int status, const Collection &collection)
 {
-    return decodeResponse(body, [status](ObjectReader &members) { return readProblem(members, status); });
+    return decodeResponse(body,
+                          [&](ObjectReader &members) { return readProblem(members, status, collection); });
 }
 
 std::optional<UnknownProblem> decodeUnknownProblem(const QByteArray &body, int status)

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "models/entry/entry.h"
 #include "sync/core/ids.h"
+#include "sync/record/collection.h"
 
 #include <QByteArray>
 #include <QList>
@@ -44,6 +44,8 @@ enum class ProblemCode {
     UnsupportedMediaType,
     HeadersTooLarge,
     ValidationFailed,
+    InvalidCollection,
+    TooManyCollections,
     SchemaVersionUnsupported,
     DependencyFailed,
     PreconditionRequired,
@@ -74,18 +76,19 @@ struct ValidationError
     bool operator==(const ValidationError &) const = default;
 };
 
-/// The current server state of an entry, sent as `current` in 409, 410 and 412 responses.
-struct CurrentEntry
+/// The current server state of a record, sent as `current` in 409, 410 and 412 responses.
+struct CurrentRecord
 {
-    QString entryId = {};
-    ClientEntryId clientEntryId = {};
+    QString serverId = {};
+    RecordId id = {};
     qint64 version = 0;
     bool deleted = false;
-    EntryFields fields = {}; ///< the fields and timestamps are unset for a tombstone
+    Fields fields = {}; ///< the fields and timestamps are unset for a tombstone
     Instant createdAt = {};
     Instant updatedAt = {};
+    Collection collection = {}; ///< determines the JSON form
 
-    bool operator==(const CurrentEntry &) const = default;
+    bool operator==(const CurrentRecord &) const = default;
 };
 
 /// An error response in the format of RFC 9457 (`application/problem+json`).
@@ -93,9 +96,9 @@ struct Problem
 {
     ProblemCode code = ProblemCode::InternalError;
     QString detail = {};
-    QList<ValidationError> errors = {};       ///< only for status 422
-    std::optional<CurrentEntry> current = {}; ///< only for entries of the same account
-    QStringList differingFields = {};         ///< field names, for IdempotencyKeyReused
+    QList<ValidationError> errors = {};        ///< only for status 422
+    std::optional<CurrentRecord> current = {}; ///< only for records of the same account
+    QStringList differingFields = {};          ///< field names, for IdempotencyKeyReused
 
     int status() const { return problemInfo(code).status; }
     bool operator==(const Problem &) const = default;
@@ -111,7 +114,8 @@ Problem validationFailed(const QList<ValidationError> &errors);
 QByteArray encodeProblem(const Problem &problem);
 /// Decodes an error response with the HTTP status \p status.
 /// \returns no value if \p body is malformed, its code is unknown, or its code does not match \p status.
-std::optional<Problem> decodeProblem(const QByteArray &body, int status);
+/// Problem::current is decoded as a record of \p collection, and only if \p collection has a name.
+std::optional<Problem> decodeProblem(const QByteArray &body, int status, const Collection &collection = {});
 
 /// An error response whose code is not in ProblemCode, typically from a newer server.
 struct UnknownProblem

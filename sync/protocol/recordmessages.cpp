@@ -1,8 +1,9 @@
-#include "sync/protocol/entrycodec.h"
+#include "sync/protocol/fieldcodec.h"
 #include "sync/protocol/json/jsonwriter.h"
 #include "sync/protocol/json/objectreader.h"
 #include "sync/protocol/membernames.h"
 #include "sync/protocol/messages.h"
+#include "sync/protocol/recordcodec.h"
 
 #include <algorithm>
 #include <array>
@@ -11,7 +12,8 @@ namespace daybook {
 
 namespace {
 
-constexpr QLatin1StringView schemaVersion("schemaVersion");
+constexpr QLatin1StringView ifNoFieldsMember("ifNoFields");
+constexpr QLatin1StringView receiptIdMember("clientEntryId"); // Receipts use this name for every collection.
 constexpr QLatin1StringView state("state");
 constexpr QLatin1StringView completed("completed");
 constexpr QLatin1StringView operationType("operationType");
@@ -20,8 +22,7 @@ constexpr QLatin1StringView responseExpiresAt("responseExpiresAt");
 
 OperationType readOperationType(ObjectReader &members)
 {
-    constexpr std::array types = {OperationType::CreateEntry, OperationType::UpdateEntry,
-                                  OperationType::DeleteEntry};
+    constexpr std::array types = {OperationType::Create, OperationType::Update, OperationType::Delete};
     const QString text = members.text(operationType);
     const auto *type = std::find_if(types.begin(), types.end(),
                                     [&text](OperationType candidate) { return name(candidate) == text; });
@@ -33,54 +34,79 @@ OperationType readOperationType(ObjectReader &members)
 
 } // namespace
 
-QByteArray encodeCreateEntry(const ClientEntryId &id, const EntryFields &fields)
+RecordRequest makeRecordRequest(const Collection &collection, OperationType type, const RecordId &id,
+                                const Fields &fields, const Fields &base)
 {
+    RecordRequest request{type, id, type == OperationType::Delete ? Fields() : fields};
+    if (!collection.flatEndpoint || (type == OperationType::Update && collection.hasNestedFields(base)))
+        return request;
+    if (collection.hasNestedFields(request.fields))
+        request.ifNoFields = type == OperationType::Update;
+    else
+        request.schemaVersion = flatSchemaVersion;
+    return request;
+}
+
+QByteArray encodeRecordRequest(const Collection &collection, const RecordRequest &request)
+{
+    if (request.type == OperationType::Delete)
+        return {};
     JsonWriter writer;
-    writer.number(schemaVersion, currentPayloadVersion);
-    writer.text(member::clientEntryId, id.toString());
-    writeFields(writer, fields);
+    writer.number(QLatin1StringView("schemaVersion"), request.schemaVersion);
+    if (request.type == OperationType::Create)
+        writer.text(idMember(collection), request.id.toString());
+    writeFields(writer, collection, request.fields);
+    if (request.ifNoFields)
+        writer.boolean(ifNoFieldsMember, true);
     return writer.object();
 }
 
-QByteArray encodeUpdateEntry(const EntryFields &fields)
+Decoded<RecordRequest> decodeRecordRequest(const Collection &collection, OperationType type,
+                                           const QByteArray &body)
 {
-    JsonWriter writer;
-    writer.number(schemaVersion, currentPayloadVersion);
-    writeFields(writer, fields);
-    return writer.object();
-}
-
-Decoded<EntryRequest> decodeCreateEntry(const QByteArray &body)
-{
-    return decodeRequest(body, [](ObjectReader &members) {
-        members.requireSchemaVersion(currentPayloadVersion);
-        const ClientEntryId id = members.entryId(member::clientEntryId);
-        return EntryRequest{id, readFields(members)};
+    return decodeRequest(body, [&](ObjectReader &members) {
+        RecordRequest request{type, {}};
+        request.schemaVersion = members.schemaVersion(
+            collection.flatEndpoint ? flatSchemaVersion : nestedSchemaVersion, nestedSchemaVersion);
+        const bool isNested = request.schemaVersion == nestedSchemaVersion;
+        if (type == OperationType::Create)
+            request.id = members.recordId(idMember(collection));
+        else if (collection.flatEndpoint && isNested && members.any(ifNoFieldsMember))
+            request.ifNoFields = members.boolean(ifNoFieldsMember);
+        request.fields = readFields(members, collection, isNested);
+        return request;
     });
 }
 
-Decoded<EntryRequest> decodeUpdateEntry(const QByteArray &body)
+std::optional<Problem> checkRecordRequest(const Collection &collection, const RecordRequest &request)
 {
-    return decodeRequest(body, [](ObjectReader &members) {
-        members.requireSchemaVersion(currentPayloadVersion);
-        return EntryRequest{{}, readFields(members)};
-    });
+    if (request.type == OperationType::Delete)
+        return {};
+    const QString pointer = jsonPointerSegment(member::fields);
+    if (const auto checked = checkFieldLimits(collection, request.fields); !checked)
+        return validationFailed({{pointer, checked.error().detail}});
+    for (const FieldSpec &spec : collection.fields)
+        if (const auto checked = spec.check(request.fields.value(spec.name)); !checked)
+            return validationFailed({{pointer + jsonPointerSegment(spec.name), checked.error().detail}});
+    if (const auto checked = collection.validate ? collection.validate(request.fields) : Result<void>();
+        !checked)
+        return validationFailed({{pointer, checked.error().detail}});
+    return {};
 }
 
-QByteArray encodeEntry(const EntryResource &entry)
+QByteArray encodeRecord(const Collection &collection, const RecordResource &record)
 {
     JsonWriter writer;
-    writeEntry(writer, entry);
+    writeResource(writer, collection, record);
     return writer.object();
 }
 
-std::optional<EntryResource> decodeEntry(const QByteArray &body)
+std::optional<RecordResource> decodeRecord(const Collection &collection, const QByteArray &body)
 {
-    return decodeResponse(body, [](ObjectReader &members) {
-        const QLatin1StringView deletedMember("deleted");
-        if (members.has(deletedMember) && members.boolean(deletedMember))
-            members.reject(deletedMember, QStringLiteral("must not be true"));
-        return readEntry(members);
+    return decodeResponse(body, [&collection](ObjectReader &members) {
+        if (members.has(member::deleted) && members.boolean(member::deleted))
+            members.reject(member::deleted, QStringLiteral("must not be true"));
+        return readResource(members, collection);
     });
 }
 
@@ -90,7 +116,7 @@ QByteArray encodeReceipt(const Receipt &receipt)
     writer.text(state, completed);
     writer.number(member::status, receipt.status);
     writer.text(operationType, name(receipt.operationType));
-    writer.text(member::clientEntryId, receipt.clientEntryId.toString());
+    writer.text(receiptIdMember, receipt.recordId.toString());
     writer.number(member::version, receipt.version);
     writer.time(completedAt, receipt.completedAt);
     writer.time(responseExpiresAt, receipt.responseExpiresAt);
@@ -105,7 +131,7 @@ std::optional<Receipt> decodeReceipt(const QByteArray &body)
         Receipt receipt;
         receipt.status = static_cast<int>(members.integer(member::status, 100, 599));
         receipt.operationType = readOperationType(members);
-        receipt.clientEntryId = members.entryId(member::clientEntryId);
+        receipt.recordId = members.recordId(receiptIdMember);
         receipt.version = members.integer(member::version);
         receipt.completedAt = members.time(completedAt).instant;
         receipt.responseExpiresAt = members.time(responseExpiresAt).instant;

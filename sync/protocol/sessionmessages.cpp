@@ -1,4 +1,5 @@
 #include "sync/core/account.h"
+#include "sync/core/text.h"
 #include "sync/protocol/json/jsonwriter.h"
 #include "sync/protocol/json/objectreader.h"
 #include "sync/protocol/messages.h"

@@ -10,6 +10,15 @@ namespace daybook {
 
 namespace {
 
+/// Selects the attempts of one operation. Its parameters are the sequence number, the id and the account. The
+/// id is needed because SQLite reuses the sequence number of a purged operation.
+constexpr QLatin1StringView ofOperationSql("operation_seq = (SELECT seq FROM offline_operations WHERE seq = "
+                                           "? AND operation_id = ? AND account_id = ?)");
+
+constexpr QLatin1StringView selectAttemptsSql(
+    "SELECT operation_id, attempt_no, trigger, started_at, finished_at, result, http_status, error_code, "
+    "replayed, charged FROM operation_attempts JOIN offline_operations ON seq = operation_seq");
+
 Result<Attempt> readAttempt(const Statement &row)
 {
     Attempt attempt;
@@ -53,24 +62,24 @@ Result<void> AttemptLog::begin(Transaction &, const QList<Operation> &operations
                                Instant now)
 {
     return execute(m_connection,
-                   QStringLiteral("INSERT INTO operation_attempts (operation_id, attempt_no, account_id, "
-                                  "trigger, started_at) SELECT operation_id, attempt_count, account_id, ?, ? "
+                   QStringLiteral("INSERT INTO operation_attempts (operation_seq, attempt_no, account_id, "
+                                  "trigger, started_at) SELECT seq, attempt_count, account_id, ?, ? "
                                   "FROM offline_operations WHERE seq IN (SELECT value FROM json_each(?))"),
                    trigger, now, sequenceNumbers(operations));
 }
 
-Result<void> AttemptLog::finish(Transaction &, const OperationId &id, int number,
+Result<void> AttemptLog::finish(Transaction &, const Operation &operation, int number,
                                 const AttemptOutcome &outcome, Instant now)
 {
     auto result =
         execute(m_connection,
                 QStringLiteral("UPDATE operation_attempts SET finished_at = ?, result = ?, http_status = ?, "
                                "error_code = ?, replayed = ?, charged = ? "
-                               "WHERE operation_id = ? AND attempt_no = ? AND account_id = ? "
-                               "AND (result IS NULL OR (result = ? AND ? = ?))"),
+                               "WHERE %1 AND attempt_no = ? AND (result IS NULL OR (result = ? AND ? = ?))")
+                    .arg(ofOperationSql),
                 now, outcome.result, outcome.httpStatus, outcome.errorCode, outcome.replayed,
-                outcome.countsTowardBackoff, id, number, m_account, AttemptResult::LeaseExpired,
-                outcome.result, AttemptResult::Acknowledged);
+                outcome.countsTowardBackoff, operation.sequence, operation.id, m_account, number,
+                AttemptResult::LeaseExpired, outcome.result, AttemptResult::Acknowledged);
     failpoint(Failpoint::AttemptClosed);
     return result;
 }
@@ -80,62 +89,58 @@ Result<void> AttemptLog::finish(Transaction &, const QList<Acknowledgment> &ackn
     QJsonArray rows;
     for (const auto &[lease, outcome, server] : acknowledgments)
         rows.append(QJsonArray{lease.operation.sequence, outcome.httpStatus, outcome.replayed});
-    auto result =
-        execute(m_connection,
-                QStringLiteral("UPDATE operation_attempts SET finished_at = ?, result = ?, "
-                               "http_status = status, replayed = was_replayed, charged = 1 "
-                               "FROM (SELECT operation_id AS id, attempt_count, item.value ->> 1 AS status, "
-                               "item.value ->> 2 AS was_replayed FROM json_each(?) AS item "
-                               "JOIN offline_operations ON seq = item.value ->> 0) "
-                               "WHERE operation_id = id AND attempt_no = attempt_count"),
-                now, AttemptResult::Acknowledged, rows);
+    auto result = execute(m_connection,
+                          QStringLiteral("UPDATE operation_attempts SET finished_at = ?, result = ?, "
+                                         "http_status = status, replayed = was_replayed, charged = 1 "
+                                         "FROM (SELECT seq, attempt_count, item.value ->> 1 AS status, "
+                                         "item.value ->> 2 AS was_replayed FROM json_each(?) AS item "
+                                         "JOIN offline_operations ON seq = item.value ->> 0) "
+                                         "WHERE operation_seq = seq AND attempt_no = attempt_count"),
+                          now, AttemptResult::Acknowledged, rows);
     failpoint(Failpoint::AttemptClosed);
     return result;
 }
 
-Result<QList<Attempt>> AttemptLog::attemptsOf(const OperationId &id) const
+Result<QList<Attempt>> AttemptLog::attemptsOf(const Operation &operation) const
 {
-    return selectAll(
-        m_connection,
-        QStringLiteral("SELECT operation_id, attempt_no, trigger, started_at, finished_at, result, "
-                       "http_status, error_code, replayed, charged FROM operation_attempts "
-                       "WHERE operation_id = ? AND account_id = ? ORDER BY attempt_no"),
-        readAttempt, id, m_account);
+    return selectAll(m_connection,
+                     QStringLiteral("%1 WHERE %2 ORDER BY attempt_no").arg(selectAttemptsSql, ofOperationSql),
+                     readAttempt, operation.sequence, operation.id, m_account);
 }
 
 Result<QList<Attempt>> AttemptLog::latest(int limit) const
 {
-    return selectAll(
-        m_connection,
-        QStringLiteral(
-            "SELECT operation_id, attempt_no, trigger, started_at, finished_at, result, "
-            "http_status, error_code, replayed, charged FROM operation_attempts "
-            "WHERE account_id = ? ORDER BY started_at DESC, operation_id, attempt_no DESC LIMIT ?"),
-        readAttempt, m_account, limit);
+    return selectAll(m_connection,
+                     QStringLiteral("%1 WHERE operation_attempts.account_id = ? "
+                                    "ORDER BY started_at DESC, operation_seq, attempt_no DESC LIMIT ?")
+                         .arg(selectAttemptsSql),
+                     readAttempt, m_account, limit);
 }
 
-Result<qint64> AttemptLog::backoffAttemptCount(const OperationId &id) const
+Result<qint64> AttemptLog::backoffAttemptCount(const Operation &operation) const
 {
     return selectOne(m_connection,
-                     QStringLiteral("SELECT count(*) FROM operation_attempts "
-                                    "WHERE operation_id = ? AND account_id = ? AND charged = 1"),
-                     readNumber, id, m_account);
+                     QStringLiteral("SELECT count(*) FROM operation_attempts WHERE %1 AND charged = 1")
+                         .arg(ofOperationSql),
+                     readNumber, operation.sequence, operation.id, m_account);
 }
 
-Result<DeliveryStatus> AttemptLog::deliveryStatus(const OperationId &id) const
+Result<DeliveryStatus> AttemptLog::deliveryStatus(const Operation &operation) const
 {
     // A gateway's response is no evidence about the server behind it, and a 500 may follow a successful
     // commit.
     return selectOne(
         m_connection,
         QStringLiteral("SELECT max(result IN (?, ?)), max(attempt_no > ifnull((SELECT max(attempt_no) "
-                       "FROM operation_attempts WHERE operation_id = ? AND result = ?), 0) "
+                       "FROM operation_attempts WHERE operation_seq = ? AND result = ?), 0) "
                        "AND (result IS NULL OR result IN (?, ?, ?, ?, ?) OR error_code IN (?, ?))) "
-                       "FROM operation_attempts WHERE operation_id = ? AND account_id = ?"),
-        readDeliveryStatus, AttemptResult::Acknowledged, AttemptResult::Conflict, id,
+                       "FROM operation_attempts WHERE %1")
+            .arg(ofOperationSql),
+        readDeliveryStatus, AttemptResult::Acknowledged, AttemptResult::Conflict, operation.sequence,
         AttemptResult::NotExecuted, AttemptResult::Unknown, AttemptResult::Unexpected,
         AttemptResult::ServerError, AttemptResult::Aborted, AttemptResult::LeaseExpired,
-        clientcode::unexpectedReply, problemInfo(ProblemCode::OperationInProgress).name, id, m_account);
+        clientcode::unexpectedReply, problemInfo(ProblemCode::OperationInProgress).name, operation.sequence,
+        operation.id, m_account);
 }
 
 } // namespace daybook

@@ -22,7 +22,7 @@ struct DeliveryStatus
     bool mayHaveArrived = false;   ///< the server may have executed an inconclusive attempt
 };
 
-/// Returns the sync status of the entry whose first unfinished operation is \p head.
+/// Returns the sync status of the record whose first unfinished operation is \p head.
 ///
 /// \p backoffAttempts is the number of attempts that count toward its backoff. After at least 8 such attempts
 /// and 24 hours, the status is NeedsAttention, although the operation is still retried.
@@ -39,16 +39,16 @@ public:
                        Instant now);
     /// Records the outcome of attempt \p number. A recorded outcome is final, except that a late
     /// acknowledgment replaces LeaseExpired.
-    Result<void> finish(Transaction &, const OperationId &id, int number, const AttemptOutcome &outcome,
+    Result<void> finish(Transaction &, const Operation &operation, int number, const AttemptOutcome &outcome,
                         Instant now);
     /// Marks the latest attempt of each acknowledged operation as successful.
     Result<void> finish(Transaction &, const QList<Acknowledgment> &acknowledgments, Instant now);
 
-    Result<QList<Attempt>> attemptsOf(const OperationId &id) const; ///< oldest first
+    Result<QList<Attempt>> attemptsOf(const Operation &operation) const; ///< oldest first
     /// Returns the account's \p limit most recently started attempts. Scans the whole table.
     Result<QList<Attempt>> latest(int limit) const;
-    Result<qint64> backoffAttemptCount(const OperationId &id) const;
-    Result<DeliveryStatus> deliveryStatus(const OperationId &id) const;
+    Result<qint64> backoffAttemptCount(const Operation &operation) const;
+    Result<DeliveryStatus> deliveryStatus(const Operation &operation) const;
 
 private:
     Connection &m_connection;

@@ -44,15 +44,15 @@ struct Acknowledgment
     ServerState server; ///< the resulting server state
 };
 
-/// The entries that a write has changed and that views must reload. Empty if an outcome was ignored because
+/// The records that a write has changed and that views must reload. Empty if an outcome was ignored because
 /// its lease was lost.
-using ChangedEntries = QList<ClientEntryId>;
+using ChangedRecords = QList<RecordId>;
 
 /// The result of acquiring leases.
 struct LeaseResult
 {
     QList<Lease> leases;
-    ChangedEntries changed; ///< includes entries with reclaimed or quarantined operations
+    ChangedRecords changed; ///< includes records with reclaimed or quarantined operations
 };
 
 } // namespace daybook

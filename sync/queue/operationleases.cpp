@@ -8,7 +8,6 @@
 #include "sync/sql/transaction.h"
 #include "sync/store/accountrepository.h"
 #include "sync/testhooks/failpoint.h"
-#include "sync/testhooks/mutant.h"
 
 #include <algorithm>
 
@@ -38,18 +37,18 @@ Result<LeaseResult> OperationLeases::acquire(Transaction &transaction, int limit
         return LeaseResult();
     TRY_ASSIGN(const auto expired, recoverExpired(transaction, now));
     TRY_ASSIGN(const auto orphaned, recoverFromDeadOwners(transaction));
-    const QSet<ClientEntryId> recovered = expired + orphaned;
+    const QSet<RecordId> recovered = expired + orphaned;
     TRY_ASSIGN(const auto ready, m_context.queue.ready(now, limit));
     QList<Operation> abandoned;
     QList<Operation> others;
-    QSet<ClientEntryId> changed = recovered;
+    QSet<RecordId> changed = recovered;
     for (const Operation &operation : ready) {
         // A proxy that rejects one operation would reject every batch that contains it.
         const bool needsOwnRequest =
             operation.cancelRequested || operation.lastErrorCode == clientcode::unexpectedReply;
         if (selection == Selection::Batchable && needsOwnRequest)
             continue;
-        changed.insert(operation.entryId);
+        changed.insert(operation.recordId);
         if (!isReadable(operation)) {
             Operation quarantined = withState(operation, OperationState::Quarantined);
             quarantined.lastErrorCode.clear(); // Earlier errors are not the reason for the quarantine.
@@ -57,7 +56,7 @@ Result<LeaseResult> OperationLeases::acquire(Transaction &transaction, int limit
             TRY(transition(transaction, operation, quarantined));
             continue;
         }
-        (recovered.contains(operation.entryId) ? abandoned : others).append(operation);
+        (recovered.contains(operation.recordId) ? abandoned : others).append(operation);
     }
     TRY_ASSIGN(const auto reclaimed,
                leaseOperations(transaction, abandoned, AttemptTrigger::LeaseRecovered, now));
@@ -94,26 +93,24 @@ Result<std::optional<Instant>> OperationLeases::nextReadyAt() const
 }
 
 /// Makes operations with an expired lease pending again. The outcome of their last attempt is unknown.
-Result<QSet<ClientEntryId>> OperationLeases::recoverExpired(Transaction &transaction, Instant now)
+Result<QSet<RecordId>> OperationLeases::recoverExpired(Transaction &transaction, Instant now)
 {
-    if (isMutant(Mutant::LeaseWithoutExpiry))
-        return QSet<ClientEntryId>();
     TRY_ASSIGN(const auto expired, m_context.queue.withExpiredLease(now));
-    QSet<ClientEntryId> recovered;
+    QSet<RecordId> recovered;
     for (const Operation &operation : expired) {
         const AttemptOutcome outcome =
             outcomeWithoutResponse(AttemptResult::LeaseExpired, clientcode::noReply);
         TRY(finishAttempt(transaction, operation, outcome, OperationState::Pending));
-        recovered.insert(operation.entryId);
+        recovered.insert(operation.recordId);
     }
     return recovered;
 }
 
 /// Makes the operations of dead owners due immediately. They queue behind pending operations, so that an
 /// operation that crashes its sender cannot block the queue.
-Result<QSet<ClientEntryId>> OperationLeases::recoverFromDeadOwners(Transaction &transaction)
+Result<QSet<RecordId>> OperationLeases::recoverFromDeadOwners(Transaction &transaction)
 {
-    QSet<ClientEntryId> recovered;
+    QSet<RecordId> recovered;
     if (!m_isOwnerDead)
         return recovered;
     TRY_ASSIGN(const auto owners, m_context.queue.leaseOwnersExcept(m_owner));
@@ -125,7 +122,7 @@ Result<QSet<ClientEntryId>> OperationLeases::recoverFromDeadOwners(Transaction &
             const AttemptOutcome outcome =
                 outcomeWithoutResponse(AttemptResult::LeaseExpired, clientcode::noReply);
             TRY(finishAttempt(transaction, operation, outcome, OperationState::RetryWaiting));
-            recovered.insert(operation.entryId);
+            recovered.insert(operation.recordId);
         }
     }
     return recovered;
@@ -140,7 +137,7 @@ Result<QList<Lease>> OperationLeases::leaseOperations(Transaction &transaction,
     TRY(m_context.queue.lease(transaction, operations, m_owner, now));
     TRY(m_context.attempts.begin(transaction, operations, trigger, now));
     failpoint(Failpoint::OperationsMoved);
-    TRY(m_context.entries.setSending(transaction, operations));
+    TRY(m_context.records.setSending(transaction, operations));
     QList<Lease> leases;
     for (const Operation &operation : operations) {
         Operation leased = withState(operation, OperationState::Sending);
@@ -155,13 +152,12 @@ Result<QList<Lease>> OperationLeases::leaseOperations(Transaction &transaction,
 
 Result<std::optional<Operation>> OperationLeases::leasedOperation(const Lease &lease) const
 {
-    TRY_ASSIGN(const auto stored, m_context.queue.find(lease.operation.id));
+    TRY_ASSIGN(const auto stored, m_context.queue.reload(lease.operation));
     if (!stored)
         return stored;
     const bool isSameLease =
         stored->leaseOwner == lease.operation.leaseOwner && stored->attemptCount == lease.attemptNumber;
-    const bool isValid =
-        stored->state == OperationState::Sending && (isSameLease || isMutant(Mutant::NoFencing));
+    const bool isValid = stored->state == OperationState::Sending && isSameLease;
     return isValid ? stored : std::optional<Operation>();
 }
 
@@ -170,12 +166,10 @@ Result<void> OperationLeases::finishAttempt(Transaction &transaction, const Oper
                                             Milliseconds delay)
 {
     const Instant now = m_context.clock.now();
-    TRY(m_context.attempts.finish(transaction, operation.id, operation.attemptCount, outcome, now));
+    TRY(m_context.attempts.finish(transaction, operation, operation.attemptCount, outcome, now));
     Operation next = withState(operation, state);
     // A rejection completes the cancellation.
     next.cancelRequested = operation.cancelRequested && state != OperationState::PermanentFailed;
-    if (isMutant(Mutant::MergeByAttemptCount) && !outcome.countsTowardBackoff)
-        next.firstAttemptAt.reset();
     // An attempt that never reached the server must not hide that an earlier attempt is still without a
     // response.
     if (state != OperationState::Pending || !isAwaitingResponse(operation)) {
@@ -189,23 +183,23 @@ Result<void> OperationLeases::finishAttempt(Transaction &transaction, const Oper
     return transition(transaction, operation, next);
 }
 
-Result<ChangedEntries> OperationLeases::release(Transaction &transaction)
+Result<ChangedRecords> OperationLeases::release(Transaction &transaction)
 {
     TRY_ASSIGN(const auto leased, m_context.queue.leasedBy(m_owner));
-    ChangedEntries changed;
+    ChangedRecords changed;
     for (const Operation &operation : leased) {
         const AttemptOutcome aborted = outcomeWithoutResponse(AttemptResult::Aborted, clientcode::aborted);
         TRY(finishAttempt(transaction, operation, aborted, OperationState::Pending));
-        changed.append(operation.entryId);
+        changed.append(operation.recordId);
     }
     return changed;
 }
 
-Result<ChangedEntries> OperationLeases::expireBackoffs(Transaction &transaction, int limit)
+Result<ChangedRecords> OperationLeases::expireBackoffs(Transaction &transaction, int limit)
 {
     const Instant now = m_context.clock.now();
     TRY_ASSIGN(const auto waiting, m_context.queue.backingOff(now, limit));
-    ChangedEntries changed;
+    ChangedRecords changed;
     for (const Operation &operation : waiting) {
         // Keep the state RetryWaiting. In the state Pending, a failing operation would return to the front of
         // the queue on every manual sync.
@@ -213,7 +207,7 @@ Result<ChangedEntries> OperationLeases::expireBackoffs(Transaction &transaction,
         ready.backoffStartedAt = std::min(operation.backoffStartedAt.value_or(now), now);
         ready.backoffDuration = {};
         TRY(transition(transaction, operation, ready));
-        changed.append(operation.entryId);
+        changed.append(operation.recordId);
     }
     return changed;
 }
@@ -224,7 +218,7 @@ Result<void> OperationLeases::transition(Transaction &transaction, const Operati
     if (!moved) // Cannot happen: the row was read under the same write lock.
         return Error{ErrorKind::Internal,
                      QStringLiteral("an operation changed while the write lock was held")};
-    // Only the first unfinished operation of an entry is leased, and it remains the first.
+    // Only the first unfinished operation of a record is leased, and it remains the first.
     return m_context.updateSyncStatus(transaction, to);
 }
 

@@ -42,14 +42,14 @@ public:
     Result<void> finishAttempt(Transaction &transaction, const Operation &operation,
                                const AttemptOutcome &outcome, OperationState state, Milliseconds delay = {});
     /// Releases all leases of this owner and records their attempts as aborted.
-    Result<ChangedEntries> release(Transaction &transaction);
+    Result<ChangedRecords> release(Transaction &transaction);
     /// Makes up to \p limit backing-off operations due immediately.
-    Result<ChangedEntries> expireBackoffs(Transaction &transaction, int limit);
+    Result<ChangedRecords> expireBackoffs(Transaction &transaction, int limit);
 
 private:
     Result<bool> isPaused(Instant now) const;
-    Result<QSet<ClientEntryId>> recoverExpired(Transaction &transaction, Instant now);
-    Result<QSet<ClientEntryId>> recoverFromDeadOwners(Transaction &transaction);
+    Result<QSet<RecordId>> recoverExpired(Transaction &transaction, Instant now);
+    Result<QSet<RecordId>> recoverFromDeadOwners(Transaction &transaction);
     Result<QList<Lease>> leaseOperations(Transaction &transaction, const QList<Operation> &operations,
                                          AttemptTrigger trigger, Instant now);
     Result<void> transition(Transaction &transaction, const Operation &from, const Operation &to);

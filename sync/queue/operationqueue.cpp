@@ -4,38 +4,63 @@
 #include "sync/queue/payload.h"
 #include "sync/queue/statesql.h"
 #include "sync/sql/statement.h"
-#include "sync/testhooks/mutant.h"
 
 namespace daybook {
 
 namespace {
 
-constexpr QLatin1StringView operationColumns(
-    "seq, operation_id, operation_type, local_entity_id, payload_version, payload_json, payload_fingerprint, "
-    "base_version, base_json, state, attempt_count, first_attempt_at, wait_started_at, wait_length, "
-    "lease_owner, lease_expires_at, last_error_code, last_error_detail, superseded_by, created_at, "
-    "completed_at, discard_wanted");
-
-/// Stores Operation::mayExistOnServer in base_json, which a create does not otherwise use. Older clients
-/// ignore the value because it is not a valid merge base.
+/// Stores Operation::mayExistOnServer in base_json, which a create does not otherwise use.
 constexpr char mayExistMarker[] = R"({"mayExistOnServer":true})";
 
-Result<Operation> readOperation(const Statement &row)
+QString selectOperationsSql(QLatin1StringView condition)
+{
+    return QStringLiteral("SELECT %1 FROM offline_operations WHERE account_id = ? AND %2")
+        .arg(operationColumns(), condition);
+}
+
+/// Returns the unfinished states that may change to \p to, as an SQL list.
+QString sourceStatesSql(OperationState to)
+{
+    QStringList numbers;
+    for (const OperationState from : allOperationStates)
+        if (isUnfinished(from) && canTransition(from, to))
+            numbers.append(QString::number(static_cast<int>(from)));
+    return numbers.join(QLatin1String(", "));
+}
+
+std::optional<QString> nullIfEmpty(const QString &text)
+{
+    return text.isEmpty() ? std::nullopt : std::optional(text);
+}
+
+std::optional<OperationId> nullIfEmpty(const OperationId &id)
+{
+    return id.isNull() ? std::nullopt : std::optional(id);
+}
+
+} // namespace
+
+QString operationColumns()
+{
+    return QStringLiteral(
+        "seq, operation_id, operation_type, local_entity_id, payload_version, payload_json, "
+        "payload_fingerprint, "
+        "base_version, base_json, state, attempt_count, first_attempt_at, wait_started_at, wait_length, "
+        "lease_owner, lease_expires_at, last_error_code, last_error_detail, superseded_by, created_at, "
+        "completed_at, discard_wanted, collection");
+}
+
+Result<Operation> readOperation(const Schema &schema, const Statement &row)
 {
     Operation operation;
     operation.sequence = row.number(0);
     operation.id = row.id<OperationId>(1);
     operation.type = static_cast<OperationType>(row.number(2));
-    operation.entryId = row.id<ClientEntryId>(3);
+    operation.recordId = row.id<RecordId>(3);
     operation.payloadVersion = static_cast<int>(row.number(4));
     operation.payload = row.bytes(5);
     operation.fingerprint = row.bytes(6);
     operation.baseVersion = row.optionalNumber(7);
-    if (operation.type == OperationType::CreateEntry)
-        operation.mayExistOnServer = !row.isNull(8) && row.bytes(8) == mayExistMarker;
-    else if (!row.isNull(8) && isKnownPayload(operation))
-        if (const auto base = decodeBase(row.bytes(8))) // isReadable() detects a missing base.
-            operation.base = *base;
     operation.state = static_cast<OperationState>(row.number(9));
     operation.attemptCount = static_cast<int>(row.number(10));
     operation.firstAttemptAt = row.optionalInstant(11);
@@ -50,42 +75,23 @@ Result<Operation> readOperation(const Statement &row)
     operation.createdAt = row.instant(19);
     operation.completedAt = row.optionalInstant(20);
     operation.cancelRequested = row.flag(21);
+
+    const Collection *collection = schema.find(row.text(22));
+    operation.collection = collection ? *collection : Collection{row.text(22)};
+    if (!collection || !isKnownPayload(operation))
+        return operation;
+    operation.fields = decodePayload(operation);
+    if (operation.type == OperationType::Create)
+        operation.mayExistOnServer = !row.isNull(8) && row.bytes(8) == mayExistMarker;
+    else if (!row.isNull(8))
+        operation.base = decodeBase(*collection, row.bytes(8));
     return operation;
 }
 
-QString selectOperationsSql(QLatin1StringView condition)
+auto OperationQueue::reader() const
 {
-    return QStringLiteral("SELECT %1 FROM offline_operations WHERE account_id = ? AND %2")
-        .arg(operationColumns, condition);
+    return [this](const Statement &row) { return readOperation(m_schema, row); };
 }
-
-/// Returns the unfinished states that may change to \p to, as an SQL list.
-QString sourceStatesSql(OperationState to)
-{
-    QStringList numbers;
-    for (const OperationState from : allOperationStates)
-        if (isUnfinished(from) && canTransition(from, to))
-            numbers.append(QString::number(static_cast<int>(from)));
-    return numbers.join(QLatin1String(", "));
-}
-
-/// Disables the account condition in \p sql, for mutation testing.
-QString withoutAccountFilter(QString sql)
-{
-    return sql.replace(QLatin1String("account_id = ?"), QLatin1String("account_id <> -?"));
-}
-
-std::optional<QString> nullIfEmpty(const QString &text)
-{
-    return text.isEmpty() ? std::nullopt : std::optional(text);
-}
-
-std::optional<OperationId> nullIfEmpty(const OperationId &id)
-{
-    return id.isNull() ? std::nullopt : std::optional(id);
-}
-
-} // namespace
 
 Operation withState(Operation operation, OperationState state)
 {
@@ -105,36 +111,36 @@ QJsonArray sequenceNumbers(const QList<Operation> &operations)
     return numbers;
 }
 
-Result<std::optional<Operation>> OperationQueue::find(const OperationId &id) const
+Result<std::optional<Operation>> OperationQueue::reload(const Operation &operation) const
 {
-    return selectFirst(m_connection, selectOperationsSql(QLatin1StringView("operation_id = ?")),
-                       readOperation, m_account, id);
+    return selectFirst(m_connection, selectOperationsSql(QLatin1StringView("seq = ? AND operation_id = ?")),
+                       reader(), m_account, operation.sequence, operation.id);
 }
 
-Result<QList<Operation>> OperationQueue::operationsOf(const ClientEntryId &id) const
+Result<QList<Operation>> OperationQueue::operationsOf(const RecordId &id) const
 {
     const QString sql =
         selectOperationsSql(QLatin1StringView("local_entity_id = ? AND state " SQL_IS_UNFINISHED)) +
         QLatin1String(" UNION ALL ") +
         selectOperationsSql(
             QLatin1StringView("local_entity_id = ? AND state " SQL_IS_FINISHED " ORDER BY seq"));
-    return selectAll(m_connection, sql, readOperation, m_account, id, m_account, id);
+    return selectAll(m_connection, sql, reader(), m_account, id, m_account, id);
 }
 
-Result<QList<Operation>> OperationQueue::unfinishedOperations(const ClientEntryId &id) const
+Result<QList<Operation>> OperationQueue::unfinishedOperations(const RecordId &id) const
 {
     return selectAll(m_connection,
                      selectOperationsSql(QLatin1StringView("local_entity_id = ? AND state " SQL_IS_UNFINISHED
                                                            " ORDER BY seq")),
-                     readOperation, m_account, id);
+                     reader(), m_account, id);
 }
 
-Result<std::optional<Operation>> OperationQueue::head(const ClientEntryId &id) const
+Result<std::optional<Operation>> OperationQueue::head(const RecordId &id) const
 {
     return selectFirst(m_connection,
                        selectOperationsSql(QLatin1StringView(
                            "local_entity_id = ? AND state " SQL_IS_UNFINISHED " ORDER BY seq LIMIT 1")),
-                       readOperation, m_account, id);
+                       reader(), m_account, id);
 }
 
 Result<void> OperationQueue::append(Transaction &, const Operation &operation)
@@ -143,18 +149,19 @@ Result<void> OperationQueue::append(Transaction &, const Operation &operation)
     if (operation.mayExistOnServer)
         base = QByteArray(mayExistMarker);
     else if (operation.base)
-        base = encodeBase(*operation.base);
+        base = encodeBase(operation.collection, *operation.base);
     return execute(
         m_connection,
-        QStringLiteral("INSERT INTO offline_operations (operation_id, account_id, local_entity_id, "
-                       "operation_type, payload_version, payload_json, payload_fingerprint, base_version, "
-                       "base_json, state, last_error_code, created_at, is_head) "
-                       "VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, "
-                       "NOT EXISTS (SELECT 1 FROM offline_operations "
-                       "WHERE account_id = ? AND local_entity_id = ? AND state " SQL_IS_UNFINISHED "))"),
-        operation.id, m_account, operation.entryId, operation.type, operation.payloadVersion,
-        operation.payload, operation.fingerprint, operation.baseVersion, base, operation.state,
-        operation.lastErrorCode, operation.createdAt, m_account, operation.entryId);
+        QStringLiteral(
+            "INSERT INTO offline_operations (operation_id, account_id, collection, local_entity_id, "
+            "operation_type, payload_version, payload_json, payload_fingerprint, base_version, "
+            "base_json, state, last_error_code, created_at, is_head) "
+            "VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, "
+            "NOT EXISTS (SELECT 1 FROM offline_operations "
+            "WHERE account_id = ? AND local_entity_id = ? AND state " SQL_IS_UNFINISHED "))"),
+        operation.id, m_account, operation.collection.name, operation.recordId, operation.type,
+        operation.payloadVersion, operation.payload, operation.fingerprint, operation.baseVersion, base,
+        operation.state, operation.lastErrorCode, operation.createdAt, m_account, operation.recordId);
 }
 
 Result<bool> OperationQueue::transition(Transaction &, const Operation &from, const Operation &to)
@@ -166,11 +173,11 @@ Result<bool> OperationQueue::transition(Transaction &, const Operation &from, co
                        "first_attempt_at = ?, wait_started_at = ?, wait_length = ?, lease_owner = ?, "
                        "lease_expires_at = ?, last_error_code = ?, last_error_detail = ?, "
                        "superseded_by = ?, completed_at = ?, discard_wanted = ? "
-                       "WHERE operation_id = ? AND account_id = ? AND state = ? "
+                       "WHERE seq = ? AND operation_id = ? AND account_id = ? AND state = ? "
                        "AND attempt_count = ? AND lease_owner IS ? AND discard_wanted = ?"),
         to.state, to.attemptCount, to.firstAttemptAt, to.backoffStartedAt, to.backoffDuration,
         nullIfEmpty(to.leaseOwner), to.leaseExpiresAt, to.lastErrorCode, to.lastErrorDetail, to.supersededBy,
-        to.completedAt, to.cancelRequested, from.id, m_account, from.state, from.attemptCount,
+        to.completedAt, to.cancelRequested, from.sequence, from.id, m_account, from.state, from.attemptCount,
         nullIfEmpty(from.leaseOwner), from.cancelRequested);
 }
 
@@ -205,7 +212,7 @@ Result<void> OperationQueue::markDone(Transaction &, const QList<Operation> &ope
                    sequenceNumbers(operations));
 }
 
-Result<void> OperationQueue::finishAll(Transaction &, const ClientEntryId &id, OperationState state,
+Result<void> OperationQueue::finishAll(Transaction &, const RecordId &id, OperationState state,
                                        const OperationId &successor, Instant now)
 {
     return execute(m_connection,
@@ -217,18 +224,19 @@ Result<void> OperationQueue::finishAll(Transaction &, const ClientEntryId &id, O
                    state, nullIfEmpty(successor), now, m_account, id);
 }
 
-Result<bool> OperationQueue::supersedeUnsent(Transaction &, const OperationId &id,
+Result<bool> OperationQueue::supersedeUnsent(Transaction &, const Operation &operation,
                                              const OperationId &successor, Instant now)
 {
     return updateOne(
         m_connection,
         QStringLiteral("UPDATE offline_operations SET state = ?, superseded_by = ?, completed_at = ? "
-                       "WHERE operation_id = ? AND account_id = ? AND state = ? "
+                       "WHERE seq = ? AND operation_id = ? AND account_id = ? AND state = ? "
                        "AND first_attempt_at IS NULL"),
-        OperationState::Superseded, nullIfEmpty(successor), now, id, m_account, OperationState::Pending);
+        OperationState::Superseded, nullIfEmpty(successor), now, operation.sequence, operation.id, m_account,
+        OperationState::Pending);
 }
 
-Result<void> OperationQueue::discardUnsent(Transaction &, const ClientEntryId &id, Instant now)
+Result<void> OperationQueue::discardUnsent(Transaction &, const RecordId &id, Instant now)
 {
     return execute(m_connection,
                    QStringLiteral("UPDATE offline_operations SET state = ?, completed_at = ? "
@@ -238,15 +246,15 @@ Result<void> OperationQueue::discardUnsent(Transaction &, const ClientEntryId &i
                    OperationState::Discarded, now, m_account, id, OperationState::Pending);
 }
 
-Result<void> OperationQueue::setCancelRequested(Transaction &, const OperationId &id)
+Result<void> OperationQueue::setCancelRequested(Transaction &, const Operation &operation)
 {
     return execute(m_connection,
                    QStringLiteral("UPDATE offline_operations SET discard_wanted = 1 "
-                                  "WHERE operation_id = ? AND account_id = ?"),
-                   id, m_account);
+                                  "WHERE seq = ? AND operation_id = ? AND account_id = ?"),
+                   operation.sequence, operation.id, m_account);
 }
 
-Result<void> OperationQueue::promoteHead(Transaction &, const ClientEntryId &id)
+Result<void> OperationQueue::promoteHead(Transaction &, const RecordId &id)
 {
     return execute(m_connection,
                    QStringLiteral("UPDATE offline_operations SET is_head = 1 WHERE is_head = 0 AND seq = "
@@ -256,14 +264,14 @@ Result<void> OperationQueue::promoteHead(Transaction &, const ClientEntryId &id)
                    m_account, id);
 }
 
-Result<void> OperationQueue::setBaseVersion(Transaction &, const ClientEntryId &id, qint64 version)
+Result<void> OperationQueue::setBaseVersion(Transaction &, const RecordId &id, qint64 version)
 {
     return execute(m_connection,
                    QStringLiteral("UPDATE offline_operations SET base_version = ? WHERE seq = "
                                   "(SELECT min(seq) FROM offline_operations "
                                   "WHERE account_id = ? AND local_entity_id = ? AND state " SQL_IS_UNFINISHED
                                   ") AND base_version IS NULL AND operation_type <> ?"),
-                   version, m_account, id, OperationType::CreateEntry);
+                   version, m_account, id, OperationType::Create);
 }
 
 Result<QList<Operation>> OperationQueue::ready(Instant now, int limit) const
@@ -280,9 +288,9 @@ Result<QList<Operation>> OperationQueue::ready(Instant now, int limit) const
             "UNION ALL SELECT * FROM (SELECT seq FROM offline_operations "
             "WHERE account_id = ? AND state " SQL_IS_RETRY_WAITING " AND wait_started_at > ? LIMIT ?)) "
             "ORDER BY state, wait_started_at + wait_length, seq LIMIT ?")
-            .arg(operationColumns);
-    return selectAll(m_connection, isMutant(Mutant::WrongAccountSent) ? withoutAccountFilter(sql) : sql,
-                     readOperation, m_account, limit, m_account, now, limit, m_account, now, limit, limit);
+            .arg(operationColumns());
+    return selectAll(m_connection, sql, reader(), m_account, limit, m_account, now, limit, m_account, now,
+                     limit, limit);
 }
 
 Result<QList<Operation>> OperationQueue::withExpiredLease(Instant now) const
@@ -290,14 +298,14 @@ Result<QList<Operation>> OperationQueue::withExpiredLease(Instant now) const
     return selectAll(m_connection,
                      selectOperationsSql(QLatin1StringView(
                          "state " SQL_IS_SENDING " AND (lease_expires_at <= ? OR lease_expires_at > ?)")),
-                     readOperation, m_account, now, now + leaseDuration);
+                     reader(), m_account, now, now + leaseDuration);
 }
 
 Result<QList<Operation>> OperationQueue::leasedBy(const QString &owner) const
 {
     return selectAll(m_connection,
                      selectOperationsSql(QLatin1StringView("state " SQL_IS_SENDING " AND lease_owner = ?")),
-                     readOperation, m_account, owner);
+                     reader(), m_account, owner);
 }
 
 Result<QList<QString>> OperationQueue::leaseOwnersExcept(const QString &owner) const
@@ -314,7 +322,7 @@ Result<QList<Operation>> OperationQueue::backingOff(Instant now, int limit) cons
     return selectAll(m_connection,
                      selectOperationsSql(QLatin1StringView("state " SQL_IS_RETRY_WAITING
                                                            " AND wait_started_at + wait_length > ? LIMIT ?")),
-                     readOperation, m_account, now, limit);
+                     reader(), m_account, now, limit);
 }
 
 Result<QList<Operation>> OperationQueue::quarantined() const
@@ -322,7 +330,7 @@ Result<QList<Operation>> OperationQueue::quarantined() const
     return selectAll(
         m_connection,
         selectOperationsSql(QLatin1StringView("state " SQL_IS_FAILED " AND state " SQL_IS_QUARANTINED)),
-        readOperation, m_account);
+        reader(), m_account);
 }
 
 Result<QList<Operation>> OperationQueue::deletionBlockers() const
@@ -332,8 +340,8 @@ Result<QList<Operation>> OperationQueue::deletionBlockers() const
         "SELECT 1 FROM offline_operations later WHERE later.account_id = offline_operations.account_id "
         "AND later.local_entity_id = offline_operations.local_entity_id AND later.state " SQL_IS_UNFINISHED
         " AND later.is_head = 0 AND later.operation_type = ?)");
-    return selectAll(m_connection, selectOperationsSql(condition), readOperation, m_account,
-                     OperationType::CreateEntry, OperationType::DeleteEntry);
+    return selectAll(m_connection, selectOperationsSql(condition), reader(), m_account, OperationType::Create,
+                     OperationType::Delete);
 }
 
 } // namespace daybook

@@ -10,6 +10,7 @@
 namespace daybook {
 
 class Connection;
+class Statement;
 class Transaction;
 
 /// Returns a copy of \p operation in \p state, with its lease and backoff cleared.
@@ -19,21 +20,32 @@ Operation withState(Operation operation, OperationState state);
 /// faster than one statement per operation.
 QJsonArray sequenceNumbers(const QList<Operation> &operations);
 
+/// Returns the comma-separated columns of `offline_operations` that readOperation() expects.
+QString operationColumns();
+/// Reads an operation and decodes its payload. An operation of a collection that \p schema lacks is
+/// unreadable.
+Result<Operation> readOperation(const Schema &schema, const Statement &row);
+
 /// Stores the operations of one account. All state changes follow canTransition().
 ///
 /// Use it only in the thread of its connection.
 class OperationQueue
 {
 public:
-    OperationQueue(Connection &connection, AccountId account) : m_connection(connection), m_account(account)
+    /// \p schema must outlive the queue.
+    OperationQueue(Connection &connection, const Schema &schema, AccountId account)
+        : m_connection(connection),
+          m_schema(schema),
+          m_account(account)
     {
     }
 
-    Result<std::optional<Operation>> find(const OperationId &id) const;
-    Result<QList<Operation>> operationsOf(const ClientEntryId &id) const;         ///< in queue order
-    Result<QList<Operation>> unfinishedOperations(const ClientEntryId &id) const; ///< in queue order
-    /// Returns the first unfinished operation of an entry.
-    Result<std::optional<Operation>> head(const ClientEntryId &id) const;
+    /// Reads \p operation again. Returns an empty value if it has been purged.
+    Result<std::optional<Operation>> reload(const Operation &operation) const;
+    Result<QList<Operation>> operationsOf(const RecordId &id) const;         ///< in queue order
+    Result<QList<Operation>> unfinishedOperations(const RecordId &id) const; ///< in queue order
+    /// Returns the first unfinished operation of a record.
+    Result<std::optional<Operation>> head(const RecordId &id) const;
 
     /// Appends \p operation to the queue. The database assigns its sequence number.
     Result<void> append(Transaction &, const Operation &operation);
@@ -46,21 +58,21 @@ public:
     Result<void> lease(Transaction &, const QList<Operation> &operations, const QString &owner, Instant now);
     /// Marks the leased \p operations as done.
     Result<void> markDone(Transaction &, const QList<Operation> &operations, Instant now);
-    /// Moves each unfinished operation of the entry to \p state if canTransition() allows it. \p state must
+    /// Moves each unfinished operation of the record to \p state if canTransition() allows it. \p state must
     /// be Superseded or Discarded. \p successor may be a null id.
-    Result<void> finishAll(Transaction &, const ClientEntryId &id, OperationState state,
+    Result<void> finishAll(Transaction &, const RecordId &id, OperationState state,
                            const OperationId &successor, Instant now);
     /// Supersedes an unsent operation. Returns false if it has been leased.
-    Result<bool> supersedeUnsent(Transaction &, const OperationId &id, const OperationId &successor,
+    Result<bool> supersedeUnsent(Transaction &, const Operation &operation, const OperationId &successor,
                                  Instant now);
-    /// Discards the unsent operations of the entry \p id.
-    Result<void> discardUnsent(Transaction &, const ClientEntryId &id, Instant now);
+    /// Discards the unsent operations of the record \p id.
+    Result<void> discardUnsent(Transaction &, const RecordId &id, Instant now);
     /// Marks an operation that may have reached the server for cancellation.
-    Result<void> setCancelRequested(Transaction &, const OperationId &id);
-    /// Sets `is_head` on the entry's first unfinished operation, which makes it eligible for leasing.
-    Result<void> promoteHead(Transaction &, const ClientEntryId &id);
-    /// Sets the base version of the entry's first unfinished operation if it has none.
-    Result<void> setBaseVersion(Transaction &, const ClientEntryId &id, qint64 version);
+    Result<void> setCancelRequested(Transaction &, const Operation &operation);
+    /// Sets `is_head` on the record's first unfinished operation, which makes it eligible for leasing.
+    Result<void> promoteHead(Transaction &, const RecordId &id);
+    /// Sets the base version of the record's first unfinished operation if it has none.
+    Result<void> setBaseVersion(Transaction &, const RecordId &id, qint64 version);
 
     /// Returns up to \p limit operations that can be sent now. Pending operations come first, in queue order,
     /// so that an operation that keeps failing cannot block them. Due retries follow.
@@ -80,7 +92,10 @@ public:
     Result<QList<Operation>> deletionBlockers() const;
 
 private:
+    auto reader() const;
+
     Connection &m_connection;
+    const Schema &m_schema;
     AccountId m_account;
 };
 

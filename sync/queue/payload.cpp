@@ -2,75 +2,86 @@
 
 #include "sync/protocol/fingerprint.h"
 #include "sync/protocol/messages.h"
-#include "sync/sql/sqlerror.h"
 
 namespace daybook {
 
 namespace {
 
-Result<EntryFields> fieldsOf(const Decoded<EntryRequest> &decoded)
+std::optional<Fields> requestFields(const Collection &collection, OperationType type, const QByteArray &body)
 {
-    if (const auto *request = std::get_if<EntryRequest>(&decoded))
-        return request->fields;
-    return corruptRowError(std::get<Problem>(decoded).detail);
-}
-
-QByteArray encodePayload(OperationType type, const ClientEntryId &entryId, const EntryFields *fields)
-{
-    switch (type) {
-    case OperationType::CreateEntry: return encodeCreateEntry(entryId, *fields);
-    case OperationType::UpdateEntry: return encodeUpdateEntry(*fields);
-    case OperationType::DeleteEntry: break;
-    }
-    return {};
+    const Decoded<RecordRequest> decoded = decodeRecordRequest(collection, type, body);
+    const auto *request = std::get_if<RecordRequest>(&decoded);
+    return request ? std::optional(request->fields) : std::nullopt;
 }
 
 } // namespace
 
-Operation makeOperation(OperationType type, const ClientEntryId &entryId, const EntryFields *fields,
-                        const std::optional<qint64> &baseVersion, const std::optional<EntryFields> &base,
-                        Random &random, Instant now)
+Operation makeOperation(const Collection &collection, OperationType type, const RecordId &recordId,
+                        const std::optional<Fields> &fields, const std::optional<qint64> &baseVersion,
+                        const std::optional<Fields> &base, Random &random, Instant now)
 {
+    const RecordRequest request =
+        makeRecordRequest(collection, type, recordId, fields.value_or(Fields()), base.value_or(Fields()));
     Operation operation;
     operation.id = OperationId::random(random);
     operation.type = type;
-    operation.entryId = entryId;
-    operation.payloadVersion = currentPayloadVersion;
-    operation.payload = encodePayload(type, entryId, fields);
-    operation.fingerprint = fingerprint(type, entryId, fields);
+    operation.collection = collection;
+    operation.recordId = recordId;
+    operation.payloadVersion = request.schemaVersion;
+    operation.payload = encodeRecordRequest(collection, request);
+    operation.fields = type == OperationType::Delete ? std::nullopt : fields;
+    operation.fingerprint = fingerprint(collection, request);
     operation.baseVersion = baseVersion;
     operation.base = base;
     operation.createdAt = now;
     return operation;
 }
 
-Operation makeOperation(const Entry &entry, Random &random, Instant now)
+Operation makeOperation(const Record &record, Random &random, Instant now)
 {
-    const auto &[id, fields, isDeleted, server, sync, position] = entry;
-    const OperationType type = isDeleted ? OperationType::DeleteEntry
-                               : server  ? OperationType::UpdateEntry
-                                         : OperationType::CreateEntry;
-    return makeOperation(type, id, isDeleted ? nullptr : &fields,
+    const std::optional<ServerState> &server = record.server;
+    const OperationType type = record.deleted ? OperationType::Delete
+                               : server       ? OperationType::Update
+                                              : OperationType::Create;
+    return makeOperation(record.collection, type, record.id, record.fields,
                          server ? std::optional(server->version) : std::nullopt,
                          server ? std::optional(server->fields) : std::nullopt, random, now);
 }
 
-bool isKnownPayload(const Operation &operation) { return operation.payloadVersion == currentPayloadVersion; }
+bool isKnownPayload(const Operation &operation)
+{
+    return operation.payloadVersion == flatSchemaVersion || operation.payloadVersion == nestedSchemaVersion;
+}
 
 bool isReadable(const Operation &operation)
 {
-    return isKnownPayload(operation) && (operation.type == OperationType::CreateEntry || operation.base) &&
-           (operation.type == OperationType::DeleteEntry || payloadFields(operation));
+    return isKnownPayload(operation) && (operation.type == OperationType::Create || operation.base) &&
+           (operation.type == OperationType::Delete || operation.fields);
 }
 
-Result<EntryFields> payloadFields(const Operation &operation)
+QByteArray expectedFingerprint(const Operation &operation)
 {
-    return fieldsOf(operation.type == OperationType::CreateEntry ? decodeCreateEntry(operation.payload)
-                                                                 : decodeUpdateEntry(operation.payload));
+    return fingerprint(operation.collection, {operation.type, operation.recordId,
+                                              operation.fields.value_or(Fields()), operation.payloadVersion});
 }
 
-QByteArray encodeBase(const EntryFields &base) { return encodeUpdateEntry(base); }
+std::optional<Fields> decodePayload(const Operation &operation)
+{
+    if (operation.type == OperationType::Delete || !isKnownPayload(operation))
+        return {};
+    return requestFields(operation.collection, operation.type, operation.payload);
+}
 
-Result<EntryFields> decodeBase(const QByteArray &json) { return fieldsOf(decodeUpdateEntry(json)); }
+/// A merge base has the form of the body of an update.
+QByteArray encodeBase(const Collection &collection, const Fields &base)
+{
+    return encodeRecordRequest(collection,
+                               makeRecordRequest(collection, OperationType::Update, {}, base, base));
+}
+
+std::optional<Fields> decodeBase(const Collection &collection, const QByteArray &json)
+{
+    return requestFields(collection, OperationType::Update, json);
+}
 
 } // namespace daybook

@@ -6,13 +6,13 @@
 
 namespace daybook {
 
-/// Creates an operation with a new id, request body and fingerprint. \p fields is null for a deletion, and
+/// Creates an operation with a new id, request body and fingerprint. \p fields is empty for a deletion, and
 /// \p base is empty for a create.
-Operation makeOperation(OperationType type, const ClientEntryId &entryId, const EntryFields *fields,
-                        const std::optional<qint64> &baseVersion, const std::optional<EntryFields> &base,
-                        Random &random, Instant now);
-/// Creates the operation that changes the known server state of \p entry into its local state.
-Operation makeOperation(const Entry &entry, Random &random, Instant now);
+Operation makeOperation(const Collection &collection, OperationType type, const RecordId &recordId,
+                        const std::optional<Fields> &fields, const std::optional<qint64> &baseVersion,
+                        const std::optional<Fields> &base, Random &random, Instant now);
+/// Creates the operation that changes the known server state of \p record into its local state.
+Operation makeOperation(const Record &record, Random &random, Instant now);
 
 /// Returns true if this client supports the payload version. Other versions were queued by a newer client.
 bool isKnownPayload(const Operation &operation);
@@ -21,11 +21,14 @@ bool isKnownPayload(const Operation &operation);
 /// because its response could not be reconciled.
 bool isReadable(const Operation &operation);
 
-/// Returns the fields that a create or an update sends.
-Result<EntryFields> payloadFields(const Operation &operation);
+/// Returns the fingerprint that the payload of the readable \p operation must have.
+QByteArray expectedFingerprint(const Operation &operation);
+
+/// Decodes the payload of a create or an update. Returns no value for a deletion or an unreadable payload.
+std::optional<Fields> decodePayload(const Operation &operation);
 
 // Convert a merge base to and from the `base_json` column.
-QByteArray encodeBase(const EntryFields &base);
-Result<EntryFields> decodeBase(const QByteArray &json);
+QByteArray encodeBase(const Collection &collection, const Fields &base);
+std::optional<Fields> decodeBase(const Collection &collection, const QByteArray &json);
 
 } // namespace daybook

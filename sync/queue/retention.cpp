@@ -1,9 +1,9 @@
 #include "sync/queue/retention.h"
 
 #include "sync/queue/statesql.h"
-#include "sync/sql/connection.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
+#include "sync/store/database.h"
 #include "sync/testhooks/failpoint.h"
 
 #include <QThread>
@@ -33,7 +33,7 @@ Result<bool> Retention::step(int rows)
         const auto hasMore = purged && !*purged ? reclaimSpace() : purged;
         if (!hasMore || !*hasMore) {
             m_position = 0;
-            m_historyPosition = ClientEntryId();
+            m_historyPosition = RecordId();
         }
         return hasMore;
     }
@@ -46,7 +46,7 @@ Result<bool> Retention::step(int rows)
 
 Result<Retention::Candidate> Retention::readCandidate(const Statement &row)
 {
-    return Candidate{row.number(0), row.id<ClientEntryId>(1), static_cast<int>(row.number(2))};
+    return Candidate{row.number(0), row.id<RecordId>(1), static_cast<int>(row.number(2))};
 }
 
 /// Returns the next finished operations that exceed the age limit or the count limit. The count limit uses
@@ -67,29 +67,31 @@ Result<QList<Retention::Candidate>> Retention::candidates(int limit) const
                      m_context.clock.now() - operationRetention, maxFinishedOperations, limit);
 }
 
-/// Purges the operations of an entry oldest first, and only if none of them is unfinished. A successor is
+/// Purges the operations of a record oldest first, and only if none of them is unfinished. A successor is
 /// therefore never purged before its predecessor.
 ///
-/// The latest acknowledged operation is kept, because it records the time of the last sync. If its entry is
-/// deleted, it expires with the entry's revisions, because it contains the entry's content.
+/// The latest acknowledged operation is kept, because it records the time of the last sync. If its record is
+/// deleted, it expires with the record's revisions, because it contains the record's content.
 Result<qint64> Retention::purgeOperations(Transaction &, const QList<Candidate> &candidates, int rows)
 {
-    const QString deletion = QStringLiteral(
-        "DELETE FROM offline_operations WHERE seq = @seq AND state " SQL_IS_FINISHED
-        " AND seq = (SELECT min(seq) FROM offline_operations "
-        "WHERE account_id = @account AND local_entity_id = @entry AND state " SQL_IS_FINISHED
-        ") AND NOT EXISTS (SELECT 1 FROM offline_operations "
-        "WHERE account_id = @account AND local_entity_id = @entry AND state " SQL_IS_UNFINISHED
-        ") AND (seq IS NOT (SELECT seq FROM offline_operations WHERE account_id = @account AND "
-        "state " SQL_IS_DONE " AND completed_at IS NOT NULL ORDER BY completed_at DESC LIMIT 1) "
-        "OR (completed_at <= @expiry "
-        "AND NOT EXISTS (SELECT 1 FROM entries WHERE account_id = @account AND local_id = @entry)))");
+    const QString deletion =
+        QStringLiteral(
+            "DELETE FROM offline_operations WHERE seq = @seq AND state " SQL_IS_FINISHED
+            " AND seq = (SELECT min(seq) FROM offline_operations "
+            "WHERE account_id = @account AND local_entity_id = @record AND state " SQL_IS_FINISHED
+            ") AND NOT EXISTS (SELECT 1 FROM offline_operations "
+            "WHERE account_id = @account AND local_entity_id = @record AND state " SQL_IS_UNFINISHED
+            ") AND (seq IS NOT (SELECT seq FROM offline_operations WHERE account_id = @account AND "
+            "state " SQL_IS_DONE " AND completed_at IS NOT NULL ORDER BY completed_at DESC LIMIT 1) "
+            "OR (completed_at <= @expiry "
+            "AND NOT EXISTS (SELECT 1 FROM %1 WHERE account_id = @account AND local_id = @record)))")
+            .arg(allRecordsSql(m_context.schema, QStringLiteral("account_id, local_id")));
     qint64 position = m_position;
     for (const Candidate &candidate : candidates) {
         if (rows <= 0)
             break;
         TRY(executeUpdate(*m_context.connection, deletion, candidate.sequence, m_context.account.id,
-                          candidate.entryId, m_context.clock.now() - deletedEntryRetention));
+                          candidate.recordId, m_context.clock.now() - deletedRecordRetention));
         failpoint(Failpoint::PurgeHalfDone);
         rows -= 1 + candidate.attempts;
         position = candidate.sequence;
@@ -97,19 +99,19 @@ Result<qint64> Retention::purgeOperations(Transaction &, const QList<Candidate> 
     return position;
 }
 
-/// Purges about \p rows expired revisions, always whole entries. Returns false if none were left.
+/// Purges about \p rows expired revisions, always whole records. Returns false if none were left.
 Result<bool> Retention::purgeHistory(int rows)
 {
     if (!m_historyPosition)
         return false;
-    const Instant expiry = m_context.clock.now() - deletedEntryRetention;
-    TRY_ASSIGN(const auto ids, m_context.revisions.expiredEntries(expiry, *m_historyPosition, rows));
+    const Instant expiry = m_context.clock.now() - deletedRecordRetention;
+    TRY_ASSIGN(const auto ids, m_context.revisions.expiredRecords(expiry, *m_historyPosition, rows));
     if (ids.isEmpty()) {
         m_historyPosition.reset();
         return false;
     }
     return runInTransaction(*m_context.connection, [&](Transaction &transaction) -> Result<bool> {
-        for (const ClientEntryId &id : ids) {
+        for (const RecordId &id : ids) {
             TRY_ASSIGN(const auto purged, m_context.revisions.purgeIfExpired(transaction, id, expiry));
             m_historyPosition = id;
             rows -= purged;
@@ -120,8 +122,7 @@ Result<bool> Retention::purgeHistory(int rows)
     });
 }
 
-/// Releases some free pages and returns true if the file has shrunk. Databases created with schema version 2
-/// or earlier lack auto-vacuum and only reuse their free pages.
+/// Releases some free pages and returns true if the file has shrunk.
 Result<bool> Retention::reclaimSpace()
 {
     TRY_ASSIGN(const auto before, freePages(*m_context.connection));
@@ -133,17 +134,19 @@ Result<bool> Retention::reclaimSpace()
     return after < before;
 }
 
-Result<void> purgeExpiredData(const QString &databasePath, const std::function<bool()> &shouldContinue)
+Result<void> purgeExpiredData(const QString &databasePath, const Schema &schema,
+                              const std::function<bool()> &shouldContinue)
 {
     constexpr int rowsPerTransaction = 200;
     constexpr unsigned long pauseMilliseconds = 5;
-    TRY_ASSIGN(const auto connection, Connection::open(databasePath));
+    TRY_ASSIGN(const auto connection, openDatabase(databasePath, schema));
     TRY_ASSIGN(const auto accounts,
                selectAll(*connection, QStringLiteral("SELECT account_id FROM accounts"), readNumber));
     SystemClock clock;
     SystemRandom random;
     for (const qint64 account : accounts) {
-        TRY_ASSIGN(const auto context, StoreContext::open(databasePath, AccountId(account), clock, random));
+        TRY_ASSIGN(const auto context,
+                   StoreContext::open(databasePath, schema, AccountId(account), clock, random));
         Retention retention(*context);
         while (shouldContinue()) {
             TRY_ASSIGN(const auto hasMore, retention.step(rowsPerTransaction));

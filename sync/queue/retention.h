@@ -9,13 +9,13 @@ namespace daybook {
 
 constexpr Milliseconds operationRetention = std::chrono::hours(7 * 24);
 constexpr int maxFinishedOperations = 10'000;
-/// How long the history of a deleted entry is kept, counted from its latest revision.
-constexpr Milliseconds deletedEntryRetention = std::chrono::days(30);
+/// How long the history of a deleted record is kept, counted from its latest revision.
+constexpr Milliseconds deletedRecordRetention = std::chrono::days(30);
 
 /// Purges the finished operations of one account, with their attempts, when they are too old or too many.
 ///
-/// A pass runs from the oldest operation to the newest in short transactions. It skips entries that have an
-/// unfinished operation. It then purges the expired revisions of deleted entries and shrinks the file.
+/// A pass runs from the oldest operation to the newest in short transactions. It skips records that have an
+/// unfinished operation. It then purges the expired revisions of deleted records and shrinks the file.
 ///
 /// Use it only in the thread that owns its StoreContext.
 class Retention
@@ -32,7 +32,7 @@ private:
     struct Candidate
     {
         qint64 sequence = 0;
-        ClientEntryId entryId;
+        RecordId recordId;
         int attempts = 0;
     };
 
@@ -44,8 +44,8 @@ private:
 
     StoreContext &m_context;
     qint64 m_position = 0; ///< sequence number of the last operation visited
-    /// The last entry whose revisions this pass has visited; empty after all revisions have been visited.
-    std::optional<ClientEntryId> m_historyPosition = ClientEntryId();
+    /// The last record whose revisions this pass has visited; empty after all revisions have been visited.
+    std::optional<RecordId> m_historyPosition = RecordId();
 };
 
 /// Runs a complete Retention pass for every account, including signed-out accounts and the local-only
@@ -53,6 +53,7 @@ private:
 ///
 /// Blocks the calling thread, and pauses between transactions so that other connections can write.
 /// Stops early if \p shouldContinue returns false.
-Result<void> purgeExpiredData(const QString &databasePath, const std::function<bool()> &shouldContinue);
+Result<void> purgeExpiredData(const QString &databasePath, const Schema &schema,
+                              const std::function<bool()> &shouldContinue);
 
 } // namespace daybook

@@ -32,7 +32,7 @@ enum class AttemptResult {
     ServerError = 5,          ///< any other 5xx status
     AuthenticationFailed = 6, ///< 401
     Rejected = 7,             ///< rejected permanently
-    Conflict = 8,             ///< 409 CLIENT_ENTRY_ID_TAKEN, 412, or an entry that is gone (404, 410)
+    Conflict = 8,             ///< 409 CLIENT_ENTRY_ID_TAKEN, 412, or a record that is gone (404, 410)
     Aborted = 9,       ///< aborted by quitting, switching accounts or going offline; the outcome is unknown
     LeaseExpired = 10, ///< closed by the worker that reclaimed the lease
     NotExecuted = 11,  ///< the receipt shows that the server never applied the operation
@@ -50,6 +50,8 @@ inline constexpr QLatin1StringView cancelRequested{
     "GIVEN_UP"}; ///< canceled by the user; the server has not confirmed that yet
 inline constexpr QLatin1StringView lostByServer{
     "LOST_BY_SERVER"}; ///< missing on the server after its database was restored from a backup
+inline constexpr QLatin1StringView serverTooOld{
+    "SERVER_TOO_OLD"}; ///< the server does not support the collection or the schema version yet
 } // namespace clientcode
 
 /// One attempt to send an operation.

@@ -4,17 +4,17 @@
 
 namespace daybook {
 
-std::optional<EntryConflict> findConflict(const EntryDetails &details)
+std::optional<RecordConflict> findConflict(const RecordDetails &details)
 {
     const auto head = std::find_if(
         details.operations.begin(), details.operations.end(),
         [](const OperationDetails &candidate) { return isUnfinished(candidate.operation.state); });
     if (head == details.operations.end() || head->operation.state != OperationState::Conflict)
         return {};
-    EntryConflict conflict{details.entry.id, head->operation.base, {}, {}, {}};
-    if (!details.entry.deleted)
-        conflict.local = details.entry.fields;
-    if (const std::optional<ServerState> &server = details.entry.server) {
+    RecordConflict conflict{details.record.id, head->operation.base, {}, {}, {}, details.record.collection};
+    if (!details.record.deleted)
+        conflict.local = details.record.fields;
+    if (const std::optional<ServerState> &server = details.record.server) {
         conflict.serverVersion = server->version;
         if (!server->deleted)
             conflict.remote = server->fields;

@@ -4,28 +4,30 @@
 
 namespace daybook {
 
-/// The local and server states of an entry whose concurrent changes cannot be merged automatically.
-struct EntryConflict
+/// The local and server states of a record whose concurrent changes cannot be merged automatically.
+struct RecordConflict
 {
-    ClientEntryId id;
-    std::optional<EntryFields> base;     ///< the merge base; empty if unknown
-    std::optional<EntryFields> local;    ///< empty if the entry was deleted locally
-    std::optional<EntryFields> remote;   ///< empty if the entry no longer exists on the server
-    std::optional<qint64> serverVersion; ///< empty if the server has no version of the entry
+    RecordId id;
+    std::optional<Fields> base;          ///< the merge base; empty if unknown
+    std::optional<Fields> local;         ///< empty if the record was deleted locally
+    std::optional<Fields> remote;        ///< empty if the record no longer exists on the server
+    std::optional<qint64> serverVersion; ///< empty if the server has no version of the record
+    Collection collection = {};
 
-    bool operator==(const EntryConflict &) const = default;
+    bool operator==(const RecordConflict &) const = default;
 };
 
-/// Returns the conflict of the entry in \p details, or no value if the entry has no conflict.
-std::optional<EntryConflict> findConflict(const EntryDetails &details);
+/// Returns the conflict of the record in \p details, or no value if the record has no conflict.
+std::optional<RecordConflict> findConflict(const RecordDetails &details);
 
-/// The user's resolution of an EntryConflict.
+/// The user's resolution of a RecordConflict. Fields that the collection does not describe keep their values
+/// from the server.
 struct ConflictResolution
 {
-    ClientEntryId id;
-    std::optional<qint64> serverVersion;  ///< the server version that the user compared with
-    std::optional<EntryFields> fields;    ///< the resolved fields; empty to delete the entry
-    std::optional<EntryFields> duplicate; ///< if set, saved as an additional new entry
+    RecordId id;
+    std::optional<qint64> serverVersion; ///< the server version that the user compared with
+    std::optional<Fields> fields;        ///< the resolved fields; empty to delete the record
+    std::optional<Fields> duplicate;     ///< if set, saved as an additional new record
 
     bool operator==(const ConflictResolution &) const = default;
 };

@@ -1,61 +1,52 @@
 #include "sync/record/merge.h"
 
+#include <algorithm>
+
 namespace daybook {
 
 namespace {
 
-bool isSameValue(const OffsetDateTime &a, const OffsetDateTime &b) { return a.instant == b.instant; }
-
-template<typename T>
-bool isSameValue(const T &a, const T &b)
+bool isSameValue(const FieldValue &a, const FieldValue &b)
 {
-    return a == b;
+    const auto *timeA = std::get_if<OffsetDateTime>(&a);
+    const auto *timeB = std::get_if<OffsetDateTime>(&b);
+    return timeA && timeB ? timeA->instant == timeB->instant : a == b;
 }
 
 } // namespace
 
-MergeResult mergeFields(const EntryFields &base, const EntryFields &local, const EntryFields &remote)
+MergeResult mergeFields(const Collection &collection, const Fields &base, const Fields &local,
+                        const Fields &remote)
 {
+    const QStringList localChanges = differingFields(base, local);
+    const QStringList remoteChanges = differingFields(base, remote);
     MergeResult result{local, {}};
-    const auto merge = [&](auto EntryFields::*member, EntryField field) {
-        const bool localChanged = !isSameValue(base.*member, local.*member);
-        const bool remoteChanged = !isSameValue(base.*member, remote.*member);
-        if (!remoteChanged || isSameValue(local.*member, remote.*member))
-            return;
-        if (localChanged)
-            result.conflicts.append(field);
+    for (const QString &name : differingFields(local, remote)) {
+        const QStringList unit = collection.mergeUnit(name);
+        const auto touchesUnit = [&unit](const QStringList &changes) {
+            return std::ranges::find_first_of(changes, unit) != changes.end();
+        };
+        if (!touchesUnit(remoteChanges))
+            continue;
+        if (touchesUnit(localChanges))
+            result.conflicts.append(name);
         else
-            result.fields.*member = remote.*member;
-    };
-    merge(&EntryFields::value, EntryField::Value);
-    merge(&EntryFields::recordedAt, EntryField::RecordedAt);
-    merge(&EntryFields::category, EntryField::Category);
-    merge(&EntryFields::note, EntryField::Note);
+            result.fields.set(name, remote.value(name));
+    }
     return result;
 }
 
-QList<EntryField> differingFields(const EntryFields &a, const EntryFields &b)
+QStringList differingFields(const Fields &a, const Fields &b)
 {
-    QList<EntryField> differing;
-    const auto compare = [&](auto EntryFields::*member, EntryField field) {
-        if (!isSameValue(a.*member, b.*member))
-            differing.append(field);
-    };
-    compare(&EntryFields::value, EntryField::Value);
-    compare(&EntryFields::recordedAt, EntryField::RecordedAt);
-    compare(&EntryFields::category, EntryField::Category);
-    compare(&EntryFields::note, EntryField::Note);
+    QStringList differing;
+    for (const auto &[name, value] : a)
+        if (!isSameValue(value, b.value(name)))
+            differing.append(name);
+    for (const auto &[name, value] : b)
+        if (!a.contains(name))
+            differing.append(name);
+    differing.sort();
     return differing;
-}
-
-void copyField(EntryFields &fields, EntryField field, const EntryFields &source)
-{
-    switch (field) {
-    case EntryField::Value: fields.value = source.value; break;
-    case EntryField::RecordedAt: fields.recordedAt = source.recordedAt; break;
-    case EntryField::Category: fields.category = source.category; break;
-    case EntryField::Note: fields.note = source.note; break;
-    }
 }
 
 } // namespace daybook

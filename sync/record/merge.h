@@ -1,31 +1,28 @@
 #pragma once
 
-#include "models/entry/entry.h"
-
-#include <QList>
+#include "sync/record/collection.h"
 
 namespace daybook {
-
-/// Identifies a member of EntryFields.
-enum class EntryField { Value, RecordedAt, Category, Note };
 
 /// The result of a three-way merge. Conflicting fields keep their local value.
 struct MergeResult
 {
-    EntryFields fields;
-    QList<EntryField> conflicts; ///< fields that both sides changed to different values
+    Fields fields;
+    QStringList conflicts; ///< differing fields of each merge group that both sides changed
 
     bool isConflictFree() const { return conflicts.isEmpty(); }
 };
 
-/// Merges \p local and \p remote field by field against their common ancestor \p base.
+/// Merges \p local and \p remote against their common ancestor \p base.
 ///
-/// A field that only one side changed takes that side's value. Identical changes do not conflict. Times that
-/// differ only in their UTC offset count as equal, and the local offset is kept.
-MergeResult mergeFields(const EntryFields &base, const EntryFields &local, const EntryFields &remote);
-/// Returns the fields in which \p a and \p b differ, ignoring UTC offsets.
-QList<EntryField> differingFields(const EntryFields &a, const EntryFields &b);
-/// Copies \p field from \p source to \p fields.
-void copyField(EntryFields &fields, EntryField field, const EntryFields &source);
+/// Each merge group of \p collection is merged as a unit, and every other field by itself, including fields
+/// that \p collection does not describe. A unit that only one side changed takes that side's values.
+/// Identical changes do not conflict. Times that differ only in their UTC offset count as equal, and the
+/// local offset is kept. The result is not validated.
+MergeResult mergeFields(const Collection &collection, const Fields &base, const Fields &local,
+                        const Fields &remote);
+
+/// Returns the names of the fields in which \p a and \p b differ, ignoring UTC offsets, in ascending order.
+QStringList differingFields(const Fields &a, const Fields &b);
 
 } // namespace daybook

@@ -43,9 +43,9 @@ QLatin1StringView name(OperationState state)
 QLatin1StringView name(OperationType type)
 {
     switch (type) {
-    case OperationType::CreateEntry: return QLatin1StringView("CREATE_ENTRY");
-    case OperationType::UpdateEntry: return QLatin1StringView("UPDATE_ENTRY");
-    case OperationType::DeleteEntry: return QLatin1StringView("DELETE_ENTRY");
+    case OperationType::Create: return QLatin1StringView("CREATE_ENTRY");
+    case OperationType::Update: return QLatin1StringView("UPDATE_ENTRY");
+    case OperationType::Delete: return QLatin1StringView("DELETE_ENTRY");
     }
     return {};
 }

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "models/entry/entry.h"
 #include "sync/core/clock.h"
 #include "sync/core/ids.h"
+#include "sync/record/record.h"
 
 #include <QByteArray>
 
@@ -13,11 +13,11 @@ namespace daybook {
 
 /// The kind of change that an operation makes. The values are stored and hashed into fingerprints, and must
 /// not change.
-enum class OperationType { CreateEntry = 1, UpdateEntry = 2, DeleteEntry = 3 };
+enum class OperationType { Create = 1, Update = 2, Delete = 3 };
 
 /// The state of an operation in the queue. The values are stored in the database and must not change.
 enum class OperationState {
-    Pending = 0,         ///< ready to be sent after the entry's earlier operations
+    Pending = 0,         ///< ready to be sent after the record's earlier operations
     Sending = 1,         ///< leased by a sync worker
     RetryWaiting = 2,    ///< backing off after a temporary failure or an unknown outcome
     PermanentFailed = 3, ///< rejected by the server
@@ -50,19 +50,21 @@ QLatin1StringView name(OperationState state);
 /// Returns the wire name of \p type, such as `CREATE_ENTRY`.
 QLatin1StringView name(OperationType type);
 
-/// A queued mutation of one entry.
+/// A queued mutation of one record.
 struct Operation
 {
     OperationId id;
     qint64 sequence = 0; ///< orders the operations independently of the clock
-    OperationType type = OperationType::CreateEntry;
-    ClientEntryId entryId;
+    OperationType type = OperationType::Create;
+    Collection collection;
+    RecordId recordId;
     int payloadVersion = 0;
-    QByteArray payload;     ///< the request body, identical on every attempt; empty for a deletion
-    QByteArray fingerprint; ///< 32 bytes, SHA-256
+    QByteArray payload;           ///< the request body, identical on every attempt; empty for a deletion
+    std::optional<Fields> fields; ///< the decoded payload; empty for a deletion or an unreadable payload
+    QByteArray fingerprint;       ///< 32 bytes, SHA-256
     /// The If-Match version. Empty for a create, or until the response to an earlier operation provides it.
     std::optional<qint64> baseVersion;
-    std::optional<EntryFields> base; ///< the merge base; empty for a create
+    std::optional<Fields> base; ///< the merge base; empty for a create
     OperationState state = OperationState::Pending;
     int attemptCount = 0;
     std::optional<Instant> firstAttemptAt;
@@ -78,7 +80,7 @@ struct Operation
     bool cancelRequested = false;
     Instant createdAt;
     std::optional<Instant> completedAt;
-    /// True for the create of an imported or transferred entry, whose id may already exist on the server.
+    /// True for the create of an imported or transferred record, whose id may already exist on the server.
     bool mayExistOnServer = false;
 
     bool operator==(const Operation &) const = default;
@@ -87,7 +89,7 @@ struct Operation
 /// Returns true if \p operation is a deletion that is not finished, canceled or quarantined.
 inline bool isPendingDeletion(const Operation &operation)
 {
-    return operation.type == OperationType::DeleteEntry && isUnfinished(operation.state) &&
+    return operation.type == OperationType::Delete && isUnfinished(operation.state) &&
            !operation.cancelRequested && operation.state != OperationState::Quarantined;
 }
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "models/entry/entry.h"
 #include "sync/record/attempt.h"
 #include "sync/record/operation.h"
+#include "sync/record/record.h"
 
 #include <QList>
 
@@ -22,59 +22,60 @@ enum class RevisionReason {
     Edited = 0,
     Deleted = 1,
     Merged = 2,           ///< a three-way merge applied changes from the server
-    ChangedRemotely = 3,  ///< another device changed the entry
+    ChangedRemotely = 3,  ///< another device changed the record
     Discarded = 4,        ///< the user discarded the change
     ConflictResolved = 5, ///< the revision is the losing side of a conflict
 };
 
-/// An earlier state of an entry.
+/// An earlier state of a record.
 struct Revision
 {
     RevisionReason reason = RevisionReason::Edited;
     Instant replacedAt;
     std::optional<qint64> version; ///< the server version at that time
-    EntryFields fields;
+    Fields fields;
 
     bool operator==(const Revision &) const = default;
 };
 
-/// An entry with its sync history and its earlier revisions.
-struct EntryDetails
+/// A record with its sync history and its earlier revisions.
+struct RecordDetails
 {
-    Entry entry;
+    Record record;
     QList<OperationDetails> operations; ///< oldest first
     QList<Revision> revisions{};        ///< the most recent revisions, newest first
 
-    bool operator==(const EntryDetails &) const = default;
+    bool operator==(const RecordDetails &) const = default;
 };
 
-/// The number of entries that failed to sync with the same error code.
+/// The number of records that failed to sync with the same error code.
 struct FailureGroup
 {
     QString errorCode; ///< empty if a newer version of Daybook created the operations
-    qint64 entryCount = 0;
+    qint64 recordCount = 0;
 
     bool operator==(const FailureGroup &) const = default;
 };
 
-/// The number of entries that match each sync filter.
-struct EntryCounts
+/// The number of records that match each sync filter.
+struct RecordCounts
 {
     qint64 notSynced = 0;
     qint64 needAttention = 0;
     qint64 conflicts = 0;
 
-    bool operator==(const EntryCounts &) const = default;
+    bool operator==(const RecordCounts &) const = default;
 };
 
-/// The effect of one mutation on an entry.
-struct EntryChange
+/// The effect of one mutation on a record.
+struct RecordChange
 {
-    ClientEntryId id;
-    std::optional<EntryFields> before; ///< empty if the entry was created
-    std::optional<EntryFields> after;  ///< empty if the entry was deleted
+    RecordId id;
+    std::optional<Fields> before; ///< empty if the record was created
+    std::optional<Fields> after;  ///< empty if the record was deleted
+    QString collection;
 
-    bool operator==(const EntryChange &) const = default;
+    bool operator==(const RecordChange &) const = default;
 };
 
 /// The kind of a mutation that can be undone or redone.
@@ -85,12 +86,12 @@ struct UndoState
 {
     std::optional<MutationKind> undo;
     std::optional<MutationKind> redo;
-    qsizetype undoEntryCount = 1; ///< entries that the step affects
-    qsizetype redoEntryCount = 1;
+    qsizetype undoRecordCount = 1; ///< records that the step affects
+    qsizetype redoRecordCount = 1;
 
     bool operator==(const UndoState &) const = default;
 };
 
 } // namespace daybook
 
-Q_DECLARE_METATYPE(daybook::EntryDetails)
+Q_DECLARE_METATYPE(daybook::RecordDetails)

@@ -10,9 +10,9 @@ namespace daybook {
 struct RecoveryReport
 {
     QString damagedFilePath;         ///< the location of the preserved damaged file
-    qint64 entryCount = 0;           ///< entries in the recovered database
-    qint64 unsyncedCount = 0;        ///< recovered entries with unsynced changes
-    std::optional<qint64> lostCount; ///< entries that could not be read; empty if unknown
+    qint64 recordCount = 0;          ///< records in the recovered database
+    qint64 unsyncedCount = 0;        ///< recovered records with unsynced changes
+    std::optional<qint64> lostCount; ///< records that could not be read; empty if unknown
 };
 
 } // namespace daybook

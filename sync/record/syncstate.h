@@ -12,9 +12,9 @@ namespace daybook {
 
 struct Operation;
 
-/// The sync state that an entry's badge shows.
+/// The sync state that a record's badge shows.
 ///
-/// It is derived from the entry's unfinished operations and cached in the entry's row, so that filters and
+/// It is derived from the record's unfinished operations and cached in the record's row, so that filters and
 /// counts need only one query. The integrity check verifies the cache. The values are stored and must not
 /// change.
 enum class SyncState {
@@ -28,7 +28,7 @@ enum class SyncState {
     LocalOnly = 7,      ///< belongs to the local-only account and is never synced
 };
 
-/// The sync state of an entry, with the details that the UI needs to explain it.
+/// The sync state of a record, with the details that the UI needs to explain it.
 struct SyncStatus
 {
     SyncState state = SyncState::LocalOnly;
@@ -38,9 +38,9 @@ struct SyncStatus
     bool operator==(const SyncStatus &) const = default;
 };
 
-/// Returns the status of an entry with the operations \p unfinished, oldest first.
+/// Returns the status of a record with the operations \p unfinished, oldest first.
 ///
-/// The first operation determines the status, because it blocks the others. Set \p localOnly if the entry
+/// The first operation determines the status, because it blocks the others. Set \p localOnly if the record
 /// belongs to the local-only account.
 SyncStatus deriveSyncStatus(std::span<const Operation> unfinished, bool localOnly);
 

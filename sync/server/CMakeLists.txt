@@ -1,8 +1,10 @@
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(SODIUM REQUIRED IMPORTED_TARGET libsodium)
 pkg_check_modules(PROMETHEUS REQUIRED IMPORTED_TARGET prometheus-cpp-core)
+pkg_check_modules(LIBPQ REQUIRED IMPORTED_TARGET libpq)
 find_package(CURL 7.87 REQUIRED)
 find_package(OpenSSL REQUIRED)
+find_package(SQLite3 3.37 REQUIRED)
 find_package(Threads REQUIRED)
 
 # Request handlers, storage and webhooks. Tests call this library without opening a socket.
@@ -11,8 +13,8 @@ add_library(daybook_server_core STATIC
   api/accountcontroller.cpp api/accountcontroller.h
   api/batch.cpp api/batch.h
   api/changefeed.cpp api/changefeed.h
-  api/entrycontroller.cpp api/entrycontroller.h
   api/inflightkeys.h
+  api/recordcontroller.cpp api/recordcontroller.h
   api/requestlog.cpp api/requestlog.h
   api/router.cpp api/router.h
   auth/accountservice.cpp auth/accountservice.h
@@ -26,21 +28,26 @@ add_library(daybook_server_core STATIC
   common/onceresponder.h
   common/request.cpp common/request.h
   common/response.cpp common/response.h
+  common/responsebudget.cpp common/responsebudget.h
   common/timerthread.cpp common/timerthread.h
   records/changecursor.cpp records/changecursor.h
-  records/entrycommands.cpp records/entrycommands.h
-  records/entryoperation.cpp records/entryoperation.h
-  records/entryrepository.cpp records/entryrepository.h
   records/idempotencygate.cpp records/idempotencygate.h
   records/outbox.cpp records/outbox.h
+  records/recordcommands.cpp records/recordcommands.h
+  records/recordoperation.cpp records/recordoperation.h
+  records/recordrepository.cpp records/recordrepository.h
   records/retentionjob.cpp records/retentionjob.h
   storage/database.cpp storage/database.h
   storage/integritycheck.cpp storage/integritycheck.h
   storage/keyedserialqueue.h
+  storage/legacytables.cpp storage/legacytables.h
   storage/migrations.cpp storage/migrations.h
   storage/postgresdatabase.cpp storage/postgresdatabase.h
   storage/postgresnotifier.cpp storage/postgresnotifier.h
+  storage/resultset.h
   storage/sqlitedatabase.cpp storage/sqlitedatabase.h
+  storage/sqlvalue.h
+  storage/storedids.cpp storage/storedids.h
   storage/transaction.cpp storage/transaction.h
   storage/transactionalhandler.cpp storage/transactionalhandler.h
   storage/transactionexecutor.cpp storage/transactionexecutor.h
@@ -49,8 +56,8 @@ add_library(daybook_server_core STATIC
   webhooks/webhookdispatcher.cpp webhooks/webhookdispatcher.h
   webhooks/webhookrepository.cpp webhooks/webhookrepository.h)
 target_link_libraries(daybook_server_core
-  PUBLIC daybook_protocol Qt6::Sql
-  PRIVATE PkgConfig::SODIUM PkgConfig::PROMETHEUS CURL::libcurl)
+  PUBLIC daybook_protocol
+  PRIVATE PkgConfig::SODIUM PkgConfig::PROMETHEUS PkgConfig::LIBPQ SQLite::SQLite3 CURL::libcurl)
 qt_add_resources(daybook_server_core description PREFIX / FILES openapi.json)
 
 # The HTTP listener. This is the only library that uses Boost.Beast.

@@ -2,7 +2,7 @@
 
 #include "sync/protocol/batchmessages.h"
 #include "sync/server/api/accountcontroller.h"
-#include "sync/server/api/entrycontroller.h"
+#include "sync/server/api/recordcontroller.h"
 #include "sync/server/api/router.h"
 #include "sync/server/common/crypto.h"
 #include "sync/server/common/response.h"
@@ -72,7 +72,7 @@ struct Service::Private
     std::unique_ptr<TransactionExecutor> executor;
     TimerThread timer;
     ChangeFeed changes;
-    EntryController entryController;
+    RecordController recordController;
     AccountService accounts;
     std::atomic<bool> draining = false;
     AccountController accountController;
@@ -86,13 +86,13 @@ Service::Private::Private(const ServiceOptions &serviceOptions, const Clock &ser
       clock(serviceClock),
       authenticator(clock, options.accessTokenLifetime, options.requestsPerMinute),
       executor(std::move(opened)),
-      changes(*executor, authenticator, clock, timer),
-      entryController(*executor, authenticator, clock,
-                      {options.responseRetention, options.tombstoneRetention}, metrics, timer, changes),
+      changes(*executor, options.schema, authenticator, clock, timer),
+      recordController(*executor, options.schema, authenticator, clock,
+                       {options.responseRetention, options.tombstoneRetention}, metrics, timer, changes),
       accounts(*executor, clock, options.accessTokenLifetime),
       accountController(*executor, authenticator, accounts, clock, options.accessTokenLifetime)
 {
-    retentionJob.emplace(*executor, clock, options.purgeInterval);
+    retentionJob.emplace(*executor, options.schema, clock, options.purgeInterval);
 }
 
 // The order matters: stop everything that submits tasks, then the executor. Its remaining callbacks still use
@@ -149,7 +149,12 @@ ServerResponse Service::Private::configResponse() const
     config.tombstoneRetention = options.tombstoneRetention;
     config.maximumBodyBytes = maxRequestBodyBytes;
     config.maximumBatch = maximumBatchOperations;
-    config.schemaVersions = {currentPayloadVersion};
+    config.collectionLimit = maximumCollections;
+    if (const Collection *flat = options.schema.flatCollection())
+        for (const FieldSpec &field : flat->fields)
+            if (field.type == FieldType::Text && flat->flatEndpoint->fields.contains(field.name))
+                config.maximumCodePoints.insert(field.name, field.maximumCodePoints);
+    config.schemaVersions = {flatSchemaVersion, nestedSchemaVersion};
     config.serverTime = clock.now();
     config.registrationOpen = options.registrationOpen;
     return jsonResponse(200, encodeConfig(config));
@@ -159,7 +164,8 @@ Result<std::unique_ptr<Service>> Service::open(const ServiceOptions &options, co
 {
     if (!initCrypto())
         return Error{ErrorKind::Internal, QStringLiteral("Cannot initialize libsodium.")};
-    TRY_ASSIGN(auto executor, TransactionExecutor::open(options.databaseLocation));
+    TRY(options.schema.check());
+    TRY_ASSIGN(auto executor, TransactionExecutor::open(options.databaseLocation, options.schema));
     return std::unique_ptr<Service>(
         new Service(std::make_unique<Private>(options, clock, std::move(executor))));
 }
@@ -170,30 +176,30 @@ Service::~Service() = default;
 
 void Service::handle(const ServerRequest &request, ResponseCallback respond)
 {
-    const auto routed = route(request);
+    const auto routed = route(d->options.schema, request);
     if (const auto *rejection = std::get_if<ServerResponse>(&routed))
         return respond(*rejection);
-    const auto &[endpoint, entryId] = std::get<Route>(routed);
-    switch (endpoint) {
+    const auto &matched = std::get<Route>(routed);
+    switch (matched.endpoint) {
     case Endpoint::SignUp: return d->signUp(request, std::move(respond));
     case Endpoint::ChangePassword: return d->accountController.changePassword(request, std::move(respond));
     case Endpoint::SignIn: return d->accountController.signIn(request, std::move(respond));
     case Endpoint::Refresh: return d->accountController.refresh(request, std::move(respond));
     case Endpoint::SignOut: return d->accountController.signOut(request, std::move(respond));
-    case Endpoint::CreateEntry:
-        return d->entryController.handleOperation(OperationType::CreateEntry, {}, request,
-                                                  std::move(respond));
-    case Endpoint::UpdateEntry:
-        return d->entryController.handleOperation(OperationType::UpdateEntry, entryId, request,
-                                                  std::move(respond));
-    case Endpoint::DeleteEntry:
-        return d->entryController.handleOperation(OperationType::DeleteEntry, entryId, request,
-                                                  std::move(respond));
-    case Endpoint::Batch: return d->entryController.handleBatch(request, std::move(respond));
-    case Endpoint::ReadEntry: return d->entryController.handleRead(entryId, request, std::move(respond));
+    case Endpoint::CreateRecord:
+        return d->recordController.handleOperation(OperationType::Create, matched, request,
+                                                   std::move(respond));
+    case Endpoint::UpdateRecord:
+        return d->recordController.handleOperation(OperationType::Update, matched, request,
+                                                   std::move(respond));
+    case Endpoint::DeleteRecord:
+        return d->recordController.handleOperation(OperationType::Delete, matched, request,
+                                                   std::move(respond));
+    case Endpoint::Batch: return d->recordController.handleBatch(request, std::move(respond));
+    case Endpoint::ReadRecord: return d->recordController.handleRead(matched, request, std::move(respond));
     case Endpoint::ReadChanges: return d->changes.handle(request, std::move(respond));
-    case Endpoint::ReadReceipt: return d->entryController.handleReceipt(request, std::move(respond));
-    case Endpoint::WithdrawOperation: return d->entryController.handleWithdraw(request, std::move(respond));
+    case Endpoint::ReadReceipt: return d->recordController.handleReceipt(request, std::move(respond));
+    case Endpoint::WithdrawOperation: return d->recordController.handleWithdraw(request, std::move(respond));
     case Endpoint::ReadConfig: return respond(d->configResponse());
     case Endpoint::Live: return respond(statusResponse("live"));
     case Endpoint::Ready: return d->handleReadiness(std::move(respond));
@@ -223,7 +229,10 @@ Result<void> Service::removeAccount(const QString &username) { return d->account
 
 Result<void> Service::purge() { return toResult(d->retentionJob->run()); }
 
-Result<QStringList> Service::checkIntegrity() { return server::checkIntegrity(d->executor->location()); }
+Result<QStringList> Service::checkIntegrity()
+{
+    return server::checkIntegrity(d->executor->location(), d->options.schema);
+}
 
 Result<void> Service::beginEpoch()
 {

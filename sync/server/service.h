@@ -2,6 +2,7 @@
 
 #include "sync/core/clock.h"
 #include "sync/core/result.h"
+#include "sync/record/collection.h"
 #include "sync/server/common/metrics.h"
 #include "sync/server/common/request.h"
 #include "sync/server/webhooks/httpclient.h"
@@ -15,6 +16,9 @@ namespace daybook::server {
 struct ServiceOptions
 {
     QString databaseLocation; ///< SQLite file path or `postgresql://` URL
+    /// The collections whose records are validated, and the FlatEndpoint, if any. The service also stores
+    /// collections that are not listed here.
+    Schema schema;
     bool registrationOpen = false;
     std::chrono::seconds responseRetention = std::chrono::hours(24 * 30);
     std::chrono::seconds tombstoneRetention = std::chrono::hours(24 * 400);
@@ -33,6 +37,7 @@ class Service
 {
 public:
     /// Opens the database, creating or upgrading it if necessary. \p clock must outlive the service.
+    /// Fails with InvalidArgument if a descriptor in the schema is invalid.
     static Result<std::unique_ptr<Service>> open(const ServiceOptions &options, const Clock &clock);
     ~Service();
 

@@ -1,6 +1,5 @@
 #include "sync/sql/connection.h"
 
-#include "sync/sql/migrator.h"
 #include "sync/sql/sqlerror.h"
 #include "sync/sql/statement.h"
 
@@ -102,12 +101,12 @@ Connection::~Connection()
     QSqlDatabase::removeDatabase(name);
 }
 
-Result<std::unique_ptr<Connection>> Connection::open(const QString &path)
+Result<std::unique_ptr<Connection>> Connection::openOrCreate(const QString &path, int maximumVersion,
+                                                             const Initializer &initialize)
 {
-    if (!QFileInfo::exists(path)) {
-        TRY(createDatabaseFile(path));
-    }
-    return openExisting(path);
+    if (!QFileInfo::exists(path))
+        TRY(createDatabaseFile(path, initialize));
+    return openExisting(path, maximumVersion);
 }
 
 QString Connection::temporaryNameTemplate(const QString &path)
@@ -115,7 +114,7 @@ QString Connection::temporaryNameTemplate(const QString &path)
     return path + temporaryFileSuffix + QLatin1StringView("XXXXXX");
 }
 
-Result<std::unique_ptr<Connection>> Connection::create(const QString &path, int version)
+Result<std::unique_ptr<Connection>> Connection::create(const QString &path)
 {
     std::unique_ptr<Connection> connection(new Connection(path));
     if (!connection->m_database.open())
@@ -123,13 +122,13 @@ Result<std::unique_ptr<Connection>> Connection::create(const QString &path, int 
     // Lets Retention shrink the file. The mode must be set before the first table is created.
     TRY(execute(*connection, QStringLiteral("PRAGMA auto_vacuum = INCREMENTAL")));
     TRY(connection->configure());
-    TRY(migrate(*connection, version));
+    TRY(execute(*connection, QStringLiteral("PRAGMA application_id = %1").arg(storeApplicationId)));
     return connection;
 }
 
 /// Builds the database under a temporary name and then renames it. No process can therefore see a partial
 /// database, and an empty file always indicates damage.
-Result<void> Connection::createDatabaseFile(const QString &path)
+Result<void> Connection::createDatabaseFile(const QString &path, const Initializer &initialize)
 {
     TRY(createParentFolder(path));
     QTemporaryFile file(temporaryNameTemplate(path));
@@ -139,9 +138,11 @@ Result<void> Connection::createDatabaseFile(const QString &path)
                      QStringLiteral("cannot create %1: %2").arg(path, file.errorString())};
     }
     file.close();
-    auto created = create(file.fileName(), latestSchemaVersion());
-    if (created)
-        created->reset(); // Close before renaming, or the WAL would keep the temporary name.
+    // The connection must close before the rename, or the WAL would keep the temporary name.
+    const auto created = [&]() -> Result<void> {
+        TRY_ASSIGN(const auto connection, create(file.fileName()));
+        return initialize(*connection);
+    }();
     // rename() does not overwrite. If another process created the database first, that file is used.
     if (created && file.rename(path))
         file.setAutoRemove(false);
@@ -151,7 +152,7 @@ Result<void> Connection::createDatabaseFile(const QString &path)
     return {};
 }
 
-Result<std::unique_ptr<Connection>> Connection::openExisting(const QString &path)
+Result<std::unique_ptr<Connection>> Connection::openExisting(const QString &path, int maximumVersion)
 {
     const QFileInfo file(path);
     if (!file.isFile())
@@ -171,19 +172,17 @@ Result<std::unique_ptr<Connection>> Connection::openExisting(const QString &path
     TRY_ASSIGN(const auto applicationId, readPragma(*connection, QStringLiteral("application_id")));
     if (applicationId != storeApplicationId)
         return invalidDatabaseError(path, QStringLiteral("the file is not a Daybook database"));
-    TRY_ASSIGN(const auto version, readPragma(*connection, QStringLiteral("user_version")));
-    if (version > latestSchemaVersion())
+    TRY_ASSIGN(const int version, connection->userVersion());
+    if (version > maximumVersion)
         return Error{
             ErrorKind::StoreTooNew,
             QStringLiteral("%1 has schema version %2, but this version of Daybook supports only up to %3")
                 .arg(path)
                 .arg(version)
-                .arg(latestSchemaVersion())};
+                .arg(maximumVersion)};
 
     restrictPermissions(path);
     TRY(connection->configure());
-    if (version < latestSchemaVersion())
-        TRY(migrate(*connection));
     removeStaleTemporaryFiles(path);
     return connection;
 }
@@ -203,6 +202,17 @@ Result<void> Connection::configure()
           QStringLiteral("PRAGMA busy_timeout = 1")})
         TRY(execute(*this, setting));
     return {};
+}
+
+Result<int> Connection::userVersion()
+{
+    TRY_ASSIGN(const auto version, readPragma(*this, QStringLiteral("user_version")));
+    return static_cast<int>(version);
+}
+
+Result<void> Connection::setUserVersion(int version)
+{
+    return execute(*this, QStringLiteral("PRAGMA user_version = %1").arg(version));
 }
 
 QStringList Connection::preparedStatements() const

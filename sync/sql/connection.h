@@ -6,10 +6,14 @@
 #include <QSqlDatabase>
 #include <QSqlQuery>
 
+#include <functional>
 #include <memory>
 #include <unordered_map>
 
 namespace daybook {
+
+/// The `PRAGMA application_id` of a client database: "Dayb" in ASCII.
+constexpr int storeApplicationId = 0x44617962;
 
 /// Owns an SQLite connection to a Daybook database.
 ///
@@ -18,22 +22,30 @@ namespace daybook {
 class Connection
 {
 public:
-    /// Opens the database at \p path, creating the file and its folder if necessary, and migrates it to the
-    /// latest schema.
+    /// Creates the tables of a new database.
+    using Initializer = std::function<Result<void>(Connection &)>;
+
+    /// Opens the file \p path without migrating it; see openDatabase(). If the file does not exist, creates
+    /// it and its folder, and calls \p initialize before any other process can open the file.
     ///
-    /// Fails with StoreTooNew if the schema is newer, or with StoreCorrupt if the file is empty or not a
-    /// Daybook database. The file is not modified in these cases.
-    static Result<std::unique_ptr<Connection>> open(const QString &path);
-    /// Creates schema \p version in the existing empty file \p path; version 0 has no tables. No other
-    /// connection may use the file.
-    static Result<std::unique_ptr<Connection>> create(const QString &path, int version);
-    /// Returns a QTemporaryFile template for files next to the database \p path. open() removes leftover
-    /// files that match the template.
+    /// Fails with StoreTooNew if userVersion() exceeds \p maximumVersion, or with StoreCorrupt if the file is
+    /// empty or not a Daybook database. The file is not modified in these cases.
+    static Result<std::unique_ptr<Connection>> openOrCreate(const QString &path, int maximumVersion,
+                                                            const Initializer &initialize);
+    /// Creates a database without tables in the existing empty file \p path. No other connection may use the
+    /// file.
+    static Result<std::unique_ptr<Connection>> create(const QString &path);
+    /// Returns a QTemporaryFile template for files next to the database \p path. openOrCreate() removes
+    /// leftover files that match the template.
     static QString temporaryNameTemplate(const QString &path);
     ~Connection();
     Q_DISABLE_COPY_MOVE(Connection)
 
     const QSqlDatabase &database() const { return m_database; }
+
+    /// Returns the schema version, which SQLite stores as `PRAGMA user_version`.
+    Result<int> userVersion();
+    Result<void> setUserVersion(int version);
 
     /// Returns how long a statement waits for another writer before it fails with StoreBusy.
     Milliseconds busyTimeout() const { return m_busyTimeout; }
@@ -46,8 +58,8 @@ private:
     friend class Statement;
 
     explicit Connection(const QString &path);
-    static Result<std::unique_ptr<Connection>> openExisting(const QString &path);
-    static Result<void> createDatabaseFile(const QString &path);
+    static Result<std::unique_ptr<Connection>> openExisting(const QString &path, int maximumVersion);
+    static Result<void> createDatabaseFile(const QString &path, const Initializer &initialize);
     Result<void> configure();
 
     /// Removes the prepared statement for \p sql from the cache, or prepares a new statement.

@@ -68,7 +68,7 @@ std::invoke_result_t<const Work &, Transaction &> runInTransaction(Connection &c
 }
 
 /// A batch of this size holds the write lock for a few milliseconds.
-inline constexpr qsizetype entriesPerTransaction = 50;
+inline constexpr qsizetype recordsPerTransaction = 50;
 
 /// Processes \p items in batches, each in its own transaction.
 ///
@@ -78,10 +78,10 @@ template<typename Item, typename Work, typename OnCommitted>
 Result<void> inBatches(Connection &connection, const QList<Item> &items, const Work &work,
                        const OnCommitted &onCommitted, const std::function<bool()> &shouldContinue = {})
 {
-    for (qsizetype offset = 0; offset < items.size(); offset += entriesPerTransaction) {
+    for (qsizetype offset = 0; offset < items.size(); offset += recordsPerTransaction) {
         if (shouldContinue && !shouldContinue())
             return Error{ErrorKind::Stale, QStringLiteral("the task was canceled")};
-        const QList<Item> batch = items.mid(offset, entriesPerTransaction);
+        const QList<Item> batch = items.mid(offset, recordsPerTransaction);
         TRY_ASSIGN(const auto outcome, runInTransaction(connection, [&](Transaction &transaction) {
                        return work(transaction, batch);
                    }));

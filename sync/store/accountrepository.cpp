@@ -3,6 +3,7 @@
 #include "sync/queue/backoffstate.h"
 #include "sync/queue/statesql.h"
 #include "sync/sql/statement.h"
+#include "sync/store/collectiontable.h"
 
 namespace daybook {
 
@@ -85,8 +86,8 @@ Result<Account> AccountRepository::signIn(Transaction &, const Account &account)
         return Error{ErrorKind::InvalidArgument,
                      QStringLiteral("cannot sign in to an account without a server")};
     // If the server has recreated an account, the user signs in with the same username but a new account id.
-    // Mark the old account as replaced, so that its entries can be transferred. It must still be signed in:
-    // a matching username alone must not grant access to its entries.
+    // Mark the old account as replaced, so that its records can be transferred. It must still be signed in:
+    // a matching username alone must not grant access to its records.
     TRY(execute(m_connection,
                 QStringLiteral("INSERT OR REPLACE INTO meta SELECT ? || account_id, '' FROM accounts "
                                "WHERE signed_in = 1 AND server_origin = ? AND username = ? COLLATE NOCASE "
@@ -173,17 +174,17 @@ Result<QList<AccountId>> AccountRepository::transferSources(AccountId target) co
         replacedAccountKeyPrefix);
 }
 
-Result<qint64> AccountRepository::transferableEntryCount() const
+Result<qint64> AccountRepository::transferableRecordCount(const Schema &schema) const
 {
     TRY_ASSIGN(const auto target, current());
     TRY_ASSIGN(const auto accounts, transferSources(target.id));
     qint64 total = 0;
     for (const AccountId source : accounts) {
-        TRY_ASSIGN(
-            const auto count,
-            selectOne(m_connection,
-                      QStringLiteral("SELECT count(*) FROM entries WHERE deleted = 0 AND account_id = ?"),
-                      readNumber, source));
+        TRY_ASSIGN(const auto count,
+                   selectOne(m_connection,
+                             QStringLiteral("SELECT count(*) FROM %1 WHERE deleted = 0 AND account_id = ?")
+                                 .arg(allRecordsSql(schema, QStringLiteral("account_id, deleted"))),
+                             readNumber, source));
         total += count;
     }
     return total;

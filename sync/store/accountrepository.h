@@ -11,6 +11,7 @@ namespace daybook {
 class Connection;
 class Transaction;
 struct BackoffState;
+struct Schema;
 
 /// Reads and writes the accounts of one database file. Use it only in the thread of its connection.
 class AccountRepository
@@ -36,7 +37,7 @@ public:
     /// otherwise the account is added.
     /// \returns the stored account.
     Result<Account> signIn(Transaction &transaction, const Account &account);
-    /// Signs out the account. Its entries and operations are kept, but no operation is sent until it signs in
+    /// Signs out the account. Its records and operations are kept, but no operation is sent until it signs in
     /// again.
     Result<void> signOut(Transaction &transaction, AccountId id);
     /// Returns the signed-out accounts whose session has not been revoked yet, for example because the
@@ -45,16 +46,16 @@ public:
     /// Records that the session of account \p id has been revoked.
     Result<void> clearPendingRevocation(Transaction &transaction, AccountId id);
 
-    /// Returns the number of unsynced entries of each signed-out account that has any, most recent sign-in
+    /// Returns the number of unsynced records of each signed-out account that has any, most recent sign-in
     /// first. Omits replaced accounts that transferSources() offers. The caller fills in `exportCommand`.
     Result<QList<UnsyncedAccountSummary>> unsyncedSummaries() const;
-    /// Returns the accounts whose entries may be transferred to \p target.
+    /// Returns the accounts whose records may be transferred to \p target.
     ///
     /// These are the local-only account and every account that was still signed in when \p target signed in
     /// with the same username. Such an account no longer exists on the server.
     Result<QList<AccountId>> transferSources(AccountId target) const;
-    /// Returns the number of entries that can be transferred to the current account.
-    Result<qint64> transferableEntryCount() const;
+    /// Returns the number of records that can be transferred to the current account.
+    Result<qint64> transferableRecordCount(const Schema &schema) const;
 
     Result<BackoffState> backoffState(AccountId id) const;
     Result<void> setBackoffState(Transaction &transaction, AccountId id, const BackoffState &state);

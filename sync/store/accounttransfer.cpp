@@ -8,17 +8,17 @@
 #include "sync/store/accountrepository.h"
 #include "sync/store/storecontext.h"
 #include "sync/testhooks/failpoint.h"
-#include "sync/testhooks/mutant.h"
 
 #include <span>
 #include <utility>
 
 namespace daybook {
 
-Result<std::unique_ptr<AccountTransfer>> AccountTransfer::open(const QString &databasePath, AccountId account,
+Result<std::unique_ptr<AccountTransfer>> AccountTransfer::open(const QString &databasePath,
+                                                               const Schema &schema, AccountId account,
                                                                Clock &clock, Random &random)
 {
-    TRY_ASSIGN(auto context, StoreContext::open(databasePath, account, clock, random));
+    TRY_ASSIGN(auto context, StoreContext::open(databasePath, schema, account, clock, random));
     return std::unique_ptr<AccountTransfer>(new AccountTransfer(std::move(context)));
 }
 
@@ -30,12 +30,12 @@ Result<qint64> AccountTransfer::transferBatch()
 {
     if (m_context->account.isLocalOnly())
         return Error{ErrorKind::Credentials,
-                     QStringLiteral("entries can only be transferred to a signed-in account")};
+                     QStringLiteral("records can only be transferred to a signed-in account")};
     Connection &connection = *m_context->connection;
     return runInTransaction(connection, [&](Transaction &transaction) -> Result<qint64> {
         const AccountRepository repository(connection);
         TRY_ASSIGN(const auto target, repository.byId(m_context->account.id));
-        if (!target.signedIn) // After a sign-out, new local entries may belong to another user.
+        if (!target.signedIn) // After a sign-out, new local records may belong to another user.
             return 0;
         TRY_ASSIGN(const auto accounts, repository.transferSources(target.id));
         for (const AccountId source : accounts) {
@@ -49,59 +49,69 @@ Result<qint64> AccountTransfer::transferBatch()
 
 Result<qint64> AccountTransfer::transferBatch(Transaction &transaction, AccountId source)
 {
-    TRY_ASSIGN(const auto batch, selectAll(*m_context->connection,
-                                           QStringLiteral("SELECT %1 FROM entries WHERE account_id = ? "
-                                                          "AND deleted = 0 ORDER BY position LIMIT ?")
-                                               .arg(entryColumns()),
-                                           readEntry, source, qint64(entriesPerTransaction)));
-    for (const Entry &entry : batch)
-        TRY(transferEntry(transaction, source, entry));
-    return batch.size();
+    for (const CollectionTable &table : m_context->records.tables()) {
+        TRY_ASSIGN(const auto batch,
+                   selectAll(
+                       *m_context->connection,
+                       QStringLiteral("SELECT %1 FROM %2 WHERE account_id = ? AND deleted = 0 "
+                                      "ORDER BY local_id LIMIT ?")
+                           .arg(table.recordColumns(), table.name()),
+                       [&table](const Statement &row) { return table.readRecord(row); }, source,
+                       qint64(recordsPerTransaction)));
+        for (const Record &record : batch)
+            TRY(transferRecord(transaction, source, record));
+        if (!batch.isEmpty())
+            return batch.size();
+    }
+    return 0;
 }
 
-Result<void> AccountTransfer::transferEntry(Transaction &transaction, AccountId source, const Entry &entry)
+Result<void> AccountTransfer::transferRecord(Transaction &transaction, AccountId source, const Record &record)
 {
-    TRY_ASSIGN(const auto duplicate, m_context->entries.find(entry.id));
+    TRY_ASSIGN(const auto duplicate, m_context->records.find(record.id));
     // Operations of a replaced account can never be sent. The state condition is always true, but lets SQLite
     // use the two partial indexes.
     TRY(execute(*m_context->connection,
                 QStringLiteral("DELETE FROM offline_operations WHERE account_id = ? AND local_entity_id = ? "
                                "AND (state " SQL_IS_UNFINISHED " OR state " SQL_IS_FINISHED ")"),
-                source, entry.id));
-    TRY(RecordTable(*m_context->connection, source).clearServerState(transaction, entry.id));
-    // An import or a restored data folder can put the same entry in both accounts. If the account's copy is
+                source, record.id));
+    RecordTable sourceRecords(*m_context->connection, m_context->schema, source);
+    TRY(sourceRecords.clearServerState(transaction, record.id));
+    // An import or a restored data folder can put the same record in both accounts. If the account's copy is
     // being deleted, different content needs a new id to survive the deletion.
-    const bool isSameEntry = duplicate && (!duplicate->deleted || duplicate->fields == entry.fields) &&
-                             !isMutant(Mutant::TransferredTwice);
-    if (isSameEntry)
-        TRY(RecordTable(*m_context->connection, source).remove(transaction, entry.id));
-    const ClientEntryId id = duplicate && !isSameEntry ? ClientEntryId::random(m_context->random) : entry.id;
-    for (const char *table : {"entries", "entry_history"}) {
+    const bool isSameRecord = duplicate && duplicate->collection.name == record.collection.name &&
+                              (!duplicate->deleted || duplicate->fields == record.fields);
+    if (isSameRecord)
+        TRY(sourceRecords.remove(transaction, record.id));
+    const RecordId id = duplicate && !isSameRecord
+                            ? RecordId::timeOrdered(m_context->random, m_context->clock.now())
+                            : record.id;
+    for (const QString &table :
+         {m_context->records.table(record.collection).name(), QStringLiteral("record_history")}) {
         TRY(execute(*m_context->connection,
                     QStringLiteral("UPDATE %1 SET account_id = ?, local_id = ? "
                                    "WHERE account_id = ? AND local_id = ?")
-                        .arg(QLatin1StringView(table)),
-                    m_context->account.id, id, source, entry.id));
+                        .arg(table),
+                    m_context->account.id, id, source, record.id));
     }
-    if (isSameEntry) {
-        const Entry &existing = *duplicate;
-        if (existing.fields == entry.fields)
+    if (isSameRecord) {
+        const Record &existing = *duplicate;
+        if (existing.fields == record.fields)
             return {};
         // A conflict has only one local side, and the account's pending change takes precedence.
         if (existing.sync.state != SyncState::Synced)
-            return m_context->revisions.append(transaction, {id, entry.fields, false, {}, {}},
+            return m_context->revisions.append(transaction, {record.collection, id, record.fields},
                                                RevisionReason::Merged, m_context->clock.now());
         // The server responds to the create below with a conflict.
-        TRY(m_context->updateLocalState(transaction, existing, entry.fields, RevisionReason::Edited));
+        TRY(m_context->updateLocalState(transaction, existing, record.fields, RevisionReason::Edited));
     }
-    if (isMutant(Mutant::TransferKeepsSource))
-        TRY(RecordTable(*m_context->connection, source).insert(transaction, entry));
     failpoint(Failpoint::EntryInserted);
-    Operation operation = makeOperation(OperationType::CreateEntry, id, &entry.fields, std::nullopt,
-                                        std::nullopt, m_context->random, m_context->clock.now());
-    operation.mayExistOnServer = id == entry.id;
+    Operation operation =
+        makeOperation(record.collection, OperationType::Create, id, record.fields, std::nullopt, std::nullopt,
+                      m_context->random, m_context->clock.now());
+    operation.mayExistOnServer = id == record.id;
     TRY(m_context->queue.append(transaction, operation));
-    return m_context->entries.setStatus(transaction, id, deriveSyncStatus(std::span(&operation, 1), false));
+    return m_context->records.setStatus(transaction, id, deriveSyncStatus(std::span(&operation, 1), false));
 }
 
 QStringList AccountTransfer::preparedStatements() const

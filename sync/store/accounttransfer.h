@@ -1,8 +1,8 @@
 #pragma once
 
-#include "models/entry/entry.h"
 #include "sync/core/clock.h"
 #include "sync/core/random.h"
+#include "sync/record/record.h"
 
 #include <QList>
 
@@ -13,22 +13,23 @@ namespace daybook {
 class Transaction;
 struct StoreContext;
 
-/// Moves entries from the local-only account, or from a replaced account, into a signed-in account.
+/// Moves records from the local-only account, or from a replaced account, into a signed-in account.
 ///
 /// Works in short transactions that do not delay saves. Use it only in the thread that created it.
 class AccountTransfer
 {
 public:
-    /// Opens the database like EntryStore::open().
-    static Result<std::unique_ptr<AccountTransfer>> open(const QString &databasePath, AccountId account,
-                                                         Clock &clock, Random &random);
+    /// Opens the database like RecordStore::open().
+    static Result<std::unique_ptr<AccountTransfer>> open(const QString &databasePath, const Schema &schema,
+                                                         AccountId account, Clock &clock, Random &random);
     ~AccountTransfer();
 
-    /// Moves a batch of the oldest entries from AccountRepository::transferSources() into this account.
+    /// Moves a batch of records from AccountRepository::transferSources() into this account, in the order of
+    /// their collections and ids.
     ///
-    /// The entries, their revisions and their new create operations are written in one transaction. See
+    /// The records, their revisions and their new create operations are written in one transaction. See
     /// queue.md for ids that the account already has.
-    /// \returns the number of transferred entries; 0 if none is left or the account is signed out.
+    /// \returns the number of transferred records; 0 if none is left or the account is signed out.
     Result<qint64> transferBatch();
 
     /// Returns the SQL executed so far. Tests use this to inspect query plans.
@@ -37,7 +38,7 @@ public:
 private:
     explicit AccountTransfer(std::unique_ptr<StoreContext> context);
     Result<qint64> transferBatch(Transaction &transaction, AccountId source);
-    Result<void> transferEntry(Transaction &transaction, AccountId source, const Entry &entry);
+    Result<void> transferRecord(Transaction &transaction, AccountId source, const Record &record);
 
     std::unique_ptr<StoreContext> m_context;
 };

@@ -5,10 +5,12 @@
 namespace daybook {
 
 /// An item of the server's change feed.
-struct RemoteEntry
+struct RemoteRecord
 {
-    ClientEntryId id;
+    Collection collection;
+    RecordId id;
     ServerState server;
+    QString error = {}; ///< if not empty, the item is invalid; see InvalidRecord
 };
 
 /// The position from which the next page of changes is requested.
@@ -23,7 +25,7 @@ struct PullCheckpoint
 /// The result of applying a page of changes.
 struct PullResult
 {
-    ChangedEntries changed;
+    ChangedRecords changed;
     bool isApplied = true;   ///< false if the page was ignored because the checkpoint had changed
     bool isUpToDate = false; ///< true if no further page or scan step is needed
 };

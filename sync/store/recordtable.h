@@ -1,8 +1,9 @@
 #pragma once
 
-#include "models/entry/entry.h"
 #include "sync/core/account.h"
 #include "sync/core/result.h"
+#include "sync/record/record.h"
+#include "sync/store/collectiontable.h"
 
 #include <QSet>
 
@@ -14,47 +15,54 @@ class Transaction;
 struct Acknowledgment;
 struct Operation;
 
-/// Reads and writes individual entries of one account. Use it only in the thread of its connection.
+/// Reads and writes the records of one account in the tables of all collections. Use it only in the thread of
+/// its connection.
 class RecordTable
 {
 public:
-    RecordTable(Connection &connection, AccountId account) : m_connection(connection), m_account(account) {}
+    RecordTable(Connection &connection, const Schema &schema, AccountId account);
 
-    /// Returns the entry, even if its deletion is pending, or an empty value if it does not exist.
-    Result<std::optional<Entry>> find(const ClientEntryId &id) const;
-    /// Returns the entries that need attention because of \p errorCode.
-    Result<QList<ClientEntryId>> needingAttentionFor(const QString &errorCode) const;
+    const QList<CollectionTable> &tables() const { return m_tables; }
+    /// Returns the table of \p collection, which must belong to the schema.
+    const CollectionTable &table(const Collection &collection) const;
 
-    Result<void> insert(Transaction &, const Entry &entry);
-    /// Inserts a synced entry with the state \p server. Returns false if the id already exists.
-    Result<bool> insertSynced(Transaction &, const ClientEntryId &id, const ServerState &server);
-    Result<void> remove(Transaction &, const ClientEntryId &id);
+    /// Returns the record, even if its deletion is pending, or an empty value if it does not exist.
+    Result<std::optional<Record>> find(const RecordId &id) const;
+    /// Returns all records of \p collection, including pending deletions, in ascending order of their ids.
+    Result<QList<Record>> all(const Collection &collection) const;
+    /// Returns the records that need attention because of \p errorCode.
+    Result<QList<RecordId>> needingAttentionFor(const QString &errorCode) const;
+
+    Result<void> insert(Transaction &, const Record &record);
+    Result<void> remove(Transaction &, const RecordId &id);
     /// Sets the state that the user sees and preserves the server state.
-    Result<void> updateLocalState(Transaction &, const ClientEntryId &id, const EntryFields &fields,
-                                  bool deleted);
-    /// Stores \p server if it is newer than the known server state, and returns true if it was stored.
-    Result<bool> updateServerState(Transaction &, const ClientEntryId &id, const ServerState &server);
-    /// Marks entries as synced and adopts their local state as the server state.
+    Result<void> updateLocalState(Transaction &, const RecordId &id, const Fields &fields, bool deleted);
+    /// Stores \p server if it is newer than the known server state or completes it (see
+    /// completesServerState()). \returns true if it was stored.
+    Result<bool> updateServerState(Transaction &, const RecordId &id, const ServerState &server);
+    /// Marks records as synced and adopts their local state as the server state.
     ///
-    /// An entry qualifies if the acknowledged operation still holds its lease and is the entry's only
+    /// A record qualifies if the acknowledged operation still holds its lease and is the record's only
     /// unfinished operation.
-    /// \returns the ids of the entries that qualified.
-    Result<QSet<ClientEntryId>> markSynced(Transaction &, const QList<Acknowledgment> &acknowledgments);
-    /// Records that the entry does not exist on the server.
-    Result<void> clearServerState(Transaction &, const ClientEntryId &id);
-    Result<void> setStatus(Transaction &, const ClientEntryId &id, const SyncStatus &status);
-    /// Marks the entries of \p operations as being sent. Keeps the error code of the previous attempt.
+    /// \returns the ids of the records that qualified.
+    Result<QSet<RecordId>> markSynced(Transaction &, const QList<Acknowledgment> &acknowledgments);
+    /// Records that the record does not exist on the server.
+    Result<void> clearServerState(Transaction &, const RecordId &id);
+    Result<void> setStatus(Transaction &, const RecordId &id, const SyncStatus &status);
+    /// Marks the records of \p operations as being sent. Keeps the error code of the previous attempt.
     Result<void> setSending(Transaction &, const QList<Operation> &operations);
 
 private:
+    /// Applies the SQL \p assignments, with the parameters \p values, to the record \p id in any table.
+    Result<void> update(const RecordId &id, const QString &assignments, QVariantList values = {});
+
     Connection &m_connection;
+    QList<CollectionTable> m_tables;
     AccountId m_account;
 };
 
-/// Returns the comma-separated columns that readEntry() expects.
-QString entryColumns();
-Result<Entry> readEntry(const Statement &row);
-/// Reads the value, timestamp, UTC offset, category and note, starting at \p column.
-Result<EntryFields> readFields(const Statement &row, int column);
+/// Returns true if \p server is the known server state of \p record plus nested fields. The known state lacks
+/// them if it was stored by a client from before nested fields, or derived from a receipt.
+bool completesServerState(const Record &record, const ServerState &server);
 
 } // namespace daybook

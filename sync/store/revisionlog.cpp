@@ -1,59 +1,74 @@
 #include "sync/store/revisionlog.h"
 
+#include "sync/protocol/fieldcodec.h"
+#include "sync/sql/sqlerror.h"
 #include "sync/sql/statement.h"
-#include "sync/store/recordtable.h"
+#include "sync/store/collectiontable.h"
 
 namespace daybook {
 
-Result<void> RevisionLog::append(Transaction &, const Entry &entry, RevisionReason reason, Instant now)
+namespace {
+
+QString recordIdsSql(const Schema &schema)
 {
-    const std::optional<qint64> version = entry.server ? std::optional(entry.server->version) : std::nullopt;
+    return allRecordsSql(schema, QStringLiteral("account_id, local_id"));
+}
+
+} // namespace
+
+Result<void> RevisionLog::append(Transaction &, const Record &record, RevisionReason reason, Instant now)
+{
+    const std::optional<qint64> version =
+        record.server ? std::optional(record.server->version) : std::nullopt;
     return execute(
         m_connection,
-        QStringLiteral("INSERT INTO entry_history (account_id, local_id, reason, replaced_at, version, "
-                       "value, recorded_at, recorded_offset, category, note) "
-                       "VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"),
-        m_account, entry.id, reason, now, version, entry.fields.value, entry.fields.recordedAt.instant,
-        entry.fields.recordedAt.utcOffset, entry.fields.category, entry.fields.note);
+        QStringLiteral("INSERT INTO record_history (account_id, collection, local_id, reason, replaced_at, "
+                       "version, fields) VALUES (?, ?, ?, ?, ?, ?, ?)"),
+        m_account, record.collection.name, record.id, reason, now, version,
+        QString::fromUtf8(encodeFields(record.fields)));
 }
 
-Result<QList<Revision>> RevisionLog::revisionsOf(const ClientEntryId &id, int limit) const
+Result<QList<Revision>> RevisionLog::revisionsOf(const RecordId &id, int limit) const
 {
-    const auto read = [](const Statement &row) -> Result<Revision> {
-        TRY_ASSIGN(const auto fields, readFields(row, 3));
+    const auto read = [this](const Statement &row) -> Result<Revision> {
+        const Collection *collection = m_schema.find(row.text(3));
+        const auto fields = decodeFields(collection ? *collection : Collection(), row.text(4).toUtf8());
+        if (!fields)
+            return corruptRowError(fields.error().detail);
         return Revision{static_cast<RevisionReason>(row.number(0)), row.instant(1), row.optionalNumber(2),
-                        fields};
+                        *fields};
     };
-    return selectAll(m_connection,
-                     QStringLiteral("SELECT reason, replaced_at, version, value, recorded_at, "
-                                    "recorded_offset, category, note FROM entry_history "
-                                    "WHERE account_id = ? AND local_id = ? "
-                                    "ORDER BY history_id DESC LIMIT ?"),
-                     read, m_account, id, limit);
+    return selectAll(
+        m_connection,
+        QStringLiteral("SELECT reason, replaced_at, version, collection, fields FROM record_history "
+                       "WHERE account_id = ? AND local_id = ? "
+                       "ORDER BY history_id DESC LIMIT ?"),
+        read, m_account, id, limit);
 }
 
-Result<QList<ClientEntryId>> RevisionLog::expiredEntries(Instant expiry, const ClientEntryId &after,
-                                                         int limit) const
+Result<QList<RecordId>> RevisionLog::expiredRecords(Instant expiry, const RecordId &after, int limit) const
 {
     return selectAll(
         m_connection,
-        QStringLiteral("SELECT local_id FROM entry_history h WHERE account_id = ? AND local_id > ? "
-                       "AND NOT EXISTS (SELECT 1 FROM entries e "
+        QStringLiteral("SELECT local_id FROM record_history h WHERE account_id = ? AND local_id > ? "
+                       "AND NOT EXISTS (SELECT 1 FROM %1 e "
                        "WHERE e.account_id = h.account_id AND e.local_id = h.local_id) "
-                       "GROUP BY local_id HAVING max(replaced_at) <= ? ORDER BY local_id LIMIT ?"),
-        [](const Statement &row) -> Result<ClientEntryId> { return row.id<ClientEntryId>(0); }, m_account,
-        after, expiry, limit);
+                       "GROUP BY local_id HAVING max(replaced_at) <= ? ORDER BY local_id LIMIT ?")
+            .arg(recordIdsSql(m_schema)),
+        [](const Statement &row) -> Result<RecordId> { return row.id<RecordId>(0); }, m_account, after,
+        expiry, limit);
 }
 
-Result<int> RevisionLog::purgeIfExpired(Transaction &, const ClientEntryId &id, Instant expiry)
+Result<int> RevisionLog::purgeIfExpired(Transaction &, const RecordId &id, Instant expiry)
 {
     return executeUpdate(
         m_connection,
-        QStringLiteral("DELETE FROM entry_history WHERE account_id = @account AND local_id = @entry "
-                       "AND NOT EXISTS (SELECT 1 FROM entries "
-                       "WHERE account_id = @account AND local_id = @entry) "
-                       "AND (SELECT max(replaced_at) FROM entry_history "
-                       "WHERE account_id = @account AND local_id = @entry) <= @expiry"),
+        QStringLiteral("DELETE FROM record_history WHERE account_id = @account AND local_id = @record "
+                       "AND NOT EXISTS (SELECT 1 FROM %1 "
+                       "WHERE account_id = @account AND local_id = @record) "
+                       "AND (SELECT max(replaced_at) FROM record_history "
+                       "WHERE account_id = @account AND local_id = @record) <= @expiry")
+            .arg(recordIdsSql(m_schema)),
         m_account, id, expiry);
 }
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "models/entry/entry.h"
 #include "sync/core/clock.h"
 #include "sync/core/random.h"
+#include "sync/record/record.h"
 
 #include <QList>
 
@@ -19,41 +19,37 @@ struct StoreContext;
 class SecureErase
 {
 public:
-    /// Opens the database like EntryStore::open().
-    static Result<std::unique_ptr<SecureErase>> open(const QString &databasePath, AccountId account,
-                                                     Clock &clock, Random &random);
+    /// Opens the database like RecordStore::open().
+    static Result<std::unique_ptr<SecureErase>> open(const QString &databasePath, const Schema &schema,
+                                                     AccountId account, Clock &clock, Random &random);
     ~SecureErase();
 
-    /// Returns the entries that have unsynced changes, including deletions, oldest first. Canceled changes
-    /// are excluded.
+    /// Returns the records that have unsynced changes, including deletions, from all collections, in the
+    /// order of their oldest change. Canceled changes are excluded.
     ///
-    /// The server version of each entry is set to the base version of its change.
-    Result<QList<Entry>> unsyncedEntries() const;
+    /// The server version of each record is set to the base version of its change.
+    Result<QList<Record>> unsyncedRecords() const;
     /// Selects how discard() treats an operation that may have reached the server.
     enum class InFlightPolicy {
-        Cancel, ///< cancels it like EntryStore::discardChange()
+        Cancel, ///< cancels it like RecordStore::discardChange()
         Keep    ///< keeps it queued, so that an exported change is not reverted on the server
     };
-    /// Discards the unsynced changes of \p entries and erases their data from the database file. Entries that
+    /// Discards the unsynced changes of \p records and erases their data from the database file. Records that
     /// have changed since they were listed are skipped.
     ///
-    /// The words of the discarded changes remain in the search index until purgeSearchIndex() has finished.
-    /// \returns the number of discarded entries.
-    Result<qint64> discard(const QList<Entry> &entries, InFlightPolicy policy = InFlightPolicy::Cancel);
-    /// Performs one step of removing discarded words from the search index. A step takes a few milliseconds.
-    /// \returns true if more steps are needed, which includes the case that a reader prevents truncating the
-    /// WAL.
-    Result<bool> purgeSearchIndex();
+    /// Waits up to the busy timeout for readers that prevent truncating the WAL. If they are still active,
+    /// the data stays in the WAL until it is overwritten or the last connection closes. \returns the number
+    /// of discarded records.
+    Result<qint64> discard(const QList<Record> &records, InFlightPolicy policy = InFlightPolicy::Cancel);
 
     /// Returns the SQL executed so far. Tests use this to inspect query plans.
     QStringList preparedStatements() const;
 
 private:
     explicit SecureErase(std::unique_ptr<StoreContext> context);
-    Result<void> eraseUnsentData(Transaction &transaction, const ClientEntryId &id);
+    Result<void> eraseUnsentData(Transaction &transaction, const RecordId &id);
 
     std::unique_ptr<StoreContext> m_context;
-    QString m_purgeRequestId; ///< the request that purgeSearchIndex() is working on
 };
 
 } // namespace daybook

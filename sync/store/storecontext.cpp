@@ -3,6 +3,7 @@
 #include "sync/sql/connection.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/accountrepository.h"
+#include "sync/store/database.h"
 #include "sync/store/mutations/coalescing.h"
 #include "sync/testhooks/failpoint.h"
 
@@ -18,31 +19,32 @@ constexpr int maxRevisionsInDetails = 100;
 
 } // namespace
 
-Result<std::unique_ptr<StoreContext>> StoreContext::open(const QString &databasePath, AccountId account,
-                                                         Clock &clock, Random &random)
+Result<std::unique_ptr<StoreContext>> StoreContext::open(const QString &databasePath, const Schema &schema,
+                                                         AccountId account, Clock &clock, Random &random)
 {
-    TRY_ASSIGN(auto connection, Connection::open(databasePath));
+    TRY_ASSIGN(auto connection, openDatabase(databasePath, schema));
     TRY_ASSIGN(auto owner, AccountRepository(*connection).byId(account));
     return std::unique_ptr<StoreContext>(
-        new StoreContext(std::move(connection), std::move(owner), clock, random));
+        new StoreContext(std::move(connection), schema, std::move(owner), clock, random));
 }
 
-StoreContext::StoreContext(std::unique_ptr<Connection> sqlConnection, Account owner, Clock &clock_,
-                           Random &random_)
+StoreContext::StoreContext(std::unique_ptr<Connection> sqlConnection, Schema collections, Account owner,
+                           Clock &clock_, Random &random_)
     : connection(std::move(sqlConnection)),
+      schema(std::move(collections)),
       account(std::move(owner)),
       clock(clock_),
       random(random_),
-      entries(*connection, account.id),
-      queue(*connection, account.id),
+      records(*connection, schema, account.id),
+      queue(*connection, schema, account.id),
       attempts(*connection, account.id),
-      revisions(*connection, account.id)
+      revisions(*connection, schema, account.id)
 {
 }
 
 StoreContext::~StoreContext() = default;
 
-Result<void> StoreContext::updateSyncStatus(Transaction &transaction, const ClientEntryId &id,
+Result<void> StoreContext::updateSyncStatus(Transaction &transaction, const RecordId &id,
                                             RevisionReason reason)
 {
     TRY(queue.promoteHead(transaction, id));
@@ -50,46 +52,46 @@ Result<void> StoreContext::updateSyncStatus(Transaction &transaction, const Clie
     if (head)
         return updateSyncStatus(transaction, *head);
     failpoint(Failpoint::OperationsMoved);
-    TRY_ASSIGN(const auto entry, entries.find(id));
-    return entry ? applyServerState(transaction, *entry, reason) : Result<void>();
+    TRY_ASSIGN(const auto record, records.find(id));
+    return record ? applyServerState(transaction, *record, reason) : Result<void>();
 }
 
 Result<void> StoreContext::updateSyncStatus(Transaction &transaction, const Operation &head)
 {
     failpoint(Failpoint::OperationsMoved);
     TRY_ASSIGN(const auto backoffAttempts, head.state == OperationState::RetryWaiting
-                                               ? attempts.backoffAttemptCount(head.id)
+                                               ? attempts.backoffAttemptCount(head)
                                                : Result<qint64>(0));
-    return entries.setStatus(transaction, head.entryId, syncStatusOf(head, backoffAttempts));
+    return records.setStatus(transaction, head.recordId, syncStatusOf(head, backoffAttempts));
 }
 
-Result<void> StoreContext::applyServerState(Transaction &transaction, const Entry &entry,
+Result<void> StoreContext::applyServerState(Transaction &transaction, const Record &record,
                                             RevisionReason reason)
 {
-    const bool existsRemotely = entry.server && !entry.server->deleted;
-    TRY(updateLocalState(transaction, entry,
-                         existsRemotely ? std::optional(entry.server->fields) : std::nullopt, reason));
-    return existsRemotely ? entries.setStatus(transaction, entry.id, deriveSyncStatus({}, false))
-                          : entries.remove(transaction, entry.id);
+    const bool existsRemotely = record.server && !record.server->deleted;
+    TRY(updateLocalState(transaction, record,
+                         existsRemotely ? std::optional(record.server->fields) : std::nullopt, reason));
+    return existsRemotely ? records.setStatus(transaction, record.id, deriveSyncStatus({}, false))
+                          : records.remove(transaction, record.id);
 }
 
 Result<void> StoreContext::revertLocalState(Transaction &transaction, const Operation &canceled,
-                                            const Entry &entry, RevisionReason reason)
+                                            const Record &record, RevisionReason reason)
 {
-    TRY_ASSIGN(const auto operations, queue.operationsOf(entry.id));
-    return updateLocalState(transaction, entry, stateWithout(canceled, entry.server, tombstoneOf(operations)),
-                            reason);
+    TRY_ASSIGN(const auto operations, queue.operationsOf(record.id));
+    return updateLocalState(transaction, record,
+                            stateWithout(canceled, record.server, tombstoneOf(operations)), reason);
 }
 
-Result<void> StoreContext::updateLocalState(Transaction &transaction, const Entry &entry,
-                                            const std::optional<EntryFields> &fields, RevisionReason reason)
+Result<void> StoreContext::updateLocalState(Transaction &transaction, const Record &record,
+                                            const std::optional<Fields> &fields, RevisionReason reason)
 {
-    if (!entry.deleted && fields != entry.fields)
-        TRY(revisions.append(transaction, entry, reason, clock.now()));
-    return entries.updateLocalState(transaction, entry.id, fields.value_or(entry.fields), !fields);
+    if (!record.deleted && fields != record.fields)
+        TRY(revisions.append(transaction, record, reason, clock.now()));
+    return records.updateLocalState(transaction, record.id, fields.value_or(record.fields), !fields);
 }
 
-Result<void> StoreContext::replaceOperations(Transaction &transaction, const ClientEntryId &id,
+Result<void> StoreContext::replaceOperations(Transaction &transaction, const RecordId &id,
                                              const Operation *successor)
 {
     const OperationId successorId = successor == nullptr ? OperationId() : successor->id;
@@ -98,20 +100,20 @@ Result<void> StoreContext::replaceOperations(Transaction &transaction, const Cli
     return successor == nullptr ? Result<void>() : queue.append(transaction, *successor);
 }
 
-Result<EntryDetails> StoreContext::details(const ClientEntryId &id) const
+Result<RecordDetails> StoreContext::details(const RecordId &id) const
 {
     TRY_ASSIGN(const auto snapshot, ReadTransaction::begin(*connection));
-    TRY_ASSIGN(const auto entry, entries.find(id));
-    if (!entry)
-        return Error{ErrorKind::NotFound, QStringLiteral("the entry no longer exists")};
+    TRY_ASSIGN(const auto record, records.find(id));
+    if (!record)
+        return Error{ErrorKind::NotFound, QStringLiteral("the record no longer exists")};
     TRY_ASSIGN(const auto operations, queue.operationsOf(id));
-    EntryDetails details{*entry, {}};
+    RecordDetails details{*record, {}};
     for (const Operation &operation : operations) {
-        TRY_ASSIGN(const auto operationAttempts, attempts.attemptsOf(operation.id));
+        TRY_ASSIGN(const auto operationAttempts, attempts.attemptsOf(operation));
         details.operations.append({operation, operationAttempts});
     }
-    TRY_ASSIGN(const auto entryRevisions, revisions.revisionsOf(id, maxRevisionsInDetails));
-    details.revisions = entryRevisions;
+    TRY_ASSIGN(const auto recordRevisions, revisions.revisionsOf(id, maxRevisionsInDetails));
+    details.revisions = recordRevisions;
     return details;
 }
 

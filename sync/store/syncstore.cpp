@@ -11,7 +11,6 @@
 #include "sync/store/mutations/reconciler.h"
 #include "sync/store/storecontext.h"
 #include "sync/testhooks/failpoint.h"
-#include "sync/testhooks/mutant.h"
 
 #include <QScopedValueRollback>
 
@@ -46,7 +45,7 @@ struct SyncStore::Private
     /// Writes the outcome of an attempt. Inside inTransaction(), nothing is committed yet, so the failpoint
     /// is skipped.
     template<typename Work>
-    Result<ChangedEntries> writeOutcome(const Work &work)
+    Result<ChangedRecords> writeOutcome(const Work &work)
     {
         const bool ownsTransaction = !activeTransaction;
         auto changed = write(work);
@@ -55,14 +54,14 @@ struct SyncStore::Private
         return changed;
     }
 
-    Result<ChangedEntries> finishAttempt(const Lease &lease, const AttemptOutcome &outcome,
+    Result<ChangedRecords> finishAttempt(const Lease &lease, const AttemptOutcome &outcome,
                                          OperationState state, Milliseconds delay = {});
-    Result<ChangedEntries> finishCanceled(Transaction &transaction, const Operation &operation,
+    Result<ChangedRecords> finishCanceled(Transaction &transaction, const Operation &operation,
                                           const AttemptOutcome &outcome);
-    Result<ChangedEntries> handleConflict(Transaction &transaction, const Lease &lease,
+    Result<ChangedRecords> handleConflict(Transaction &transaction, const Lease &lease,
                                           const AttemptOutcome &outcome,
                                           const std::optional<ServerState> &server);
-    Result<ChangedEntries> unblockDeletion(Transaction &transaction, const ClientEntryId &id);
+    Result<ChangedRecords> unblockDeletion(Transaction &transaction, const RecordId &id);
 
     Result<LeaseResult> lease(int limit, AttemptTrigger trigger, OperationLeases::Selection selection);
 
@@ -73,11 +72,11 @@ struct SyncStore::Private
     ChangeApplier changeApplier;
 };
 
-Result<std::unique_ptr<SyncStore>> SyncStore::open(const QString &databasePath, AccountId account,
-                                                   const QString &leaseOwner, Clock &clock, Random &random,
-                                                   DeadOwnerCheck isOwnerDead)
+Result<std::unique_ptr<SyncStore>> SyncStore::open(const QString &databasePath, const Schema &schema,
+                                                   AccountId account, const QString &leaseOwner, Clock &clock,
+                                                   Random &random, DeadOwnerCheck isOwnerDead)
 {
-    TRY_ASSIGN(auto context, StoreContext::open(databasePath, account, clock, random));
+    TRY_ASSIGN(auto context, StoreContext::open(databasePath, schema, account, clock, random));
     TRY_ASSIGN(const auto installId, AccountRepository(*context->connection).installId());
     return std::unique_ptr<SyncStore>(new SyncStore(std::make_unique<Private>(
         std::move(context), installId + QLatin1Char('/') + leaseOwner, std::move(isOwnerDead))));
@@ -88,6 +87,8 @@ SyncStore::SyncStore(std::unique_ptr<Private> data) : d(std::move(data)) {}
 SyncStore::~SyncStore() = default;
 
 const Account &SyncStore::account() const { return d->context->account; }
+
+const Schema &SyncStore::schema() const { return d->context->schema; }
 
 Result<LeaseResult> SyncStore::lease(int limit, AttemptTrigger trigger)
 {
@@ -110,7 +111,7 @@ Result<LeaseResult> SyncStore::Private::lease(int limit, AttemptTrigger trigger,
     return leased;
 }
 
-Result<ChangedEntries> SyncStore::inTransaction(const std::function<Result<ChangedEntries>()> &work)
+Result<ChangedRecords> SyncStore::inTransaction(const std::function<Result<ChangedRecords>()> &work)
 {
     return d->writeOutcome([&](Transaction &transaction) {
         const QScopedValueRollback<Transaction *> guard(d->activeTransaction, &transaction);
@@ -121,105 +122,102 @@ Result<ChangedEntries> SyncStore::inTransaction(const std::function<Result<Chang
 // --- Attempt outcomes ------------------------------------------------------------------------------------
 
 /// An acknowledgment is valid even if the lease has been lost.
-Result<ChangedEntries> SyncStore::recordAcknowledged(const QList<Acknowledgment> &acknowledgments)
+Result<ChangedRecords> SyncStore::recordAcknowledged(const QList<Acknowledgment> &acknowledgments)
 {
-    ChangedEntries changed;
-    for (const auto &[lease, outcome, server] : acknowledgments) {
-        if (isMutant(Mutant::ReconcileInTwoTransactions))
-            (void)d->finishAttempt(lease, outcome, OperationState::Done);
-        changed.append(lease.operation.entryId);
-    }
-    return d->writeOutcome([&](Transaction &transaction) -> Result<ChangedEntries> {
+    ChangedRecords changed;
+    for (const auto &[lease, outcome, server] : acknowledgments)
+        changed.append(lease.operation.recordId);
+    return d->writeOutcome([&](Transaction &transaction) -> Result<ChangedRecords> {
         TRY(Reconciler(*d->context).acknowledge(transaction, acknowledgments));
         return changed;
     });
 }
 
-Result<ChangedEntries> SyncStore::recordRetry(const Lease &lease, const AttemptOutcome &outcome,
+Result<ChangedRecords> SyncStore::recordRetry(const Lease &lease, const AttemptOutcome &outcome,
                                               Milliseconds delay)
 {
     return d->finishAttempt(lease, outcome, OperationState::RetryWaiting, delay);
 }
 
-Result<ChangedEntries> SyncStore::recordImmediateRetry(const Lease &lease, const AttemptOutcome &outcome)
+Result<ChangedRecords> SyncStore::recordImmediateRetry(const Lease &lease, const AttemptOutcome &outcome)
 {
     AttemptOutcome withoutBackoff = outcome;
     withoutBackoff.countsTowardBackoff = false;
     return d->finishAttempt(lease, withoutBackoff, OperationState::Pending);
 }
 
-Result<ChangedEntries> SyncStore::recordRejected(const Lease &lease, const AttemptOutcome &outcome)
+Result<ChangedRecords> SyncStore::recordRejected(const Lease &lease, const AttemptOutcome &outcome)
 {
     return d->finishAttempt(lease, outcome, OperationState::PermanentFailed);
 }
 
-Result<ChangedEntries> SyncStore::recordConflict(const Lease &lease, const AttemptOutcome &outcome,
+Result<ChangedRecords> SyncStore::recordConflict(const Lease &lease, const AttemptOutcome &outcome,
                                                  const std::optional<ServerState> &server)
 {
     return d->writeOutcome(
         [&](Transaction &transaction) { return d->handleConflict(transaction, lease, outcome, server); });
 }
 
-Result<ChangedEntries> SyncStore::Private::finishAttempt(const Lease &lease, const AttemptOutcome &outcome,
+Result<ChangedRecords> SyncStore::Private::finishAttempt(const Lease &lease, const AttemptOutcome &outcome,
                                                          OperationState state, Milliseconds delay)
 {
-    return writeOutcome([&](Transaction &transaction) -> Result<ChangedEntries> {
+    return writeOutcome([&](Transaction &transaction) -> Result<ChangedRecords> {
         TRY_ASSIGN(const auto operation, leases.leasedOperation(lease));
         if (!operation)
-            return ChangedEntries();
+            return ChangedRecords();
         if (state == OperationState::PermanentFailed && operation->cancelRequested)
             return finishCanceled(transaction, *operation, outcome);
         TRY(leases.finishAttempt(transaction, *operation, outcome, state, delay));
         if (state == OperationState::PermanentFailed)
-            return unblockDeletion(transaction, lease.operation.entryId);
+            return unblockDeletion(transaction, lease.operation.recordId);
         const bool isBlocked = outcome.result == AttemptResult::Unexpected &&
                                operation->lastErrorCode == clientcode::unexpectedReply;
-        if (isBlocked)
-            TRY(FailedOperations(*context).cancelIfHasSuccessor(transaction, lease.operation.entryId));
-        return ChangedEntries{lease.operation.entryId};
+        if (isBlocked || outcome.errorCode == clientcode::serverTooOld)
+            TRY(FailedOperations(*context).cancelIfHasSuccessor(transaction, lease.operation.recordId));
+        return ChangedRecords{lease.operation.recordId};
     });
 }
 
 /// Finishes a canceled operation that the server did not execute. If an earlier attempt may still have
 /// arrived, the cancellation is requested again.
-Result<ChangedEntries> SyncStore::Private::finishCanceled(Transaction &transaction,
+Result<ChangedRecords> SyncStore::Private::finishCanceled(Transaction &transaction,
                                                           const Operation &operation,
                                                           const AttemptOutcome &outcome)
 {
     TRY(leases.finishAttempt(transaction, operation, outcome, OperationState::PermanentFailed));
-    TRY(FailedOperations(*context).replaceCanceled(transaction, operation.entryId));
-    return ChangedEntries{operation.entryId};
+    TRY(FailedOperations(*context).replaceCanceled(transaction, operation.recordId));
+    return ChangedRecords{operation.recordId};
 }
 
-Result<ChangedEntries> SyncStore::Private::handleConflict(Transaction &transaction, const Lease &lease,
+Result<ChangedRecords> SyncStore::Private::handleConflict(Transaction &transaction, const Lease &lease,
                                                           const AttemptOutcome &outcome,
                                                           const std::optional<ServerState> &server)
 {
     TRY_ASSIGN(const auto operation, leases.leasedOperation(lease));
     if (!operation)
-        return ChangedEntries();
+        return ChangedRecords();
     if (operation->cancelRequested)
         return finishCanceled(transaction, *operation, outcome);
-    TRY(context->attempts.finish(transaction, lease.operation.id, lease.attemptNumber, outcome,
+    TRY(context->attempts.finish(transaction, lease.operation, lease.attemptNumber, outcome,
                                  context->clock.now()));
     TRY(Reconciler(*context).handleConflict(transaction, *operation, outcome, server));
-    return unblockDeletion(transaction, lease.operation.entryId);
+    return unblockDeletion(transaction, lease.operation.recordId);
 }
 
-Result<ChangedEntries> SyncStore::Private::unblockDeletion(Transaction &transaction, const ClientEntryId &id)
+Result<ChangedRecords> SyncStore::Private::unblockDeletion(Transaction &transaction, const RecordId &id)
 {
     TRY(FailedOperations(*context).unblockDeletion(transaction, id));
-    return ChangedEntries{id};
+    return ChangedRecords{id};
 }
 
 // --- Backoff and status ----------------------------------------------------------------------------------
 
-Result<ChangedEntries> SyncStore::clearBackoff()
+Result<ChangedRecords> SyncStore::clearBackoff()
 {
     TRY(d->write([this](Transaction &transaction) {
         return AccountRepository(*d->context->connection).setBackoffState(transaction, account().id, {});
     }));
-    ChangedEntries changed;
+    ChangedRecords changed;
     for (;;) {
         TRY_ASSIGN(const auto batch, d->write([this](Transaction &transaction) {
             return d->leases.expireBackoffs(transaction, backoffsPerTransaction);
@@ -231,7 +229,7 @@ Result<ChangedEntries> SyncStore::clearBackoff()
 }
 
 /// Uses a short busy timeout so as not to delay shutdown. Leases that cannot be released expire later.
-Result<ChangedEntries> SyncStore::releaseLeases()
+Result<ChangedRecords> SyncStore::releaseLeases()
 {
     Connection &connection = *d->context->connection;
     const Milliseconds timeout = connection.busyTimeout();
@@ -259,9 +257,9 @@ Result<BackoffState> SyncStore::backoffState() const
     return AccountRepository(*d->context->connection).backoffState(account().id);
 }
 
-Result<int> SyncStore::backoffAttemptCount(const OperationId &id) const
+Result<int> SyncStore::backoffAttemptCount(const Operation &operation) const
 {
-    TRY_ASSIGN(const auto count, d->context->attempts.backoffAttemptCount(id));
+    TRY_ASSIGN(const auto count, d->context->attempts.backoffAttemptCount(operation));
     return static_cast<int>(count);
 }
 
@@ -276,13 +274,9 @@ Result<QueueSummary> SyncStore::summary() const
 
 Result<PullCheckpoint> SyncStore::pullCheckpoint() const { return d->changeApplier.checkpoint(); }
 
-Result<PullResult> SyncStore::applyChanges(const PullCheckpoint &checkpoint, const QList<RemoteEntry> &page,
+Result<PullResult> SyncStore::applyChanges(const PullCheckpoint &checkpoint, const QList<RemoteRecord> &page,
                                            const QString &cursor, bool isLast)
 {
-    if (isMutant(Mutant::CursorBeforePage))
-        (void)d->write([&](Transaction &transaction) {
-            return d->changeApplier.advanceCursor(transaction, checkpoint, cursor);
-        });
     auto result = d->write([&](Transaction &transaction) {
         return d->changeApplier.apply(transaction, checkpoint, page, cursor, isLast);
     });

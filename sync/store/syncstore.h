@@ -27,12 +27,13 @@ public:
     /// Opens the database at \p databasePath. \p leaseOwner must be unique among all running workers.
     ///
     /// Without \p isOwnerDead, the leases of other owners are reclaimed only after they expire.
-    static Result<std::unique_ptr<SyncStore>> open(const QString &databasePath, AccountId account,
-                                                   const QString &leaseOwner, Clock &clock, Random &random,
-                                                   DeadOwnerCheck isOwnerDead = {});
+    static Result<std::unique_ptr<SyncStore>> open(const QString &databasePath, const Schema &schema,
+                                                   AccountId account, const QString &leaseOwner, Clock &clock,
+                                                   Random &random, DeadOwnerCheck isOwnerDead = {});
     ~SyncStore();
 
     const Account &account() const;
+    const Schema &schema() const;
 
     /// Leases up to \p limit operations in the order of OperationQueue::ready() and records one attempt for
     /// each.
@@ -46,40 +47,41 @@ public:
 
     /// Runs \p work in one transaction. All outcomes that it records and all leases that it acquires are
     /// committed atomically.
-    Result<ChangedEntries> inTransaction(const std::function<Result<ChangedEntries>()> &work);
+    Result<ChangedRecords> inTransaction(const std::function<Result<ChangedRecords>()> &work);
 
     /// Marks the operations as done and stores the server state if it is newer.
     ///
-    /// The entry's next operation gets its base version. If there is none, the entry becomes synced. The
+    /// The record's next operation gets its base version. If there is none, the record becomes synced. The
     /// function is idempotent.
-    Result<ChangedEntries> recordAcknowledged(const QList<Acknowledgment> &acknowledgments);
+    Result<ChangedRecords> recordAcknowledged(const QList<Acknowledgment> &acknowledgments);
     /// Schedules a retry after \p delay.
     ///
-    /// After a repeated unexpected response, an operation with a successor is canceled instead.
-    Result<ChangedEntries> recordRetry(const Lease &lease, const AttemptOutcome &outcome, Milliseconds delay);
+    /// After a repeated unexpected response or clientcode::serverTooOld, an operation with a successor is
+    /// canceled instead, because it could block the successor indefinitely.
+    Result<ChangedRecords> recordRetry(const Lease &lease, const AttemptOutcome &outcome, Milliseconds delay);
     /// Makes the operation pending again without increasing its backoff. Use this if the operation did not
     /// cause the failure: the server was unreachable, the token expired, or the request was aborted.
-    Result<ChangedEntries> recordImmediateRetry(const Lease &lease, const AttemptOutcome &outcome);
+    Result<ChangedRecords> recordImmediateRetry(const Lease &lease, const AttemptOutcome &outcome);
     /// Marks the operation as permanently failed. A deletion that is queued behind it supersedes it.
     ///
-    /// A canceled operation is instead discarded, or superseded by the entry's later changes.
-    Result<ChangedEntries> recordRejected(const Lease &lease, const AttemptOutcome &outcome);
+    /// A canceled operation is instead discarded, or superseded by the record's later changes.
+    Result<ChangedRecords> recordRejected(const Lease &lease, const AttemptOutcome &outcome);
     /// Stores \p server if it is newer and attempts a three-way merge. If the merge fails, the operation
-    /// stays in conflict. \p server is empty if the entry does not exist on the server.
-    Result<ChangedEntries> recordConflict(const Lease &lease, const AttemptOutcome &outcome,
+    /// stays in conflict. \p server is empty if the record does not exist on the server.
+    Result<ChangedRecords> recordConflict(const Lease &lease, const AttemptOutcome &outcome,
                                           const std::optional<ServerState> &server);
 
     /// Clears the account's backoff and makes all retries due, for Sync Now. Uses several short transactions.
-    Result<ChangedEntries> clearBackoff();
+    Result<ChangedRecords> clearBackoff();
     /// Releases this owner's leases at shutdown. The operations become pending, and their attempts are
     /// recorded as aborted.
-    Result<ChangedEntries> releaseLeases();
+    Result<ChangedRecords> releaseLeases();
     /// Stores \p state. Returns false if another process has changed the stored state from \p expected.
     Result<bool> setBackoffState(const BackoffState &expected, const BackoffState &state);
     Result<BackoffState> backoffState() const;
 
     /// Returns the number of attempts that count toward the operation's backoff.
-    Result<int> backoffAttemptCount(const OperationId &id) const;
+    Result<int> backoffAttemptCount(const Operation &operation) const;
     /// Returns when the next operation becomes ready, or an empty value if there is nothing to send.
     ///
     /// If another process holds a lease, the result is no later than the expiry of that lease or the next
@@ -89,8 +91,9 @@ public:
 
     Result<PullCheckpoint> pullCheckpoint() const;
     /// Applies a \p page that was requested at \p checkpoint and advances to \p cursor. Unsynced local
-    /// changes are kept. \p isLast is true if the server has no further changes.
-    Result<PullResult> applyChanges(const PullCheckpoint &checkpoint, const QList<RemoteEntry> &page,
+    /// changes are kept, and invalid changes are set aside. \p isLast is true if the server has no further
+    /// changes.
+    Result<PullResult> applyChanges(const PullCheckpoint &checkpoint, const QList<RemoteRecord> &page,
                                     const QString &cursor, bool isLast);
     /// Resets the cursor and starts a new server epoch. Call this if the server rejects the
     /// checkpoint's cursor because its database was restored.

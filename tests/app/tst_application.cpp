@@ -1,7 +1,8 @@
 #include "app/application.h"
 
-#include "sync/sql/connection.h"
+#include "models/store/daybookschema.h"
 #include "sync/sql/transaction.h"
+#include "sync/store/database.h"
 #include "sync/store/integrity/integritycheck.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/app/windowdriver.h"
@@ -123,8 +124,9 @@ void TestApplication::init()
 void TestApplication::cleanup()
 {
     m_application.reset();
-    const auto store = Connection::open(m_folder->filePath(QStringLiteral("data/daybook.sqlite")));
-    QVERIFY(store && checkIntegrity(**store).value().isClean());
+    const auto store =
+        openDatabase(m_folder->filePath(QStringLiteral("data/daybook.sqlite")), daybookSchema());
+    QVERIFY(store && checkIntegrity(**store, daybookSchema()).value().isClean());
 }
 
 void TestApplication::signOutAbortsRequestAndClearsWindow()
@@ -148,7 +150,7 @@ void TestApplication::signOutAbortsRequestAndClearsWindow()
     for (const QString &text : {QStringLiteral("private"), QStringLiteral("4711"), account})
         QVERIFY2(!screenText.contains(text), qPrintable(screenText));
     QVERIFY(!driver().action("undoAction").isEnabled());
-    const auto connection = Connection::open(paths().databasePath());
+    const auto connection = openDatabase(paths().databasePath(), daybookSchema());
     QVERIFY(connection.has_value());
     WAIT_COMPARE(countAbortedAttempts(**connection), 1);
     m_server->resume();
@@ -194,9 +196,9 @@ void TestApplication::movesLocalEntriesInBackground()
     signIn(QStringLiteral("ana"));
     auto *messageBox = window().findChild<QMessageBox *>();
     QVERIFY(messageBox && messageBox->text().contains(QLocale().toString(count)));
-    const auto entries = [this] { return store().countRange({}, {}, 2 * count).value().count; };
+    const auto entries = [this] { return store().entryIds().value().size(); };
     {
-        const auto otherConnection = Connection::open(paths().databasePath());
+        const auto otherConnection = openDatabase(paths().databasePath(), daybookSchema());
         const auto writeLock = Transaction::begin(**otherConnection);
         driver().clickMessageBoxButton(QMessageBox::AcceptRole); // Must not block on the write lock.
         QCOMPARE(entries(), 0);
@@ -271,7 +273,7 @@ void TestApplication::showsSignOutErrorInDialog()
     QVERIFY(dialog);
     auto *submit = childNamed<QPushButton>(*dialog, "signOutButton");
     {
-        const auto otherConnection = Connection::open(paths().databasePath());
+        const auto otherConnection = openDatabase(paths().databasePath(), daybookSchema());
         const auto writeLock = Transaction::begin(**otherConnection);
         submit->click();
         QCOMPARE(dialog->findChild<InlineMessage *>()->text(), errorText({ErrorKind::StoreBusy, {}}));
@@ -368,7 +370,7 @@ void TestApplication::importsInBackground()
     WAIT_VERIFY(!dialog->isImporting());
     QVERIFY(summary->text() != preview && summary->text().contains(QLocale().toString(count)));
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary()->unfinished(), 0, syncTimeoutMs);
-    const auto importedEntries = store().entriesAfter({}, {}, count);
+    const auto importedEntries = store().entries({}, {}, count);
     for (const Entry &entry : *importedEntries) {
         const auto details = store().details(entry.id);
         for (const OperationDetails &operation : details->operations)
@@ -415,7 +417,7 @@ void TestApplication::copyAndPastePreservesFields()
         add(text);
     auto *table = window().findChild<EntryTableView *>();
     WAIT_COMPARE(table->model()->rowCount(), 3);
-    const auto before = store().entriesAfter({}, {}, 10);
+    const auto before = store().entries({}, {}, 10);
     window().activateWindow();
     QVERIFY(QTest::qWaitForWindowActive(&window()));
     table->setFocus();
@@ -431,7 +433,7 @@ void TestApplication::copyAndPastePreservesFields()
     QVERIFY(notes().isEmpty());
     import->click();
     WAIT_COMPARE(notes().size(), 3);
-    const auto after = store().entriesAfter({}, {}, 10);
+    const auto after = store().entries({}, {}, 10);
     for (const Entry &entry : *before)
         QVERIFY2(std::any_of(after->begin(), after->end(),
                              [&entry](const Entry &other) { return other.fields == entry.fields; }),

@@ -1,7 +1,8 @@
 #include "app/application.h"
 
+#include "models/store/daybookschema.h"
 #include "sync/client/network/networktransport.h"
-#include "sync/sql/connection.h"
+#include "sync/store/database.h"
 #include "sync/store/integrity/integritycheck.h"
 #include "tests/app/windowdriver.h"
 #include "tests/support/installation.h"
@@ -159,8 +160,8 @@ void TestCertificates::windowPromptsOncePerCertificate()
     QTRY_COMPARE_WITH_TIMEOUT(unsyncedCount(), 0, 30'000);
     WAIT_VERIFY(!driver.showsText(untrustedStatus));
     QVERIFY(!driver.action("certificateAction").isVisible());
-    const auto store = Connection::open(folder.databasePath());
-    QVERIFY(store && checkIntegrity(**store).value().isClean());
+    const auto store = openDatabase(folder.databasePath(), daybookSchema());
+    QVERIFY(store && checkIntegrity(**store, daybookSchema()).value().isClean());
 }
 
 void TestCertificates::cliRequiresMatchingFingerprint()

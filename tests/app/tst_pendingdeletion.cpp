@@ -41,7 +41,7 @@ private Q_SLOTS:
         QVERIFY(application.start());
         const EntryStore &store = application.sessions().session()->store();
         QCOMPARE(store.queueSummary().value().queued(), 1);
-        QCOMPARE(store.entryCounts().value().notSynced, 1);
+        QCOMPARE(store.recordCounts().value().notSynced, 1);
 
         const MainWindow &window = application.window();
         window.findChild<FilterBar *>()->setSyncFilter(EntryFilter::Sync::NotSynced);
@@ -64,7 +64,7 @@ private Q_SLOTS:
 
         WAIT_COMPARE(table->model()->rowCount(), 0);
         QCOMPARE(store.queueSummary().value().unfinished(), 0);
-        QCOMPARE(store.entriesAfter({}, {}, 10).value().size(), 1);
+        QCOMPARE(store.entries({}, {}, 10).value().size(), 1);
     }
 };
 

@@ -1,6 +1,7 @@
 #include "app/application.h"
 
-#include "sync/sql/connection.h"
+#include "models/store/daybookschema.h"
+#include "sync/store/database.h"
 #include "sync/store/integrity/integritycheck.h"
 #include "tests/app/windowdriver.h"
 #include "tests/support/serverprocess.h"
@@ -38,18 +39,18 @@ public:
         driver().signIn(server, QStringLiteral("ana"), password);
     }
 
-    ClientEntryId add(qint64 value)
+    RecordId add(qint64 value)
     {
         driver().addEntry(QString::number(value), QStringLiteral("Weight"));
-        return store().entriesAfter({}, {}, 1)->first().id;
+        return store().entries({}, {}, 1)->first().id;
     }
 
-    void edit(const ClientEntryId &id, qint64 value, const QString &note = {})
+    void edit(const RecordId &id, qint64 value, const QString &note = {})
     {
         driver().editEntry(id, QString::number(value), note);
     }
 
-    void remove(const ClientEntryId &id)
+    void remove(const RecordId &id)
     {
         driver().selectEntry(id);
         driver().deleteSelectedEntries();
@@ -63,7 +64,7 @@ public:
 
     /// Returns the value and note, such as `72 note`, followed by `conflict` if there is one. Returns an
     /// empty string if the entry does not exist.
-    QString describe(const ClientEntryId &id)
+    QString describe(const RecordId &id)
     {
         const auto entry = store().entry(id);
         if (!entry || entry->deleted)
@@ -93,7 +94,7 @@ public:
         auto &table = *window().findChild<EntryTableView *>();
         if (!QTest::qWaitFor([&] { return table.model()->rowCount() == 1; }, longTimeoutMs))
             return nullptr;
-        table.selectRowAt(0, {});
+        table.selectRowInPlace(0);
         if (!QTest::qWaitFor([this] { return driver().action("resolveConflictAction").isEnabled(); },
                              testTimeoutMs))
             return nullptr;
@@ -106,8 +107,8 @@ public:
     EntryStore &store() { return m_application.sessions().session()->store(); }
     bool passesIntegrityCheck() const
     {
-        const auto connection = Connection::open(m_path + QStringLiteral("/daybook.sqlite"));
-        return connection && checkIntegrity(**connection)->isClean();
+        const auto connection = openDatabase(m_path + QStringLiteral("/daybook.sqlite"), daybookSchema());
+        return connection && checkIntegrity(**connection, daybookSchema())->isClean();
     }
 
 private:
@@ -136,16 +137,16 @@ private Q_SLOTS:
     void removedAccountDoesNotBlockEditing();
 
 private:
-    using Action = std::function<void(Client &, const ClientEntryId &)>;
+    using Action = std::function<void(Client &, const RecordId &)>;
     /// Changes one entry on both clients. The change of the home client reaches the server first.
-    ClientEntryId createConflict(const Action &homeAction, const Action &workAction);
-    ClientEntryId createConflict()
+    RecordId createConflict(const Action &homeAction, const Action &workAction);
+    RecordId createConflict()
     {
         return createConflict(
-            [](Client &client, const ClientEntryId &id) { client.edit(id, 74, QStringLiteral("home")); },
-            [](Client &client, const ClientEntryId &id) { client.edit(id, 73); });
+            [](Client &client, const RecordId &id) { client.edit(id, 74, QStringLiteral("home")); },
+            [](Client &client, const RecordId &id) { client.edit(id, 73); });
     }
-    bool waitForConvergence(const ClientEntryId &id, const QString &text)
+    bool waitForConvergence(const RecordId &id, const QString &text)
     {
         return QTest::qWaitFor(
             [&] {
@@ -189,9 +190,9 @@ void TestTwoClients::cleanup()
     m_work.reset();
 }
 
-ClientEntryId TestTwoClients::createConflict(const Action &homeAction, const Action &workAction)
+RecordId TestTwoClients::createConflict(const Action &homeAction, const Action &workAction)
 {
-    const ClientEntryId id = m_home->add(72);
+    const RecordId id = m_home->add(72);
     if (!waitForConvergence(id, QStringLiteral("72 ")))
         qFatal("The entry did not reach the second client.");
     m_work->workOffline(true);
@@ -200,7 +201,7 @@ ClientEntryId TestTwoClients::createConflict(const Action &homeAction, const Act
     if (!QTest::qWaitFor([this] { return m_home->isSynced(); }, longTimeoutMs))
         qFatal("The first change did not reach the server.");
     m_work->workOffline(false);
-    if (!QTest::qWaitFor([&] { return m_work->store().entryCounts()->conflicts == 1; }, longTimeoutMs))
+    if (!QTest::qWaitFor([&] { return m_work->store().recordCounts()->conflicts == 1; }, longTimeoutMs))
         qFatal("No conflict was detected.");
     return id;
 }
@@ -220,15 +221,15 @@ void TestTwoClients::conflictResolutionReachesBothClients()
     QFETCH(QString, choice);
     QFETCH(QString, entry);
     QFETCH(int, entries);
-    const ClientEntryId id = createConflict();
+    const RecordId id = createConflict();
     const QPointer<ConflictDialog> dialog = m_work->openConflictDialog();
     QVERIFY(dialog);
     WindowDriver::click(*dialog, qPrintable(choice));
     WindowDriver::click(*dialog, "saveButton");
     WAIT_VERIFY(!dialog);
     QVERIFY(waitForConvergence(id, entry));
-    QTRY_COMPARE_WITH_TIMEOUT(m_home->store().entriesAfter({}, {}, 10)->size(), entries, longTimeoutMs);
-    QCOMPARE(m_work->store().entriesAfter({}, {}, 10)->size(), entries);
+    QTRY_COMPARE_WITH_TIMEOUT(m_home->store().entries({}, {}, 10)->size(), entries, longTimeoutMs);
+    QCOMPARE(m_work->store().entries({}, {}, 10)->size(), entries);
 }
 
 void TestTwoClients::deletionConflictResolutionReachesBothClients_data()
@@ -249,12 +250,11 @@ void TestTwoClients::deletionConflictResolutionReachesBothClients()
     QFETCH(bool, isDeletedAtHome);
     QFETCH(QString, choice);
     QFETCH(QString, entry);
-    const Action remove = [](Client &client, const ClientEntryId &id) { client.remove(id); };
+    const Action remove = [](Client &client, const RecordId &id) { client.remove(id); };
     const auto edit = [](qint64 value) {
-        return [value](Client &client, const ClientEntryId &id) { client.edit(id, value); };
+        return [value](Client &client, const RecordId &id) { client.edit(id, value); };
     };
-    const ClientEntryId id =
-        isDeletedAtHome ? createConflict(remove, edit(73)) : createConflict(edit(74), remove);
+    const RecordId id = isDeletedAtHome ? createConflict(remove, edit(73)) : createConflict(edit(74), remove);
     const QPointer<ConflictDialog> dialog = m_work->openConflictDialog();
     QVERIFY(dialog);
     WindowDriver::click(*dialog, qPrintable(choice));
@@ -265,7 +265,7 @@ void TestTwoClients::deletionConflictResolutionReachesBothClients()
 
 void TestTwoClients::conflictDialogShowsConcurrentChange()
 {
-    const ClientEntryId id = createConflict();
+    const RecordId id = createConflict();
     const QPointer<ConflictDialog> dialog = m_work->openConflictDialog();
     QVERIFY(dialog);
     WindowDriver::click(*dialog, "keepLocalButton");
@@ -280,7 +280,7 @@ void TestTwoClients::conflictDialogShowsConcurrentChange()
 
 void TestTwoClients::undoRestoresDeletedEntryOnBothClients()
 {
-    const ClientEntryId id = m_home->add(72);
+    const RecordId id = m_home->add(72);
     QVERIFY(waitForConvergence(id, QStringLiteral("72 ")));
     m_home->remove(id);
     QVERIFY(waitForConvergence(id, {}));
@@ -290,7 +290,7 @@ void TestTwoClients::undoRestoresDeletedEntryOnBothClients()
 
 void TestTwoClients::undoPreservesRemoteEdit()
 {
-    const ClientEntryId id = m_home->add(72);
+    const RecordId id = m_home->add(72);
     QVERIFY(waitForConvergence(id, QStringLiteral("72 ")));
     QTRY_VERIFY_WITH_TIMEOUT(m_work->offersCategory(QStringLiteral("Weight")), longTimeoutMs);
     m_home->edit(id, 73);
@@ -319,12 +319,12 @@ void TestTwoClients::removedAccountDoesNotBlockEditing()
     QCOMPARE(m_server->run({QStringLiteral("account"), QStringLiteral("remove"), QStringLiteral("--username"),
                             QStringLiteral("ana"), QStringLiteral("--yes")}),
              0);
-    const ClientEntryId id = m_home->add(73);
+    const RecordId id = m_home->add(73);
     QTRY_VERIFY_WITH_TIMEOUT(m_home->showsSessionExpired(), longTimeoutMs);
     QVERIFY(!QApplication::activeModalWidget());
     m_home->edit(id, 74);
     QCOMPARE(m_home->describe(id), QStringLiteral("74 "));
-    QCOMPARE(m_home->store().entriesAfter({}, {}, 10)->size(), 2);
+    QCOMPARE(m_home->store().entries({}, {}, 10)->size(), 2);
 }
 
 DAYBOOK_TEST(TestTwoClients)

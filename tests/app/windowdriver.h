@@ -87,15 +87,15 @@ public:
     }
 
     /// Waits until the table shows the stored state of the entry, then selects its row.
-    void selectEntry(const ClientEntryId &id) const
+    void selectEntry(const RecordId &id) const
     {
         int row = -1;
         WAIT_VERIFY((row = upToDateRow(id)) >= 0);
-        table().selectRowAt(row, {});
+        table().selectRowInPlace(row);
     }
 
     /// Waits for the entry, then changes it in the editor. The editor stays open if saving fails.
-    void editEntry(const ClientEntryId &id, const QString &value, const QString &note) const
+    void editEntry(const RecordId &id, const QString &value, const QString &note) const
     {
         WAIT_VERIFY(!window().findChild<EntryEditDialog *>());
         selectEntry(id);
@@ -208,7 +208,7 @@ private:
     }
 
     /// Returns the row of the entry, or -1 if the row is missing or lags behind the store.
-    int upToDateRow(const ClientEntryId &id) const
+    int upToDateRow(const RecordId &id) const
     {
         const auto stored = session().store().entry(id);
         const QAbstractItemModel &model = *table().model();

@@ -3,28 +3,30 @@ set(CMAKE_AUTOMOC ON)
 set(CMAKE_UNITY_BUILD OFF) # The benchmarks use the same file-local names.
 
 add_executable(daybook-bench
-  baselinewriters.cpp baselinewriters.h
   benchmarks.h
   capidatabase.cpp capidatabase.h
-  capistore.cpp capistore.h
   commands.cpp commands.h
   diskusagebenchmark.cpp
   durations.cpp durations.h
   httpload.cpp httpload.h
   idlebenchmark.cpp
+  importbenchmark.cpp
   latencybenchmark.cpp
   leasebenchmark.cpp
   main.cpp
   pullbenchmark.cpp
   pushbenchmark.cpp
+  reference.cpp reference.h
   report.cpp report.h
   responsivenessbenchmark.cpp
   samples.h
   savebenchmark.cpp
+  searchbenchmark.cpp
   serverbenchmark.cpp
   startupbenchmark.cpp
   storesetup.cpp storesetup.h
-  syncrunner.cpp syncrunner.h)
+  syncrunner.cpp syncrunner.h
+  testbed.cpp testbed.h)
 target_link_libraries(daybook-bench PRIVATE daybook_profile daybook_entrystore daybook_client daybook_programs daybook_server_core
   daybook_server_http daybook_server_process Qt6::Network SQLite::SQLite3)
 

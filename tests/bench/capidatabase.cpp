@@ -10,11 +10,10 @@ Result<std::unique_ptr<CApiDatabase>> CApiDatabase::open(const QString &path, co
                                                          std::initializer_list<const char *> statements)
 {
     std::unique_ptr<CApiDatabase> database(new CApiDatabase);
-    if (sqlite3_open_v2(QFile::encodeName(path).constData(), &database->m_database, SQLITE_OPEN_READWRITE,
-                        nullptr) != SQLITE_OK)
+    if (sqlite3_open_v2(QFile::encodeName(path).constData(), &database->m_database,
+                        SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE, nullptr) != SQLITE_OK)
         return database->lastError();
-    constexpr const char *pragmas =
-        "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA foreign_keys = ON";
+    constexpr const char *pragmas = "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL";
     for (const char *sql : {pragmas, setupSql})
         if (sqlite3_exec(database->m_database, sql, nullptr, nullptr, nullptr) != SQLITE_OK)
             return database->lastError();

@@ -19,12 +19,12 @@ struct Utf8
     QByteArray bytes;
 };
 
-/// Accesses an SQLite database through the C API, as a baseline for the benchmarks. Uses Daybook's pragmas
-/// and prepares each statement once.
+/// Accesses an SQLite database through the C API, in WAL mode and with `synchronous = FULL`. Prepares each
+/// statement once.
 class CApiDatabase
 {
 public:
-    /// Opens the existing file at \p path, executes \p setupSql and prepares \p statements. run() identifies
+    /// Creates the file at \p path, executes \p setupSql and prepares \p statements. run() identifies
     /// a statement by its index.
     static Result<std::unique_ptr<CApiDatabase>> open(const QString &path, const char *setupSql,
                                                       std::initializer_list<const char *> statements);

@@ -1,11 +1,12 @@
 #include "tests/bench/commands.h"
 
 #include "app/profile/profilepaths.h"
+#include "models/store/daybookschema.h"
 #include "models/store/entrystore.h"
 #include "sync/core/clock.h"
 #include "sync/core/random.h"
-#include "sync/sql/connection.h"
 #include "sync/store/accountrepository.h"
+#include "sync/store/database.h"
 #include "tests/bench/report.h"
 #include "tests/bench/samples.h"
 #include "tests/bench/storesetup.h"
@@ -20,7 +21,7 @@ constexpr int firstRowCount = 50;
 
 Result<QByteArray> runFill(const ProfilePaths &folder, qint64 count)
 {
-    TRY_ASSIGN(const auto connection, Connection::open(folder.databasePath()));
+    TRY_ASSIGN(const auto connection, openDatabase(folder.databasePath(), daybookSchema()));
     TRY_ASSIGN(const auto account, benchmarkAccount(*connection));
     TRY_ASSIGN(const auto filled, fillEntries(*connection, account.id, count));
     return toJsonLine(count, filled.total(), filled);
@@ -28,7 +29,7 @@ Result<QByteArray> runFill(const ProfilePaths &folder, qint64 count)
 
 Result<QByteArray> runSave(const ProfilePaths &folder, qint64 count)
 {
-    TRY_ASSIGN(auto connection, Connection::open(folder.databasePath()));
+    TRY_ASSIGN(auto connection, openDatabase(folder.databasePath(), daybookSchema()));
     TRY_ASSIGN(const auto account, benchmarkAccount(*connection));
     connection.reset();
     SystemClock clock;
@@ -49,13 +50,13 @@ Result<QByteArray> runFirstRows(const ProfilePaths &folder)
 {
     QElapsedTimer timer;
     timer.start();
-    TRY_ASSIGN(auto connection, Connection::open(folder.databasePath()));
+    TRY_ASSIGN(auto connection, openDatabase(folder.databasePath(), daybookSchema()));
     TRY_ASSIGN(const auto account, AccountRepository(*connection).current());
     connection.reset();
     SystemClock clock;
     SystemRandom random;
     TRY_ASSIGN(const auto store, EntryStore::open(folder.databasePath(), account.id, clock, random));
-    TRY_ASSIGN(const auto entries, store->entriesAfter({}, std::nullopt, firstRowCount));
+    TRY_ASSIGN(const auto entries, store->entries({}, {}, firstRowCount));
     Durations durations;
     durations.add(elapsedMs(timer));
     return toJsonLine(entries.size(), durations.total(), durations);

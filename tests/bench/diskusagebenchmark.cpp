@@ -1,13 +1,9 @@
-#include "sync/core/random.h"
-#include "sync/queue/operationqueue.h"
-#include "sync/sql/connection.h"
+#include "models/store/daybookschema.h"
 #include "sync/sql/statement.h"
-#include "sync/store/recordtable.h"
-#include "sync/store/syncstore.h"
-#include "tests/bench/baselinewriters.h"
+#include "sync/store/database.h"
 #include "tests/bench/benchmarks.h"
 #include "tests/bench/storesetup.h"
-#include "tests/support/fakeclock.h"
+#include "tests/bench/testbed.h"
 
 #include <QFileInfo>
 
@@ -15,95 +11,36 @@ namespace daybook {
 
 namespace {
 
-constexpr double queuedBytesGoal = 640;
-constexpr double retainedGoal = 1.5;
-constexpr int diskUsageBatchSize = 1'000;
-constexpr std::chrono::hours pastRetention(8 * 24);
+constexpr double maxQueuedBytes = 520;
+constexpr double maxRetainedBytes = 250;
 
-/// Checkpoints the WAL and returns the size of the database file in bytes.
-Result<double> checkpointedSize(Connection &connection, const QString &path)
+/// Checkpoints the WAL and returns the size of the database file, divided by \p entries.
+Result<double> bytesPerEntry(const QString &path, qint64 entries)
 {
-    const auto checkpointResult = execute(connection, QStringLiteral("PRAGMA wal_checkpoint(TRUNCATE)"));
-    return checkpointResult ? Result<double>(static_cast<double>(QFileInfo(path).size()))
-                            : checkpointResult.error();
-}
-
-/// Rewrites all pending operations as if the server had acknowledged them.
-Result<void> acknowledgeAll(Connection &connection, AccountId account, const QString &path)
-{
-    TRY_ASSIGN(auto rows, ClientBaselineWriter::open(path, account));
-    for (;;) {
-        TRY_ASSIGN(const auto ready,
-                   OperationQueue(connection, account).ready(SystemClock().now(), diskUsageBatchSize));
-        if (ready.isEmpty())
-            return {};
-        QList<SampleCreate> batch;
-        for (const Operation &operation : ready)
-            batch.append(sampleCreate(operation));
-        TRY(rows.write(batch));
-    }
-}
-
-Result<void> purgeExpiredOperations(AccountId account, const QString &path)
-{
-    FakeClock clock;
-    clock.setNow(SystemClock().now() + pastRetention);
-    SystemRandom random;
-    TRY_ASSIGN(const auto syncStore, SyncStore::open(path, account, QStringLiteral("bench"), clock, random));
-    for (;;) {
-        const auto hasMore = syncStore->purge(diskUsageBatchSize);
-        if (!hasMore || !*hasMore)
-            return hasMore ? Result<void>() : hasMore.error();
-    }
-}
-
-/// Copies the entries to a new database at \p path, without indexes or other tables, and returns its size in
-/// bytes.
-Result<double> entriesOnlySize(Connection &connection, const QString &path)
-{
-    for (const QString &sql :
-         {QStringLiteral("ATTACH '%1' AS baseline").arg(path),
-          QStringLiteral("CREATE TABLE baseline.entries AS SELECT account_id, %1 FROM main.entries")
-              .arg(entryColumns()),
-          QStringLiteral("DETACH baseline")})
-        TRY(execute(connection, sql));
-    return static_cast<double>(QFileInfo(path).size());
+    TRY_ASSIGN(const auto connection, openDatabase(path, daybookSchema()));
+    TRY(execute(*connection, QStringLiteral("PRAGMA wal_checkpoint(TRUNCATE)")));
+    return static_cast<double>(QFileInfo(path).size()) / static_cast<double>(entries);
 }
 
 } // namespace
 
 Result<QList<ReportRow>> measureDiskUsage(const QDir &folder, const Scale &scale)
 {
-    const QString path = folder.filePath(QStringLiteral("space.sqlite"));
-    TRY_ASSIGN(const auto connection, Connection::open(path));
-    TRY_ASSIGN(const auto account, benchmarkAccount(*connection));
-    const auto count = static_cast<double>(scale.operations.first());
-    TRY(fillQueue(*connection, account.id, scale.operations.first()));
-    const auto queuedSize = checkpointedSize(*connection, path);
-    TRY(acknowledgeAll(*connection, account.id, path));
-    const auto syncedSize = checkpointedSize(*connection, path);
-    TRY(purgeExpiredOperations(account.id, path));
-    const auto sizeAfterPurge = checkpointedSize(*connection, path);
-    const auto entriesOnly = entriesOnlySize(*connection, folder.filePath(QStringLiteral("baseline.sqlite")));
-    for (const auto *bytes : {&queuedSize, &syncedSize, &sizeAfterPurge, &entriesOnly})
-        if (!*bytes)
-            return bytes->error();
-    const auto row = [&](const QString &description, double bytes, double baseline, double goal) {
-        return ReportRow{QStringLiteral("P8"),
-                         description,
-                         QStringLiteral("B"),
-                         bytes / count,
-                         bytes / count,
-                         baseline,
-                         goal};
-    };
-    const QString prefix = QStringLiteral("bytes per entry, %L1 ").arg(scale.operations.first());
+    const qint64 count = scale.operations.first();
+    TRY_ASSIGN(const auto testbed, Testbed::create(folder));
+    const QString path = testbed->databasePath();
+    TRY(fillQueue(path, count));
+    TRY_ASSIGN(const double queued, bytesPerEntry(path, count));
+    TRY(testbed->sync());
+    TRY_ASSIGN(const double synced, bytesPerEntry(path, count));
+    TRY(testbed->purgeFinishedOperations());
+    TRY_ASSIGN(const double retained, bytesPerEntry(path, count));
+    const QString prefix = QStringLiteral("bytes per entry, %L1 entries ").arg(count);
     return QList<ReportRow>{
-        row(prefix + QStringLiteral("pending entries vs. a fixed budget"), *queuedSize, queuedBytesGoal, 1),
-        row(prefix + QStringLiteral("synced entries vs. entries alone"), *syncedSize, *entriesOnly / count,
-            *syncedSize / *entriesOnly),
-        row(QStringLiteral("the same after purging finished operations"), *sizeAfterPurge,
-            *entriesOnly / count, retainedGoal),
+        limitRow("P8", prefix + QStringLiteral("queued"), "B", queued, maxQueuedBytes),
+        ReportRow{QStringLiteral("P8"), prefix + QStringLiteral("just synced"), QStringLiteral("B"), synced,
+                  synced},
+        limitRow("P8", prefix + QStringLiteral("after retention"), "B", retained, maxRetainedBytes),
     };
 }
 

@@ -1,6 +1,7 @@
 #include "app/profile/profilepaths.h"
-#include "sync/sql/connection.h"
+#include "models/store/daybookschema.h"
 #include "sync/sql/statement.h"
+#include "sync/store/database.h"
 #include "tests/bench/benchmarks.h"
 #include "tests/bench/samples.h"
 #include "tests/bench/storesetup.h"
@@ -72,7 +73,7 @@ Result<QList<ReportRow>> measureIdleProcess(const Installation &installation, co
 
 Result<double> countAttempts(const QString &databasePath)
 {
-    TRY_ASSIGN(const auto connection, Connection::open(databasePath));
+    TRY_ASSIGN(const auto connection, openDatabase(databasePath, daybookSchema()));
     const auto count =
         selectFirst(*connection, QStringLiteral("SELECT count(*) FROM operation_attempts"), readNumber);
     return count ? Result<double>(static_cast<double>(count->value_or(0))) : Result<double>(count.error());

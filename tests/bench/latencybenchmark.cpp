@@ -1,8 +1,9 @@
 #include "app/profile/profilepaths.h"
+#include "models/store/daybookschema.h"
 #include "models/store/entrystore.h"
 #include "sync/queue/retention.h"
-#include "sync/sql/connection.h"
 #include "sync/sql/transaction.h"
+#include "sync/store/database.h"
 #include "sync/store/syncstore.h"
 #include "tests/bench/benchmarks.h"
 #include "tests/bench/samples.h"
@@ -31,7 +32,8 @@ bool waitForSyncState(const SystemFixture &device, const QString &entryId, const
 Result<double> timeQuit(bool isStoreLocked)
 {
     SystemFixture device;
-    const auto connection = Connection::open(ProfilePaths(device.client.dataFolder()).databasePath());
+    const auto connection =
+        openDatabase(ProfilePaths(device.client.dataFolder()).databasePath(), daybookSchema());
     if (!device.isReady() || !connection)
         return Error{ErrorKind::Internal, QStringLiteral("cannot set up the device")};
     device.server.suspend();
@@ -52,7 +54,7 @@ Result<double> timeQuit(bool isStoreLocked)
 /// Returns the milliseconds of the slowest save while another thread purges finished operations.
 Result<double> timeSaveDuringPurge(const QString &path)
 {
-    TRY_ASSIGN(const auto connection, Connection::open(path));
+    TRY_ASSIGN(const auto connection, openDatabase(path, daybookSchema()));
     TRY_ASSIGN(const auto account, benchmarkAccount(*connection));
     SystemClock clock;
     SystemRandom random;
@@ -63,8 +65,8 @@ Result<double> timeSaveDuringPurge(const QString &path)
         return fillResult ? store.error() : fillResult.error();
     auto purgeResult = std::async(std::launch::async, [&]() -> Result<bool> {
         SystemRandom threadRandom;
-        TRY_ASSIGN(const auto syncStore,
-                   SyncStore::open(path, account.id, QStringLiteral("bench"), clock, threadRandom));
+        TRY_ASSIGN(const auto syncStore, SyncStore::open(path, daybookSchema(), account.id,
+                                                         QStringLiteral("bench"), clock, threadRandom));
         Result<bool> hasMore = true;
         while (hasMore.has_value() && *hasMore)
             hasMore = syncStore->purge(50);

@@ -1,7 +1,8 @@
+#include "models/store/daybookschema.h"
 #include "models/store/entrystore.h"
 #include "sync/core/clock.h"
 #include "sync/core/random.h"
-#include "sync/sql/connection.h"
+#include "sync/store/database.h"
 #include "sync/store/syncstore.h"
 #include "tests/bench/benchmarks.h"
 #include "tests/bench/samples.h"
@@ -19,12 +20,12 @@ constexpr double leaseScalingGoal = 1.5;
 Result<std::unique_ptr<SyncStore>> createQueue(const QString &path, qint64 count, OperationState state,
                                                Clock &clock, Random &random)
 {
-    TRY_ASSIGN(auto connection, Connection::open(path));
+    TRY_ASSIGN(auto connection, openDatabase(path, daybookSchema()));
     TRY_ASSIGN(const auto account, benchmarkAccount(*connection));
     TRY_ASSIGN(const auto store, EntryStore::open(path, account.id, clock, random));
     TRY(store->addEntry(sampleFields(0, clock.now())));
     TRY(fillOperations(*connection, account.id, count, state));
-    return SyncStore::open(path, account.id, QStringLiteral("bench"), clock, random);
+    return SyncStore::open(path, daybookSchema(), account.id, QStringLiteral("bench"), clock, random);
 }
 
 /// Acquires a lease, records the time taken in \p durations, and releases the lease.

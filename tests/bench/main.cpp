@@ -45,18 +45,11 @@ int runBenchmarks(const QString &parent, const Scale &scale, const QString &only
     QList<ReportRow> rows;
     using Benchmark = Result<QList<ReportRow>> (*)(const QDir &, const Scale &);
     const std::initializer_list<std::pair<const char *, Benchmark>> benchmarks = {
-        {"P1", measureSaves},
-        {"P2", measurePush},
-        {"P3", measureStartup},
-        {"P4", measureLeases},
-        {"P5", measureResponsiveness},
-        {"P6", measureServer},
-        {"P7", measureServerScaling},
-        {"P8", measureDiskUsage},
-        {"P9", measureIdle},
-        {"P10", measurePull},
-        {"L1", measureClientLatencies},
-        {"L2", measureServerLatencies}};
+        {"P1", measureSaves},           {"P2", measurePush},           {"P3", measureStartup},
+        {"P4", measureLeases},          {"P5", measureResponsiveness}, {"P6", measureServer},
+        {"P7", measureServerScaling},   {"P8", measureDiskUsage},      {"P9", measureIdle},
+        {"P10", measurePull},           {"P11", measureImport},        {"P12", measureSearch},
+        {"L1", measureClientLatencies}, {"L2", measureServerLatencies}};
     for (const auto &[name, benchmark] : benchmarks) {
         if (!only.isEmpty() && only != QLatin1StringView(name))
             continue;
@@ -65,6 +58,8 @@ int runBenchmarks(const QString &parent, const Scale &scale, const QString &only
             return fail(measuredRows.error().detail);
         rows += *measuredRows;
     }
+    if (rows.isEmpty())
+        return fail(QStringLiteral("unknown benchmark: %1").arg(only));
     print(json ? QString::fromUtf8(toJson(rows)) : toTable(rows));
     return EXIT_SUCCESS;
 }

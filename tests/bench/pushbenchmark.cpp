@@ -1,190 +1,92 @@
-#include "app/profile/profilepaths.h"
 #include "models/store/entrystore.h"
-#include "sync/core/random.h"
-#include "sync/queue/operationqueue.h"
-#include "sync/sql/connection.h"
-#include "tests/bench/baselinewriters.h"
 #include "tests/bench/benchmarks.h"
+#include "tests/bench/reference.h"
 #include "tests/bench/samples.h"
 #include "tests/bench/storesetup.h"
-#include "tests/support/serverprocess.h"
+#include "tests/bench/testbed.h"
+#include "tests/support/files.h"
 
 #include <QCoreApplication>
-#include <QJsonDocument>
 
 namespace daybook {
 
 namespace {
 
-constexpr double pushBaselineGoal = 1.5;   ///< Two thirds of the baseline's throughput.
-constexpr double pushScalingGoal = 1.25;   ///< 80% of the throughput with an empty store.
+constexpr double pushGoal = 1.75;
+constexpr double pushScalingGoal = 1.25;
 constexpr double clientMemoryGoal = 1.2;   ///< Memory must not grow with the queue.
 constexpr double maxSaveDuringPushMs = 16; ///< One frame.
+constexpr double maxWrittenKilobytes = 8;  ///< Per entry, on each side.
 constexpr int pushRounds = 3;
-constexpr qsizetype pushBatchSize = 100;
-constexpr int saveIntervalMs = 20;
-constexpr int pushTimeoutMs = 300'000;
 
 /// The duration and the client's peak memory for each push.
 struct PushMeasurements
 {
     Durations milliseconds;
     Durations megabytes;
+
+    /// Scales the duration to \p operations, because a push from a backlog stops only after a whole batch.
+    void add(const SyncMeasurement &push, qint64 operations)
+    {
+        milliseconds.add(push.milliseconds * static_cast<double>(operations) / push.operations);
+        megabytes.add(push.peakMegabytes);
+    }
 };
 
-/// Reads up to \p maxOperations ready operations as input for the baseline writers.
-Result<QList<SampleCreate>> readPendingSamples(const QString &databasePath, AccountId account,
-                                               qint64 maxOperations)
+/// Returns the kilobytes that \p process and its finished child processes have passed to write calls.
+Result<double> writtenKilobytes(qint64 process)
 {
-    TRY_ASSIGN(const auto connection, Connection::open(databasePath));
-    TRY_ASSIGN(
-        const auto ready,
-        OperationQueue(*connection, account).ready(SystemClock().now(), static_cast<int>(maxOperations)));
-    QList<SampleCreate> samples;
-    for (const Operation &operation : ready)
-        samples.append(sampleCreate(operation));
-    return samples;
+    const QString path = QStringLiteral("/proc/%1/io").arg(process);
+    for (const QByteArray &line : fileContents(path).split('\n'))
+        if (line.startsWith("wchar:"))
+            return line.mid(6).toDouble() / 1e3;
+    return Error{ErrorKind::Internal, QStringLiteral("cannot read %1").arg(path)};
 }
 
-/// A data folder and the server that it syncs with.
-class PushFixture
+/// Imports and syncs \p count rows, and reports the amount of data that the sync writes.
+Result<QList<ReportRow>> measureWrites(Testbed &testbed, qint64 count)
 {
-public:
-    explicit PushFixture(const QString &folder)
-        : m_folder(folder),
-          m_serverPath(folder + QStringLiteral("/server.sqlite")),
-          m_server(m_serverPath)
-    {
-    }
-    ~PushFixture()
-    {
-        m_server.kill();
-        QDir(m_folder).removeRecursively();
-    }
+    TRY(testbed.importRows(count));
+    TRY_ASSIGN(const double clientBefore, writtenKilobytes(QCoreApplication::applicationPid()));
+    TRY_ASSIGN(const double serverBefore, writtenKilobytes(testbed.server().processId()));
+    TRY(testbed.sync());
+    TRY_ASSIGN(const double clientAfter, writtenKilobytes(QCoreApplication::applicationPid()));
+    TRY_ASSIGN(const double serverAfter, writtenKilobytes(testbed.server().processId()));
+    const auto row = [count](const QString &side, double kilobytes) {
+        return limitRow("P2",
+                        QStringLiteral("%1 writes per entry, syncing %L2 imported rows").arg(side).arg(count),
+                        "kB", kilobytes / static_cast<double>(count), maxWrittenKilobytes);
+    };
+    return QList<ReportRow>{row(QStringLiteral("client"), clientAfter - clientBefore),
+                            row(QStringLiteral("server"), serverAfter - serverBefore)};
+}
 
-    /// Creates \p synced entries on both the client and the server, and enqueues \p pending operations.
-    Result<void> fill(qint64 synced, qint64 pending)
-    {
-        TRY_ASSIGN(const auto connection, Connection::open(databasePath()));
-        TRY_ASSIGN(const auto account, benchmarkAccount(*connection));
-        m_account = account;
-        if (!m_server.addAccount(sampleUsername, samplePassword))
-            return Error{ErrorKind::Internal, QStringLiteral("cannot create the server account")};
-        TRY(fillEntries(*connection, m_account.id, synced));
-        TRY(fillServer(synced));
-        return enqueue(pending);
-    }
-
-    Result<void> enqueue(qint64 operations)
-    {
-        const auto connection = Connection::open(databasePath());
-        return connection ? fillQueue(**connection, m_account.id, operations) : connection.error();
-    }
-
-    /// Sends about \p operations operations from a child process. If \p saves is not null, also saves entries
-    /// concurrently and records the save times.
-    Result<void> push(qint64 operations, PushMeasurements &measurements, Durations *saves = nullptr)
-    {
-        if (m_server.url().isEmpty() && !m_server.start())
-            return Error{ErrorKind::Internal, QStringLiteral("cannot start the server")};
-        QProcess client;
-        client.start(QCoreApplication::applicationFilePath(),
-                     {QStringLiteral("drain"), QStringLiteral("--data"), m_folder, QStringLiteral("--n"),
-                      QString::number(operations), QStringLiteral("--server"), m_server.url().toString(),
-                      QStringLiteral("--username"), sampleUsername});
-        client.write(samplePassword.toUtf8() + '\n');
-        client.closeWriteChannel();
-        if (saves != nullptr)
-            TRY(saveUntilFinished(client, *saves));
-        client.waitForFinished(pushTimeoutMs);
-        const QJsonObject line = QJsonDocument::fromJson(client.readAllStandardOutput()).object();
-        const double count = line.value(QLatin1String("count")).toDouble();
-        if (count <= 0)
-            return Error{ErrorKind::Internal, QString::fromLocal8Bit(client.readAllStandardError())};
-        measurements.milliseconds.add(line.value(QLatin1String("milliseconds")).toDouble() *
-                                      static_cast<double>(operations) / count);
-        measurements.megabytes.add(line.value(QLatin1String("peakMemoryBytes")).toDouble() / 1e6);
-        return {};
-    }
-
-    /// Measures the baseline: writes the rows that push() would produce directly to both databases.
-    Result<void> writeRows(Durations &milliseconds, qint64 operations)
-    {
-        const auto samples = readPendingSamples(databasePath(), m_account.id, operations);
-        auto client = ClientBaselineWriter::open(databasePath(), m_account.id);
-        auto server = ServerBaselineWriter::open(m_serverPath);
-        if (!samples || !client || !server)
-            return !samples ? samples.error() : !client ? client.error() : server.error();
-        QElapsedTimer timer;
-        timer.start();
-        for (qsizetype first = 0; first < samples->size(); first += pushBatchSize) {
-            const QList<SampleCreate> batch = samples->mid(first, pushBatchSize);
-            TRY(server->write(batch));
-            TRY(client->write(batch));
-        }
-        milliseconds.add(elapsedMs(timer));
-        return {};
-    }
-
-private:
-    QString databasePath() const { return ProfilePaths(m_folder).databasePath(); }
-
-    Result<void> fillServer(qint64 entries)
-    {
-        TRY_ASSIGN(auto rows, ServerBaselineWriter::open(m_serverPath));
-        SystemRandom random;
-        const Instant now = SystemClock().now();
-        for (int number = 0; number < entries;) {
-            QList<SampleCreate> batch;
-            for (; number < entries && batch.size() < fillBatchSize; ++number)
-                batch.append(sampleCreate(sampleOperation(number, random, now)));
-            TRY(rows.write(batch));
-        }
-        return {};
-    }
-
-    Result<void> saveUntilFinished(QProcess &client, Durations &saves)
-    {
-        SystemClock clock;
-        SystemRandom random;
-        TRY_ASSIGN(const auto store, EntryStore::open(databasePath(), m_account.id, clock, random));
-        while (!client.waitForFinished(saveIntervalMs) && client.state() == QProcess::Running) {
-            QElapsedTimer timer;
-            timer.start();
-            TRY(store->addEntry(sampleFields(saves.count(), clock.now())));
-            saves.add(elapsedMs(timer));
-        }
-        return {};
-    }
-
-    QString m_folder;
-    QString m_serverPath;
-    ServerProcess m_server;
-    Account m_account;
-};
-
-/// Measures the baseline and a real push, each starting from an empty store.
-Result<void> compareFromEmpty(const QDir &folder, qint64 operations, PushMeasurements &measurements,
-                              Durations &rows)
+/// Enqueues \p operations operations and syncs until the client is idle.
+Result<void> enqueueAndSync(Testbed &testbed, qint64 operations, PushMeasurements &measurements)
 {
-    for (const bool isBaseline : {true, false}) {
-        PushFixture fixture(folder.filePath(QStringLiteral("drain")));
-        TRY(fixture.fill(0, operations));
-        TRY(isBaseline ? fixture.writeRows(rows, operations) : fixture.push(operations, measurements));
-    }
+    TRY(fillQueue(testbed.databasePath(), operations));
+    TRY_ASSIGN(const auto push, testbed.sync());
+    measurements.add(push, operations);
     return {};
 }
 
-ReportRow pushRow(const QString &description, const char *unit, const Durations &measured, double baseline,
-                  double goal)
+Result<Durations> timeSavesDuringPush(Testbed &testbed, qint64 operations)
 {
-    return {QStringLiteral("P2"),
-            description,
-            QLatin1StringView(unit),
-            measured.median(),
-            measured.percentile(99),
-            baseline,
-            goal};
+    SystemClock clock;
+    SystemRandom random;
+    TRY_ASSIGN(const Account account, benchmarkAccount(testbed.databasePath()));
+    TRY_ASSIGN(const auto store, EntryStore::open(testbed.databasePath(), account.id, clock, random));
+    Durations saves;
+    TRY(testbed.sync(operations, [&]() -> Result<void> {
+        QElapsedTimer timer;
+        timer.start();
+        TRY(store->addEntry(sampleFields(saves.count(), clock.now())));
+        saves.add(elapsedMs(timer));
+        return {};
+    }));
+    if (saves.count() == 0)
+        return Error{ErrorKind::Internal, QStringLiteral("the push ended before the first save")};
+    return saves;
 }
 
 } // namespace
@@ -194,38 +96,48 @@ Result<QList<ReportRow>> measurePush(const QDir &folder, const Scale &scale)
 {
     const qint64 operations = scale.pushedOperations;
     const qint64 backlogSize = scale.operations.first();
-    PushFixture backlog(folder.filePath(QStringLiteral("drain-backlog")));
-    PushFixture syncedFixture(folder.filePath(QStringLiteral("drain-synced")));
-    TRY(backlog.fill(0, backlogSize + (pushRounds + 1) * operations));
-    TRY(syncedFixture.fill(backlogSize, 0));
-    Durations rows;
+    TRY_ASSIGN(const auto backlog, Testbed::create(folder));
+    TRY(fillQueue(backlog->databasePath(), backlogSize + pushRounds * operations));
+    TRY_ASSIGN(const auto synced, Testbed::create(folder));
+    TRY_ASSIGN(const auto writeRows, measureWrites(*synced, backlogSize));
+    TRY(synced->purgeFinishedOperations());
+
+    Durations referencePushes;
     PushMeasurements fromEmpty;
     PushMeasurements fromBacklog;
     PushMeasurements ontoSynced;
     for (int round = 0; round < pushRounds; ++round) {
-        TRY(compareFromEmpty(folder, operations, fromEmpty, rows));
-        TRY(backlog.push(operations, fromBacklog));
-        TRY(syncedFixture.enqueue(operations));
-        TRY(syncedFixture.push(operations, ontoSynced));
+        TRY_ASSIGN(const auto reference, Reference::create(folder));
+        TRY(reference->importEntries(operations));
+        TRY_ASSIGN(const double referenceMs, reference->push());
+        referencePushes.add(referenceMs);
+        TRY_ASSIGN(const auto empty, Testbed::create(folder));
+        TRY(enqueueAndSync(*empty, operations, fromEmpty));
+        TRY_ASSIGN(const auto push, backlog->sync(operations));
+        fromBacklog.add(push, operations);
+        TRY(enqueueAndSync(*synced, operations, ontoSynced));
     }
-    PushMeasurements withSaves;
-    Durations saves;
-    TRY(backlog.push(operations, withSaves, &saves));
+    TRY_ASSIGN(const Durations saves, timeSavesDuringPush(*backlog, backlogSize / 2));
 
-    const double referenceMs = fromEmpty.milliseconds.median();
-    const double referenceMb = fromEmpty.megabytes.median();
+    const double emptyMs = fromEmpty.milliseconds.median();
     return QList<ReportRow>{
-        pushRow(QStringLiteral("push %L1 operations from an empty store vs. C API writes").arg(operations),
-                "ms", fromEmpty.milliseconds, rows.median(), pushBaselineGoal),
-        pushRow(QStringLiteral("push from a backlog of %L1 vs. empty store").arg(backlogSize), "ms",
-                fromBacklog.milliseconds, referenceMs, pushScalingGoal),
-        pushRow(QStringLiteral("push with %L1 synced entries vs. empty store").arg(backlogSize), "ms",
-                ontoSynced.milliseconds, referenceMs, pushScalingGoal),
-        pushRow(QStringLiteral("client memory with a backlog of %L1 vs. no backlog").arg(backlogSize), "MB",
-                fromBacklog.megabytes, referenceMb, clientMemoryGoal),
-        ReportRow{QStringLiteral("P2"), QStringLiteral("p99 save time during a push vs. one frame"),
-                  QStringLiteral("ms"), saves.percentile(99), saves.percentile(100), maxSaveDuringPushMs, 1},
-    };
+               comparisonRow(
+                   "P2", QStringLiteral("sync %L1 operations until idle vs. the reference").arg(operations),
+                   "ms", fromEmpty.milliseconds, referencePushes.median(), pushGoal),
+               comparisonRow("P2",
+                             QStringLiteral("push from a backlog of %L1 vs. empty store").arg(backlogSize),
+                             "ms", fromBacklog.milliseconds, emptyMs, pushScalingGoal),
+               comparisonRow("P2",
+                             QStringLiteral("sync with %L1 synced entries vs. empty store").arg(backlogSize),
+                             "ms", ontoSynced.milliseconds, emptyMs, pushScalingGoal),
+               comparisonRow(
+                   "P2",
+                   QStringLiteral("client memory with a backlog of %L1 vs. no backlog").arg(backlogSize),
+                   "MB", fromBacklog.megabytes, fromEmpty.megabytes.median(), clientMemoryGoal),
+               latencyRow("P2", "p99 save time during a push vs. one frame", saves.percentile(99),
+                          maxSaveDuringPushMs),
+           } +
+           writeRows;
 }
 
 } // namespace daybook

@@ -30,18 +30,46 @@ qint64 peakMemoryBytes()
 
 QJsonObject toObject(const ReportRow &row)
 {
-    return {{QStringLiteral("measure"), row.benchmark},
-            {QStringLiteral("work"), row.description},
-            {QStringLiteral("unit"), row.unit},
-            {QStringLiteral("median"), rounded(row.median)},
-            {QStringLiteral("p99"), rounded(row.p99)},
-            {QStringLiteral("baseline"), rounded(row.baseline)},
-            {QStringLiteral("ratio"), rounded(row.ratio())},
-            {QStringLiteral("goal"), row.goal},
-            {QStringLiteral("met"), row.meetsGoal()}};
+    QJsonObject object{{QStringLiteral("measure"), row.benchmark},
+                       {QStringLiteral("work"), row.description},
+                       {QStringLiteral("unit"), row.unit},
+                       {QStringLiteral("median"), rounded(row.median)},
+                       {QStringLiteral("p99"), rounded(row.p99)}};
+    if (row.baseline) {
+        object.insert(u"baseline", rounded(*row.baseline));
+        object.insert(u"ratio", rounded(row.ratio()));
+    }
+    if (row.goal) {
+        object.insert(u"goal", *row.goal);
+        object.insert(u"met", row.meetsGoal());
+    }
+    return object;
 }
 
 } // namespace
+
+ReportRow comparisonRow(const char *benchmark, const QString &description, const char *unit,
+                        const Durations &measured, double baseline, std::optional<double> goal)
+{
+    return {QLatin1StringView(benchmark),
+            description,
+            QLatin1StringView(unit),
+            measured.median(),
+            measured.percentile(99),
+            baseline,
+            goal};
+}
+
+ReportRow limitRow(const char *benchmark, const QString &description, const char *unit, double value,
+                   double limit)
+{
+    return {QLatin1StringView(benchmark), description, QLatin1StringView(unit), value, value, limit, 1};
+}
+
+ReportRow latencyRow(const char *benchmark, const char *description, double milliseconds, double limit)
+{
+    return limitRow(benchmark, QLatin1StringView(description), "ms", milliseconds, limit);
+}
 
 QString toTable(const QList<ReportRow> &rows)
 {
@@ -52,10 +80,17 @@ QString toTable(const QList<ReportRow> &rows)
                        QStringLiteral("goal"), QString()}};
     for (const ReportRow &row : rows) {
         const QString unit = QLatin1Char(' ') + row.unit;
-        lines.append({row.benchmark, row.description, formatNumber(row.median) + unit,
-                      formatNumber(row.p99) + unit, formatNumber(row.baseline) + unit,
-                      formatNumber(row.ratio()), formatNumber(row.goal),
-                      row.meetsGoal() ? QStringLiteral("met") : QStringLiteral("missed")});
+        Line line{row.benchmark, row.description, formatNumber(row.median) + unit,
+                  formatNumber(row.p99) + unit};
+        if (row.baseline) {
+            line[4] = formatNumber(*row.baseline) + unit;
+            line[5] = formatNumber(row.ratio());
+        }
+        if (row.goal) {
+            line[6] = formatNumber(*row.goal);
+            line[7] = row.meetsGoal() ? QStringLiteral("met") : QStringLiteral("missed");
+        }
+        lines.append(line);
     }
     std::array<qsizetype, columns> widths{};
     for (const Line &line : lines)

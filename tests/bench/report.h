@@ -8,6 +8,8 @@
 #include <QList>
 #include <QString>
 
+#include <optional>
+
 namespace daybook {
 
 /// One row of the report: a measurement and its baseline from the same run.
@@ -18,24 +20,21 @@ struct ReportRow
     QString unit; ///< The unit of median, p99 and baseline.
     double median = 0;
     double p99 = 0;
-    double baseline = 0;
-    double goal = 0; ///< The maximum acceptable ratio().
+    std::optional<double> baseline = {};
+    std::optional<double> goal = {}; ///< The maximum acceptable ratio(). A row without a goal has no verdict.
 
-    double ratio() const { return baseline > 0 ? median / baseline : 0; }
-    bool meetsGoal() const { return ratio() <= goal; }
+    double ratio() const { return median / baseline.value(); }
+    bool meetsGoal() const { return ratio() <= goal.value(); }
 };
 
-/// Returns a row that compares one duration with a fixed limit, both in milliseconds.
-inline ReportRow latencyRow(const char *benchmark, const char *description, double milliseconds, double limit)
-{
-    return {QString::fromLatin1(benchmark),
-            QString::fromLatin1(description),
-            QStringLiteral("ms"),
-            milliseconds,
-            milliseconds,
-            limit,
-            1};
-}
+/// Returns a row that compares the median of \p measured with \p baseline.
+ReportRow comparisonRow(const char *benchmark, const QString &description, const char *unit,
+                        const Durations &measured, double baseline, std::optional<double> goal);
+/// Returns a row that compares one value with a fixed limit.
+ReportRow limitRow(const char *benchmark, const QString &description, const char *unit, double value,
+                   double limit);
+/// Returns a limitRow() for a duration in milliseconds.
+ReportRow latencyRow(const char *benchmark, const char *description, double milliseconds, double limit);
 
 /// Formats \p rows as an aligned text table.
 QString toTable(const QList<ReportRow> &rows);

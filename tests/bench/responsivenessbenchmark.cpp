@@ -1,10 +1,8 @@
 #include "app/profile/profilepaths.h"
-#include "sync/sql/connection.h"
-#include "tests/bench/baselinewriters.h"
 #include "tests/bench/benchmarks.h"
 #include "tests/bench/samples.h"
 #include "tests/bench/storesetup.h"
-#include "tests/support/serverprocess.h"
+#include "tests/bench/testbed.h"
 
 #include <QCoreApplication>
 
@@ -53,62 +51,35 @@ QList<ReportRow> stallRows(const QString &description, const Stalls &stalls)
 Result<QList<ReportRow>> measureLongList(const QString &folder, qint64 entries)
 {
     TRY(fillEntries(ProfilePaths(folder).databasePath(), entries));
-    const auto searchStalls = measureStalls({QStringLiteral("search"), folder});
-    const auto scrollStalls = measureStalls({QStringLiteral("scroll"), folder});
-    if (!searchStalls || !scrollStalls)
-        return searchStalls ? scrollStalls.error() : searchStalls.error();
-    return stallRows(QStringLiteral("search as you type in %L1 entries").arg(entries), *searchStalls) +
-           stallRows(QStringLiteral("scroll through %L1 entries").arg(entries), *scrollStalls);
+    TRY_ASSIGN(const auto search, measureStalls({QStringLiteral("search"), folder}));
+    TRY_ASSIGN(const auto sort, measureStalls({QStringLiteral("sort"), folder}));
+    TRY_ASSIGN(const auto scroll, measureStalls({QStringLiteral("scroll"), folder}));
+    return stallRows(QStringLiteral("search as you type in %L1 entries").arg(entries), search) +
+           stallRows(QStringLiteral("sort %L1 entries by each column").arg(entries), sort) +
+           stallRows(QStringLiteral("scroll through %L1 entries").arg(entries), scroll);
 }
 
 /// Measures stalls while a device with \p queued new entries syncs with a server that has \p serverEntries
 /// entries.
-Result<QList<ReportRow>> measureSync(const QString &description, const QString &folder, qint64 queued,
-                                     int serverEntries)
+Result<QList<ReportRow>> measureSync(const QString &description, const QDir &folder, qint64 queued,
+                                     qint64 serverEntries)
 {
-    TRY(fillQueue(ProfilePaths(folder).databasePath(), queued));
-    const QString path = folder + QStringLiteral("/server.sqlite");
-    ServerProcess server(path);
-    if (!server.addAccount(sampleUsername, samplePassword))
-        return Error{ErrorKind::Internal, QStringLiteral("cannot create the server account")};
-    TRY(fillServer(path, serverEntries));
-    if (!server.start())
-        return Error{ErrorKind::Internal, QStringLiteral("cannot start the server")};
-    TRY_ASSIGN(const auto synced,
-               measureStalls({QStringLiteral("drain"), folder, server.url().toString(), sampleUsername},
-                             samplePassword));
-    return stallRows(description, synced);
+    TRY_ASSIGN(const auto testbed, Testbed::create(folder));
+    TRY(testbed->fillServer(serverEntries));
+    TRY(fillQueue(testbed->databasePath(), queued));
+    TRY_ASSIGN(const auto stalls, measureStalls({QStringLiteral("drain"), testbed->dataFolder(),
+                                                 testbed->server().url().toString(), sampleUsername},
+                                                samplePassword));
+    return stallRows(description, stalls);
 }
 
-/// Measures stalls while importing a CSV file that resembles a bank statement, newest row first.
-Result<QList<ReportRow>> measureImport(const QString &folder, qint64 rowCount)
+Result<QList<ReportRow>> measureImportStalls(const QString &folder, qint64 rowCount)
 {
-    {
-        const auto connection = Connection::open(ProfilePaths(folder).databasePath());
-        TRY(connection ? benchmarkAccount(**connection) : connection.error());
-    }
     const QString path = folder + QStringLiteral("/rows.csv");
-    QFile file(path);
-    if (!file.open(QIODevice::WriteOnly))
-        return Error{ErrorKind::Internal, file.errorString()};
-    file.write("Date;Amount;Kind;Text\r\n");
-    const QDateTime newestTime(QDate(2026, 1, 13), QTime(9, 10), utcZone);
-    for (qint64 i = 0; i < rowCount; ++i)
-        file.write(QStringLiteral("%1;%2,%3;category %4;number %5 of many\r\n")
-                       .arg(newestTime.addSecs(-600 * i).toString(QStringLiteral("dd.MM.yyyy HH:mm")))
-                       .arg(i)
-                       .arg(i % 100, 2, 10, QLatin1Char('0'))
-                       .arg(i % 20)
-                       .arg(i)
-                       .toUtf8());
-    file.close();
-    QElapsedTimer timer;
-    timer.start();
-    TRY_ASSIGN(const auto imported, measureStalls({QStringLiteral("import"), folder, path}));
-    const QString description = QStringLiteral("import %L1 rows").arg(rowCount);
-    const double seconds = static_cast<double>(timer.elapsed()) / 1000;
-    return stallRows(description, imported) +
-           QList<ReportRow>{{QStringLiteral("P5"), description, QStringLiteral("s"), seconds, seconds, 0, 0}};
+    TRY(benchmarkAccount(ProfilePaths(folder).databasePath()));
+    TRY(writeSampleCsv(path, rowCount));
+    TRY_ASSIGN(const auto stalls, measureStalls({QStringLiteral("import"), folder, path}));
+    return stallRows(QStringLiteral("import %L1 rows").arg(rowCount), stalls);
 }
 
 } // namespace
@@ -116,31 +87,18 @@ Result<QList<ReportRow>> measureImport(const QString &folder, qint64 rowCount)
 Result<QList<ReportRow>> measureResponsiveness(const QDir &folder, const Scale &scale)
 {
     qputenv("QT_QPA_PLATFORM", "offscreen");
-    const QString longList = folder.filePath(QStringLiteral("long-list"));
-    const QString queue = folder.filePath(QStringLiteral("drain"));
-    const QString device = folder.filePath(QStringLiteral("new-device"));
-    const QString importFolder = folder.filePath(QStringLiteral("import"));
-    auto listRows = measureLongList(longList, scale.entries.last());
-    QDir(longList).removeRecursively();
-    if (!listRows)
-        return listRows;
-    const auto pushMeasurement =
-        measureSync(QStringLiteral("push %L1 operations").arg(scale.drainedOperations), queue,
-                    scale.drainedOperations, 0);
-    QDir(queue).removeRecursively();
-    if (!pushMeasurement)
-        return pushMeasurement;
-    const auto pullMeasurement =
-        measureSync(QStringLiteral("pull %L1 entries to a new device").arg(scale.pulledEntries), device, 0,
-                    scale.pulledEntries);
-    QDir(device).removeRecursively();
-    if (!pullMeasurement)
-        return pullMeasurement;
-    const auto importMeasurement = measureImport(importFolder, scale.importedRows);
-    QDir(importFolder).removeRecursively();
-    return importMeasurement ? Result<QList<ReportRow>>(*listRows + *pushMeasurement + *pullMeasurement +
-                                                        *importMeasurement)
-                             : importMeasurement;
+    const QString dataFolder = folder.filePath(QStringLiteral("stalls"));
+    TRY_ASSIGN(const auto listRows, measureLongList(dataFolder, scale.entries.last()));
+    QDir(dataFolder).removeRecursively();
+    TRY_ASSIGN(const auto pushRows,
+               measureSync(QStringLiteral("push %L1 operations").arg(scale.drainedOperations), folder,
+                           scale.drainedOperations, 0));
+    TRY_ASSIGN(const auto pullRows,
+               measureSync(QStringLiteral("pull %L1 entries to a new device").arg(scale.pulledEntries),
+                           folder, 0, scale.pulledEntries));
+    TRY_ASSIGN(const auto importRows, measureImportStalls(dataFolder, scale.importedRows));
+    QDir(dataFolder).removeRecursively();
+    return listRows + pushRows + pullRows + importRows;
 }
 
 } // namespace daybook

@@ -12,7 +12,7 @@ namespace {
 constexpr const char *selectNewestSql =
     R"(SELECT lower(hex(local_id)), value, recorded_at, category, note, sync_state
 FROM entries WHERE account_id = (SELECT max(account_id) FROM accounts) AND deleted = 0
-ORDER BY position DESC LIMIT ?)";
+ORDER BY recorded_at DESC LIMIT ?)";
 
 } // namespace
 

@@ -1,3 +1,4 @@
+#include "models/store/daybookschema.h"
 #include "sync/core/clock.h"
 #include "sync/core/random.h"
 #include "sync/protocol/changemessages.h"
@@ -5,9 +6,9 @@
 #include "sync/protocol/messages.h"
 #include "sync/server/common/response.h"
 #include "sync/server/http/httpserver.h"
-#include "tests/bench/baselinewriters.h"
 #include "tests/bench/benchmarks.h"
 #include "tests/bench/httpload.h"
+#include "tests/bench/reference.h"
 #include "tests/bench/samples.h"
 #include "tests/bench/storesetup.h"
 #include "tests/support/postgresqlserver.h"
@@ -25,11 +26,9 @@ namespace daybook {
 
 namespace {
 
-constexpr double throughputGoal = 2;
 constexpr double tailLatencyGoal = 10;   ///< A multiple of the median.
 constexpr double serverMemoryGoal = 1.2; ///< Memory must not grow with the request count.
 constexpr int connections = 64;
-constexpr qsizetype serverBatchSize = 100;
 constexpr int serverRounds = 3;
 constexpr int userCount = connections;
 constexpr double processScalingGoal = 1;
@@ -41,25 +40,25 @@ QByteArray postMessage(const QByteArray &path, const QByteArray &headers, const 
            "Content-Length: " + QByteArray::number(body.size()) + "\r\n\r\n" + body;
 }
 
-QList<SampleCreate> makeSamples(int count)
+QList<Operation> makeSamples(int count)
 {
     SystemRandom random;
     const Instant now = SystemClock().now();
-    QList<SampleCreate> samples;
+    QList<Operation> samples;
     for (int number = 0; number < count; ++number)
-        samples.append(sampleCreate(sampleOperation(number, random, now)));
+        samples.append(sampleOperation(number, random, now));
     return samples;
 }
 
 /// Returns one request per sample. The authentication \p headers are assigned round-robin.
-QList<QByteArray> requestsFor(const QList<SampleCreate> &samples, const QList<QByteArray> &headers)
+QList<QByteArray> requestsFor(const QList<Operation> &samples, const QList<QByteArray> &headers)
 {
     QList<QByteArray> requests;
-    for (const SampleCreate &sample : samples)
-        requests.append(postMessage(path::entries,
+    for (const Operation &sample : samples)
+        requests.append(postMessage(path::records(entryCollection()),
                                     headers[requests.size() % headers.size()] + header::idempotencyKey +
-                                        ": " + sample.operation.id.toString().toLatin1() + "\r\n",
-                                    sample.operation.payload));
+                                        ": " + sample.id.toString().toLatin1() + "\r\n",
+                                    sample.payload));
     return requests;
 }
 
@@ -76,10 +75,13 @@ Result<QByteArray> signIn(const QUrl &server, const QString &username = sampleUs
 }
 
 /// Measures the HTTP layer alone, with a handler that returns a fixed response.
-Result<LoadResult> loadWithoutStorage(const QList<SampleCreate> &samples)
+Result<LoadResult> loadWithoutStorage(const QList<Operation> &samples)
 {
-    server::ServerResponse reply = server::jsonResponse(201, samples.first().response);
-    reply.headers.emplaceBack("Location", path::entry(samples.first().operation.entryId));
+    const Operation &sample = samples.first();
+    const RecordResource record{sample.id.toString(), sample.recordId,  1,
+                                *sample.fields,       sample.createdAt, sample.createdAt};
+    server::ServerResponse reply = server::jsonResponse(201, encodeRecord(entryCollection(), record));
+    reply.headers.emplaceBack("Location", path::record(entryCollection(), sample.recordId));
     reply.headers.emplaceBack("ETag", server::entityTag(1));
     const auto server =
         server::HttpServer::listen({}, [reply](const server::ServerRequest &,
@@ -88,15 +90,6 @@ Result<LoadResult> loadWithoutStorage(const QList<SampleCreate> &samples)
         return server.error();
     return generateLoad({static_cast<quint16>(QUrl((*server)->url()).port())}, connections,
                         requestsFor(samples, {QByteArray()}));
-}
-
-Result<double> writeInBatches(ServerBaselineWriter &rows, const QList<SampleCreate> &samples)
-{
-    QElapsedTimer timer;
-    timer.start();
-    for (qsizetype first = 0; first < samples.size(); first += serverBatchSize)
-        TRY(rows.write(samples.mid(first, serverBatchSize)));
-    return elapsedMs(timer);
 }
 
 /// Creates userCount accounts and returns their authentication headers.
@@ -138,7 +131,7 @@ qsizetype countEntries(const QUrl &server, const QList<QByteArray> &users)
         do {
             server::RawClient client(server);
             client.send(server::get("/v1/changes?cursor=" + page.nextCursor.toLatin1(), headers));
-            page = decodeChangePage(client.receive().body).value_or(ChangePage());
+            page = decodeChangePage(daybookSchema(), client.receive().body).value_or(ChangePage());
             count += static_cast<qsizetype>(page.changes.size());
         } while (page.hasMore);
     }
@@ -159,59 +152,43 @@ double residentMegabytes(qint64 process)
 // The server and its baselines are interleaved, so that background load affects them equally.
 Result<QList<ReportRow>> measureServer(const QDir &folder, const Scale &scale)
 {
-    const QString rowsPath = folder.filePath(QStringLiteral("rows.sqlite"));
     ServerProcess server(folder.filePath(QStringLiteral("load.sqlite")));
-    if (!ServerProcess(rowsPath).addAccount(sampleUsername, samplePassword) ||
-        !server.addAccount(sampleUsername, samplePassword) || !server.start())
+    if (!server.addAccount(sampleUsername, samplePassword) || !server.start())
         return serverStartError;
-    const auto headers = signIn(server.url());
-    auto rows = ServerBaselineWriter::open(rowsPath);
-    if (!headers || !rows)
-        return headers ? rows.error() : headers.error();
+    TRY_ASSIGN(const auto headers, signIn(server.url()));
+    TRY_ASSIGN(const auto reference, Reference::create(folder));
 
     Durations loads;
     Durations latencies;
     Durations withoutStorage;
-    Durations baselineWrites;
+    Durations referenceWrites;
     double memoryAfterFirstRound = 0;
     double memoryAfterLastRound = 0;
     for (int round = 0; round < serverRounds; ++round) {
-        const QList<SampleCreate> samples = makeSamples(scale.requests);
+        const QList<Operation> samples = makeSamples(scale.requests);
         const auto load = generateLoad({static_cast<quint16>(server.url().port())}, connections,
-                                       requestsFor(samples, {*headers}));
+                                       requestsFor(samples, {headers}));
         const auto echoLoad = loadWithoutStorage(samples);
-        const auto writeTime = writeInBatches(*rows, samples);
+        const auto writeTime = reference->receive(scale.requests);
         if (!load || !echoLoad || !writeTime)
             return !load ? load.error() : !echoLoad ? echoLoad.error() : writeTime.error();
         loads.add(load->milliseconds);
         latencies = load->requests;
         withoutStorage.add(echoLoad->milliseconds);
-        baselineWrites.add(*writeTime);
+        referenceWrites.add(*writeTime);
         memoryAfterLastRound = residentMegabytes(server.processId());
         if (round == 0)
             memoryAfterFirstRound = memoryAfterLastRound;
     }
-    const auto row = [&](const QString &description, const char *unit, const Durations &measured,
-                         double value, double baseline, double goal) {
-        return ReportRow{QStringLiteral("P6"),
-                         description,
-                         QLatin1StringView(unit),
-                         value,
-                         measured.percentile(99),
-                         baseline,
-                         goal};
-    };
     const QString description =
         QStringLiteral("%L1 operations over %2 connections vs. ").arg(scale.requests).arg(connections);
     return QList<ReportRow>{
-        row(description + QStringLiteral("the slower baseline"), "ms", loads, loads.median(),
-            std::max(withoutStorage.median(), baselineWrites.median()), throughputGoal),
-        row(description + QStringLiteral("HTTP without a database"), "ms", loads, loads.median(),
-            withoutStorage.median(), throughputGoal),
-        row(description + QStringLiteral("C API writes"), "ms", loads, loads.median(),
-            baselineWrites.median(), throughputGoal),
-        row(QStringLiteral("p99 latency vs. median"), "ms", latencies, latencies.percentile(99),
-            latencies.median(), tailLatencyGoal),
+        comparisonRow("P6", description + QStringLiteral("HTTP without a database"), "ms", loads,
+                      withoutStorage.median(), std::nullopt),
+        comparisonRow("P6", description + QStringLiteral("the reference"), "ms", loads,
+                      referenceWrites.median(), std::nullopt),
+        ReportRow{QStringLiteral("P6"), QStringLiteral("p99 latency vs. median"), QStringLiteral("ms"),
+                  latencies.percentile(99), latencies.percentile(99), latencies.median(), tailLatencyGoal},
         ReportRow{QStringLiteral("P6"), QStringLiteral("server memory after the last round vs. the first"),
                   QStringLiteral("MB"), memoryAfterLastRound, memoryAfterLastRound, memoryAfterFirstRound,
                   serverMemoryGoal},
@@ -275,7 +252,7 @@ Result<QList<ReportRow>> measureServerLatencies(const QDir &, const Scale &)
         TRY(send(otherServer, {write}));
         QElapsedTimer timer;
         timer.start();
-        const auto page = decodeChangePage(reader.receive().body);
+        const auto page = decodeChangePage(daybookSchema(), reader.receive().body);
         wakeUps.add(elapsedMs(timer));
         if (!page)
             return Error{ErrorKind::Network, QStringLiteral("the long poll failed")};

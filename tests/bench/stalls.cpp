@@ -1,4 +1,4 @@
-// Usage: daybook-bench-stalls search|scroll FOLDER
+// Usage: daybook-bench-stalls search|sort|scroll FOLDER
 //        daybook-bench-stalls import FOLDER FILE
 //        daybook-bench-stalls drain FOLDER URL USERNAME < PASSWORD
 //
@@ -7,10 +7,11 @@
 #include "app/accountsession.h"
 #include "app/jobs/importexportjob.h"
 #include "app/profile/profilepaths.h"
+#include "models/store/daybookschema.h"
 #include "sync/core/clock.h"
 #include "sync/core/random.h"
-#include "sync/sql/connection.h"
 #include "sync/store/accountrepository.h"
+#include "sync/store/database.h"
 #include "tests/bench/eventloopmonitor.h"
 #include "tests/bench/syncrunner.h"
 #include "ui/mainwindow/mainwindow.h"
@@ -42,7 +43,7 @@ public:
 
     Result<void> showCurrent()
     {
-        TRY_ASSIGN(auto connection, Connection::open(m_folder.databasePath()));
+        TRY_ASSIGN(auto connection, openDatabase(m_folder.databasePath(), daybookSchema()));
         const auto account = AccountRepository(*connection).current();
         return account ? show(*account) : account.error();
     }
@@ -121,20 +122,37 @@ int runSearch(WindowFixture &fixture)
     return printResult(monitor);
 }
 
-/// Waits until the row count is final, then scrolls from the newest entry to the oldest.
+/// Sorts by each column in turn, starting each sort when the previous one is shown.
+int runSort(WindowFixture &fixture)
+{
+    EventLoopMonitor monitor;
+    QTimer steps;
+    int column = 0;
+    QObject::connect(&steps, &QTimer::timeout, &fixture, [&] {
+        if (fixture.model().isLoading())
+            return;
+        if (column == fixture.model().columnCount())
+            return QApplication::quit();
+        fixture.table().sortByColumn(column++, Qt::AscendingOrder);
+    });
+    QTimer::singleShot(startupDelay, &fixture, [&] {
+        monitor.start();
+        steps.start(keyInterval);
+    });
+    QApplication::exec();
+    return printResult(monitor);
+}
+
+/// Waits until the model has all rows, then scrolls from the newest entry to the oldest.
 int runScroll(WindowFixture &fixture)
 {
     EventLoopMonitor monitor;
     QTimer steps;
-    int rows = 0;
     int step = 0;
     QObject::connect(&steps, &QTimer::timeout, &fixture, [&] {
         QScrollBar &bar = *fixture.table().verticalScrollBar();
-        const bool isGrowing = std::exchange(rows, fixture.model().rowCount()) != fixture.model().rowCount();
-        if (step == 0 && isGrowing) {
-            steps.setInterval(std::chrono::seconds(1));
+        if (fixture.model().isLoading())
             return;
-        }
         steps.setInterval(0);
         if (step > scrollSteps)
             return QApplication::quit();
@@ -154,7 +172,7 @@ int runImport(WindowFixture &fixture, const QStringList &arguments)
     EventLoopMonitor monitor;
     ImportExportJob job{ProfilePaths(arguments.at(2))};
     EntryStore &store = fixture.session().store();
-    QObject::connect(&job, &ImportExportJob::entriesChanged, &fixture, [&] {
+    QObject::connect(&job, &ImportExportJob::recordsChanged, &fixture, [&] {
         fixture.session().reload();
         [[maybe_unused]] const auto categories = store.categories(maxCategories);
     });
@@ -182,8 +200,8 @@ int runDrain(WindowFixture &fixture, const QStringList &arguments)
     QObject::connect(&runner, &SyncRunner::signedIn, &fixture, [&](const Account &account) {
         if (const auto shown = fixture.show(account); !shown)
             QApplication::exit(fail(shown.error()));
-        QObject::connect(&runner, &SyncRunner::entriesChanged, &fixture.session(),
-                         &AccountSession::entriesChanged);
+        QObject::connect(&runner, &SyncRunner::recordsChanged, &fixture.session(),
+                         &AccountSession::recordsChanged);
         QTimer::singleShot(startupDelay, &fixture, [&monitor] { monitor.start(); });
     });
     QObject::connect(&runner, &SyncRunner::finished, &fixture, [](const Result<QByteArray> &line) {
@@ -206,15 +224,17 @@ int main(int argc, char **argv)
         return runDrain(fixture, arguments);
     const bool isImport = command == QLatin1String("import") && arguments.size() == 4;
     if (!isImport &&
-        (arguments.size() != 3 || (command != QLatin1String("search") && command != QLatin1String("scroll"))))
+        (arguments.size() != 3 || (command != QLatin1String("search") && command != QLatin1String("sort") &&
+                                   command != QLatin1String("scroll"))))
         return fail(
-            {ErrorKind::InvalidArgument,
-             QStringLiteral(
-                 "usage: daybook-bench-stalls search|scroll FOLDER | import FOLDER FILE | drain FOLDER URL "
-                 "USERNAME")});
+            {ErrorKind::InvalidArgument, QStringLiteral("usage: daybook-bench-stalls search|sort|scroll "
+                                                        "FOLDER | import FOLDER FILE | drain FOLDER URL "
+                                                        "USERNAME")});
     if (const auto shown = fixture.showCurrent(); !shown)
         return fail(shown.error());
     if (isImport)
         return runImport(fixture, arguments);
+    if (command == QLatin1String("sort"))
+        return runSort(fixture);
     return command == QLatin1String("search") ? runSearch(fixture) : runScroll(fixture);
 }

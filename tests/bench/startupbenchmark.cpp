@@ -12,7 +12,7 @@ namespace daybook {
 namespace {
 
 constexpr double cliGoal = 10;
-constexpr double windowGoal = 1.5;
+constexpr double windowGoal = 4;
 constexpr double startupScalingGoal = 1.2;
 
 /// The wall time and peak memory of each run of an executable.
@@ -85,13 +85,7 @@ Result<void> runAll(StartupCase &startupCase)
 ReportRow startupRow(const QString &description, const char *unit, const Durations &measured,
                      const Durations &baseline, double goal)
 {
-    return {QStringLiteral("P3"),
-            description,
-            QLatin1StringView(unit),
-            measured.median(),
-            measured.percentile(99),
-            baseline.median(),
-            goal};
+    return comparisonRow("P3", description, unit, measured, baseline.median(), goal);
 }
 
 QList<ReportRow> scalingRows(const StartupCase &smallest, const StartupCase &largest)

@@ -1,15 +1,17 @@
 #include "tests/bench/storesetup.h"
 
+#include "models/store/daybookschema.h"
 #include "sync/core/clock.h"
 #include "sync/queue/operationqueue.h"
 #include "sync/queue/payload.h"
-#include "sync/sql/connection.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/accountrepository.h"
+#include "sync/store/database.h"
 #include "sync/store/recordtable.h"
 #include "tests/bench/report.h"
 #include "tests/bench/samples.h"
+#include "tests/support/files.h"
 
 #include <algorithm>
 #include <span>
@@ -44,7 +46,7 @@ Result<Durations> insertInBatches(Connection &connection, AccountId account, qin
 template<typename Fill>
 Result<void> fillStore(const QString &databasePath, const Fill &fill)
 {
-    const auto connection = Connection::open(databasePath);
+    const auto connection = openDatabase(databasePath, daybookSchema());
     const auto account = connection ? benchmarkAccount(**connection) : connection.error();
     return account ? fill(**connection, account->id) : account.error();
 }
@@ -68,29 +70,31 @@ Result<Account> benchmarkAccount(Connection &connection)
     return created;
 }
 
+Result<Account> benchmarkAccount(const QString &databasePath)
+{
+    TRY_ASSIGN(const auto connection, openDatabase(databasePath, daybookSchema()));
+    return benchmarkAccount(*connection);
+}
+
 bool hasPlaceholderServer(const Account &account) { return account.serverOrigin == placeholderServer; }
 
-// Creates one entry per hour with random IDs. The full-text index is fastest if rows are inserted in position
-// order.
+// Creates one entry per hour with random IDs.
 Result<Durations> fillEntries(Connection &connection, AccountId account, qint64 count)
 {
     return insertInBatches(connection, account, count, QStringLiteral(R"(
-INSERT INTO entries (position, account_id, local_id, value, recorded_at, recorded_offset, category, note,
-    deleted, server_id, version, sync_state, sync_error)
+INSERT INTO entries (account_id, local_id, value, recorded_at, recorded_at_offset, category, note, deleted,
+    server_id, version, sync_state, sync_error)
 WITH RECURSIVE given (account, first, last) AS (VALUES (?, ?, ?)),
-numbers (n) AS (SELECT first FROM given UNION ALL SELECT n + 1 FROM numbers, given WHERE n < last),
-drafts AS (SELECT n % 100000 + 1 AS value, 1700000000000 - n * 3600000 AS at, n % 12 AS category,
-    'measured in the morning, number ' || n AS note FROM numbers)
-SELECT (SELECT ifnull(max(position) + 1, at * 32768) FROM entries
-        WHERE position BETWEEN at * 32768 AND at * 32768 + 32767),
-    (SELECT account FROM given), randomblob(16), value, at, 60, 'category ' || category, note, 0,
-    'server-' || at, 1, 0, '' FROM drafts ORDER BY at)"));
+numbers (n) AS (SELECT first FROM given UNION ALL SELECT n + 1 FROM numbers, given WHERE n < last)
+SELECT (SELECT account FROM given), randomblob(16), n % 100000 + 1, 1700000000000 - n * 3600000, 60,
+    'category ' || (n % 12), 'measured in the morning, number ' || n, 0, 'server-' || n, 1, 0, '' FROM numbers)"));
 }
 
 Operation sampleOperation(int number, Random &random, Instant now)
 {
-    const EntryFields fields = sampleFields(number, now + std::chrono::seconds(number));
-    return makeOperation(OperationType::CreateEntry, ClientEntryId::random(random), &fields, std::nullopt,
+    const Instant savedAt = now + Milliseconds(number);
+    return makeOperation(entryCollection(), OperationType::Create, RecordId::timeOrdered(random, savedAt),
+                         Fields(sampleFields(number, now + std::chrono::seconds(number))), std::nullopt,
                          std::nullopt, random, now);
 }
 
@@ -98,16 +102,14 @@ Result<void> fillQueue(Connection &connection, AccountId account, qint64 count)
 {
     const Instant now = SystemClock().now();
     SystemRandom random;
-    RecordTable entries(connection, account);
-    OperationQueue queue(connection, account);
+    RecordTable records(connection, daybookSchema(), account);
+    OperationQueue queue(connection, daybookSchema(), account);
     return runInTransaction(connection, [&](Transaction &transaction) -> Result<void> {
         for (int number = 0; number < count; ++number) {
             const Operation operation = sampleOperation(number, random, now);
-            Entry entry;
-            entry.id = operation.entryId;
-            entry.fields = sampleFields(number, now + std::chrono::seconds(number));
-            entry.sync.state = SyncState::Pending;
-            TRY(entries.insert(transaction, entry));
+            Record record{entryCollection(), operation.recordId, *operation.fields};
+            record.sync.state = SyncState::Pending;
+            TRY(records.insert(transaction, record));
             TRY(queue.append(transaction, operation));
         }
         return {};
@@ -129,6 +131,22 @@ Result<void> fillQueue(const QString &databasePath, qint64 count)
     });
 }
 
+Result<void> writeSampleCsv(const QString &path, qint64 count)
+{
+    QByteArray csv = "Date;Amount;Kind;Text\r\n";
+    const QDateTime newestTime(QDate(2026, 1, 13), QTime(9, 10), utcZone);
+    for (qint64 i = 0; i < count; ++i)
+        csv += QStringLiteral("%1;%2,%3;category %4;number %2 of many\r\n")
+                   .arg(newestTime.addSecs(-600 * i).toString(QStringLiteral("dd.MM.yyyy HH:mm")))
+                   .arg(i)
+                   .arg(i % 100, 2, 10, QLatin1Char('0'))
+                   .arg(i % 20)
+                   .toUtf8();
+    if (!overwriteFile(path, csv))
+        return Error{ErrorKind::Internal, QStringLiteral("cannot write %1").arg(path)};
+    return {};
+}
+
 Result<void> fillOperations(Connection &connection, AccountId account, qint64 count, OperationState state)
 {
     Operation sample;
@@ -136,11 +154,11 @@ Result<void> fillOperations(Connection &connection, AccountId account, qint64 co
     const SyncState syncState =
         deriveSyncStatus(std::span(&sample, isUnfinished(state) ? 1 : 0), false).state;
     TRY_ASSIGN(const auto entries, insertInBatches(connection, account, count, QStringLiteral(R"(
-INSERT INTO entries (position, account_id, local_id, value, recorded_at, recorded_offset, category, note,
+INSERT INTO entries (account_id, local_id, value, recorded_at, recorded_at_offset, category, note,
     deleted, sync_state, sync_error)
 WITH RECURSIVE given (account, first, last) AS (VALUES (?, ?, ?)),
 numbers (n) AS (SELECT first FROM given UNION ALL SELECT n + 1 FROM numbers, given WHERE n < last)
-SELECT n * 32768, (SELECT account FROM given), randomblob(16), n, n, 0, '', '', 0, ?, '' FROM numbers)"),
+SELECT (SELECT account FROM given), randomblob(16), n, n, 0, '', '', 0, ?, '' FROM numbers)"),
                                                    syncState));
 
     // Use a 24-hour backoff, so that no retry becomes ready during the benchmark.
@@ -150,10 +168,11 @@ SELECT n * 32768, (SELECT account FROM given), randomblob(16), n, n, 0, '', '', 
     const Milliseconds backoffLength = isBackingOff ? std::chrono::hours(24) : Milliseconds();
     const QVariant completedAt = isUnfinished(state) ? QVariant() : toColumn(now);
     const auto operations = insertInBatches(connection, account, count, QStringLiteral(R"(
-INSERT INTO offline_operations (operation_id, account_id, local_entity_id, operation_type, payload_version,
-    payload_json, payload_fingerprint, state, is_head, wait_started_at, wait_length, created_at, completed_at)
+INSERT INTO offline_operations (operation_id, account_id, collection, local_entity_id, operation_type,
+    payload_version, payload_json, payload_fingerprint, state, is_head, wait_started_at, wait_length, created_at,
+    completed_at)
 WITH given (account, first, last) AS (VALUES (?, ?, ?))
-SELECT randomblob(16), account_id, local_id, 1, 1, zeroblob(180), randomblob(32), ?, 1, ?, ?, ?, ?
+SELECT randomblob(16), account_id, 'entries', local_id, 1, 1, zeroblob(180), randomblob(32), ?, 1, ?, ?, ?, ?
 FROM given, entries WHERE account_id = account AND recorded_at BETWEEN first AND last AND deleted = 0)"),
                                             state, backoffStartedAt, backoffLength, now, completedAt);
     return operations ? Result<void>() : operations.error();

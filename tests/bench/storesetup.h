@@ -13,6 +13,7 @@ class Connection;
 /// Returns the current account. If no user is signed in, creates an account with a placeholder server, so
 /// that saves enqueue operations. SyncRunner later binds that account to a real server.
 Result<Account> benchmarkAccount(Connection &connection);
+Result<Account> benchmarkAccount(const QString &databasePath); ///< creates the database if necessary
 bool hasPlaceholderServer(const Account &account);
 
 /// The number of rows that are inserted per transaction.
@@ -30,6 +31,9 @@ Result<void> fillQueue(Connection &connection, AccountId account, qint64 count);
 // These overloads create the database if necessary, fill benchmarkAccount() and close the connection.
 Result<void> fillEntries(const QString &databasePath, qint64 count);
 Result<void> fillQueue(const QString &databasePath, qint64 count);
+
+/// Writes a CSV file that resembles a bank statement with \p count rows, newest first.
+Result<void> writeSampleCsv(const QString &path, qint64 count);
 
 /// Inserts \p count entries, each with one operation in \p state.
 ///

@@ -1,10 +1,11 @@
 #include "tests/bench/syncrunner.h"
 
+#include "models/store/daybookschema.h"
 #include "sync/queue/queuemetrics.h"
-#include "sync/sql/connection.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/accountrepository.h"
+#include "sync/store/database.h"
 #include "tests/bench/report.h"
 #include "tests/bench/storesetup.h"
 #include "tests/support/memorytokenstore.h"
@@ -35,15 +36,18 @@ void SyncRunner::startSync(const AuthClient::SignInResult &outcome)
     }
     const auto storage = std::make_shared<MemoryTokenStore::Storage>();
     storage->tokens = outcome.tokens;
-    m_service = std::make_unique<SyncService>(
-        SyncService::Configuration{m_folder.databasePath(),
-                                   m_account.id,
-                                   [storage] { return std::make_unique<MemoryTokenStore>(storage); },
-                                   {}});
+    SyncService::Configuration configuration;
+    configuration.databasePath = m_folder.databasePath();
+    configuration.schema = daybookSchema();
+    configuration.account = m_account.id;
+    configuration.tokenStoreFactory = [storage] { return std::make_unique<MemoryTokenStore>(storage); };
+    m_service = std::make_unique<SyncService>(configuration);
     Q_EMIT signedIn(m_account);
-    connect(m_service.get(), &SyncService::entriesChanged, this, &SyncRunner::entriesChanged);
-    if (m_maxOperations > 0)
-        connect(m_service.get(), &SyncService::entriesChanged, this, &SyncRunner::countNotifications);
+    connect(m_service.get(), &SyncService::recordsChanged, this, &SyncRunner::recordsChanged);
+    connect(m_service.get(), &SyncService::statusChanged, this, [this](const ServiceStatus &status) {
+        if (m_maxOperations > 0 && status.totalSent >= m_maxOperations)
+            stop();
+    });
     connect(m_service.get(), &SyncService::idle, this, &SyncRunner::stop);
     connect(m_service.get(), &SyncService::storeFailed, this,
             [this](const Error &error) { Q_EMIT finished(error); });
@@ -58,7 +62,7 @@ void SyncRunner::startSync(const AuthClient::SignInResult &outcome)
 
 Result<void> SyncRunner::bindAccount(const Account &remoteAccount)
 {
-    TRY_ASSIGN(const auto connection, Connection::open(m_folder.databasePath()));
+    TRY_ASSIGN(const auto connection, openDatabase(m_folder.databasePath(), daybookSchema()));
     AccountRepository accounts(*connection);
     TRY_ASSIGN(const auto current, accounts.current());
     TRY_ASSIGN(auto transaction, Transaction::begin(*connection));
@@ -74,20 +78,12 @@ Result<void> SyncRunner::bindAccount(const Account &remoteAccount)
     return transaction.commit();
 }
 
-/// Each operation causes two notifications: one when it is sent and one when it is acknowledged.
-void SyncRunner::countNotifications(const QList<ClientEntryId> &ids)
-{
-    m_notificationCount += ids.size();
-    if (m_notificationCount >= 2 * m_maxOperations)
-        stop();
-}
-
 void SyncRunner::stop() { m_service->stop(); }
 
 /// Builds the result from the duration of each successful attempt.
 Result<QByteArray> SyncRunner::resultLine() const
 {
-    TRY_ASSIGN(const auto connection, Connection::open(m_folder.databasePath()));
+    TRY_ASSIGN(const auto connection, openDatabase(m_folder.databasePath(), daybookSchema()));
     TRY_ASSIGN(const auto summary, queueSummary(*connection, m_account.id, m_clock.now()));
     if (m_maxOperations == 0 && summary.unfinished() > 0)
         return Error{ErrorKind::Network,

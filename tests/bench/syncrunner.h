@@ -29,19 +29,17 @@ public:
 
 Q_SIGNALS:
     void signedIn(const daybook::Account &account); ///< Emitted before syncing starts.
-    void entriesChanged(const QList<daybook::ClientEntryId> &ids);
+    void recordsChanged(const QList<daybook::RecordId> &ids);
     void finished(const daybook::Result<QByteArray> &line); ///< Carries the result as one line of JSON.
 
 private:
     void startSync(const AuthClient::SignInResult &outcome);
     Result<void> bindAccount(const Account &remoteAccount);
-    void countNotifications(const QList<ClientEntryId> &ids);
     void stop();
     Result<QByteArray> resultLine() const;
 
     ProfilePaths m_folder;
     qint64 m_maxOperations;
-    qint64 m_notificationCount = 0;
     SystemClock m_clock;
     AuthClient m_authClient;
     Account m_account;

@@ -4,11 +4,12 @@
 
 #include "app/profile/profilepaths.h"
 #include "models/items/entrytablemodel.h"
+#include "models/store/daybookschema.h"
 #include "models/store/entrystore.h"
 #include "sync/core/clock.h"
 #include "sync/core/random.h"
-#include "sync/sql/connection.h"
 #include "sync/store/accountrepository.h"
+#include "sync/store/database.h"
 #include "ui/mainwindow/mainwindow.h"
 #include "ui/presentation/theme.h"
 
@@ -60,7 +61,7 @@ int showEntries(const ProfilePaths &folder)
 {
     SystemClock clock;
     SystemRandom random;
-    auto connection = Connection::open(folder.databasePath());
+    auto connection = openDatabase(folder.databasePath(), daybookSchema());
     if (!connection)
         return fail(connection.error().detail);
     const auto account = AccountRepository(**connection).current();

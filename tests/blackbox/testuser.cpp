@@ -31,7 +31,7 @@ QByteArray Request::toBytes() const
     return head + "\r\n" + body;
 }
 
-QByteArray singleQuotedJson(const char *text) { return QByteArray(text).replace('\'', '"'); }
+QByteArray singleQuotedJson(QByteArray text) { return text.replace('\'', '"'); }
 
 Request postEntry(const QByteArray &entry, const QByteArray &key, const QByteArray &value)
 {

@@ -28,7 +28,7 @@ Request deleteEntry(const QByteArray &entry, const QByteArray &key, const QByteA
 Request getEntry(const QByteArray &entry);
 
 /// Returns \p text with each single quote replaced by a double quote.
-QByteArray singleQuotedJson(const char *text);
+QByteArray singleQuotedJson(QByteArray text);
 QByteArray newId();
 QJsonObject jsonBody(const server::RawResponse &reply);
 

@@ -73,7 +73,12 @@ private Q_SLOTS:
         invalid("/note", "null character", "'n'", "'\\u0000'");
         invalid("/clientEntryId", "invalid ID", "'ID'", "'none'");
         invalid("/unknown", "unknown member", "'note'", "'unknown':1,'note'");
-        row("unknown version", "'schemaVersion':1", "'schemaVersion':2", 422, "SCHEMA_VERSION_UNSUPPORTED");
+        invalid("/fields", "nested fields in version 1", "'note'", "'fields':{},'note'");
+        invalid("/fields/label", "label too long", ":1,",
+                ":2,'fields':{'label':'" + QByteArray(65, 'l') + "'},");
+        invalid("/fields/label", "label is not a string", ":1,", ":2,'fields':{'label':1},");
+        invalid("/fields", "top-level field in nested fields", ":1,", ":2,'fields':{'note':'n'},");
+        row("unknown version", "'schemaVersion':1", "'schemaVersion':3", 422, "SCHEMA_VERSION_UNSUPPORTED");
         row("not an object", validBody.constData(), "[]", 422, "VALIDATION_FAILED");
         row("body too large", validBody.constData(), QByteArray(64 * 1024 + 1, ' '), 413,
             "PAYLOAD_TOO_LARGE");
@@ -85,6 +90,8 @@ private Q_SLOTS:
         valid("smallest value", "1.5", "-999999999999.999");
         valid("longest category", "'c'", '\'' + QByteArray("\360\237\230\200").repeated(64) + '\'');
         valid("longest note", "'n'", '\'' + QByteArray("\360\237\230\200").repeated(2000) + '\'');
+        valid("version 2 without nested fields", ":1,", ":2,");
+        valid("unknown nested field", ":1,", ":2,'fields':{'place':{'x':[1]}},");
         valid("required members only", ",'category':'c','note':'n'", "");
     }
 

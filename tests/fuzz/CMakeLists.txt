@@ -6,7 +6,7 @@ foreach(target daybook_core daybook_protocol daybook_server_http)
 endforeach()
 foreach(name framing json canonical)
   add_executable(fuzz_${name} fuzz_${name}.cpp)
-  target_link_libraries(fuzz_${name} PRIVATE daybook_options daybook_server_http daybook_protocol Boost::headers)
+  target_link_libraries(fuzz_${name} PRIVATE daybook_options daybook_entry daybook_server_http daybook_protocol Boost::headers)
   target_compile_options(fuzz_${name} PRIVATE ${coverage}) # Beast's parser is header-only.
   target_link_options(fuzz_${name} PRIVATE -fsanitize=fuzzer)
   set_target_properties(fuzz_${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)

@@ -1,5 +1,5 @@
 #include "sync/protocol/fingerprint.h"
-#include "sync/protocol/messages.h"
+#include "tests/support/testcollections.h"
 
 #include <cstdlib>
 
@@ -7,9 +7,18 @@ using namespace daybook;
 
 namespace {
 
-QByteArray fingerprintOf(const EntryRequest &request)
+void checkRoundTrip(const Collection &collection, const QByteArray &body)
 {
-    return fingerprint(OperationType::CreateEntry, request.clientEntryId, &request.fields);
+    const Decoded<RecordRequest> decoded = decodeRecordRequest(collection, OperationType::Create, body);
+    const auto *request = std::get_if<RecordRequest>(&decoded);
+    if (request == nullptr || checkRecordRequest(collection, *request))
+        return;
+    const Decoded<RecordRequest> roundTrip =
+        decodeRecordRequest(collection, OperationType::Create, encodeRecordRequest(collection, *request));
+    const auto *copy = std::get_if<RecordRequest>(&roundTrip);
+    if (copy == nullptr || *copy != *request ||
+        fingerprint(collection, *copy) != fingerprint(collection, *request))
+        std::abort();
 }
 
 } // namespace
@@ -18,15 +27,7 @@ QByteArray fingerprintOf(const EntryRequest &request)
 extern "C" int LLVMFuzzerTestOneInput(const unsigned char *data, std::size_t size)
 {
     const QByteArray body(reinterpret_cast<const char *>(data), static_cast<qsizetype>(size));
-    const Decoded<EntryRequest> decodedRequest = decodeCreateEntry(body);
-    const auto *request = std::get_if<EntryRequest>(&decodedRequest);
-    if (request == nullptr)
-        return 0;
-    const Decoded<EntryRequest> roundTrip =
-        decodeCreateEntry(encodeCreateEntry(request->clientEntryId, request->fields));
-    if (!std::holds_alternative<EntryRequest>(roundTrip) ||
-        fingerprintOf(std::get<EntryRequest>(roundTrip)) != fingerprintOf(*request) ||
-        std::get<EntryRequest>(roundTrip) != *request)
-        std::abort();
+    for (const Collection &collection : entryAndTaskSchema().collections)
+        checkRoundTrip(collection, body);
     return 0;
 }

@@ -1,5 +1,8 @@
 #include "tests/integration/servercluster.h"
 
+#include "models/entry/entry.h"
+#include "models/store/daybookschema.h"
+
 namespace daybook {
 namespace {
 
@@ -29,7 +32,7 @@ ChangePage ServerCluster::changes(int index, const TestUser &user, const QString
 {
     const server::RawResponse reply =
         send(index, user, {.method = "GET", .target = "/v1/changes?" + query.toLatin1()});
-    return decodeChangePage(reply.body).value_or(ChangePage());
+    return decodeChangePage(daybookSchema(), reply.body).value_or(ChangePage());
 }
 
 ServerCluster::Entries ServerCluster::fetchEntries(const TestUser &user) const
@@ -39,8 +42,9 @@ ServerCluster::Entries ServerCluster::fetchEntries(const TestUser &user) const
     do {
         page = changes(0, user, QStringLiteral("cursor=") + page.nextCursor);
         for (const RemoteChange &change : page.changes)
-            entries.insert(change.entry.clientEntryId.toString(),
-                           {change.entry.version, change.entry.fields.value.thousandths()});
+            entries.insert(
+                change.record.id.toString(),
+                {change.record.version, EntryFields::from(change.record.fields).value.thousandths()});
     } while (page.hasMore);
     return entries;
 }

@@ -83,14 +83,17 @@ QHash<QString, SystemFixture::ServerEntry> SystemFixture::serverEntries(const QS
         if (!database.open())
             qFatal("Cannot open the server database");
         QSqlQuery query(database);
-        query.prepare(QStringLiteral("SELECT e.client_entry_id, e.value, e.version, e.deleted FROM entries e "
+        query.prepare(QStringLiteral("SELECT e.record_id, e.fields, e.version, e.deleted FROM records e "
                                      "JOIN accounts a ON a.actor_id = e.actor_id WHERE a.username = ?"));
         query.addBindValue(username);
         if (!query.exec())
             qFatal("Cannot read the server's entries: %ls", qUtf16Printable(query.lastError().text()));
-        while (query.next())
-            entries.insert(query.value(0).toString(), {query.value(1).toLongLong(),
-                                                       query.value(2).toLongLong(), query.value(3).toBool()});
+        while (query.next()) {
+            const QUuid id = QUuid::fromRfc4122(query.value(0).toByteArray());
+            const double value = QJsonDocument::fromJson(query.value(1).toByteArray())[u"value"].toDouble();
+            entries.insert(id.toString(QUuid::WithoutBraces),
+                           {qRound64(value * 1000), query.value(2).toLongLong(), query.value(3).toBool()});
+        }
     }
     QSqlDatabase::removeDatabase(name);
     return entries;

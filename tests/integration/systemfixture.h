@@ -29,7 +29,7 @@ public:
     /// Signs \p device in as `ana`.
     bool signInOn(const Installation &device) const;
 
-    /// A row of the server's `entries` table.
+    /// An entry in the server's `records` table.
     struct ServerEntry
     {
         qint64 thousandths = 0;

@@ -27,6 +27,7 @@ private Q_SLOTS:
     void acceptsNegativeValuesInAnyPosition();
     void canonicalizesDataFolderPath();
     void filtersList();
+    void sortsListAndFiltersByDate();
     void reportsUnusableDataFolder();
     void reportsFileSizeLimitAsDiskFull();
     void recoversCorruptDatabase();
@@ -232,12 +233,41 @@ void TestCli::filtersList()
     QCOMPARE(count({QStringLiteral("--search"), QStringLiteral("MORN")}), 1);
     QCOMPARE(count({QStringLiteral("--search"), QStringLiteral("wa 3")}), 0);
     QCOMPARE(count({QStringLiteral("--search"), QStringLiteral("100 weig")}), 1);
-    // Search matches word prefixes only.
-    QCOMPARE(count({QStringLiteral("--search"), QStringLiteral("ing")}), 0);
+    QCOMPARE(count({QStringLiteral("--search"), QStringLiteral("ing")}), 1);
     QCOMPARE(count({QStringLiteral("--show"), QStringLiteral("attention"), QStringLiteral("--cause"),
                     QStringLiteral("FORBIDDEN")}),
              0);
     QCOMPARE(count({QStringLiteral("--show"), QStringLiteral("unsynced")}), 0); // No account is signed in.
+}
+
+void TestCli::sortsListAndFiltersByDate()
+{
+    QTemporaryDir folder;
+    const Installation client(folder.path());
+    const auto run = [&client](const QString &line) { return client.runCli(line.split(u' ')); };
+    for (const char *line : {"add 2 --at 2026-04-30T23:30:00-10:00 --category b",
+                             "add 3 --at 2026-05-01T00:30:00+09:00 --category A",
+                             "add 1 --at 2026-05-02T12:00:00Z --category C"})
+        QCOMPARE(run(QLatin1String(line)).exitCode, 0);
+    const auto categories = [&run](const char *options) {
+        QString text;
+        const QJsonArray entries = run(QLatin1String("list --json ") + QLatin1String(options))
+                                       .json()
+                                       .value(QLatin1String("entries"))
+                                       .toArray();
+        for (const auto &entry : entries)
+            text += entry.toObject().value(QLatin1String("category")).toString();
+        return text.toLatin1();
+    };
+    QCOMPARE(categories("--sort time"), "CbA");
+    QCOMPARE(categories("--reverse"), "AbC");
+    QCOMPARE(categories("--sort category"), "AbC");
+    QCOMPARE(categories("--sort value --reverse --limit 2"), "Ab");
+    QCOMPARE(categories("--from 2026-05-01"), "CA");
+    QCOMPARE(categories("--from 2026-05-01 --to 2026-05-01"), "A");
+    for (const char *line :
+         {"list --sort size", "list --to 2026-02-30", "list --from 2026-05-02 --to 2026-05-01"})
+        QCOMPARE(run(QLatin1String(line)).exitCode, 2);
 }
 
 void TestCli::reportsUnusableDataFolder()

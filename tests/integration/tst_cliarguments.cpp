@@ -173,6 +173,37 @@ private Q_SLOTS:
         QCOMPARE(json["hasMore"_L1], QJsonValue(listedCount < entryCount));
     }
 
+    void acceptsUniqueStartOrEndOfId_data()
+    {
+        QTest::addColumn<QString>("abbreviation");
+        QTest::addColumn<int>("exitCode");
+        QTest::addColumn<int>("value");
+        QTest::newRow("end") << u"aaa1"_s << 0 << 1;
+        QTest::newRow("end with hyphen, uppercase") << u"0-00000000AAA2"_s << 0 << 2;
+        QTest::newRow("odd length") << u"0aaa2"_s << 0 << 2;
+        QTest::newRow("start") << u"bbbb0"_s << 0 << 3;
+        QTest::newRow("shared start") << u"01970000"_s << 2 << 0;
+        QTest::newRow("start of one id, end of another") << u"bbbb"_s << 2 << 0;
+        QTest::newRow("middle") << u"7000"_s << 1 << 0;
+        QTest::newRow("too short") << u"aa1"_s << 2 << 0;
+    }
+
+    void acceptsUniqueStartOrEndOfId()
+    {
+        QFETCH(QString, abbreviation);
+        QJsonArray rows;
+        for (const char *id :
+             {"01970000-0000-7000-8000-00000000aaa1", "01970000-0000-7000-8000-00000000aaa2",
+              "bbbb0000-0000-7000-8000-00000000aaa3", "01970000-0000-7000-8000-00000000bbbb"})
+            rows += QJsonObject{{u"clientEntryId"_s, QLatin1StringView(id)},
+                                {u"value"_s, rows.size() + 1},
+                                {u"recordedAt"_s, u"2026-05-01T00:00:00Z"_s}};
+        QCOMPARE(run(u"import -"_s, QJsonDocument(rows).toJson()).exitCode, 0);
+        const ProcessResult shown = run(u"show --json "_s + abbreviation);
+        QTEST(shown.exitCode, "exitCode");
+        QTEST(shown.json()["value"_L1].toInt(), "value");
+    }
+
     void listsRevisionsOfDeletedEntry()
     {
         const QString prefix = QString::fromUtf8(run(u"add 70"_s).output.left(8));

@@ -1,6 +1,7 @@
 #include "app/profile/profilepaths.h"
-#include "sync/sql/connection.h"
+#include "models/store/daybookschema.h"
 #include "sync/sql/statement.h"
+#include "sync/store/database.h"
 #include "tests/integration/systemfixture.h"
 #include "tests/support/files.h"
 #include "tests/support/testing.h"
@@ -39,17 +40,18 @@ private Q_SLOTS:
         const QString id =
             stringField(device.runCli({u"add"_s, u"1"_s, u"--json"_s}).json(), "clientEntryId");
         QCOMPARE(device.runCli({u"delete"_s, id}).exitCode, 0);
-        QCOMPARE(rowCount(device, u"entry_history"_s), 1);
+        QCOMPARE(rowCount(device, u"record_history"_s), 1);
 
         device.setClockOffset(std::chrono::days(800));
         QCOMPARE(device.runCli({u"add"_s, u"2"_s}).exitCode, 0);
-        QCOMPARE(rowCount(device, u"entry_history"_s), 0);
+        QCOMPARE(rowCount(device, u"record_history"_s), 0);
     }
 
 private:
     static qint64 rowCount(const Installation &device, const QString &table)
     {
-        const auto connection = Connection::open(ProfilePaths(device.dataFolder()).databasePath());
+        const auto connection =
+            openDatabase(ProfilePaths(device.dataFolder()).databasePath(), daybookSchema());
         return selectOne(*connection.value(), u"SELECT count(*) FROM %1"_s.arg(table), readNumber).value();
     }
 };

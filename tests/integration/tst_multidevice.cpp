@@ -2,8 +2,12 @@
 #include "tests/support/testing.h"
 
 #include <QFile>
+#include <QSqlDatabase>
+#include <QSqlQuery>
 
 namespace daybook::tst_multidevice {
+
+using namespace Qt::StringLiterals;
 
 /// Tests two devices of one user against a server, each as a separate process.
 class TestMultiDevice : public QObject
@@ -44,6 +48,81 @@ private Q_SLOTS:
         QCOMPARE(syncOn(*m_laptop), 0);
         QCOMPARE(m_system->sync().exitCode, 0);
         QCOMPARE(valuesOn(m_system->client), QStringList{QStringLiteral("71")});
+    }
+
+    void mergesLabelEditWithValueEdit()
+    {
+        const Installation &desktop = m_system->client;
+        const QString id = addOnBothDevices();
+        QCOMPARE(desktop.runCli({u"edit"_s, id, u"--label"_s, u"evening"_s}).exitCode, 0);
+        QCOMPARE(m_laptop->runCli({u"edit"_s, id, u"--value"_s, u"96"_s}).exitCode, 0);
+        QCOMPARE(syncOn(desktop), 0);
+        QCOMPARE(syncOn(*m_laptop), 0);
+        QCOMPARE(syncOn(desktop), 0);
+        for (const Installation *device : {&desktop, &std::as_const(*m_laptop)}) {
+            QCOMPARE(show(*device, id)["label"_L1], u"evening"_s);
+            QCOMPARE(show(*device, id)["value"_L1], 96);
+        }
+        QVERIFY(m_laptop->runCli({u"list"_s}).output.endsWith("  label=evening\n"));
+        QVERIFY(desktop.runCli({u"history"_s, id}).output.endsWith("  label=fasting\n"));
+
+        QCOMPARE(m_laptop->runCli({u"edit"_s, id, u"--label="_s}).exitCode, 0);
+        QCOMPARE(syncOn(*m_laptop), 0);
+        QCOMPARE(syncOn(desktop), 0);
+        QCOMPARE(show(desktop, id)["value"_L1], 96);
+        QVERIFY(!show(desktop, id).contains("label"_L1));
+    }
+
+    void resolvesLabelConflict()
+    {
+        const Installation &desktop = m_system->client;
+        const QString id = addOnBothDevices();
+        QCOMPARE(desktop.runCli({u"edit"_s, id, u"--label"_s, u"evening"_s}).exitCode, 0);
+        QCOMPARE(m_laptop->runCli({u"edit"_s, id, u"--label"_s, u"lunch"_s}).exitCode, 0);
+        QCOMPARE(syncOn(desktop), 0);
+        QCOMPARE(syncOn(*m_laptop), 4);
+        const QJsonValue conflict = show(*m_laptop, id).value("conflict"_L1);
+        QCOMPARE(stringField(conflict["base"_L1], "label"), u"fasting"_s);
+        QCOMPARE(stringField(conflict["mine"_L1], "label"), u"lunch"_s);
+        QCOMPARE(stringField(conflict["theirs"_L1], "label"), u"evening"_s);
+        QVERIFY(m_laptop->runCli({u"show"_s, id}).output.contains("label=evening"));
+
+        QCOMPARE(m_laptop->runCli({u"resolve"_s, id, u"--keep"_s, u"mine"_s}).exitCode, 0);
+        QCOMPARE(syncOn(*m_laptop), 0);
+        QCOMPARE(syncOn(desktop), 0);
+        QCOMPARE(show(desktop, id)["label"_L1], u"lunch"_s);
+    }
+
+    void reportsInvalidRecordUntilDeleted()
+    {
+        const QString invalid = m_system->addEntry(u"1"_s);
+        QCOMPARE(m_system->sync().exitCode, 0);
+        {
+            QSqlDatabase database = QSqlDatabase::addDatabase(u"QSQLITE"_s, u"server"_s);
+            database.setDatabaseName(m_system->path(u"server.sqlite"_s));
+            QVERIFY(database.open());
+            QVERIFY(
+                QSqlQuery(database).exec(u"UPDATE records SET fields = json_set(fields, '$.label', 7)"_s));
+        }
+        QSqlDatabase::removeDatabase(u"server"_s);
+        m_system->addEntry(u"2"_s);
+        QCOMPARE(m_system->sync().exitCode, 0);
+
+        for (const QString &command : {u"sync"_s, u"status"_s, u"report"_s}) {
+            const ProcessResult result = m_laptop->runCli({command});
+            QVERIFY2(result.exitCode == 0 && result.output.contains(invalid.toLatin1()),
+                     result.description());
+        }
+        QCOMPARE(valuesOn(*m_laptop), QStringList{u"2"_s});
+        const auto reported = [this](const QString &command) {
+            return m_laptop->runCli({command, u"--json"_s}).json().value("invalidRecords"_L1).toArray();
+        };
+        QCOMPARE(stringField(reported(u"status"_s).at(0), "id"), invalid);
+        QVERIFY(stringField(reported(u"sync"_s).at(0), "detail").contains("label"_L1));
+
+        QCOMPARE(m_system->client.runCli({u"delete"_s, invalid}).exitCode, 0);
+        QCOMPARE(m_system->sync().exitCode, 0);
+        QVERIFY(reported(u"sync"_s).isEmpty());
     }
 
     /// The desktop application receives changes by long polling, without a manual sync.
@@ -94,6 +173,20 @@ private Q_SLOTS:
     }
 
 private:
+    /// Adds an entry with the label "fasting", syncs both devices and returns its id.
+    QString addOnBothDevices() const
+    {
+        const QByteArray id = m_system->client.runCli({u"add"_s, u"95"_s, u"--label"_s, u"fasting"_s}).output;
+        syncOn(m_system->client);
+        syncOn(*m_laptop);
+        return QString::fromLatin1(id.trimmed());
+    }
+
+    static QJsonObject show(const Installation &device, const QString &id)
+    {
+        return device.runCli({u"show"_s, id, u"--json"_s}).json();
+    }
+
     static int syncOn(const Installation &device) { return device.runCli({QStringLiteral("sync")}).exitCode; }
 
     /// Returns the values of the entries on \p device, sorted as strings.

@@ -1,3 +1,5 @@
+#include "models/entry/entry.h"
+#include "models/store/daybookschema.h"
 #include "sync/testhooks/failpoint.h"
 #include "tests/integration/servercluster.h"
 #include "tests/support/testing.h"
@@ -109,12 +111,13 @@ void TestServerCluster::changeFeedIsCompleteAndOrdered()
         page =
             m_servers.changes(serverIndex, ann, QStringLiteral("limit=20&wait=30&cursor=") + page.nextCursor);
         QVERIFY2(!page.changes.empty(), "the long poll timed out although changes remain");
-        for (const auto &[entry, deleted] : page.changes) {
-            const qint64 value = entry.fields.value.thousandths() / 1000;
+        for (const RemoteChange &change : page.changes) {
+            const RecordResource &entry = change.record;
+            const qint64 value = EntryFields::from(entry.fields).value.thousandths() / 1000;
             qint64 &before = latestValues[static_cast<std::size_t>(value / operationsPerWriter)];
             QVERIFY2(value > before, qPrintable(QStringLiteral("%1 after %2").arg(value).arg(before)));
             before = value;
-            seenEntries.insert(entry.clientEntryId.toString(), {entry.version, value * 1000});
+            seenEntries.insert(entry.id.toString(), {entry.version, value * 1000});
         }
     }
 
@@ -139,7 +142,7 @@ void TestServerCluster::longPollWakesAcrossInstances()
         QVERIFY(!reader.waitForInput(300)); // The long poll is waiting.
         QCOMPARE(m_servers.send(round + 1, ann, postEntry(newId(), newId(), "1")).status, 201);
         QVERIFY(reader.waitForInput(beforeExpiryTimeoutMs));
-        const auto page = decodeChangePage(reader.receive().body);
+        const auto page = decodeChangePage(daybookSchema(), reader.receive().body);
         QVERIFY(page && page->changes.size() == 1);
         cursor = page->nextCursor.toLatin1();
     }

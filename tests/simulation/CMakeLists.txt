@@ -10,8 +10,11 @@ add_executable(daybook-simulation
   expectations.cpp expectations.h
   expectedstate.h
   failpointtargets.h
+  fieldchecker.cpp fieldchecker.h
+  fieldgenerator.cpp fieldgenerator.h
   main.cpp
   operationexchange.cpp operationexchange.h
+  release.cpp release.h
   scheduler.h
   simulatednetwork.cpp simulatednetwork.h
   simulatedprocess.h
@@ -40,35 +43,6 @@ add_simulation(simulation_long_2 --first-seed 251 --seeds 250 --everything CONFI
 add_simulation(simulation_long_lifecycle --seeds 60 --lifecycle CONFIGURATIONS Full)
 set_tests_properties(simulation simulation_long_1 simulation_long_2 PROPERTIES COST 1000) # Start the longest tests first.
 
-# Seeds that once found defects in discarding and undoing changes.
-foreach(seed 10266 1402 2066 2499)
-  add_simulation(simulation_regression_${seed} --first-seed ${seed})
-endforeach()
-# A rejected entry overwrote an edit from another device.
-add_simulation(simulation_regression_10123 --first-seed 10123 --lifecycle)
-
-# add_mutant(<name> <seed> [--lifecycle])
-#
-# The seed must fail with the mutant and pass without it. resources/docs/contributing.md explains how to find a new seed.
-function(add_mutant name seed)
-  if(DAYBOOK_MUTANTS)
-    add_simulation(mutant_${name} --mutant ${name} --first-seed ${seed} ${ARGN})
-  endif()
-endfunction()
-
-add_mutant(new-id-per-attempt 1)
-add_mutant(merge-by-attempt-count 1)
-add_mutant(no-fencing 93)
-add_mutant(older-reply-overwrites 3)
-add_mutant(base-version-from-pull 2)
-add_mutant(reconcile-in-two 1)
-add_mutant(lease-without-expiry 1)
-add_mutant(foreign-refusal-believed 8)
-add_mutant(discard-without-receipt 2)
-add_mutant(wrong-owner-sent 1)
-add_mutant(cursor-before-page 1)
-add_mutant(pull-overwrites-unsynced 2)
-add_mutant(adopted-stays-behind 1 --lifecycle)
-add_mutant(unseen-given-up 13 --lifecycle)
-add_mutant(moved-in-twice 1 --lifecycle)
-add_mutant(restored-server-trusted 3 --lifecycle)
+# The mutants themselves run in tests/run --full, because each needs a build.
+add_test(NAME mutants_apply COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/mutants/run --check)
+set_tests_properties(mutants_apply PROPERTIES LABELS simulation)

@@ -10,69 +10,64 @@
 
 namespace daybook {
 
-AccountLifecycle::AccountLifecycle(Device &device, ExpectedState &expectedState, Random &random,
-                                   Coverage &coverage, Trace &trace)
+AccountLifecycle::AccountLifecycle(Device &device, ExpectedState &expectedState, FieldGenerator &generator,
+                                   Random &random, Coverage &coverage, Trace &trace)
     : m_device(device),
       m_expectedState(expectedState),
+      m_generator(generator),
       m_random(random),
       m_trace(trace),
       m_actions("lifecycle", random, coverage)
 {
-    m_actions.add("add entry without account", 3, [this] { return addLocalEntry(); });
-    m_actions.add("adopt local entries", 3, [this] { return adoptLocalEntries(); });
+    m_actions.add("add record without account", 3, [this] { return addLocalRecord(); });
+    m_actions.add("adopt local records", 3, [this] { return adoptLocalRecords(); });
     m_actions.add("back up data folder", 2, [this] { return backUp(); });
-    m_actions.add("export unsynced entries", 2, [this] { return exportUnsynced(); });
-    m_actions.add("discard exported entries", 2, [this] { return discardExported(); });
+    m_actions.add("export unsynced records", 2, [this] { return exportUnsynced(); });
+    m_actions.add("discard exported records", 2, [this] { return discardExported(); });
 }
 
-/// A restore can bring back local entries that were already adopted, so the first action after a restore
+/// A restore can bring back local records that were already adopted, so the first action after a restore
 /// adopts them again.
 void AccountLifecycle::performRandomAction()
 {
     if (!m_device.app || m_device.app->process->isSuspended())
         return;
     if (std::exchange(m_seenRestoreCount, m_device.restoreCount()) < m_device.restoreCount())
-        adoptLocalEntries();
+        adoptLocalRecords();
     else
         m_trace.log(QStringLiteral("%1: %2").arg(m_device.name, m_actions.runRandom()));
 }
 
-std::unique_ptr<EntryStore> AccountLifecycle::openStore(AccountId account)
+std::unique_ptr<RecordStore> AccountLifecycle::openStore(AccountId account)
 {
-    return unwrap(EntryStore::open(m_device.path(), account, m_device.clock, m_random));
+    return unwrap(RecordStore::open(m_device.path(), m_device.schema(), account, m_device.clock, m_random));
 }
 
-std::map<ClientEntryId, EntryFields> AccountLifecycle::localOnlyEntries() const
+std::map<RecordId, Fields> AccountLifecycle::localOnlyRecords() const
 {
-    return entriesOf(unwrap(AccountRepository(m_device.connection()).localOnly()).id);
+    return recordsOf(unwrap(AccountRepository(m_device.connection()).localOnly()).id);
 }
 
-std::map<ClientEntryId, EntryFields> AccountLifecycle::entriesOf(AccountId account) const
+std::map<RecordId, Fields> AccountLifecycle::recordsOf(AccountId account) const
 {
-    const auto read = [](const Statement &row) -> Result<std::pair<ClientEntryId, EntryFields>> {
-        const Entry entry = unwrap(readEntry(row));
-        return std::pair(entry.id, entry.fields);
-    };
-    std::map<ClientEntryId, EntryFields> entries;
-    for (const auto &[id, fields] :
-         unwrap(selectAll(m_device.connection(),
-                          QStringLiteral("SELECT %1 FROM entries WHERE account_id = ?").arg(entryColumns()),
-                          read, account)))
-        entries.emplace(id, fields);
-    return entries;
+    const RecordTable table(m_device.connection(), m_device.schema(), account);
+    std::map<RecordId, Fields> records;
+    for (const Collection &collection : m_device.schema().collections) {
+        for (const Record &record : unwrap(table.all(collection)))
+            records.emplace(record.id, withLatestTypes(collection, record.fields));
+    }
+    return records;
 }
 
-bool AccountLifecycle::addLocalEntry()
+bool AccountLifecycle::addLocalRecord()
 {
-    EntryFields fields;
-    fields.value = Decimal::fromThousandths(++m_counter).value();
-    fields.recordedAt = {m_device.clock.now(), {}};
-    fields.note = QStringLiteral("%1, before").arg(m_device.name);
+    const Collection &collection = m_generator.randomCollection(m_device.schema());
+    const Fields fields = m_generator.create(collection, m_device.clock.now());
     const auto localStore = openStore(unwrap(AccountRepository(m_device.connection()).localOnly()).id);
-    std::optional<ClientEntryId> id;
-    run([&] { id = unwrap(localStore->addEntry(fields)); });
-    if (id && localOnlyEntries().count(*id) == 0)
-        m_trace.fail(QStringLiteral("an entry that was added without an account is missing"));
+    std::optional<RecordId> id;
+    run([&] { id = unwrap(localStore->create(collection.name, fields)); });
+    if (id && localOnlyRecords().count(*id) == 0)
+        m_trace.fail(QStringLiteral("a record that was added without an account is missing"));
     return id.has_value();
 }
 
@@ -80,34 +75,34 @@ bool AccountLifecycle::addLocalEntry()
 /// on the server.
 bool AccountLifecycle::backUp()
 {
-    addLocalEntry();
+    addLocalRecord();
     m_device.backUp();
-    return adoptLocalEntries();
+    return adoptLocalRecords();
 }
 
-/// Verifies that each entry is either local or in the account, even after a crash. After a restore, an entry
+/// Verifies that each record is either local or in the account, even after a crash. After a restore, a record
 /// may be in both.
-bool AccountLifecycle::adoptLocalEntries()
+bool AccountLifecycle::adoptLocalRecords()
 {
     const UserName user = m_device.app->user;
-    const auto before = localOnlyEntries();
-    const ExpectedEntries &otherUserEntries =
+    const auto before = localOnlyRecords();
+    const ExpectedRecords &otherUserRecords =
         m_expectedState[user == UserName::Ann ? UserName::Bob : UserName::Ann];
-    const auto belongsToOtherUser = [&otherUserEntries](const auto &entry) {
-        return otherUserEntries.count(entry.first) > 0;
+    const auto belongsToOtherUser = [&otherUserRecords](const auto &record) {
+        return otherUserRecords.count(record.first) > 0;
     };
-    // A restore can bring back entries that the other user has already adopted.
+    // A restore can bring back records that the other user has already adopted.
     if (std::any_of(before.begin(), before.end(), belongsToOtherUser))
         return false;
-    const auto existing = entriesOf(m_device.accountId(user));
-    const auto transfer =
-        unwrap(AccountTransfer::open(m_device.path(), m_device.accountId(user), m_device.clock, m_random));
+    const auto existing = recordsOf(m_device.accountId(user));
+    const auto transfer = unwrap(AccountTransfer::open(m_device.path(), m_device.schema(),
+                                                       m_device.accountId(user), m_device.clock, m_random));
     run([&] { unwrap(transfer->transferBatch()); });
-    const auto after = localOnlyEntries();
+    const auto after = localOnlyRecords();
     const auto store = openStore(m_device.accountId(user));
     for (const auto &[id, fields] : before) {
         if (existing.count(id) > 0) {
-            // Adopted content that replaces a synced entry leads to a conflict.
+            // Adopted content that replaces a synced record leads to a conflict.
             if (existing.at(id) != fields && visibleFields(*store, id) == fields)
                 m_expectedState[user][id] = {fields, &m_device, true};
             continue;
@@ -118,7 +113,7 @@ bool AccountLifecycle::adoptLocalEntries()
         if (isMoved)
             m_expectedState[user][id] = {fields, &m_device, m_expectedState[user].count(id) > 0};
     }
-    for (const auto &[id, fields] : entriesOf(m_device.accountId(user))) {
+    for (const auto &[id, fields] : recordsOf(m_device.accountId(user))) {
         if (existing.count(id) > 0 || before.count(id) > 0)
             continue;
         const auto isSame = [&content = fields](const auto &other) { return other.second == content; };
@@ -133,9 +128,9 @@ bool AccountLifecycle::adoptLocalEntries()
 bool AccountLifecycle::exportUnsynced()
 {
     m_exportUser = m_device.app->user;
-    m_exported = unwrap(
-        unwrap(SecureErase::open(m_device.path(), m_device.accountId(m_exportUser), m_device.clock, m_random))
-            ->unsyncedEntries());
+    m_exported = unwrap(unwrap(SecureErase::open(m_device.path(), m_device.schema(),
+                                                 m_device.accountId(m_exportUser), m_device.clock, m_random))
+                            ->unsyncedRecords());
     return !m_exported.isEmpty();
 }
 
@@ -143,30 +138,33 @@ bool AccountLifecycle::exportUnsynced()
 bool AccountLifecycle::discardExported()
 {
     const UserName user = m_device.app->user;
-    const QList<Entry> exportedEntries = std::exchange(m_exported, {});
-    if (exportedEntries.isEmpty() || user != m_exportUser)
+    const QList<Record> exportedRecords = std::exchange(m_exported, {});
+    if (exportedRecords.isEmpty() || user != m_exportUser)
         return false;
     const AccountId account = m_device.accountId(user);
-    QHash<ClientEntryId, Entry> before;
-    for (const Entry &entry : exportedEntries)
-        if (const auto current = openStore(account)->entry(entry.id))
-            before.insert(entry.id, *current);
-    const auto erase = unwrap(SecureErase::open(m_device.path(), account, m_device.clock, m_random));
-    run([&] { unwrap(erase->discard(exportedEntries)); });
+    QHash<RecordId, Record> before;
+    for (const Record &record : exportedRecords)
+        if (const auto current = openStore(account)->record(record.id))
+            before.insert(record.id, *current);
+    const auto erase =
+        unwrap(SecureErase::open(m_device.path(), m_device.schema(), account, m_device.clock, m_random));
+    run([&] { unwrap(erase->discard(exportedRecords)); });
     const auto store = openStore(account);
-    for (const Entry &exportedEntry : exportedEntries) {
-        if (!before.contains(exportedEntry.id))
+    for (const Record &exportedRecord : exportedRecords) {
+        if (!before.contains(exportedRecord.id))
             continue;
-        const Entry previous = before.value(exportedEntry.id);
-        const auto visibleBefore = previous.deleted ? std::nullopt : std::optional(previous.fields);
-        const auto visible = visibleFields(*store, exportedEntry.id);
-        m_expectedState[user][exportedEntry.id].savedVersions.clear(); // The history is discarded as well.
+        const Record previous = before.value(exportedRecord.id);
+        const auto visibleBefore = visibleFields(previous);
+        const auto visible = visibleFields(*store, exportedRecord.id);
+        m_expectedState[user][exportedRecord.id].savedVersions.clear(); // The history is discarded as well.
         if (visible == visibleBefore)
             continue;
-        if (previous.fields != exportedEntry.fields || previous.deleted != exportedEntry.deleted)
+        if (withLatestTypes(previous.collection, previous.fields) !=
+                withLatestTypes(exportedRecord.collection, exportedRecord.fields) ||
+            previous.deleted != exportedRecord.deleted)
             m_trace.fail(QStringLiteral("%1 was discarded with a change that was not exported")
-                             .arg(exportedEntry.id.toString()));
-        ExpectedEntry &expected = m_expectedState[user][exportedEntry.id];
+                             .arg(exportedRecord.id.toString()));
+        ExpectedRecord &expected = m_expectedState[user][exportedRecord.id];
         expected.fields = visible;
         expected.isCancelRequested = true;
     }

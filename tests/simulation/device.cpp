@@ -1,9 +1,10 @@
 #include "tests/simulation/device.h"
 
-#include "sync/sql/connection.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/accountrepository.h"
+#include "sync/store/collectiontable.h"
+#include "sync/store/database.h"
 #include "tests/support/storefixture.h"
 
 #include <QFile>
@@ -17,14 +18,15 @@ constexpr std::chrono::seconds appLongPollTimeout = std::chrono::minutes(5);
 
 } // namespace
 
-Device::Device(QString deviceName, Scheduler &scheduler, SimulatedNetwork &network,
+Device::Device(QString deviceName, Release release, Scheduler &scheduler, SimulatedNetwork &network,
                const std::map<UserName, QString> &accountIds, const Sessions &sessions, quint64 seed)
     : name(std::move(deviceName)),
+      m_release(release),
       m_scheduler(scheduler),
       m_network(network),
-      m_random(seed),
-      m_connection(unwrap(Connection::open(path())))
+      m_random(seed)
 {
+    openConnection();
     scheduler.attachClock(clock);
     for (const auto &[user, session] : sessions) {
         Account account;
@@ -40,7 +42,6 @@ Device::Device(QString deviceName, Scheduler &scheduler, SimulatedNetwork &netwo
         m_accounts[user] = {m_accountRecords[user].id, tokens};
         renewSession(user, session);
     }
-    installInvariantTriggers();
     signIn(sessions.begin()->first);
 }
 
@@ -51,25 +52,27 @@ Device::~Device()
             (*client)->process->kill();
 }
 
+void Device::openConnection()
+{
+    m_connection = unwrap(openDatabase(path(), schema()));
+    installInvariantTriggers();
+}
+
 /// Installs triggers that record each state transition and each change to an immutable column. A check of the
 /// final state would miss both.
 void Device::installInvariantTriggers()
 {
     const char *const statements[] = {
-        R"(CREATE TABLE simulation_transitions (from_state INTEGER, to_state INTEGER, times INTEGER,
+        R"(CREATE TABLE IF NOT EXISTS simulation_transitions (from_state INTEGER, to_state INTEGER, times INTEGER,
            PRIMARY KEY (from_state, to_state)) WITHOUT ROWID)",
-        R"(CREATE TRIGGER simulation_state_changed AFTER UPDATE OF state ON offline_operations
+        R"(CREATE TRIGGER IF NOT EXISTS simulation_state_changed AFTER UPDATE OF state ON offline_operations
            WHEN old.state <> new.state OR (new.state = 1 AND old.attempt_count <> new.attempt_count)
            BEGIN INSERT INTO simulation_transitions VALUES (old.state, new.state, 1)
            ON CONFLICT DO UPDATE SET times = times + 1; END)",
-        // Retention may purge the history of a deleted entry, which does not count as data loss.
-        "CREATE TABLE simulation_purged AS SELECT * FROM entry_history WHERE 0",
-        R"(CREATE TRIGGER simulation_purging BEFORE DELETE ON entry_history
-           WHEN NOT EXISTS (SELECT 1 FROM entries WHERE account_id = old.account_id AND local_id = old.local_id)
-           BEGIN INSERT INTO simulation_purged
-           SELECT * FROM entry_history WHERE history_id = old.history_id; END)",
-        "CREATE TABLE simulation_violations (message TEXT)",
-        R"(CREATE TRIGGER simulation_immutable_changed AFTER UPDATE ON offline_operations
+        // Retention may purge the history of a deleted record, which does not count as data loss.
+        "CREATE TABLE IF NOT EXISTS simulation_purged AS SELECT * FROM record_history WHERE 0",
+        "CREATE TABLE IF NOT EXISTS simulation_violations (message TEXT)",
+        R"(CREATE TRIGGER IF NOT EXISTS simulation_immutable_changed AFTER UPDATE ON offline_operations
            WHEN old.operation_id <> new.operation_id OR old.account_id <> new.account_id
            OR old.local_entity_id <> new.local_entity_id OR old.seq <> new.seq
            OR old.payload_json <> new.payload_json OR old.payload_fingerprint <> new.payload_fingerprint
@@ -77,16 +80,28 @@ void Device::installInvariantTriggers()
            OR (old.first_attempt_at IS NOT NULL AND old.first_attempt_at IS NOT new.first_attempt_at)
            BEGIN INSERT INTO simulation_violations
            VALUES (lower(hex(old.operation_id)) || ' changed an immutable column'); END)",
-        R"(CREATE TRIGGER simulation_pending_deleted AFTER DELETE ON offline_operations WHEN old.state <= 5
+        R"(CREATE TRIGGER IF NOT EXISTS simulation_pending_deleted AFTER DELETE ON offline_operations WHEN old.state <= 5
            BEGIN INSERT INTO simulation_violations
            VALUES (lower(hex(old.operation_id)) || ' was deleted while pending'); END)",
-        R"(CREATE TRIGGER simulation_version_decreased AFTER UPDATE OF version ON entries
-           WHEN new.version < old.version AND new.server_epoch = old.server_epoch
-           BEGIN INSERT INTO simulation_violations
-           VALUES ('the version decreased for entry ' || lower(hex(old.local_id))); END)",
+        "DROP TRIGGER IF EXISTS simulation_purging",
     };
     for (const char *statement : statements)
         unwrap(execute(*m_connection, QLatin1String(statement)));
+    // The remaining triggers depend on the collections, which an upgrade can change.
+    unwrap(execute(*m_connection, QStringLiteral(R"(
+        CREATE TRIGGER simulation_purging BEFORE DELETE ON record_history
+        WHEN NOT EXISTS (SELECT 1 FROM %1 WHERE account_id = old.account_id AND local_id = old.local_id)
+        BEGIN INSERT INTO simulation_purged
+        SELECT * FROM record_history WHERE history_id = old.history_id; END)")
+                                      .arg(allRecordsSql(schema(), QStringLiteral("account_id, local_id")))));
+    for (const Collection &collection : schema().collections) {
+        unwrap(execute(*m_connection, QStringLiteral(R"(
+            CREATE TRIGGER IF NOT EXISTS simulation_version_decreased_%1 AFTER UPDATE OF version ON %1
+            WHEN new.version < old.version AND new.server_epoch = old.server_epoch
+            BEGIN INSERT INTO simulation_violations
+            VALUES ('the version decreased for record ' || lower(hex(old.local_id))); END)")
+                                          .arg(collection.name)));
+    }
 }
 
 std::vector<UserName> Device::users() const
@@ -105,9 +120,9 @@ std::unique_ptr<Device::Client> Device::launch(std::chrono::seconds longPollTime
     const std::shared_ptr<SimulatedProcess> process = client->process;
     const QString leaseOwner = QStringLiteral("%1/%2").arg(name).arg(++m_launchCount);
     const auto isOnline = [this] { return isConnected; };
-    client->store = unwrap(EntryStore::open(path(), account, clock, m_random));
+    client->store = unwrap(RecordStore::open(path(), schema(), account, clock, m_random));
     client->worker = std::make_unique<SyncWorker>(SyncWorker::Dependencies{
-        unwrap(SyncStore::open(path(), account, leaseOwner, clock, m_random)),
+        unwrap(SyncStore::open(path(), schema(), account, leaseOwner, clock, m_random)),
         m_network.createTransport(process, isOnline), m_network.createTransport(process, isOnline),
         m_network.createTransport(process, isOnline),
         std::make_unique<MemoryTokenStore>(m_accounts.at(m_currentUser).tokens),
@@ -115,14 +130,14 @@ std::unique_ptr<Device::Client> Device::launch(std::chrono::seconds longPollTime
         std::make_unique<SimulatedTimer>(m_scheduler, process), clock, m_random, longPollTimeout});
     SyncWorker *worker = client->worker.get();
     QObject::connect(
-        worker, &SyncWorker::entriesChanged, worker,
-        [this, target = client.get()](const QList<ClientEntryId> &ids) { onEntriesChanged(*target, ids); });
+        worker, &SyncWorker::recordsChanged, worker,
+        [this, target = client.get()](const QList<RecordId> &ids) { onRecordsChanged(*target, ids); });
     QObject::connect(worker, &SyncWorker::statusChanged, worker,
                      [target = client.get()](const ServiceStatus &status) { target->status = status; });
     QObject::connect(worker, &SyncWorker::storeFailed, worker,
                      [this](const Error &error) { onStoreFailed(error); });
     // In the application, this notification is a queued signal to the sync thread.
-    QObject::connect(client->store.get(), &EntryStore::operationQueued, worker, [this, worker, process] {
+    QObject::connect(client->store.get(), &RecordStore::operationQueued, worker, [this, worker, process] {
         m_scheduler.postDelayed(Milliseconds(0), [worker, process] {
             process->run([worker] { worker->wake(AttemptTrigger::NewOperation); });
         });
@@ -197,8 +212,25 @@ bool Device::restore()
     if (!QFile::exists(databasePath(m_restoreCount + 1)))
         return false;
     ++m_restoreCount;
-    m_connection = unwrap(Connection::open(path()));
+    openConnection();
     return true;
+}
+
+void Device::upgrade(Release release)
+{
+    const auto readId = [](const Statement &row) -> Result<OperationId> { return row.id<OperationId>(0); };
+    for (const OperationId &id : unwrap(
+             selectAll(*m_connection, QStringLiteral("SELECT operation_id FROM offline_operations"), readId)))
+        m_operationsOfEarlierReleases.try_emplace(id, m_release);
+    m_release = release;
+    openConnection();
+}
+
+const Collection &Device::collectionWhenQueued(const Operation &operation) const
+{
+    const auto it = m_operationsOfEarlierReleases.find(operation.id);
+    const Release queuedBy = it == m_operationsOfEarlierReleases.end() ? m_release : it->second;
+    return *schemaOf(queuedBy).find(operation.collection.name);
 }
 
 void Device::renewSession(UserName user, const server::TestAccount &session)

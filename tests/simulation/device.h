@@ -1,7 +1,8 @@
 #pragma once
 
-#include "models/store/entrystore.h"
 #include "sync/client/syncworker.h"
+#include "sync/store/recordstore.h"
+#include "tests/simulation/release.h"
 #include "tests/simulation/simulatednetwork.h"
 #include "tests/support/memorytokenstore.h"
 
@@ -23,14 +24,14 @@ public:
     {
         UserName user = UserName::Ann;
         std::shared_ptr<SimulatedProcess> process = std::make_shared<SimulatedProcess>();
-        std::unique_ptr<EntryStore> store;
+        std::unique_ptr<RecordStore> store;
         std::unique_ptr<SyncWorker> worker;
         ServiceStatus status;
     };
     /// The server session for each account on the device.
     using Sessions = std::map<UserName, server::TestAccount>;
 
-    Device(QString name, Scheduler &scheduler, SimulatedNetwork &network,
+    Device(QString name, Release release, Scheduler &scheduler, SimulatedNetwork &network,
            const std::map<UserName, QString> &accountIds, const Sessions &sessions, quint64 seed);
     ~Device();
     Q_DISABLE_COPY_MOVE(Device)
@@ -41,8 +42,8 @@ public:
     std::unique_ptr<Client> app;
     std::unique_ptr<Client> cli; ///< A second process that syncs the same database.
 
-    /// Called when a worker emits entriesChanged().
-    std::function<void(const Client &, const QList<ClientEntryId> &)> onEntriesChanged;
+    /// Called when a worker emits recordsChanged().
+    std::function<void(const Client &, const QList<RecordId> &)> onRecordsChanged;
     std::function<void(const Error &)> onStoreFailed;
 
     /// Starts the app for the current user.
@@ -60,6 +61,8 @@ public:
     /// Replaces the database with the last backup. Returns false if there is no backup. No client may be
     /// running.
     bool restore();
+    /// Installs \p release, which migrates the database. No client may be running.
+    void upgrade(Release release);
     /// Stores new tokens, as if \p user had entered the password again.
     void renewSession(UserName user, const server::TestAccount &session);
 
@@ -70,6 +73,11 @@ public:
     {
         return m_clockSetAt && clock.steady() - *m_clockSetAt < 2 * leaseDuration;
     }
+
+    Release release() const { return m_release; }
+    const Schema &schema() const { return schemaOf(m_release); }
+    /// Returns the descriptor that the device had when it queued \p operation.
+    const Collection &collectionWhenQueued(const Operation &operation) const;
 
     UserName currentUser() const { return m_currentUser; }
     std::vector<UserName> users() const;
@@ -88,12 +96,15 @@ private:
 
     /// Creates a client for the current user. A zero \p longPollTimeout disables long polling.
     std::unique_ptr<Client> launch(std::chrono::seconds longPollTimeout);
+    void openConnection();
     void installInvariantTriggers();
     QString databasePath(int generation) const
     {
         return m_folder.filePath(QStringLiteral("daybook%1.sqlite").arg(generation));
     }
 
+    Release m_release;
+    std::map<OperationId, Release> m_operationsOfEarlierReleases;
     Scheduler &m_scheduler;
     SimulatedNetwork &m_network;
     QTemporaryDir m_folder;

@@ -3,6 +3,7 @@
 #include "sync/protocol/endpoints.h"
 #include "sync/protocol/messages.h"
 #include "tests/simulation/failpointtargets.h"
+#include "tests/simulation/release.h"
 #include "tests/support/batchreply.h"
 
 namespace daybook {
@@ -109,8 +110,17 @@ QString resultName(const Delivery &delivery) { return QStringLiteral("result: ")
 
 QString crashName(Failpoint point) { return QStringLiteral("crash: ") + QLatin1String(failpointName(point)); }
 
+QString executionName(const Collection &collection, OperationType type)
+{
+    return QStringLiteral("executed: %1 in %2").arg(name(type), collection.name);
+}
+
 void addCoverageGoals(Coverage &coverage)
 {
+    for (const Collection &collection : schemaOf(Release::Latest).collections) {
+        for (const OperationType type : {OperationType::Create, OperationType::Update, OperationType::Delete})
+            coverage.expect(executionName(collection, type));
+    }
     for (const OperationState from : allOperationStates) {
         for (const OperationState to : allOperationStates) {
             if (canTransition(from, to) && !isUnreachableTransition(from, to))

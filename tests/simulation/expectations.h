@@ -10,8 +10,10 @@ QString transitionName(OperationState from, OperationState to);
 /// Returns the coverage label for the class of response in \p delivery.
 QString resultName(const Delivery &delivery);
 QString crashName(Failpoint point);
+QString executionName(const Collection &collection, OperationType type);
 
-/// Registers the state transitions, response classes and failpoints that `--everything` requires.
+/// Registers the state transitions, response classes, kinds of operations and failpoints that `--everything`
+/// requires.
 void addCoverageGoals(Coverage &coverage);
 
 } // namespace daybook

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "sync/protocol/fieldcodec.h"
 #include "tests/simulation/simulatedserver.h"
 
 #include <map>
@@ -9,35 +10,47 @@ namespace daybook {
 
 class Device;
 
-/// The expected state of one entry, derived only from the actions of the users.
-struct ExpectedEntry
+/// The expected state of one record, derived only from the actions of the users.
+struct ExpectedRecord
 {
-    std::optional<EntryFields> fields; ///< Empty if the entry must not exist.
-    const Device *device = nullptr;    ///< The device that last wrote the entry.
+    std::optional<Fields> fields;      ///< Empty if the record must not exist.
+    const Device *device = nullptr;    ///< The device that last wrote the record.
     bool isConcurrentlyEdited = false; ///< If true, merging decides the final fields.
     bool wasRejected = false;
-    bool isCancelRequested = false;        ///< The client is asking the server to cancel the change.
-    QList<EntryFields> savedVersions = {}; ///< Each saved value must remain recoverable.
+    bool isCancelRequested = false;   ///< The client is asking the server to cancel the change.
+    QList<Fields> savedVersions = {}; ///< Each saved value must remain recoverable.
 };
 
-/// Formats \p fields for the trace, for example `1.5 weight "after breakfast"`.
-inline QString describe(const std::optional<EntryFields> &fields)
+/// Formats \p fields for the trace.
+inline QString describe(const std::optional<Fields> &fields)
 {
-    if (!fields)
-        return QStringLiteral("absent");
-    return QStringLiteral("%1 %2 \"%3\"").arg(fields->value.toString(), fields->category, fields->note);
+    return fields ? QString::fromUtf8(encodeFields(*fields)) : QStringLiteral("absent");
 }
 
-/// Returns one labeled, non-null string per field.
-inline QStringList fieldValues(const EntryFields &fields)
+/// Returns the values of the merge group in \p fields as one string.
+inline QString rangeOf(const Fields &fields)
 {
-    return {QStringLiteral("value ") + fields.value.toString(),
-            QStringLiteral("time %1").arg(toEpochMilliseconds(fields.recordedAt.instant)),
-            QStringLiteral("category ") + fields.category, QStringLiteral("note ") + fields.note};
+    return QStringLiteral("range %1 to %2")
+        .arg(fields.get<Decimal>(QStringLiteral("minimum")).toString(),
+             fields.get<Decimal>(QStringLiteral("maximum")).toString());
 }
 
-using ExpectedEntries = std::map<ClientEntryId, ExpectedEntry>;
-/// The expected entries of each user.
-using ExpectedState = std::map<UserName, ExpectedEntries>;
+/// Returns one labeled, non-null string for the merge group and for each other field of both collections.
+/// \p fields must have the types of the latest release.
+inline QStringList fieldValues(const Fields &fields)
+{
+    QStringList values = {rangeOf(fields),
+                          QStringLiteral("value ") + fields.get<Decimal>(QStringLiteral("value")).toString()};
+    for (const QString &name : {QStringLiteral("recordedAt"), QStringLiteral("dueAt")})
+        values.append(name + u' ' +
+                      QString::number(toEpochMilliseconds(fields.get<OffsetDateTime>(name).instant)));
+    for (const QString &name : {QStringLiteral("category"), QStringLiteral("note"), QStringLiteral("label")})
+        values.append(name + u' ' + fields.get<QString>(name));
+    return values;
+}
+
+using ExpectedRecords = std::map<RecordId, ExpectedRecord>;
+/// The expected records of each user.
+using ExpectedState = std::map<UserName, ExpectedRecords>;
 
 } // namespace daybook

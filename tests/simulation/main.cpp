@@ -1,4 +1,3 @@
-#include "sync/testhooks/mutant.h"
 #include "tests/simulation/expectations.h"
 #include "tests/simulation/simulation.h"
 
@@ -9,9 +8,7 @@
 #include <QHashSeed>
 #include <QLoggingCategory>
 
-#include <algorithm>
 #include <cstdio>
-#include <optional>
 
 using namespace daybook;
 
@@ -56,44 +53,6 @@ int runSeeds(const ServerSnapshot &snapshot, const RunOptions &options, Coverage
     return failureCount;
 }
 
-#ifdef DAYBOOK_MUTANTS
-/// Returns true if one of the seeds fails with the mutant named \p mutantName and passes without it.
-bool detectsMutant(const ServerSnapshot &snapshot, const RunOptions &options, const QString &mutantName)
-{
-    const auto mutant = std::find_if(allMutants.begin(), allMutants.end(), [&mutantName](Mutant candidate) {
-        return mutantName == QLatin1String(name(candidate));
-    });
-    if (mutant == allMutants.end())
-        qFatal("Unknown mutant: %s", qUtf8Printable(mutantName));
-    const auto findFailure = [&](quint64 seed, Mutant active) {
-        setMutant(active);
-        Coverage coverage;
-        Simulation simulation(snapshot, seed, coverage, options.withLifecycle);
-        simulation.run();
-        return simulation.trace().isPassing() ? std::nullopt : std::optional(simulation.trace().failure());
-    };
-    for (quint64 seed = options.firstSeed; seed < options.firstSeed + options.seedCount; ++seed) {
-        const auto failure = findFailure(seed, *mutant);
-        if (!failure)
-            continue;
-        if (const auto unrelated = findFailure(seed, Mutant::None)) {
-            print(QStringLiteral("seed %1 also fails without the mutant: %2").arg(seed).arg(*unrelated));
-            return false;
-        }
-        print(QStringLiteral("detected by seed %1: %2").arg(seed).arg(*failure));
-        return true;
-    }
-    print(QStringLiteral(
-        "The mutant was not detected. To search for a new seed, pass --first-seed 1 --seeds 500."));
-    return false;
-}
-#else
-bool detectsMutant(const ServerSnapshot &, const RunOptions &, const QString &)
-{
-    qFatal("--mutant requires a build with DAYBOOK_MUTANTS.");
-}
-#endif
-
 int reportCoverage(const Coverage &coverage, bool requireAll)
 {
     for (const auto &[name, count] : coverage.counts())
@@ -126,21 +85,15 @@ int main(int argc, char **argv)
         QStringLiteral("Fail if any action, fault or state transition was not covered."));
     const QCommandLineOption lifecycle(
         QStringList{QStringLiteral("lifecycle"), QStringLiteral("passages")},
-        QStringLiteral("Also simulate entries without an account, sign-out with "
+        QStringLiteral("Also simulate records without an account, sign-out with "
                        "discard, and restores of data folders and the server."));
-    const QCommandLineOption mutant(
-        QStringLiteral("mutant"),
-        QStringLiteral("Enable a deliberate bug, and fail unless a seed detects it."),
-        QStringLiteral("NAME"));
-    parser.addOptions({first, count, trace, fullCoverage, lifecycle, mutant});
+    parser.addOptions({first, count, trace, fullCoverage, lifecycle});
     parser.addHelpOption();
     parser.process(application);
 
     const RunOptions options{parser.value(first).toULongLong(), parser.value(count).toULongLong(),
                              parser.isSet(trace), parser.isSet(lifecycle)};
     const ServerSnapshot snapshot;
-    if (parser.isSet(mutant))
-        return detectsMutant(snapshot, options, parser.value(mutant)) ? 0 : 1;
     QElapsedTimer timer;
     timer.start();
     Coverage coverage;

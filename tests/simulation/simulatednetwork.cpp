@@ -5,6 +5,7 @@
 #include "sync/server/common/response.h"
 #include "sync/store/syncstore.h"
 #include "tests/simulation/operationexchange.h"
+#include "tests/simulation/release.h"
 #include "tests/support/batchreply.h"
 
 namespace daybook {
@@ -23,9 +24,11 @@ TransportReply noReply(int status = 0)
     return reply;
 }
 
-bool isEntryRequest(const TransportRequest &request)
+bool isRecordRequest(const TransportRequest &request)
 {
-    return request.url.path().startsWith(QLatin1String(path::entries)) || isBatch(request);
+    const QByteArray target = request.url.path().toLatin1();
+    return target.startsWith(path::records(*schemaOf(Release::Latest).flatCollection())) ||
+           target.startsWith(path::collections) || isBatch(request);
 }
 
 } // namespace
@@ -121,7 +124,7 @@ Milliseconds SimulatedNetwork::randomDelay(int minMs, int maxMs)
     return Milliseconds(minMs + randomInt(maxMs - minMs));
 }
 
-/// Only writes to entries can be rejected permanently. Rejecting a session request would mean a wrong
+/// Only writes to records can be rejected permanently. Rejecting a session request would mean a wrong
 /// password.
 NetworkFault SimulatedNetwork::chooseFault(const TransportRequest &request)
 {
@@ -129,7 +132,7 @@ NetworkFault SimulatedNetwork::chooseFault(const TransportRequest &request)
     for (const NetworkFault fault : allNetworkFaults) {
         const int rate = faultRates.perMille[static_cast<size_t>(fault)];
         if (fault != NetworkFault::None && roll < rate)
-            return fault == NetworkFault::Rejection && (request.method == "GET" || !isEntryRequest(request))
+            return fault == NetworkFault::Rejection && (request.method == "GET" || !isRecordRequest(request))
                        ? NetworkFault::None
                        : fault;
         roll -= fault == NetworkFault::None ? 0 : rate;
@@ -137,7 +140,7 @@ NetworkFault SimulatedNetwork::chooseFault(const TransportRequest &request)
     return NetworkFault::None;
 }
 
-/// GET requests are excluded, because a resumed process may still fetch an entry while another process sends
+/// GET requests are excluded, because a resumed process may still fetch a record while another process sends
 /// the operation.
 int SimulatedNetwork::countInFlight(const QByteArray &key) const
 {
@@ -212,7 +215,7 @@ void SimulatedNetwork::arrive(const std::shared_ptr<Exchange> &exchange)
 bool SimulatedNetwork::holdLongPoll(const std::shared_ptr<Exchange> &exchange, const TransportReply &reply)
 {
     const auto page = reply.status == 200 && exchange->request.url.path() == QLatin1String(path::changes)
-                          ? decodeChangePage(reply.body)
+                          ? decodeChangePage(schemaOf(Release::Latest), reply.body)
                           : std::nullopt;
     const Milliseconds remaining =
         exchange->sentAt + exchange->request.timeout - requestTimeout - m_scheduler.now();
@@ -283,7 +286,7 @@ TransportReply SimulatedNetwork::randomForeignReply()
 
 TransportReply SimulatedNetwork::randomTransientError(const TransportRequest &request)
 {
-    const bool isSession = !isEntryRequest(request) && request.method == "POST";
+    const bool isSession = !isRecordRequest(request) && request.method == "POST";
     const QList retryAfter = {
         std::pair<QByteArray, QByteArray>(header::retryAfter, QByteArray::number(1 + randomInt(600)))};
     switch (randomInt(isSession ? 6 : 12)) {

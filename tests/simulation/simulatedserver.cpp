@@ -2,9 +2,12 @@
 
 #include "sync/client/network/requestbuilder.h"
 #include "sync/protocol/endpoints.h"
+#include "sync/protocol/fieldcodec.h"
 #include "sync/protocol/messages.h"
 #include "sync/server/common/response.h"
 #include "tests/simulation/operationexchange.h"
+#include "tests/simulation/release.h"
+#include "tests/support/storefixture.h"
 
 #include <QFile>
 #include <QSqlError>
@@ -90,9 +93,11 @@ void SimulatedServer::restart()
 
 void SimulatedServer::backUp()
 {
+    m_database.close(); // SQLite checkpoints the WAL only when the last connection closes.
     m_fixture.stop();
     m_backup = m_fixture.databaseBytes();
     m_fixture.start();
+    openDatabase();
 }
 
 bool SimulatedServer::restore()
@@ -172,18 +177,16 @@ TransportReply SimulatedServer::execute(const server::ServerRequest &request)
     return reply;
 }
 
-void SimulatedServer::writeFromExternalDevice(UserName user, const ClientEntryId &id,
-                                              const std::optional<EntryFields> &fields,
-                                              const OperationId &operation)
+void SimulatedServer::writeFromExternalDevice(UserName user, const ServerSideRecord &record,
+                                              const RecordRequest &change, const OperationId &operation)
 {
     m_crashAt.reset(); // The external device cannot retry.
-    const std::optional<ServerSideEntry> entry = find(user, id);
-    if (!entry || entry->deleted)
-        return;
-    server::ServerRequest request = server::jsonRequest(fields ? "PUT" : "DELETE", path::entry(id),
-                                                        fields ? encodeUpdateEntry(*fields) : QByteArray());
+    const Collection &collection = latestCollection(record.collection);
+    server::ServerRequest request =
+        server::jsonRequest(change.type == OperationType::Update ? "PUT" : "DELETE",
+                            path::record(collection, record.id), encodeRecordRequest(collection, change));
     request.headers.emplaceBack(header::idempotencyKey, operation.toString().toLatin1());
-    request.headers.emplaceBack("If-Match", versionTag(entry->version));
+    request.headers.emplaceBack("If-Match", versionTag(record.version));
     if (const TransportReply reply =
             execute(server::authenticated(request, m_snapshot.sessions.at(user).back()));
         reply.status >= 300)
@@ -195,44 +198,43 @@ server::TestAccount SimulatedServer::createSession(UserName user)
     return server::signIn(m_fixture, usernameOf(user), QLatin1String(simulationPassword));
 }
 
-std::optional<ServerSideEntry> SimulatedServer::find(UserName user, const ClientEntryId &id) const
+std::optional<ServerSideRecord> SimulatedServer::find(UserName user, const RecordId &id) const
 {
-    const std::vector<ServerSideEntry> matches =
-        select(user, QStringLiteral(" AND e.client_entry_id = '%1'").arg(id.toString()));
+    const std::vector<ServerSideRecord> matches =
+        select(user, QStringLiteral(" AND record_id = x'%1'").arg(id.toString().remove(u'-')));
     return matches.empty() ? std::nullopt : std::optional(matches.front());
 }
 
-std::vector<ServerSideEntry> SimulatedServer::entries(UserName user) const
+std::vector<ServerSideRecord> SimulatedServer::records(UserName user) const
 {
-    return select(user, QStringLiteral(" ORDER BY e.change_number"));
+    return select(user, QStringLiteral(" ORDER BY change_number"));
 }
 
-std::vector<ServerSideEntry> SimulatedServer::select(UserName user, const QString &condition) const
+std::vector<ServerSideRecord> SimulatedServer::select(UserName user, const QString &condition) const
 {
     QSqlQuery query(m_database);
     query.setForwardOnly(true);
     const QString sql =
-        QStringLiteral("SELECT e.client_entry_id, e.version, e.deleted, e.value, e.recorded_at, "
-                       "e.recorded_offset, e.category, e.note, e.last_operation_id FROM entries e "
-                       "JOIN accounts a USING (actor_id) WHERE a.account_id = '%1'")
+        QStringLiteral(
+            "SELECT record_id, collection, version, deleted, fields, last_operation_id FROM records "
+            "JOIN accounts a USING (actor_id) WHERE a.account_id = '%1'")
             .arg(m_snapshot.accountIds.at(user));
     if (!query.exec(sql + condition))
         qFatal("%s", qUtf8Printable(query.lastError().text()));
-    std::vector<ServerSideEntry> entries;
+    std::vector<ServerSideRecord> records;
     while (query.next()) {
-        ServerSideEntry entry;
-        entry.id = ClientEntryId::fromString(query.value(0).toString()).value();
-        entry.version = query.value(1).toLongLong();
-        entry.deleted = query.value(2).toBool();
-        entry.fields.value = Decimal::fromThousandths(query.value(3).toLongLong()).value();
-        entry.fields.recordedAt = {fromEpochMilliseconds(query.value(4).toLongLong()),
-                                   std::chrono::minutes(query.value(5).toInt())};
-        entry.fields.category = query.value(6).toString();
-        entry.fields.note = query.value(7).toString();
-        entry.lastOperation = query.value(8).toString().toLatin1();
-        entries.push_back(std::move(entry));
+        ServerSideRecord record;
+        record.id = RecordId(QUuid::fromRfc4122(query.value(0).toByteArray()));
+        record.collection = query.value(1).toString();
+        record.version = query.value(2).toLongLong();
+        record.deleted = query.value(3).toBool();
+        if (!record.deleted)
+            record.fields =
+                unwrap(decodeFields(latestCollection(record.collection), query.value(4).toByteArray()));
+        record.lastOperation = query.value(5).toByteArray();
+        records.push_back(std::move(record));
     }
-    return entries;
+    return records;
 }
 
 } // namespace daybook

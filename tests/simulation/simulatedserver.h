@@ -11,23 +11,24 @@
 
 namespace daybook {
 
-/// The two simulated users. Their entries must never mix.
+/// The two simulated users. Their records must never mix.
 enum class UserName { Ann, Bob };
 inline constexpr std::array allUsers = {UserName::Ann, UserName::Bob};
 
-/// The server state of an entry.
-struct ServerSideEntry
+/// The server state of a record.
+struct ServerSideRecord
 {
-    ClientEntryId id;
+    QString collection;
+    RecordId id;
     qint64 version = 0;
     bool deleted = false;
-    EntryFields fields;
+    Fields fields;
     QByteArray lastOperation;
 
-    bool operator==(const ServerSideEntry &) const = default;
+    bool operator==(const ServerSideRecord &) const = default;
 };
 
-using ServerSideEntries = std::map<ClientEntryId, ServerSideEntry>;
+using ServerSideRecords = std::map<RecordId, ServerSideRecord>;
 
 /// The initial server database for every run, with both accounts and their sessions. It is created once,
 /// because password hashing is slow.
@@ -68,21 +69,20 @@ public:
     std::function<void(Failpoint)> onCrashed;
 
     TransportReply handleRequest(const TransportRequest &request);
-    /// Updates an entry, or deletes it if \p fields is empty. Does nothing if the server does not have the
-    /// entry.
-    void writeFromExternalDevice(UserName user, const ClientEntryId &id,
-                                 const std::optional<EntryFields> &fields, const OperationId &operation);
+    /// Sends \p change, which updates or deletes \p record, as a device outside the simulation would.
+    void writeFromExternalDevice(UserName user, const ServerSideRecord &record, const RecordRequest &change,
+                                 const OperationId &operation);
     /// Signs \p user in with the password and returns the new session.
     server::TestAccount createSession(UserName user);
 
-    std::optional<ServerSideEntry> find(UserName user, const ClientEntryId &id) const;
-    std::vector<ServerSideEntry> entries(UserName user) const; ///< Ordered by last change.
+    std::optional<ServerSideRecord> find(UserName user, const RecordId &id) const;
+    std::vector<ServerSideRecord> records(UserName user) const; ///< Ordered by last change.
 
 private:
     TransportReply execute(const server::ServerRequest &request);
     void openDatabase();
     void recoverFromCrash();
-    std::vector<ServerSideEntry> select(UserName user, const QString &condition) const;
+    std::vector<ServerSideRecord> select(UserName user, const QString &condition) const;
 
     const ServerSnapshot &m_snapshot;
     server::ServiceFixture m_fixture;

@@ -5,26 +5,52 @@
 
 namespace daybook {
 
-std::optional<EntryFields> visibleFields(const EntryStore &store, const ClientEntryId &id)
+namespace {
+
+/// Returns \p fields without the fields that \p collection does not describe, as a typed form would.
+Fields describedFields(const Collection &collection, Fields fields)
 {
-    const auto entry = store.entry(id);
-    if (!entry && entry.error().kind != ErrorKind::NotFound)
-        qFatal("%s", qUtf8Printable(entry.error().detail));
-    return entry && !entry->deleted ? std::optional(entry->fields) : std::nullopt;
+    for (const QString &name : unknownFieldNames(collection))
+        fields.set(name, {});
+    return fields;
+}
+
+} // namespace
+
+std::optional<Fields> visibleFields(const Record &record)
+{
+    return record.deleted ? std::nullopt : std::optional(withLatestTypes(record.collection, record.fields));
+}
+
+std::optional<Fields> visibleFields(const RecordStore &store, const RecordId &id)
+{
+    const auto record = store.record(id);
+    if (!record && record.error().kind != ErrorKind::NotFound)
+        qFatal("%s", qUtf8Printable(record.error().detail));
+    return record ? visibleFields(*record) : std::nullopt;
+}
+
+QList<Record> allRecords(const RecordStore &store)
+{
+    QList<Record> records;
+    for (const Collection &collection : store.schema().collections)
+        records += unwrap(store.records(collection.name));
+    return records;
 }
 
 SimulatedUser::SimulatedUser(Device &device, ExpectedState &expectedState, TrafficChecker &checker,
-                             Random &random, Coverage &coverage, Trace &trace)
+                             FieldGenerator &generator, Random &random, Coverage &coverage, Trace &trace)
     : m_device(device),
       m_expectedState(expectedState),
       m_checker(checker),
+      m_generator(generator),
       m_random(random),
       m_trace(trace),
       m_actions("user", random, coverage)
 {
-    const auto onUnsyncedEntry = [this](bool (SimulatedUser::*method)(const ClientEntryId &)) {
+    const auto onUnsyncedRecord = [this](bool (SimulatedUser::*method)(const RecordId &)) {
         return [this, method] {
-            const auto id = randomEntry(true);
+            const auto id = randomRecord(true);
             return id && (this->*method)(*id);
         };
     };
@@ -36,9 +62,9 @@ SimulatedUser::SimulatedUser(Device &device, ExpectedState &expectedState, Traff
     m_actions.add("delete", 10, [this] { return remove(); });
     m_actions.add("undo", 7, [this] { return undo(); });
     m_actions.add("redo", 7, [this] { return redo(); });
-    m_actions.add("retry", 6, onUnsyncedEntry(&SimulatedUser::retry));
-    m_actions.add("discard", 8, onUnsyncedEntry(&SimulatedUser::discard));
-    m_actions.add("send as new", 6, onUnsyncedEntry(&SimulatedUser::sendAsNew));
+    m_actions.add("retry", 6, onUnsyncedRecord(&SimulatedUser::retry));
+    m_actions.add("discard", 8, onUnsyncedRecord(&SimulatedUser::discard));
+    m_actions.add("send as new", 6, onUnsyncedRecord(&SimulatedUser::sendAsNew));
     m_actions.add("sync now", 5, [this] {
         m_device.app->process->run([this] { m_device.app->worker->syncNow(); });
         return true;
@@ -51,21 +77,26 @@ void SimulatedUser::performRandomAction()
         m_trace.log(QStringLiteral("%1: %2").arg(m_device.name, m_actions.runRandom()));
 }
 
-/// Runs \p action and records the entries that it changed as the new expected state. Returns false if the
+bool SimulatedUser::editIfRunning()
+{
+    return m_device.app && !m_device.app->process->isSuspended() && edit();
+}
+
+/// Runs \p action and takes the records that it changed as the new expected state. Returns false if the
 /// action failed or crashed.
 bool SimulatedUser::perform(const ActionInfo &info, const Action &action)
 {
     const UserName user = m_device.app->user;
     m_interruptedActions[user] = info;
     if (info.id)
-        recordWriter(expectedEntries()[*info.id]);
-    QList<ClientEntryId> ids;
-    EntryStore &entryStore = store();
+        recordWriter(expectedRecords()[*info.id]);
+    QList<RecordId> ids;
+    RecordStore &recordStore = store();
     const auto connection =
-        QObject::connect(&entryStore, &EntryStore::entriesChanged, &entryStore,
-                         [&ids](const QList<ClientEntryId> &changedIds) { ids += changedIds; });
+        QObject::connect(&recordStore, &RecordStore::recordsChanged, &recordStore,
+                         [&ids](const QList<RecordId> &changedIds) { ids += changedIds; });
     Result<void> result = Error{ErrorKind::Internal, QStringLiteral("crashed")};
-    m_device.app->process->run([&] { result = action(entryStore); });
+    m_device.app->process->run([&] { result = action(recordStore); });
     QObject::disconnect(connection);
     if (!m_device.app->process->isAlive())
         return false;
@@ -74,23 +105,23 @@ bool SimulatedUser::perform(const ActionInfo &info, const Action &action)
         m_trace.fail(QStringLiteral("an action failed: ") + result.error().detail);
     if (!result)
         return false;
-    for (const ClientEntryId &id : std::as_const(ids)) {
-        ExpectedEntry &expected = expectedEntries()[id];
+    for (const RecordId &id : std::as_const(ids)) {
+        ExpectedRecord &expected = expectedRecords()[id];
         recordWriter(expected);
-        expected.fields = visibleFields(entryStore, id);
+        expected.fields = visibleFields(recordStore, id);
         if (expected.fields)
             expected.savedVersions.append(*expected.fields);
-        m_lastEntryId = id;
+        m_lastRecordId = id;
         m_trace.log(
             QStringLiteral("%1 shows %2 as %3").arg(m_device.name, id.toString(), describe(expected.fields)));
     }
-    if (info.id && info.expectedFields && visibleFields(entryStore, *info.id) != info.expectedFields)
-        m_trace.fail(QStringLiteral("the stored entry differs from the saved entry"));
+    if (info.id && info.expectedFields && visibleFields(recordStore, *info.id) != info.expectedFields)
+        m_trace.fail(QStringLiteral("the stored record differs from the saved record"));
     return true;
 }
 
-/// Records this device as the last writer. A write to another device's entry counts as a concurrent edit.
-void SimulatedUser::recordWriter(ExpectedEntry &expected)
+/// Records this device as the last writer. A write to another device's record counts as a concurrent edit.
+void SimulatedUser::recordWriter(ExpectedRecord &expected)
 {
     expected.isConcurrentlyEdited =
         expected.isConcurrentlyEdited || (expected.device != nullptr && expected.device != &m_device);
@@ -99,21 +130,22 @@ void SimulatedUser::recordWriter(ExpectedEntry &expected)
 
 bool SimulatedUser::add()
 {
-    const EntryFields fields = randomFields();
-    std::optional<ClientEntryId> id;
-    const bool isAdded = perform({{}, fields, true, false}, [&](EntryStore &entryStore) -> Result<void> {
-        const auto addResult = entryStore.addEntry(fields);
+    const Collection &collection = m_generator.randomCollection(m_device.schema());
+    const Fields fields = m_generator.create(collection, m_device.clock.now());
+    std::optional<RecordId> id;
+    const bool isAdded = perform({{}, fields, true, false}, [&](RecordStore &recordStore) -> Result<void> {
+        const auto addResult = recordStore.create(collection.name, fields);
         if (!addResult)
             return addResult.error();
         id = *addResult;
         return {};
     });
     if (isAdded && visibleFields(store(), *id) != fields)
-        m_trace.fail(QStringLiteral("the stored entry differs from the added entry"));
+        m_trace.fail(QStringLiteral("the stored record differs from the added record"));
     return isAdded;
 }
 
-/// Adds a burst of entries, as an import would, so that the queue sends batches.
+/// Adds a burst of records, as an import would, so that the queue sends batches.
 bool SimulatedUser::addMany()
 {
     for (int remaining = 10 + randomInt(10); remaining > 0; --remaining) {
@@ -125,17 +157,17 @@ bool SimulatedUser::addMany()
 
 bool SimulatedUser::edit()
 {
-    const auto id = randomEntry();
+    const auto id = randomRecord();
     const auto editor = id ? createEditor(*id) : std::nullopt;
     return editor && save(*editor);
 }
 
 bool SimulatedUser::openEditor()
 {
-    const auto id = m_editor ? std::nullopt : randomEntry();
+    const auto id = m_editor ? std::nullopt : randomRecord();
     if (!id)
         return false;
-    m_lastEntryId = *id;
+    m_lastRecordId = *id;
     m_editor = createEditor(*id);
     return m_editor.has_value();
 }
@@ -148,61 +180,80 @@ bool SimulatedUser::saveOpenEditor()
 /// If a field changed while the editor was open, saving the same field counts as a concurrent edit.
 bool SimulatedUser::save(const Editor &editor)
 {
-    const EntryFields fields = modifyRandomField(editor.base);
-    const auto entry = store().entry(editor.id);
-    const EntryFields visible = entry && !entry->deleted ? entry->fields : editor.base;
-    const MergeResult mergeResult = mergeFields(editor.base, fields, visible);
+    const Collection &collection = editor.base.collection;
+    const RecordId &id = editor.base.id;
+    RecordEdit edit{id, editor.base.fields,
+                    editor.base.server ? std::optional(editor.base.server->version) : std::nullopt,
+                    m_generator.modify(collection, editor.base.fields, m_device.clock.now())};
+    const Fields base = withLatestTypes(collection, edit.base);
+    const auto record = store().record(id);
+    const Fields visible = record ? visibleFields(*record).value_or(base) : base;
+    MergeResult mergeResult =
+        mergeFields(collection, base, withLatestTypes(collection, edit.fields), visible);
     if (!mergeResult.isConflictFree()) {
-        expectedEntries()[editor.id].isConcurrentlyEdited = true;
-        if (entry->sync.state == SyncState::Synced && m_checker.isLatest(editor.id, visible))
-            m_checker.recordRemoteValues(editor.id, editor.base, visible);
+        expectedRecords()[id].isConcurrentlyEdited = true;
+        if (record->sync.state == SyncState::Synced && m_checker.isLatest(id, visible))
+            m_checker.recordRemoteValues(id, base, visible);
     }
-    return perform({editor.id, mergeResult.fields, false, false}, [&](EntryStore &entryStore) {
-        return entryStore.editEntry({editor.id, editor.base, editor.baseVersion, fields});
-    });
+    // An edit overrides a conflict that has no merge base, except in the fields that the device does not
+    // know.
+    if (record && record->sync.state == SyncState::Conflict && mergeResult.fields != visible) {
+        const auto conflict = findConflict(unwrap(store().details(id)));
+        if (!conflict->base && conflict->remote)
+            mergeResult.fields = collection.withUnknownFields(mergeResult.fields,
+                                                              withLatestTypes(collection, *conflict->remote));
+    }
+    if (randomInt(2) == 0) {
+        edit.base = describedFields(collection, edit.base);
+        edit.fields = describedFields(collection, edit.fields);
+    }
+    return perform({id, mergeResult.fields, false, false},
+                   [&](RecordStore &recordStore) { return recordStore.update(edit); });
 }
 
 bool SimulatedUser::remove()
 {
-    const auto id = randomEntry();
+    const auto id = randomRecord();
     if (!id || !perform({*id, {}, false, false},
-                        [&](EntryStore &entryStore) { return entryStore.deleteEntries({*id}); }))
+                        [&](RecordStore &recordStore) { return recordStore.remove({*id}); }))
         return false;
     if (visibleFields(store(), *id))
-        m_trace.fail(QStringLiteral("a deleted entry is still visible"));
+        m_trace.fail(QStringLiteral("a deleted record is still visible"));
     return true;
 }
 
 bool SimulatedUser::undo()
 {
-    return perform({{}, {}, false, true}, [](EntryStore &entryStore) { return entryStore.undo(); });
+    return perform({{}, {}, false, true}, [](RecordStore &recordStore) { return recordStore.undo(); });
 }
 
 bool SimulatedUser::redo()
 {
-    return perform({{}, {}, false, true}, [](EntryStore &entryStore) { return entryStore.redo(); });
+    return perform({{}, {}, false, true}, [](RecordStore &recordStore) { return recordStore.redo(); });
 }
 
-bool SimulatedUser::retry(const ClientEntryId &id)
+bool SimulatedUser::retry(const RecordId &id)
 {
-    return perform({id, {}, false, true}, [&](EntryStore &entryStore) { return entryStore.retryChange(id); });
+    return perform({id, {}, false, true},
+                   [&](RecordStore &recordStore) { return recordStore.retryChange(id); });
 }
 
-bool SimulatedUser::sendAsNew(const ClientEntryId &id)
+bool SimulatedUser::sendAsNew(const RecordId &id)
 {
-    return perform({id, {}, false, true}, [&](EntryStore &entryStore) { return entryStore.sendAsNew(id); });
+    return perform({id, {}, false, true},
+                   [&](RecordStore &recordStore) { return recordStore.sendAsNew(id); });
 }
 
 /// The local state after the call is the expected state, even if the server must still confirm the
 /// cancellation.
-bool SimulatedUser::discard(const ClientEntryId &id)
+bool SimulatedUser::discard(const RecordId &id)
 {
     return perform({id, {}, false, true},
-                   [&](EntryStore &entryStore) { return entryStore.discardChange(id); });
+                   [&](RecordStore &recordStore) { return recordStore.discardChange(id); });
 }
 
-/// Keeps the server version, the local version, or both as separate entries.
-bool SimulatedUser::resolveConflict(const ClientEntryId &id)
+/// Keeps the server version, the local version, or both as separate records.
+bool SimulatedUser::resolveConflict(const RecordId &id)
 {
     const auto details = store().details(id);
     const auto conflict = details ? findConflict(*details) : std::nullopt;
@@ -214,91 +265,71 @@ bool SimulatedUser::resolveConflict(const ClientEntryId &id)
     case 1: resolution.fields = conflict->local; break;
     default: resolution.duplicate = conflict->remote ? conflict->local : std::nullopt;
     }
+    if (resolution.fields && randomInt(2) == 0)
+        resolution.fields = describedFields(conflict->collection, *resolution.fields);
     return perform({id, {}, false, true},
-                   [&](EntryStore &entryStore) { return entryStore.resolveConflict(resolution); });
+                   [&](RecordStore &recordStore) { return recordStore.resolveConflict(resolution); });
 }
 
 void SimulatedUser::resolveAll()
 {
-    for (const Entry &entry : entries()) {
-        if (entry.sync.state == SyncState::NeedsAttention || entry.sync.state == SyncState::Conflict)
-            resolveEntry(entry);
+    for (const Record &record : records()) {
+        if (record.sync.state == SyncState::NeedsAttention || record.sync.state == SyncState::Conflict)
+            resolveRecord(record);
     }
 }
 
-bool SimulatedUser::resolveEntry(const Entry &entry)
+bool SimulatedUser::resolveRecord(const Record &record)
 {
-    const auto conflict = findConflict(unwrap(store().details(entry.id)));
+    const auto conflict = findConflict(unwrap(store().details(record.id)));
     if (conflict && conflict->local == conflict->remote)
-        m_trace.fail(QStringLiteral("%1 has a conflict between identical versions").arg(entry.id.toString()));
+        m_trace.fail(
+            QStringLiteral("%1 has a conflict between identical versions").arg(record.id.toString()));
     const int choice = randomInt(4);
     if (choice == 0)
-        return discard(entry.id);
-    if (choice == 1 && !entry.deleted)
-        return save(*createEditor(entry.id));
-    if (choice == 3 && entry.sync.state == SyncState::Conflict)
-        return resolveConflict(entry.id);
-    if (choice == 2 || entry.sync.state == SyncState::Conflict)
-        return sendAsNew(entry.id);
-    return retry(entry.id);
+        return discard(record.id);
+    if (choice == 1 && !record.deleted)
+        return save(*createEditor(record.id));
+    if (choice == 3 && record.sync.state == SyncState::Conflict)
+        return resolveConflict(record.id);
+    if (choice == 2 || record.sync.state == SyncState::Conflict)
+        return sendAsNew(record.id);
+    return retry(record.id);
 }
 
-std::vector<Entry> SimulatedUser::entries()
+QList<Record> SimulatedUser::records()
 {
-    std::vector<Entry> entries;
-    for (const auto &[id, expected] : expectedEntries()) {
-        if (const auto entry = store().entry(id))
-            entries.push_back(*entry);
-    }
-    return entries;
+    QList<Record> records = allRecords(store());
+    records.removeIf([this](const Record &record) { return !expectedRecords().contains(record.id); });
+    return records;
 }
 
-/// Picks a random entry. Favors the most recently used entry, and sometimes includes entries from other
+/// Picks a random record. Favors the most recently used record, and sometimes includes records from other
 /// devices.
-std::optional<ClientEntryId> SimulatedUser::randomEntry(bool unsyncedOnly)
+std::optional<RecordId> SimulatedUser::randomRecord(bool unsyncedOnly)
 {
     const bool includesOtherDevices = randomInt(4) == 0;
-    std::vector<ClientEntryId> ids;
-    for (const Entry &entry : entries()) {
+    std::vector<RecordId> ids;
+    for (const Record &record : records()) {
         const bool isCandidate =
-            unsyncedOnly ? entry.sync.state != SyncState::Synced
-                         : includesOtherDevices || expectedEntries()[entry.id].device == &m_device;
+            unsyncedOnly ? record.sync.state != SyncState::Synced
+                         : includesOtherDevices || expectedRecords()[record.id].device == &m_device;
         if (isCandidate)
-            ids.push_back(entry.id);
+            ids.push_back(record.id);
     }
     if (ids.empty())
         return std::nullopt;
-    if (randomInt(2) == 0 && std::find(ids.begin(), ids.end(), m_lastEntryId) != ids.end())
-        return m_lastEntryId;
+    if (randomInt(2) == 0 && std::find(ids.begin(), ids.end(), m_lastRecordId) != ids.end())
+        return m_lastRecordId;
     return ids[static_cast<size_t>(randomInt(static_cast<int>(ids.size())))];
 }
 
-std::optional<SimulatedUser::Editor> SimulatedUser::createEditor(const ClientEntryId &id)
+std::optional<SimulatedUser::Editor> SimulatedUser::createEditor(const RecordId &id)
 {
-    const auto entry = store().entry(id);
-    if (!entry || entry->deleted)
+    const auto record = store().record(id);
+    if (!record || record->deleted)
         return std::nullopt;
-    return Editor{m_device.app->user, id, entry->fields,
-                  entry->server ? std::optional(entry->server->version) : std::nullopt};
-}
-
-EntryFields SimulatedUser::randomFields()
-{
-    EntryFields fields;
-    fields.value = Decimal::fromThousandths(1 + randomInt(900'000)).value();
-    fields.recordedAt = {m_device.clock.now(), std::chrono::minutes(60 * (randomInt(24) - 11))};
-    fields.category = randomInt(2) == 0 ? QString() : QStringLiteral("weight");
-    fields.note = QStringLiteral("%1 %2").arg(m_device.name).arg(++m_counter);
-    return fields;
-}
-
-EntryFields SimulatedUser::modifyRandomField(EntryFields fields)
-{
-    if (randomInt(2) == 0)
-        fields.value = Decimal::fromThousandths(1 + randomInt(900'000)).value();
-    else
-        fields.note = QStringLiteral("%1 %2").arg(m_device.name).arg(++m_counter);
-    return fields;
+    return Editor{m_device.app->user, *record};
 }
 
 void SimulatedUser::verifyAfterRestart()
@@ -306,23 +337,23 @@ void SimulatedUser::verifyAfterRestart()
     const auto interruptedActionNode = m_interruptedActions.extract(m_device.app->user);
     const ActionInfo action = interruptedActionNode ? interruptedActionNode.mapped() : ActionInfo();
     m_editor.reset();
-    const auto visible = unwrap(store().entriesAfter({}, {}, 1'000'000));
     int createdCount = 0;
-    for (const Entry &entry : visible) {
-        // Skip pulled entries. Another device may have saved them during a crash that it has not verified
+    for (const Record &record : allRecords(store())) {
+        // Skip pulled records. Another device may have saved them during a crash that it has not verified
         // yet.
-        if (expectedEntries().count(entry.id) > 0 || unwrap(store().operations(entry.id)).isEmpty())
+        if (record.deleted || expectedRecords().count(record.id) > 0 ||
+            unwrap(store().operations(record.id)).isEmpty())
             continue;
         ++createdCount;
         const bool isExpected =
-            action.canChangeAny || (action.addsEntry && entry.fields == action.expectedFields);
+            action.canChangeAny || (action.addsRecord && visibleFields(record) == action.expectedFields);
         if (!isExpected)
-            m_trace.fail(QStringLiteral("an unexpected entry exists after a crash"));
-        expectedEntries()[entry.id] = {entry.fields, &m_device};
+            m_trace.fail(QStringLiteral("an unexpected record exists after a crash"));
+        expectedRecords()[record.id] = {visibleFields(record), &m_device};
     }
     if (createdCount > 1)
-        m_trace.fail(QStringLiteral("an entry is duplicated after a crash"));
-    for (auto &[id, expected] : expectedEntries()) {
+        m_trace.fail(QStringLiteral("a record is duplicated after a crash"));
+    for (auto &[id, expected] : expectedRecords()) {
         if (expected.device != &m_device || expected.isConcurrentlyEdited || expected.isCancelRequested)
             continue;
         const auto fields = visibleFields(store(), id);
@@ -339,28 +370,28 @@ void SimulatedUser::verifyAfterRestart()
     }
 }
 
-void SimulatedUser::verifyAllEntries()
+void SimulatedUser::verifyAllRecords()
 {
-    for (const auto &[id, expected] : expectedEntries()) {
+    for (const auto &[id, expected] : expectedRecords()) {
         if (expected.device == &m_device)
-            verifyEntry(*m_device.app, id);
+            verifyRecord(*m_device.app, id);
     }
 }
 
-void SimulatedUser::verifyEntry(const Device::Client &client, const ClientEntryId &id)
+void SimulatedUser::verifyRecord(const Device::Client &client, const RecordId &id)
 {
-    const ExpectedEntries &expectedEntries = m_expectedState[client.user];
-    const auto it = expectedEntries.find(id);
-    if (m_interruptedActions.count(client.user) > 0 || it == expectedEntries.end() ||
+    const ExpectedRecords &expectedRecords = m_expectedState[client.user];
+    const auto it = expectedRecords.find(id);
+    if (m_interruptedActions.count(client.user) > 0 || it == expectedRecords.end() ||
         it->second.isConcurrentlyEdited || it->second.isCancelRequested || it->second.device != &m_device)
         return;
-    const ExpectedEntry &expected = it->second;
+    const ExpectedRecord &expected = it->second;
     const auto fields = visibleFields(*client.store, id);
     if (fields != expected.fields)
         m_trace.fail(QStringLiteral("%1 is %2 locally, expected %3")
                          .arg(id.toString(), describe(fields), describe(expected.fields)));
-    const auto entry = client.store->entry(id);
-    if (entry && entry->sync.state == SyncState::Conflict && !expected.wasRejected)
+    const auto record = client.store->record(id);
+    if (record && record->sync.state == SyncState::Conflict && !expected.wasRejected)
         m_trace.fail(QStringLiteral("%1 has a conflict without a concurrent edit").arg(id.toString()));
 }
 

@@ -12,46 +12,46 @@ namespace daybook {
 class SimulatedUser
 {
 public:
-    SimulatedUser(Device &device, ExpectedState &expectedState, TrafficChecker &checker, Random &random,
-                  Coverage &coverage, Trace &trace);
+    SimulatedUser(Device &device, ExpectedState &expectedState, TrafficChecker &checker,
+                  FieldGenerator &generator, Random &random, Coverage &coverage, Trace &trace);
     Q_DISABLE_COPY_MOVE(SimulatedUser)
 
     /// Performs one random action, unless the app is closed or suspended.
     void performRandomAction();
-    /// Takes a random corrective action on each entry that has failed or has a conflict.
+    /// Edits a random record. Returns false if the app is closed or suspended, or if nothing was saved.
+    bool editIfRunning();
+    /// Takes a random corrective action on each record that has failed or has a conflict.
     void resolveAll();
     /// Verifies that the store reflects the state either before or after the action that a crash interrupted.
     void verifyAfterRestart();
-    /// Verifies that each entry last written on this device has its expected fields.
-    void verifyAllEntries();
-    /// Verifies that syncing has not changed entry \p id unexpectedly.
-    void verifyEntry(const Device::Client &client, const ClientEntryId &id);
-    /// Returns the ID of the entry that was last saved or opened.
-    const ClientEntryId &lastEntryId() const { return m_lastEntryId; }
+    /// Verifies that each record last written on this device has its expected fields.
+    void verifyAllRecords();
+    /// Verifies that syncing has not changed record \p id unexpectedly.
+    void verifyRecord(const Device::Client &client, const RecordId &id);
+    /// Returns the ID of the record that was last saved or opened.
+    const RecordId &lastRecordId() const { return m_lastRecordId; }
 
 private:
-    using Action = std::function<Result<void>(EntryStore &)>;
+    using Action = std::function<Result<void>(RecordStore &)>;
 
     /// Describes the possible effects of an action, for verification after a crash.
     struct ActionInfo
     {
-        std::optional<ClientEntryId> id; ///< Empty if the target is new or unknown.
-        std::optional<EntryFields> expectedFields;
-        bool addsEntry = false;
+        std::optional<RecordId> id; ///< Empty if the target is new or unknown.
+        std::optional<Fields> expectedFields;
+        bool addsRecord = false;
         bool canChangeAny = false;
     };
 
-    /// An open entry editor. The entry can change while the editor is open.
+    /// An open record editor. The record can change while the editor is open.
     struct Editor
     {
         UserName user;
-        ClientEntryId id;
-        EntryFields base;
-        std::optional<qint64> baseVersion;
+        Record base; ///< The record when the editor was opened.
     };
 
     bool perform(const ActionInfo &info, const Action &action);
-    void recordWriter(ExpectedEntry &expected);
+    void recordWriter(ExpectedRecord &expected);
     bool add();
     bool addMany();
     bool edit();
@@ -61,34 +61,37 @@ private:
     bool remove();
     bool undo();
     bool redo();
-    bool retry(const ClientEntryId &id);
-    bool discard(const ClientEntryId &id);
-    bool sendAsNew(const ClientEntryId &id);
-    bool resolveConflict(const ClientEntryId &id);
-    bool resolveEntry(const Entry &entry);
+    bool retry(const RecordId &id);
+    bool discard(const RecordId &id);
+    bool sendAsNew(const RecordId &id);
+    bool resolveConflict(const RecordId &id);
+    bool resolveRecord(const Record &record);
 
-    ExpectedEntries &expectedEntries() { return m_expectedState[m_device.app->user]; }
-    EntryStore &store() { return *m_device.app->store; }
-    std::vector<Entry> entries();
-    std::optional<ClientEntryId> randomEntry(bool unsyncedOnly = false);
-    std::optional<Editor> createEditor(const ClientEntryId &id);
-    EntryFields randomFields();
-    EntryFields modifyRandomField(EntryFields fields);
+    ExpectedRecords &expectedRecords() { return m_expectedState[m_device.app->user]; }
+    RecordStore &store() { return *m_device.app->store; }
+    QList<Record> records();
+    std::optional<RecordId> randomRecord(bool unsyncedOnly = false);
+    std::optional<Editor> createEditor(const RecordId &id);
     int randomInt(int bound) { return static_cast<int>(m_random.next64() % static_cast<quint64>(bound)); }
 
     Device &m_device;
     ExpectedState &m_expectedState;
     TrafficChecker &m_checker;
+    FieldGenerator &m_generator;
     Random &m_random;
     Trace &m_trace;
     WeightedChoice<> m_actions;
     std::map<UserName, ActionInfo> m_interruptedActions; ///< Actions with an unknown outcome.
     std::optional<Editor> m_editor;
-    ClientEntryId m_lastEntryId;
-    int m_counter = 0;
+    RecordId m_lastRecordId;
 };
 
-/// Returns the local fields of entry \p id, or std::nullopt if the entry is missing or deleted.
-std::optional<EntryFields> visibleFields(const EntryStore &store, const ClientEntryId &id);
+/// Returns the local fields of \p record with the types of the latest release, or std::nullopt if the record
+/// is deleted.
+std::optional<Fields> visibleFields(const Record &record);
+/// Looks up the record \p id. Returns std::nullopt if it is missing or deleted.
+std::optional<Fields> visibleFields(const RecordStore &store, const RecordId &id);
+/// Returns the records of all collections in \p store, including pending deletions.
+QList<Record> allRecords(const RecordStore &store);
 
 } // namespace daybook

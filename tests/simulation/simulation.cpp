@@ -27,12 +27,17 @@ constexpr minutes maxRetryAfter(11);                  ///< Exceeds every injecte
 constexpr Milliseconds convergenceTimeout = hours(6); ///< Time to drain a queue without faults.
 constexpr int maxResolveRounds = 20;                  ///< Rounds of syncing and resolving failures.
 
+const QString gainedCollectionCase = QStringLiteral("upgrade: a device gains a collection");
+const QString gainedFieldCase = QStringLiteral("upgrade: a device gains fields");
+const QString queuedUpgradeCase = QStringLiteral("upgrade: the queue is not empty");
+
 /// A client detects a server restore through its change cursor, so a client without a cursor cannot detect
 /// it.
-bool hasSyncedEntriesWithoutCursor(const Device &device)
+bool hasSyncedRecordsWithoutCursor(const Device &device)
 {
-    const QString sql = QStringLiteral("SELECT count(*) FROM accounts JOIN entries USING (account_id) "
-                                       "WHERE change_cursor = '' AND version > 0");
+    const QString sql = QStringLiteral("SELECT count(*) FROM accounts JOIN %1 USING (account_id) "
+                                       "WHERE change_cursor = '' AND version > 0")
+                            .arg(allRecordsSql(device.schema(), QStringLiteral("account_id, version")));
     return unwrap(selectOne(device.connection(), sql, readNumber)) > 0;
 }
 
@@ -42,7 +47,7 @@ QStringList describeSendableOperations(Device &device)
 {
     const auto describe = [](const Statement &row) -> Result<QString> {
         return QStringLiteral("%1 of %2, %3 attempts, %4")
-            .arg(name(static_cast<OperationState>(row.number(0))), row.id<ClientEntryId>(1).toString())
+            .arg(name(static_cast<OperationState>(row.number(0))), row.id<RecordId>(1).toString())
             .arg(row.number(2))
             .arg(row.text(3));
     };
@@ -57,17 +62,17 @@ QStringList describeSendableOperations(Device &device)
                   describe, device.accountId(device.currentUser())));
 }
 
-std::optional<EntryFields> serverFields(const ServerSideEntries &serverEntries, const ClientEntryId &id)
+std::optional<Fields> serverFields(const ServerSideRecords &serverRecords, const RecordId &id)
 {
-    const auto it = serverEntries.find(id);
-    const bool exists = it != serverEntries.end() && !it->second.deleted;
+    const auto it = serverRecords.find(id);
+    const bool exists = it != serverRecords.end() && !it->second.deleted;
     return exists ? std::optional(it->second.fields) : std::nullopt;
 }
 
 /// Removes the versions that contain a field value that is not in \p recoverable.
-void removeUnrecoverable(QList<EntryFields> &versions, const QStringList &recoverable)
+void removeUnrecoverable(QList<Fields> &versions, const QStringList &recoverable)
 {
-    versions.removeIf([&recoverable](const EntryFields &version) {
+    versions.removeIf([&recoverable](const Fields &version) {
         const QStringList values = fieldValues(version);
         return std::any_of(values.begin(), values.end(),
                            [&recoverable](const QString &value) { return !recoverable.contains(value); });
@@ -83,7 +88,8 @@ Simulation::Simulation(const ServerSnapshot &snapshot, quint64 seed, Coverage &c
       m_random(seed),
       m_server(snapshot),
       m_network(m_scheduler, m_random, m_server, coverage),
-      m_checker(m_trace, m_expectedState, coverage),
+      m_fieldChecker(m_server, m_generator, m_trace, coverage),
+      m_checker(m_trace, m_expectedState, m_fieldChecker, coverage),
       m_events("event", m_random, coverage)
 {
     m_scheduler.attachClock(m_server.clock());
@@ -105,43 +111,54 @@ Simulation::Simulation(const ServerSnapshot &snapshot, quint64 seed, Coverage &c
             throw SimulatedCrash{*std::exchange(m_crashAt, std::nullopt)};
     });
     const auto &sessions = snapshot.sessions;
+    const bool isDeskLatest = randomInt(2) == 0;
+    const auto otherRelease = [&] {
+        return !isDeskLatest       ? Release::Latest
+               : randomInt(3) == 0 ? Release::EntriesOnly
+                                   : Release::WithGoals;
+    };
     addDevice(
-        "desk",
+        "desk", isDeskLatest ? Release::Latest : Release::WithGoals,
         {{UserName::Ann, sessions.at(UserName::Ann)[0]}, {UserName::Bob, sessions.at(UserName::Bob)[0]}},
         seed);
-    addDevice("laptop", {{UserName::Ann, sessions.at(UserName::Ann)[1]}}, seed);
-    addDevice("attic", {{UserName::Bob, sessions.at(UserName::Bob)[1]}}, seed);
+    addDevice("laptop", otherRelease(), {{UserName::Ann, sessions.at(UserName::Ann)[1]}}, seed);
+    addDevice("attic", otherRelease(), {{UserName::Bob, sessions.at(UserName::Bob)[1]}}, seed);
     registerEvents();
+    for (const QString &name : {gainedCollectionCase, gainedFieldCase, queuedUpgradeCase})
+        coverage.expect(name);
 }
 
 Simulation::~Simulation()
 {
     m_crashAt.reset();
     for (const Node &node : m_nodes) // Clients can emit signals during destruction.
-        node.device->onEntriesChanged = [](const Device::Client &, const QList<ClientEntryId> &) {};
+        node.device->onRecordsChanged = [](const Device::Client &, const QList<RecordId> &) {};
     m_nodes.clear();
     setFailpointHandler(nullptr);
 }
 
-void Simulation::addDevice(const char *name, const Device::Sessions &sessions, quint64 seed)
+void Simulation::addDevice(const char *name, Release release, const Device::Sessions &sessions, quint64 seed)
 {
     Node node;
     const quint64 deviceSeed = seed * 7919 + m_nodes.size();
-    node.device = std::make_unique<Device>(QLatin1String(name), m_scheduler, m_network, m_snapshot.accountIds,
-                                           sessions, deviceSeed);
-    node.user = std::make_unique<SimulatedUser>(*node.device, m_expectedState, m_checker, m_random,
-                                                m_coverage, m_trace);
+    node.device = std::make_unique<Device>(QLatin1String(name), release, m_scheduler, m_network,
+                                           m_snapshot.accountIds, sessions, deviceSeed);
+    node.user = std::make_unique<SimulatedUser>(*node.device, m_expectedState, m_checker, m_generator,
+                                                m_random, m_coverage, m_trace);
     if (m_withLifecycle)
-        node.lifecycle =
-            std::make_unique<AccountLifecycle>(*node.device, m_expectedState, m_random, m_coverage, m_trace);
+        node.lifecycle = std::make_unique<AccountLifecycle>(*node.device, m_expectedState, m_generator,
+                                                            m_random, m_coverage, m_trace);
     SimulatedUser *user = node.user.get();
-    node.device->onEntriesChanged = [user](const Device::Client &client, const QList<ClientEntryId> &ids) {
-        for (const ClientEntryId &id : ids)
-            user->verifyEntry(client, id);
+    node.device->onRecordsChanged = [this, user](const Device::Client &client, const QList<RecordId> &ids) {
+        for (const RecordId &id : ids) {
+            m_fieldChecker.checkMergeGroup(id, visibleFields(*client.store, id));
+            user->verifyRecord(client, id);
+        }
     };
     node.device->onStoreFailed = [this](const Error &error) {
         m_trace.fail(QStringLiteral("store: ") + error.detail);
     };
+    m_trace.log(QStringLiteral("%1 has release %2").arg(node.device->name).arg(static_cast<int>(release)));
     m_checker.addDevice(*node.device);
     node.device->startApp();
     m_nodes.push_back(std::move(node));
@@ -166,6 +183,8 @@ void Simulation::run()
         converge();
     if (m_trace.isPassing())
         verifyFinalState();
+    if (m_trace.isPassing())
+        verifyGainedCollections();
 }
 
 void Simulation::runRandomSteps()
@@ -260,6 +279,7 @@ void Simulation::registerEvents()
     m_events.add("suspend on next send", 4, [this](Device &device) { return suspendOnNextSend(device); });
     m_events.add("start or stop CLI", 3, [this](Device &device) { return toggleCli(device); });
     m_events.add("switch user", 1, [this](Device &device) { return switchUser(device); });
+    m_events.add("upgrade", 1, [this](Device &device) { return upgrade(device); });
     m_events.add("sign in again", 4, [this](Device &device) { return signInIfRequired(device); });
     m_events.add("jump clock", 1, [this](Device &device) { return jumpClock(device); });
     m_events.add("disconnect device", 1,
@@ -270,6 +290,7 @@ void Simulation::registerEvents()
         return true;
     });
     m_events.add("external write", 2, [this](Device &) { return writeFromExternalDevice(); });
+    m_events.add("concurrent edit", 5, [this](Device &) { return editConcurrently(randomNode()); });
     m_events.add("long absence", 1, [this](Device &) { return simulateLongAbsence(); });
     m_events.add("change fault rates", 1, [this](Device &) { return randomizeFaultRates(); });
     if (!m_withLifecycle)
@@ -344,6 +365,30 @@ bool Simulation::toggleCli(Device &device)
         device.quit(device.cli);
     else
         device.kill(device.cli);
+    return true;
+}
+
+/// Ends the clients of \p device and installs a later release. The app restarts as it does after a crash.
+bool Simulation::upgrade(Device &device)
+{
+    const Release previous = device.release();
+    if (previous == Release::Latest)
+        return false;
+    for (std::unique_ptr<Device::Client> *client : {&device.app, &device.cli}) {
+        if (*client && randomInt(2) == 0)
+            device.quit(*client);
+        else if (*client)
+            device.kill(*client);
+    }
+    const bool gainsCollection = previous == Release::EntriesOnly;
+    device.upgrade(gainsCollection && randomInt(2) == 0 ? Release::WithGoals : Release::Latest);
+    m_trace.log(QStringLiteral("%1 has release %2").arg(device.name).arg(static_cast<int>(device.release())));
+    if (gainsCollection)
+        m_coverage.count(gainedCollectionCase);
+    if (device.release() == Release::Latest)
+        m_coverage.count(gainedFieldCase);
+    if (!describeSendableOperations(device).isEmpty())
+        m_coverage.count(queuedUpgradeCase);
     return true;
 }
 
@@ -425,37 +470,60 @@ bool Simulation::randomizeFaultRates()
     return true;
 }
 
-/// Edits or deletes an entry directly on the server, as a device outside the simulation would.
+/// Lets the external device change a record before the edit of a user reaches the server.
+bool Simulation::editConcurrently(Node &node)
+{
+    if (!node.user->editIfRunning())
+        return false;
+    const UserName user = node.device->currentUser();
+    const std::optional<ServerSideRecord> record = m_server.find(user, node.user->lastRecordId());
+    return record && writeFromExternalDevice(user, *record);
+}
+
 bool Simulation::writeFromExternalDevice()
 {
     const UserName user = allUsers[static_cast<size_t>(randomInt(2))];
-    const std::vector<ServerSideEntry> entries = m_server.entries(user);
-    if (entries.empty())
+    const std::vector<ServerSideRecord> records = m_server.records(user);
+    if (records.empty())
         return false;
-    // Prefer an entry that a user has just edited, to provoke conflicts.
-    const ClientEntryId &latestEntryId = randomNode().user->lastEntryId();
-    const auto match = std::find_if(entries.begin(), entries.end(), [&](const ServerSideEntry &candidate) {
-        return candidate.id == latestEntryId;
+    // Prefer a record that a user has just edited, to provoke conflicts.
+    const RecordId &latestRecordId = randomNode().user->lastRecordId();
+    const auto match = std::find_if(records.begin(), records.end(), [&](const ServerSideRecord &candidate) {
+        return candidate.id == latestRecordId;
     });
-    const ServerSideEntry &entry =
-        match != entries.end() ? *match
-                               : entries[static_cast<size_t>(randomInt(static_cast<int>(entries.size())))];
-    if (entry.deleted)
+    const ServerSideRecord &record =
+        match != records.end() ? *match
+                               : records[static_cast<size_t>(randomInt(static_cast<int>(records.size())))];
+    return writeFromExternalDevice(user, record);
+}
+
+/// Edits or deletes \p record directly on the server, as a device outside the simulation would.
+bool Simulation::writeFromExternalDevice(UserName user, const ServerSideRecord &record)
+{
+    if (record.deleted)
         return false;
-    std::optional<EntryFields> fields = entry.fields;
-    if (randomInt(4) == 0)
-        fields.reset();
-    else if (randomInt(2) == 0)
-        fields->category = QStringLiteral("phone");
-    else
-        fields->value = Decimal::fromThousandths(1'000'000 + randomInt(1000)).value();
+    const Collection &collection = latestCollection(record.collection);
+    std::optional<Fields> fields;
+    RecordRequest change{OperationType::Delete, record.id};
+    if (randomInt(4) > 0) {
+        // A client of schema version 1 neither knows nor sends nested fields.
+        const bool isFlat = collection.flatEndpoint && randomInt(3) == 0;
+        fields = m_generator.modify(isFlat ? *schemaOf(Release::EntriesOnly).flatCollection() : collection,
+                                    record.fields, m_server.clock().now());
+        change = isFlat ? RecordRequest{OperationType::Update, record.id, collection.flatFields(*fields),
+                                        flatSchemaVersion}
+                        : RecordRequest{OperationType::Update, record.id, *fields};
+    }
     // After a data folder was restored, the server may hold the only copy of a version. Overwriting that
     // version is not data loss in the client.
-    ExpectedEntry &expected = m_expectedState[user][entry.id];
+    ExpectedRecord &expected = m_expectedState[user][record.id];
     if (expected.device != nullptr && expected.device->restoreCount() > 0)
-        removeUnrecoverable(expected.savedVersions, recoverableValues(user, entry.id, {}));
-    m_checker.recordExternalWrite(user, entry.id, entry.fields, fields);
-    m_server.writeFromExternalDevice(user, entry.id, fields, OperationId::random(m_random));
+        removeUnrecoverable(expected.savedVersions, recoverableValues(user, record.id, {}));
+    m_checker.recordExternalWrite(user, record.id, record.fields, fields);
+    m_server.writeFromExternalDevice(user, record, change, OperationId::random(m_random));
+    m_fieldChecker.recordServerState(user, record.id);
+    if (fields && m_server.find(user, record.id)->fields != *fields)
+        m_trace.fail(QStringLiteral("the server has not stored the external change as expected"));
     m_network.wakeLongPolls();
     return true;
 }
@@ -486,24 +554,27 @@ bool Simulation::backUpOrRestoreServer()
 {
     if (randomInt(2) == 0) {
         m_server.backUp();
+        m_fieldChecker.recordServerBackup();
         return true;
     }
     if (std::any_of(m_nodes.begin(), m_nodes.end(),
-                    [](const Node &node) { return hasSyncedEntriesWithoutCursor(*node.device); }))
+                    [](const Node &node) { return hasSyncedRecordsWithoutCursor(*node.device); }))
         return false;
-    std::map<UserName, ServerSideEntries> before;
+    std::map<UserName, ServerSideRecords> before;
     for (const UserName user : allUsers)
-        before[user] = readServerEntries(user);
+        before[user] = readServerRecords(user);
     if (!m_server.restore())
         return false;
     m_isServerRestored = true;
+    m_trace.log(QStringLiteral("the server is restored"));
     for (const UserName user : allUsers) {
-        const ServerSideEntries after = readServerEntries(user);
-        for (const auto &[id, entry] : before[user]) {
-            if (const auto it = after.find(id); it != after.end() && it->second == entry)
+        const ServerSideRecords after = readServerRecords(user);
+        for (const auto &[id, record] : before[user]) {
+            if (const auto it = after.find(id); it != after.end() && it->second == record)
                 continue;
             m_expectedState[user][id].isConcurrentlyEdited = true;
             m_checker.recordServerLoss(id);
+            m_fieldChecker.recordServerLoss(user, id);
         }
     }
     dropUnrecoverableVersions();
@@ -514,7 +585,7 @@ bool Simulation::backUpOrRestoreServer()
 void Simulation::dropUnrecoverableVersions()
 {
     for (const UserName user : allUsers) {
-        const ServerSideEntries onServer = readServerEntries(user);
+        const ServerSideRecords onServer = readServerRecords(user);
         for (auto &[id, expected] : m_expectedState[user])
             removeUnrecoverable(expected.savedVersions, recoverableValues(user, id, onServer));
     }
@@ -580,7 +651,7 @@ void Simulation::drainQueue(Node &node, UserName user)
             return m_trace.fail(
                 QStringLiteral("%1 never sends %2").arg(device.name, unsent.join(QLatin1String("; "))));
         if (unwrap(device.app->store->queueSummary()).unfinished() == 0)
-            return node.user->verifyAllEntries();
+            return node.user->verifyAllRecords();
         node.user->resolveAll();
     }
     if (m_trace.isPassing())
@@ -591,91 +662,114 @@ void Simulation::drainQueue(Node &node, UserName user)
 void Simulation::verifyFinalState()
 {
     for (const UserName user : allUsers) {
-        const ServerSideEntries serverEntries = readServerEntries(user);
-        verifyServerState(user, serverEntries);
-        verifyNoDataLoss(user, serverEntries);
+        const ServerSideRecords serverRecords = readServerRecords(user);
+        verifyServerState(user, serverRecords);
+        verifyNoDataLoss(user, serverRecords);
         for (const Node &node : m_nodes)
             if (node.device->hasAccount(user))
-                verifyDeviceState(*node.device, user, serverEntries);
+                verifyDeviceState(*node.device, user, serverRecords);
     }
     for (const Node &node : m_nodes)
         verifyStore(*node.device);
 }
 
-ServerSideEntries Simulation::readServerEntries(UserName user) const
+/// Upgrades each device that still lacks a collection, and verifies that it receives the records that its
+/// cursor has already passed.
+void Simulation::verifyGainedCollections()
 {
-    ServerSideEntries serverEntries;
-    for (const ServerSideEntry &entry : m_server.entries(user))
-        serverEntries[entry.id] = entry;
-    return serverEntries;
+    for (Node &node : m_nodes) {
+        Device &device = *node.device;
+        if (device.release() != Release::EntriesOnly)
+            continue;
+        upgrade(device);
+        for (const UserName user : device.users()) {
+            catchUp(node, user);
+            verifyDeviceState(device, user, readServerRecords(user));
+        }
+        verifyStore(device);
+    }
 }
 
-/// Verifies that the server has exactly the expected entries.
-void Simulation::verifyServerState(UserName user, const ServerSideEntries &serverEntries)
+ServerSideRecords Simulation::readServerRecords(UserName user) const
+{
+    ServerSideRecords serverRecords;
+    for (const ServerSideRecord &record : m_server.records(user))
+        serverRecords[record.id] = record;
+    return serverRecords;
+}
+
+/// Verifies that the server has exactly the expected records.
+void Simulation::verifyServerState(UserName user, const ServerSideRecords &serverRecords)
 {
     for (const auto &[id, expected] : m_expectedState[user]) {
-        const auto actual = serverFields(serverEntries, id);
+        const auto actual = serverFields(serverRecords, id);
         if (!expected.isConcurrentlyEdited && actual != expected.fields)
             m_trace.fail(QStringLiteral("%1 is %2 on the server, expected %3")
                              .arg(id.toString(), describe(actual), describe(expected.fields)));
     }
-    for (const auto &[id, entry] : serverEntries) {
+    for (const auto &[id, record] : serverRecords) {
         if (m_expectedState[user].count(id) == 0)
             m_trace.fail(QStringLiteral("the server has %1, which no user created").arg(id.toString()));
     }
 }
 
 void Simulation::verifyDeviceState(const Device &device, UserName user,
-                                   const ServerSideEntries &serverEntries)
+                                   const ServerSideRecords &serverRecords)
 {
-    const auto store =
-        unwrap(EntryStore::open(device.path(), device.accountId(user), m_server.clock(), m_random));
-    std::set<ClientEntryId> ids;
-    for (const auto &[id, entry] : serverEntries)
-        ids.insert(id);
-    for (const Entry &entry : unwrap(store->entriesAfter({}, {}, 1'000'000)))
-        ids.insert(entry.id);
-    for (const ClientEntryId &id : ids) {
-        if (const auto visible = visibleFields(*store, id); visible != serverFields(serverEntries, id))
+    const auto store = unwrap(RecordStore::open(device.path(), device.schema(), device.accountId(user),
+                                                m_server.clock(), m_random));
+    std::set<RecordId> ids;
+    for (const auto &[id, record] : serverRecords) {
+        if (device.schema().find(record.collection) != nullptr)
+            ids.insert(id);
+    }
+    for (const Record &record : allRecords(*store)) {
+        ids.insert(record.id);
+        const auto onServer = serverRecords.find(record.id);
+        if (onServer != serverRecords.end() && onServer->second.collection != record.collection.name)
+            m_trace.fail(
+                QStringLiteral("%1 has %2 in the wrong collection").arg(device.name, record.id.toString()));
+    }
+    for (const RecordId &id : ids) {
+        if (const auto visible = visibleFields(*store, id); visible != serverFields(serverRecords, id))
             m_trace.fail(QStringLiteral("%1 has %2 as %3, but the server has %4")
                              .arg(device.name, id.toString(), describe(visible),
-                                  describe(serverFields(serverEntries, id))));
+                                  describe(serverFields(serverRecords, id))));
     }
 }
 
-/// Returns all field values of entry \p id that exist on the server, on a device, or in a revision history.
-QStringList Simulation::recoverableValues(UserName user, const ClientEntryId &id,
-                                          const ServerSideEntries &serverEntries) const
+/// Returns all field values of record \p id that exist on the server, on a device, or in a revision history.
+QStringList Simulation::recoverableValues(UserName user, const RecordId &id,
+                                          const ServerSideRecords &serverRecords) const
 {
     QStringList values;
-    if (const auto fields = serverFields(serverEntries, id))
+    if (const auto fields = serverFields(serverRecords, id))
         values += fieldValues(*fields);
     for (const Node &node : m_nodes) {
         const Device &device = *node.device;
         if (!device.hasAccount(user))
             continue;
         const AccountId account = device.accountId(user);
-        if (const auto entry = unwrap(RecordTable(device.connection(), account).find(id)))
-            values += fieldValues(entry->fields);
-        for (const Revision &revision : historyOf(device.connection(), account, id))
-            values += fieldValues(revision.fields);
-        const auto purgedFields = unwrap(selectAll(
-            device.connection(),
-            QStringLiteral("SELECT value, recorded_at, recorded_offset, category, note "
-                           "FROM simulation_purged WHERE account_id = ? AND local_id = ?"),
-            [](const Statement &row) { return readFields(row, 0); }, account, id));
-        for (const EntryFields &fields : purgedFields)
+        if (const auto record = unwrap(RecordTable(device.connection(), device.schema(), account).find(id)))
+            values += fieldValues(withLatestTypes(record->collection, record->fields));
+        const auto readRevision = [](const Statement &row) {
+            return decodeFields(latestCollection(row.text(0)), row.text(1).toUtf8());
+        };
+        const QString sql =
+            QStringLiteral("SELECT collection, fields FROM (SELECT * FROM record_history UNION ALL "
+                           "SELECT * FROM simulation_purged) WHERE account_id = ? AND local_id = ?");
+        for (const Fields &fields : unwrap(selectAll(device.connection(), sql, readRevision, account, id)))
             values += fieldValues(fields);
     }
     return values;
 }
 
 /// Verifies that every value that a user saved is either current or in a revision history.
-void Simulation::verifyNoDataLoss(UserName user, const ServerSideEntries &serverEntries)
+void Simulation::verifyNoDataLoss(UserName user, const ServerSideRecords &serverRecords)
 {
     for (const auto &[id, expected] : m_expectedState[user]) {
-        const QStringList recoverable = recoverableValues(user, id, serverEntries);
-        for (const EntryFields &saved : expected.savedVersions) {
+        const QStringList recoverable = recoverableValues(user, id, serverRecords);
+        for (const Fields &saved : expected.savedVersions) {
             for (const QString &value : fieldValues(saved)) {
                 if (!recoverable.contains(value))
                     return m_trace.fail(QStringLiteral("\"%1\" of %2 is lost").arg(value, id.toString()));
@@ -687,7 +781,7 @@ void Simulation::verifyNoDataLoss(UserName user, const ServerSideEntries &server
 void Simulation::verifyStore(const Device &device)
 {
     Connection &connection = device.connection();
-    for (const Violation &violation : unwrap(checkIntegrity(connection)).violations)
+    for (const Violation &violation : unwrap(checkIntegrity(connection, device.schema())).violations)
         m_trace.fail(QStringLiteral("invariant %1 on %2: %3")
                          .arg(violation.invariant)
                          .arg(device.name, violation.detail));

@@ -9,9 +9,9 @@ namespace daybook {
 
 /// One deterministic simulation run with two users, three devices and one server.
 ///
-/// Each user has a private device, and both share the third. The run performs random user actions and injects
-/// faults, then stops injecting faults and verifies that the server and all devices converge to the expected
-/// state.
+/// Each user has a private device, and both share the third. The two devices of a user start with different
+/// releases. The run performs random user actions and injects faults, then stops injecting faults and
+/// verifies that the server and all devices converge to the expected state.
 class Simulation
 {
 public:
@@ -33,7 +33,7 @@ private:
         bool isRestartScheduled = false;
     };
 
-    void addDevice(const char *name, const Device::Sessions &sessions, quint64 seed);
+    void addDevice(const char *name, Release release, const Device::Sessions &sessions, quint64 seed);
     void registerEvents();
     void handleSent(const std::shared_ptr<SimulatedProcess> &process, const TransportRequest &request);
     void runRandomSteps();
@@ -49,6 +49,7 @@ private:
     bool suspendApp(Device &device);
     bool suspendOnNextSend(Device &device);
     void syncFromOtherClient(Device &device);
+    bool upgrade(Device &device);
     bool switchUser(Device &device);
     bool jumpClock(Device &device);
     bool toggleCli(Device &device);
@@ -61,7 +62,9 @@ private:
     bool backUpOrRestoreServer();
     void dropUnrecoverableVersions();
     bool randomizeFaultRates();
+    bool editConcurrently(Node &node);
     bool writeFromExternalDevice();
+    bool writeFromExternalDevice(UserName user, const ServerSideRecord &record);
 
     // Convergence and final checks.
     void converge();
@@ -69,12 +72,13 @@ private:
     void drainQueue(Node &node, UserName user);
     void catchUp(Node &node, UserName user);
     void verifyFinalState();
-    ServerSideEntries readServerEntries(UserName user) const;
-    QStringList recoverableValues(UserName user, const ClientEntryId &id,
-                                  const ServerSideEntries &serverEntries) const;
-    void verifyServerState(UserName user, const ServerSideEntries &serverEntries);
-    void verifyDeviceState(const Device &device, UserName user, const ServerSideEntries &serverEntries);
-    void verifyNoDataLoss(UserName user, const ServerSideEntries &serverEntries);
+    void verifyGainedCollections();
+    ServerSideRecords readServerRecords(UserName user) const;
+    QStringList recoverableValues(UserName user, const RecordId &id,
+                                  const ServerSideRecords &serverRecords) const;
+    void verifyServerState(UserName user, const ServerSideRecords &serverRecords);
+    void verifyDeviceState(const Device &device, UserName user, const ServerSideRecords &serverRecords);
+    void verifyNoDataLoss(UserName user, const ServerSideRecords &serverRecords);
     void verifyStore(const Device &device);
 
     Node &randomNode() { return m_nodes[static_cast<size_t>(randomInt(static_cast<int>(m_nodes.size())))]; }
@@ -89,6 +93,8 @@ private:
     SimulatedServer m_server;
     SimulatedNetwork m_network;
     ExpectedState m_expectedState;
+    FieldGenerator m_generator{m_random};
+    FieldChecker m_fieldChecker;
     TrafficChecker m_checker;
     std::vector<Node> m_nodes;
     WeightedChoice<Device &> m_events;

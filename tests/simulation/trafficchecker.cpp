@@ -2,7 +2,6 @@
 
 #include "sync/protocol/endpoints.h"
 #include "sync/queue/operationqueue.h"
-#include "sync/queue/payload.h"
 #include "tests/simulation/expectations.h"
 #include "tests/simulation/operationexchange.h"
 #include "tests/support/faketransport.h"
@@ -10,23 +9,25 @@
 
 namespace daybook {
 
-TrafficChecker::TrafficChecker(Trace &trace, ExpectedState &expectedState, Coverage &coverage)
+TrafficChecker::TrafficChecker(Trace &trace, ExpectedState &expectedState, FieldChecker &fieldChecker,
+                               Coverage &coverage)
     : m_trace(trace),
       m_expectedState(expectedState),
+      m_fieldChecker(fieldChecker),
       m_coverage(coverage)
 {
 }
 
-void TrafficChecker::recordExternalWrite(UserName user, const ClientEntryId &id, const EntryFields &before,
-                                         const std::optional<EntryFields> &after)
+void TrafficChecker::recordExternalWrite(UserName user, const RecordId &id, const Fields &before,
+                                         const std::optional<Fields> &after)
 {
     m_expectedState[user][id].isConcurrentlyEdited = true;
     m_trace.log(QStringLiteral("the external device changes %1 to %2").arg(id.toString(), describe(after)));
     recordRemoteValues(id, before, after);
 }
 
-void TrafficChecker::recordRemoteValues(const ClientEntryId &id, const EntryFields &before,
-                                        const std::optional<EntryFields> &after, const Device *writer)
+void TrafficChecker::recordRemoteValues(const RecordId &id, const Fields &before,
+                                        const std::optional<Fields> &after, const Device *writer)
 {
     QList<RemoteValue> &remote = m_remoteValues[id];
     const QStringList oldValues = fieldValues(before);
@@ -38,7 +39,7 @@ void TrafficChecker::recordRemoteValues(const ClientEntryId &id, const EntryFiel
     }
 }
 
-bool TrafficChecker::isLatest(const ClientEntryId &id, const EntryFields &fields) const
+bool TrafficChecker::isLatest(const RecordId &id, const Fields &fields) const
 {
     const auto it = m_remoteValues.find(id);
     const QStringList newValues = fieldValues(fields);
@@ -58,11 +59,11 @@ void TrafficChecker::recordDeviceRestore(const Device &device)
                 remote.writer = nullptr;
 }
 
-void TrafficChecker::recordServerLoss(const ClientEntryId &id)
+void TrafficChecker::recordServerLoss(const RecordId &id)
 {
     std::erase_if(m_executions, [&](const auto &execution) {
         const std::optional<TrackedOperation> trackedOperation = find(execution.first);
-        return !trackedOperation || trackedOperation->operation.entryId == id;
+        return !trackedOperation || trackedOperation->operation.recordId == id;
     });
     m_lastExecuted.erase(id);
     m_remoteValues.erase(id);
@@ -83,10 +84,12 @@ void TrafficChecker::checkExecution(UserName user, const QByteArray &key)
     const Operation &operation = trackedOperation->operation;
     // Sequence numbers are reused after a purge, so look the previous operation up again.
     const std::optional<TrackedOperation> previous =
-        find(std::exchange(m_lastExecuted[operation.entryId], key));
+        find(std::exchange(m_lastExecuted[operation.recordId], key));
     const bool isSameQueue = previous && &previous->device == &trackedOperation->device;
     if (isSameQueue && previous->operation.sequence >= operation.sequence)
         m_trace.fail(QStringLiteral("operation %1 was executed out of order").arg(name));
+    m_coverage.count(executionName(operation.collection, operation.type));
+    m_fieldChecker.checkExecution(user, operation, trackedOperation->device.collectionWhenQueued(operation));
     checkNoLostUpdate(*trackedOperation);
 }
 
@@ -94,13 +97,15 @@ void TrafficChecker::checkExecution(UserName user, const QByteArray &key)
 void TrafficChecker::checkNoLostUpdate(const TrackedOperation &tracked)
 {
     const Operation &operation = tracked.operation;
-    QList<RemoteValue> &remote = m_remoteValues[operation.entryId];
-    if (operation.type == OperationType::CreateEntry)
-        remote.clear(); // A create succeeds only if the entry does not exist.
-    const QStringList baseValues = operation.base ? fieldValues(*operation.base) : QStringList();
-    const auto after = operation.type == OperationType::DeleteEntry
-                           ? std::nullopt
-                           : std::optional(unwrap(payloadFields(operation)));
+    QList<RemoteValue> &remote = m_remoteValues[operation.recordId];
+    if (operation.type == OperationType::Create)
+        remote.clear(); // A create succeeds only if the record does not exist.
+    const auto convert = [&operation](const std::optional<Fields> &fields) {
+        return fields ? std::optional(withLatestTypes(operation.collection, *fields)) : std::nullopt;
+    };
+    const std::optional<Fields> base = convert(operation.base);
+    const std::optional<Fields> after = convert(operation.fields);
+    const QStringList baseValues = base ? fieldValues(*base) : QStringList();
     const QStringList newValues = after ? fieldValues(*after) : QStringList();
     for (qsizetype i = 0; i < remote.size(); ++i) {
         const auto &[value, writer] = remote[i];
@@ -111,8 +116,8 @@ void TrafficChecker::checkNoLostUpdate(const TrackedOperation &tracked)
                              .arg(operation.id.toString(), value));
         remote[i] = {};
     }
-    if (operation.base) // The new values are unseen by all other devices.
-        recordRemoteValues(operation.entryId, *operation.base, after, &tracked.device);
+    if (base) // The new values are unseen by all other devices.
+        recordRemoteValues(operation.recordId, *base, after, &tracked.device);
 }
 
 void TrafficChecker::checkSent(const SimulatedProcess &process, const TransportRequest &operation,
@@ -125,7 +130,9 @@ void TrafficChecker::checkSent(const SimulatedProcess &process, const TransportR
             QStringLiteral("a request has the unknown operation ID %1").arg(QLatin1String(key)));
     m_trace.log(QStringLiteral("%1 sends %2, %3 %4")
                     .arg(processName(process), QLatin1String(key), QLatin1String(operation.method),
-                         trackedOperation->operation.entryId.toString()));
+                         trackedOperation->operation.recordId.toString()));
+    m_fieldChecker.checkSent(trackedOperation->operation,
+                             trackedOperation->device.collectionWhenQueued(trackedOperation->operation));
     // A clock jump can expire a lease early. The resulting duplicate request is harmless.
     if (inFlightCount > 1 && !trackedOperation->device.wasClockSetRecently())
         m_trace.fail(QStringLiteral("operation %1 is in flight twice").arg(QLatin1String(key)));
@@ -146,7 +153,7 @@ void TrafficChecker::checkDelivery(const SimulatedProcess &process, const Delive
         m_trace.log(QStringLiteral("%1 receives the result of %2: %3")
                         .arg(processName(process), QLatin1String(exchange.key), result));
         if (delivery.fault == NetworkFault::Rejection)
-            m_expectedState[trackedOperation->user][trackedOperation->operation.entryId].wasRejected = true;
+            m_expectedState[trackedOperation->user][trackedOperation->operation.recordId].wasRejected = true;
         before.push_back(trackedOperation->operation);
     }
     handle();
@@ -163,10 +170,14 @@ std::optional<TrafficChecker::TrackedOperation> TrafficChecker::find(const QByte
     const auto id = OperationId::fromString(QString::fromLatin1(key));
     if (!id)
         return std::nullopt;
+    static const QString sql =
+        QStringLiteral("SELECT %1 FROM offline_operations WHERE account_id = ? AND operation_id = ?")
+            .arg(operationColumns());
     for (Device *device : m_devices) {
+        const auto read = [device](const Statement &row) { return readOperation(device->schema(), row); };
         for (const UserName user : device->users()) {
-            const OperationQueue queue(device->connection(), device->accountId(user));
-            if (const auto operation = unwrap(queue.find(*id)))
+            if (const auto operation =
+                    unwrap(selectFirst(device->connection(), sql, read, device->accountId(user), *id)))
                 return TrackedOperation{*device, user, *operation};
         }
     }

@@ -1,6 +1,7 @@
 #pragma once
 
-#include "sync/protocol/messages.h"
+#include "models/entry/entry.h"
+#include "sync/protocol/fieldcodec.h"
 
 #include <rapidcheck.h>
 
@@ -49,13 +50,14 @@ inline rc::Gen<OffsetDateTime> arbitraryTime()
         gen::oneOf(wholeSeconds, gen::inRange<qint64>(first * 1000, end * 1000)), gen::inRange(-1439, 1440));
 }
 
-inline rc::Gen<ClientEntryId> arbitraryEntryId()
+inline rc::Gen<RecordId> arbitraryEntryId()
 {
     return gen::map(gen::arbitrary<quint32>(), [](quint32 bits) {
-        return ClientEntryId(QUuid(bits, 0xFEDC, 0x4000, 0x80, 0, 0, 0, 0, 0, 0, 1));
+        return RecordId(QUuid(bits, 0xFEDC, 0x4000, 0x80, 0, 0, 0, 0, 0, 0, 1));
     });
 }
 
+/// Generates the fields of schema version 1. The label is empty.
 inline rc::Gen<EntryFields> arbitraryFields()
 {
     return gen::apply(
@@ -86,13 +88,13 @@ inline rc::Gen<EntryFields> similarFields()
 inline bool isSameContent(const EntryFields &a, const EntryFields &b)
 {
     return a.value == b.value && a.recordedAt.instant == b.recordedAt.instant && a.category == b.category &&
-           a.note == b.note;
+           a.note == b.note && a.label == b.label;
 }
 
 inline void showValue(const EntryFields &fields, std::ostream &out)
 {
-    out << encodeUpdateEntry(fields).toStdString();
+    out << encodeFields(fields).toStdString();
 }
-inline void showValue(const ClientEntryId &id, std::ostream &out) { out << id.toString().toStdString(); }
+inline void showValue(const RecordId &id, std::ostream &out) { out << id.toString().toStdString(); }
 
 } // namespace daybook

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/entry/entry.h"
 #include "sync/protocol/changemessages.h"
 #include "sync/protocol/endpoints.h"
 #include "sync/protocol/messages.h"
@@ -29,16 +30,16 @@ public:
             return stored->first == request.body
                        ? createdReply(stored->second, "true")
                        : problemReply(409, "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD");
-        const auto decoded = decodeCreateEntry(request.body);
-        const auto *create = std::get_if<EntryRequest>(&decoded);
+        const auto decoded = decodeRecordRequest(entryCollection(), OperationType::Create, request.body);
+        const auto *create = std::get_if<RecordRequest>(&decoded);
         if (!create)
             return problemReply(422, "VALIDATION_FAILED");
-        EntryResource entry;
-        entry.entryId = QStringLiteral("server-%1").arg(m_executed.size() + 1);
-        entry.clientEntryId = create->clientEntryId;
+        RecordResource entry;
+        entry.serverId = QStringLiteral("server-%1").arg(m_executed.size() + 1);
+        entry.id = create->id;
         entry.version = 1;
         entry.fields = create->fields;
-        const QByteArray body = encodeEntry(entry);
+        const QByteArray body = encodeRecord(entryCollection(), entry);
         m_executed.insert(key, {request.body, body});
         return createdReply(body, "false");
     }

@@ -2,82 +2,92 @@
 
 #include "models/entry/entrysource.h"
 
+#include <QHash>
+
 #include <algorithm>
 
 namespace daybook {
 
-/// An in-memory EntrySource for short lists. Applies filters with a linear scan.
-class ListEntrySource final : public EntrySource
+/// An in-memory EntrySource. The public members record and control how it is queried.
+class ListEntrySource : public EntrySource
 {
 public:
     /// Inserts \p entry, or replaces the entry with the same ID.
-    void put(Entry entry)
+    ///
+    /// The entry is listed above other entries with the same time, unless it already had that time.
+    void put(const Entry &entry)
     {
-        m_entries.removeIf([&entry](const Entry &other) { return other.id == entry.id; });
-        entry.position = toEpochMilliseconds(entry.fields.recordedAt.instant) * 32768;
-        const auto position = std::find_if(m_entries.begin(), m_entries.end(), [&entry](const Entry &other) {
-            return comesBefore(keyOf(entry), keyOf(other));
-        });
-        m_entries.insert(position, entry);
-    }
-
-    void remove(const ClientEntryId &id)
-    {
-        m_entries.removeIf([&id](const Entry &entry) { return entry.id == id; });
-    }
-
-    Result<QList<Entry>> entriesAfter(const EntryFilter &filter, const std::optional<EntryKey> &after,
-                                      int limit, qint64 skip = 0) const override
-    {
-        QList<Entry> result;
-        for (const Entry &entry : m_entries) {
-            if (!matches(filter, entry) || (after && !comesBefore(*after, keyOf(entry))) || skip-- > 0)
-                continue;
-            if (result.size() < limit)
-                result.append(entry);
+        const Instant time = entry.fields.recordedAt.instant;
+        if (!m_entries.contains(entry.id) || timeOf(entry.id) != time) {
+            remove(entry.id);
+            const auto isNewer = [&](const RecordId &id) { return timeOf(id) > time; };
+            m_ids.insert(std::partition_point(m_ids.cbegin(), m_ids.cend(), isNewer), entry.id);
         }
+        m_entries.insert(entry.id, entry);
+    }
+
+    void remove(const RecordId &id)
+    {
+        if (m_entries.remove(id))
+            m_ids.removeOne(id);
+    }
+
+    qint64 count() const { return m_ids.size(); }
+
+    Result<QList<RecordId>> entryIds(const EntryFilter &filter = {}, const EntryOrder &order = {},
+                                     int limit = noLimit) const override
+    {
+        if (shouldFail)
+            return injectedError();
+        QList<RecordId> ids = m_ids;
+        const bool isFiltered = filter != EntryFilter();
+        ids.removeIf(
+            [&](const RecordId &id) { return isFiltered ? !filter.matches(at(id)) : at(id).deleted; });
+        if (!order.isByTime())
+            std::stable_sort(ids.begin(), ids.end(), [&](const RecordId &a, const RecordId &b) {
+                return order.precedes(at(a), at(b));
+            });
+        else if (order.direction == Qt::AscendingOrder)
+            std::reverse(ids.begin(), ids.end());
+        return ids.mid(0, limit);
+    }
+
+    IdScan idScan(const EntryFilter &filter, const EntryOrder &order) const override
+    {
+        ++scanCount;
+        return [snapshot = *this, filter, order](const std::function<bool()> &isCanceled) {
+            if (snapshot.onScan)
+                snapshot.onScan(isCanceled);
+            return snapshot.entryIds(filter, order);
+        };
+    }
+
+    Result<QList<Entry>> entriesById(const QList<RecordId> &ids) const override
+    {
+        if (shouldFail)
+            return injectedError();
+        QList<Entry> result;
+        for (const RecordId &id : ids) {
+            if (m_entries.contains(id))
+                result.append(at(id));
+        }
+        fetchedCount += result.size();
         return result;
     }
 
-    Result<EntryRange> countRange(const EntryFilter &filter, const std::optional<EntryKey> &after,
-                                  qint64 limit, const std::optional<EntryKey> &until = {}) const override
-    {
-        EntryRange range;
-        const auto entries = entriesAfter(filter, after, static_cast<int>(limit));
-        for (const Entry &entry : *entries) {
-            if (until && comesBefore(*until, keyOf(entry)))
-                break;
-            ++range.count;
-            range.last = keyOf(entry);
-        }
-        return range;
-    }
-
-    Result<QList<Entry>> entriesById(const EntryFilter &filter,
-                                     const QList<ClientEntryId> &ids) const override
-    {
-        QList<Entry> result;
-        std::copy_if(m_entries.begin(), m_entries.end(), std::back_inserter(result),
-                     [&](const Entry &entry) { return ids.contains(entry.id) && matches(filter, entry); });
-        return result;
-    }
+    mutable qint64 fetchedCount = 0; ///< Entries returned by entriesById().
+    mutable int scanCount = 0;       ///< Calls of idScan().
+    bool shouldFail = false;
+    /// Called in the worker thread at the start of a scan, after its snapshot was taken.
+    std::function<void(const std::function<bool()> &isCanceled)> onScan;
 
 private:
-    static bool matches(const EntryFilter &filter, const Entry &entry)
-    {
-        const SyncState state = entry.sync.state;
-        const bool matchesState =
-            filter.sync == EntryFilter::Sync::All ||
-            (filter.sync == EntryFilter::Sync::NotSynced && isUnsynced(state)) ||
-            (filter.sync == EntryFilter::Sync::NeedsAttention && state == SyncState::NeedsAttention) ||
-            (filter.sync == EntryFilter::Sync::Conflicts && state == SyncState::Conflict);
-        const QString text = entry.fields.category + QLatin1Char(' ') + entry.fields.note;
-        return matchesState && text.contains(filter.search, Qt::CaseInsensitive) &&
-               (!filter.category || *filter.category == entry.fields.category) &&
-               (!filter.errorCode || *filter.errorCode == entry.sync.errorCode);
-    }
+    static Error injectedError() { return {ErrorKind::StoreUnavailable, QStringLiteral("injected failure")}; }
+    const Entry &at(const RecordId &id) const { return *m_entries.constFind(id); }
+    Instant timeOf(const RecordId &id) const { return at(id).fields.recordedAt.instant; }
 
-    QList<Entry> m_entries; ///< Newest first.
+    QHash<RecordId, Entry> m_entries;
+    QList<RecordId> m_ids; ///< Newest first.
 };
 
 } // namespace daybook

@@ -1,8 +1,9 @@
 #include "tests/support/postgresqlserver.h"
 
+#include "tests/support/files.h"
 #include "tests/support/reservedport.h"
 
-#include <QFile>
+#include <QDir>
 
 #include <pwd.h>
 #include <sys/prctl.h>
@@ -36,6 +37,12 @@ PostgresqlServer::PostgresqlServer(const QStringList &options)
     start();
 }
 
+PostgresqlServer::~PostgresqlServer()
+{
+    m_pooler.close();
+    crash();
+}
+
 QString PostgresqlServer::createDatabase(const QString &templateUrl)
 {
     const QString name = QStringLiteral("daybook%1").arg(++m_databaseCount);
@@ -45,6 +52,29 @@ QString PostgresqlServer::createDatabase(const QString &templateUrl)
          templateUrl.isEmpty() ? QStringLiteral("template0") : templateUrl.section(QLatin1Char('/'), -1),
          name});
     return QStringLiteral("postgresql://%1@127.0.0.1:%2/%3").arg(databaseOwner, m_port, name);
+}
+
+QString PostgresqlServer::pooledUrl(const QString &url)
+{
+    if (m_poolerPort.isEmpty()) {
+        m_poolerPort = QString::number(reserveLoopbackPort());
+        const QString path = m_folder.filePath(QStringLiteral("pgbouncer.ini"));
+        const QString settings =
+            QStringLiteral("[databases]\n* = host=127.0.0.1 port=%1 user=%2\n"
+                           "[pgbouncer]\nlisten_addr = 127.0.0.1\nlisten_port = %3\n"
+                           "unix_socket_dir =\nauth_type = any\npool_mode = transaction\n"
+                           "default_pool_size = 2\nmax_client_conn = 200\n");
+        if (!overwriteFile(path, settings.arg(m_port, databaseOwner, m_poolerPort).toUtf8()))
+            qFatal("Cannot write the settings of PgBouncer.");
+        const QString log = m_folder.filePath(QStringLiteral("pgbouncer.log"));
+        m_pooler.setStandardErrorFile(log);
+        prepare(m_pooler, QStringLiteral("/usr/sbin/pgbouncer"), {path});
+        m_pooler.start();
+        while (!fileContents(log).contains("process up"))
+            if (m_pooler.waitForFinished(10) || m_pooler.state() == QProcess::NotRunning)
+                qFatal("Cannot start PgBouncer: %s", fileContents(log).constData());
+    }
+    return QString(url).replace(u':' + m_port, u':' + m_poolerPort);
 }
 
 void PostgresqlServer::start()
@@ -70,7 +100,8 @@ void PostgresqlServer::start()
 
 void PostgresqlServer::prepare(QProcess &process, const QString &program, const QStringList &arguments) const
 {
-    process.setProgram(QStringLiteral("/usr/lib/postgresql/15/bin/") + program); // Debian's location
+    process.setProgram(
+        QDir(QStringLiteral("/usr/lib/postgresql/15/bin")).filePath(program)); // Debian's location
     process.setArguments(arguments);
     process.setWorkingDirectory(m_folder.path());
     process.setChildProcessModifier([user = unprivilegedUser()] {

@@ -16,12 +16,15 @@ class PostgresqlServer
 public:
     /// Starts the server. \p options lists additional settings, such as `fsync=on`.
     explicit PostgresqlServer(const QStringList &options = {});
-    ~PostgresqlServer() { crash(); }
+    ~PostgresqlServer();
 
     /// Creates a database and returns its URL, which stays valid across restarts.
     ///
     /// The database is empty, or a copy of \p templateUrl. The template must have no open connections.
     QString createDatabase(const QString &templateUrl = {});
+    /// Returns a URL that reaches the database at \p url through PgBouncer, in transaction mode with two
+    /// sessions. The first call starts PgBouncer.
+    QString pooledUrl(const QString &url);
 
     void start();
     /// Performs a fast shutdown: disconnects all clients and exits cleanly.
@@ -41,6 +44,8 @@ private:
     const QStringList m_options;
     int m_databaseCount = 0;
     QProcess m_process;
+    QProcess m_pooler;
+    QString m_poolerPort;
 };
 
 } // namespace daybook

@@ -1,10 +1,11 @@
 #pragma once
 
+#include "models/store/daybookschema.h"
 #include "models/store/entrystore.h"
-#include "sync/sql/connection.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/accountrepository.h"
+#include "sync/store/database.h"
 #include "sync/store/integrity/integritycheck.h"
 #include "sync/store/revisionlog.h"
 #include "sync/store/syncstore.h"
@@ -14,6 +15,7 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include <algorithm>
 #include <memory>
 
 namespace daybook {
@@ -43,7 +45,7 @@ inline EntryFields fieldsWith(qint64 value, const QString &note = {}, const QStr
             note};
 }
 
-inline ServerState makeServerState(qint64 version, const EntryFields &fields, bool deleted = false)
+inline ServerState makeServerState(qint64 version, const Fields &fields, bool deleted = false)
 {
     return {QStringLiteral("server-side-id"), version, fields, deleted};
 }
@@ -56,23 +58,34 @@ inline AttemptOutcome attemptOutcome(AttemptResult result, const QString &code =
     return outcome;
 }
 
-/// Returns the entry's revisions, oldest first.
-inline QList<Revision> historyOf(Connection &connection, AccountId account, const ClientEntryId &id)
+/// Returns the record's revisions, oldest first.
+inline QList<Revision> historyOf(Connection &connection, AccountId account, const RecordId &id,
+                                 const Schema &schema = daybookSchema())
 {
-    const auto read = [](const Statement &row) -> Result<Revision> {
-        return Revision{static_cast<RevisionReason>(row.number(0)),
-                        row.instant(1),
-                        row.optionalNumber(2),
-                        {unwrap(Decimal::fromThousandths(row.number(3))),
-                         {row.instant(4), std::chrono::minutes(row.number(5))},
-                         row.text(6),
-                         row.text(7)}};
-    };
-    return unwrap(selectAll(connection,
-                            QStringLiteral("SELECT reason, replaced_at, version, value, recorded_at, "
-                                           "recorded_offset, category, note FROM entry_history "
-                                           "WHERE account_id = ? AND local_id = ? ORDER BY history_id"),
-                            read, account, id));
+    auto revisions =
+        unwrap(RevisionLog(connection, schema, account).revisionsOf(id, std::numeric_limits<int>::max()));
+    std::reverse(revisions.begin(), revisions.end());
+    return revisions;
+}
+
+/// Returns the number of entries in \p store, without pending deletions.
+inline qint64 liveEntryCount(const RecordStore &store)
+{
+    const QList<Record> records = unwrap(store.records(entryCollection().name));
+    return std::count_if(records.begin(), records.end(),
+                         [](const Record &record) { return !record.deleted; });
+}
+
+/// Returns the entries in \p store, newest first.
+inline QList<Entry> allEntries(const EntryStore &store)
+{
+    return unwrap(store.entriesById(unwrap(store.entryIds())));
+}
+
+/// Returns the feed item for the state \p server of the entry \p id.
+inline RemoteRecord remoteEntry(const RecordId &id, const ServerState &server)
+{
+    return {entryCollection(), id, server};
 }
 
 /// Returns the query plan of \p sql, one step per item. Parameters are bound to NULL instead of being
@@ -92,11 +105,15 @@ inline QStringList queryPlan(Connection &connection, const QString &sql)
 struct StoreFixture
 {
     /// Uses the database file \p existing if it is not empty.
-    explicit StoreFixture(const QString &existing = {})
-        : path(existing.isEmpty() ? folder.filePath(QStringLiteral("daybook.sqlite")) : existing),
-          connection(unwrap(Connection::open(path))),
+    explicit StoreFixture(const QString &existing = {}) : StoreFixture(daybookSchema(), existing) {}
+
+    /// Stores the collections of \p collections. See testcollections.h.
+    explicit StoreFixture(const Schema &collections, const QString &existing = {})
+        : schema(collections),
+          path(existing.isEmpty() ? folder.filePath(QStringLiteral("daybook.sqlite")) : existing),
+          connection(unwrap(openDatabase(path, schema))),
           account(signIn(QStringLiteral("a-1"))),
-          store(unwrap(EntryStore::open(path, account.id, clock, random))),
+          store(unwrap(EntryStore::open(path, account.id, clock, random, schema))),
           syncStore(openSyncStore("one"))
     {
     }
@@ -115,18 +132,18 @@ struct StoreFixture
 
     std::unique_ptr<SyncStore> openSyncStore(const char *owner)
     {
-        return unwrap(SyncStore::open(path, account.id, QLatin1String(owner), clock, random));
+        return unwrap(SyncStore::open(path, schema, account.id, QLatin1String(owner), clock, random));
     }
 
-    ClientEntryId add(qint64 value) { return unwrap(store->addEntry(fieldsWith(value))); }
+    RecordId add(qint64 value) { return unwrap(store->addEntry(fieldsWith(value))); }
 
-    /// Replaces the fields of the entry, as if an editor had just been opened on its local state.
-    Result<void> edit(const ClientEntryId &id, const EntryFields &fields)
+    /// Replaces the fields of the record, as if an editor had just been opened on its local state.
+    Result<void> edit(const RecordId &id, const Fields &fields)
     {
-        const Entry current = unwrap(store->entry(id));
-        return store->editEntry({id, current.fields,
-                                 current.server ? std::optional(current.server->version) : std::nullopt,
-                                 fields});
+        const Record current = unwrap(store->record(id));
+        return store->update({id, current.fields,
+                              current.server ? std::optional(current.server->version) : std::nullopt,
+                              fields});
     }
 
     Lease lease()
@@ -137,22 +154,22 @@ struct StoreFixture
         return leases.first();
     }
 
-    ChangedEntries acknowledge(const Lease &lease, const ServerState &server)
+    ChangedRecords acknowledge(const Lease &lease, const ServerState &server)
     {
         return unwrap(
             syncStore->recordAcknowledged({{lease, attemptOutcome(AttemptResult::Acknowledged), server}}));
     }
 
     /// Adds an entry and acknowledges it with version 1.
-    ClientEntryId addSynced(qint64 value)
+    RecordId addSynced(qint64 value)
     {
-        const ClientEntryId id = add(value);
+        const RecordId id = add(value);
         acknowledge(lease(), makeServerState(1, fieldsWith(value)));
         return id;
     }
 
-    /// Returns the types and states of the entry's operations in queue order, such as `C:done U:pending`.
-    QString operations(const ClientEntryId &id) const
+    /// Returns the types and states of the record's operations in queue order, such as `C:done U:pending`.
+    QString operations(const RecordId &id) const
     {
         QStringList parts;
         for (const Operation &operation : unwrap(store->operations(id)))
@@ -161,9 +178,12 @@ struct StoreFixture
         return parts.join(QLatin1Char(' '));
     }
 
-    Operation lastOperation(const ClientEntryId &id) const { return unwrap(store->operations(id)).last(); }
+    Operation lastOperation(const RecordId &id) const { return unwrap(store->operations(id)).last(); }
 
-    QList<Revision> history(const ClientEntryId &id) const { return historyOf(*connection, account.id, id); }
+    QList<Revision> history(const RecordId &id) const
+    {
+        return historyOf(*connection, account.id, id, schema);
+    }
 
     /// Overwrites the account's backoff state.
     void setBackoffState(const BackoffState &state)
@@ -176,7 +196,7 @@ struct StoreFixture
     QString integrityViolations() const
     {
         QStringList parts;
-        for (const Violation &violation : unwrap(checkIntegrity(*connection)).violations)
+        for (const Violation &violation : unwrap(checkIntegrity(*connection, schema)).violations)
             parts.append(QString::number(violation.invariant) + QLatin1String(": ") + violation.detail);
         return parts.join(QLatin1Char('\n'));
     }
@@ -186,6 +206,7 @@ struct StoreFixture
         return unwrap(selectFirst(*connection, sql, readNumber)).value_or(-1);
     }
 
+    Schema schema;
     QTemporaryDir folder;
     QString path;
     FakeClock clock;

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "sync/queue/payload.h"
 #include "tests/support/storefixture.h"
 
 namespace daybook {
@@ -9,7 +8,7 @@ namespace daybook {
 class StoreScenario
 {
 public:
-    StoreScenario(StoreFixture &fixture, const ClientEntryId &id) : m_fixture(fixture), m_id(id) {}
+    StoreScenario(StoreFixture &fixture, const RecordId &id) : m_fixture(fixture), m_id(id) {}
 
     void play(const QString &steps)
     {
@@ -33,7 +32,7 @@ private:
         if (step == QLatin1String("edit"))
             unwrap(m_fixture.edit(m_id, fieldsWith(++m_value)));
         else if (step == QLatin1String("delete"))
-            unwrap(store.deleteEntries({m_id}));
+            unwrap(store.remove({m_id}));
         else if (step == QLatin1String("undelete"))
             unwrap(store.undoDeletion(m_id));
         else if (step == QLatin1String("undo"))
@@ -60,7 +59,7 @@ private:
 
     void resolveConflict(const QString &step)
     {
-        const EntryConflict conflict = *findConflict(unwrap(m_fixture.store->details(m_id)));
+        const RecordConflict conflict = *findConflict(unwrap(m_fixture.store->details(m_id)));
         const bool isMine = step == QLatin1String("mine");
         unwrap(m_fixture.store->resolveConflict(
             {m_id, conflict.serverVersion, isMine ? conflict.local : conflict.remote,
@@ -119,35 +118,34 @@ private:
         return true;
     }
 
-    static EntryFields withRemoteNote(EntryFields fields)
+    static Fields withRemoteNote(Fields fields)
     {
-        fields.note = QStringLiteral("from elsewhere");
-        return fields;
+        return fields.set(QStringLiteral("note"), QStringLiteral("from elsewhere"));
     }
 
     ServerState executeOnServer()
     {
-        const bool isDeletion = m_lease.operation.type == OperationType::DeleteEntry;
-        const EntryFields fields = isDeletion ? fieldsWith(0) : unwrap(payloadFields(m_lease.operation));
+        const bool isDeletion = m_lease.operation.type == OperationType::Delete;
+        const Fields fields = isDeletion ? fieldsWith(0) : m_lease.operation.fields.value();
         return makeServerState(++m_version, fields, isDeletion);
     }
 
     static constexpr std::chrono::seconds retryDelay{10};
 
     StoreFixture &m_fixture;
-    ClientEntryId m_id;
+    RecordId m_id;
     Lease m_lease;
     qint64 m_version = 0;
     qint64 m_value = 100;
 };
 
-inline void play(StoreFixture &fixture, const ClientEntryId &id, const QString &steps)
+inline void play(StoreFixture &fixture, const RecordId &id, const QString &steps)
 {
     StoreScenario(fixture, id).play(steps);
 }
 
 /// Returns the entry's value and sync state, such as "100 waiting", or "gone" if it does not exist.
-inline QString describeEntry(const StoreFixture &fixture, const ClientEntryId &id)
+inline QString describeEntry(const StoreFixture &fixture, const RecordId &id)
 {
     static const QHash<SyncState, QString> stateNames = {
         {SyncState::Synced, QStringLiteral("synced")},
@@ -183,7 +181,7 @@ inline void addScenarioRow(const char *steps, const char *operations, const char
 inline void playScenarioRow(StoreFixture &fixture)
 {
     QFETCH(QString, steps);
-    const ClientEntryId id = fixture.add(100);
+    const RecordId id = fixture.add(100);
     play(fixture, id, steps);
     QTEST(fixture.operations(id), "operations");
     QTEST(describeEntry(fixture, id), "localState");

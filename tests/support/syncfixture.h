@@ -1,11 +1,12 @@
 #pragma once
 
+#include "models/store/daybookschema.h"
 #include "models/store/entrystore.h"
 #include "sync/client/syncworker.h"
-#include "sync/sql/connection.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/accountrepository.h"
+#include "sync/store/database.h"
 #include "sync/store/integrity/integritycheck.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/fakeserver.h"
@@ -41,10 +42,12 @@ public:
         return server.handleChanges(request);
     };
 
-    explicit SyncFixture(const QString &serverOrigin = QStringLiteral("https://sync.example"))
+    explicit SyncFixture(const QString &serverOrigin = QStringLiteral("https://sync.example"),
+                         const Schema &schema = daybookSchema())
+        : m_schema(schema)
     {
         tokens->tokens = {QStringLiteral("token-1"), QStringLiteral("refresh-1")};
-        const auto connection = Connection::open(path()).value();
+        const auto connection = openDatabase(path(), m_schema).value();
         auto transaction = Transaction::begin(*connection).value();
         Account account;
         account.serverOrigin = serverOrigin;
@@ -54,14 +57,14 @@ public:
         m_account = AccountRepository(*connection).signIn(transaction, account).value().id;
         if (!transaction.commit())
             qFatal("Cannot create the account.");
-        store = EntryStore::open(path(), m_account, clock, random).value();
+        store = EntryStore::open(path(), m_account, clock, random, m_schema).value();
     }
 
     QString path() const { return m_folder.filePath(QStringLiteral("daybook.sqlite")); }
 
-    QList<ClientEntryId> addEntries(int count)
+    QList<RecordId> addEntries(int count)
     {
-        QList<ClientEntryId> ids;
+        QList<RecordId> ids;
         for (int i = 0; i < count; ++i) {
             EntryFields fields;
             fields.value = Decimal::fromThousandths(1000 * (i + 1)).value();
@@ -93,7 +96,7 @@ public:
         pullTransport = pullNetwork.get();
         const QString owner = QStringLiteral("owner-%1").arg(++m_startCount);
         worker = std::make_unique<SyncWorker>(SyncWorker::Dependencies{
-            SyncStore::open(path(), m_account, owner, clock, random).value(), std::move(network),
+            SyncStore::open(path(), m_schema, m_account, owner, clock, random).value(), std::move(network),
             std::move(sessionNetwork), std::move(pullNetwork), std::make_unique<MemoryTokenStore>(tokens),
             std::move(workerTimer), std::move(sessionTimer), clock, random, longPollTimeout});
         QObject::connect(worker.get(), &SyncWorker::statusChanged, worker.get(),
@@ -165,25 +168,23 @@ public:
                                      status.connection == ServiceStatus::Connection::WorkingOffline;
         const QString sql = QStringLiteral("SELECT count(*) FROM offline_operations WHERE account_id = ? "
                                            "AND state <= 2 AND is_head = 1");
-        const auto readyCount = selectFirst(*Connection::open(path()).value(), sql, readNumber, m_account);
+        const auto readyCount =
+            selectFirst(*openDatabase(path(), m_schema).value(), sql, readNumber, m_account);
         QVERIFY2(needsUserAction || readyCount.value() == 0,
                  "Operations are pending, but no timer is scheduled.");
     }
 
-    SyncState syncState(const ClientEntryId &id) const { return store->entry(id).value().sync.state; }
+    SyncState syncState(const RecordId &id) const { return store->record(id).value().sync.state; }
     QueueSummary summary() const { return store->queueSummary().value(); }
-    Operation operation(const ClientEntryId &id) const { return store->operations(id).value().last(); }
-    QList<Attempt> attempts(const ClientEntryId &id) const
-    {
-        return store->attempts(operation(id).id).value();
-    }
+    Operation operation(const RecordId &id) const { return store->operations(id).value().last(); }
+    QList<Attempt> attempts(const RecordId &id) const { return store->attempts(operation(id)).value(); }
     int maxInFlightCount() const { return m_maxInFlightCount; }
     QByteArray idempotencyKey(size_t index) const
     {
         return headerValue(transport->request(index), header::idempotencyKey);
     }
     /// Returns the number of requests sent for the latest operation of entry \p id.
-    int sentCount(const ClientEntryId &id) const
+    int sentCount(const RecordId &id) const
     {
         int total = 0;
         for (size_t i = 0; i < transport->requestCount(); ++i)
@@ -192,7 +193,8 @@ public:
     }
     bool passesIntegrityCheck() const
     {
-        const IntegrityReport report = checkIntegrity(*Connection::open(path()).value()).value();
+        const IntegrityReport report =
+            checkIntegrity(*openDatabase(path(), m_schema).value(), m_schema).value();
         for (const Violation &violation : report.violations)
             qWarning() << violation.invariant << violation.detail;
         return report.isClean();
@@ -218,6 +220,7 @@ private:
         }
     }
 
+    Schema m_schema;
     QTemporaryDir m_folder;
     AccountId m_account;
     FakeTimer *m_sessionTimer = nullptr;

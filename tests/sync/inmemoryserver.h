@@ -1,6 +1,5 @@
 #pragma once
 
-#include "sync/queue/payload.h"
 #include "tests/support/storefixture.h"
 
 #include <algorithm>
@@ -27,15 +26,15 @@ public:
         const auto cached = m_responses.find(operation.id);
         if (cached != m_responses.end())
             return cached->second;
-        ServerState &entry = m_entries[operation.entryId];
+        ServerState &entry = m_entries[operation.recordId];
         if (!meetsPrecondition(operation, entry))
             return m_responses[operation.id] = {false, entry};
-        const bool isDeletion = operation.type == OperationType::DeleteEntry;
+        const bool isDeletion = operation.type == OperationType::Delete;
         if (isDeletion && entry.version == 0)
             entry = makeServerState(0, fieldsWith(0), true);
         else
-            entry = makeServerState(entry.version + 1,
-                                    isDeletion ? entry.fields : unwrap(payloadFields(operation)), isDeletion);
+            entry =
+                makeServerState(entry.version + 1, isDeletion ? entry.fields : *operation.fields, isDeletion);
         return m_responses[operation.id] = {true, entry};
     }
 
@@ -53,12 +52,14 @@ public:
     }
 
     /// Simulates another device that edits the note of an existing entry.
-    void editRemotely(const ClientEntryId &id)
+    void editRemotely(const RecordId &id)
     {
         ServerState &entry = m_entries[id];
         if (entry.version == 0 || entry.deleted)
             return;
-        entry.fields.note += QLatin1Char('!');
+        EntryFields fields = EntryFields::from(entry.fields);
+        fields.note += QLatin1Char('!');
+        entry.fields = fields;
         ++entry.version;
     }
 
@@ -67,7 +68,7 @@ public:
         SortedValues values;
         for (const auto &[id, entry] : m_entries)
             if (entry.version > 0 && !entry.deleted)
-                values.push_back(entry.fields.value.thousandths());
+                values.push_back(EntryFields::from(entry.fields).value.thousandths());
         std::sort(values.begin(), values.end());
         return values;
     }
@@ -78,14 +79,14 @@ private:
     {
         const bool isCurrent = entry.version > 0 && entry.version == operation.baseVersion;
         switch (operation.type) {
-        case OperationType::CreateEntry: return entry.version == 0 && !entry.deleted;
-        case OperationType::UpdateEntry: return isCurrent;
-        case OperationType::DeleteEntry: break;
+        case OperationType::Create: return entry.version == 0 && !entry.deleted;
+        case OperationType::Update: return isCurrent;
+        case OperationType::Delete: break;
         }
         return !entry.deleted && (isCurrent || entry.version == 0);
     }
 
-    std::map<ClientEntryId, ServerState> m_entries;
+    std::map<RecordId, ServerState> m_entries;
     std::map<OperationId, Response> m_responses;
 };
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "models/entry/entry.h"
+#include "sync/protocol/fieldcodec.h"
 #include "sync/protocol/fingerprint.h"
 #include "sync/protocol/messages.h"
 #include "sync/record/attempt.h"
@@ -43,18 +44,15 @@ public:
                   std::optional<int> serverVersion)
     {
         const EntryFields fields = sampleFields(QLatin1StringView(category));
-        const auto done = executeUpdate(
-            m_connection, QStringLiteral(R"(INSERT INTO entries (position, account_id, local_id, value,
-    recorded_at, recorded_offset, category, note, deleted, sync_state, sync_error)
-VALUES (?, ?, ?, ?, ?, ?, ?, ?, 0, ?, ''))"),
-            toEpochMilliseconds(fields.recordedAt.instant) * 32768 + id, account,
-            numberedId<ClientEntryId>(id), fields.value, fields.recordedAt.instant,
-            fields.recordedAt.utcOffset, fields.category, fields.note, state);
+        const auto done =
+            executeUpdate(m_connection, QStringLiteral(R"(INSERT INTO entries (account_id, local_id, value,
+    recorded_at, recorded_at_offset, category, note, deleted, sync_state, sync_error)
+VALUES (?, ?, ?, ?, ?, ?, ?, 0, ?, ''))"),
+                          account, numberedId<RecordId>(id), fields.value, fields.recordedAt.instant,
+                          fields.recordedAt.utcOffset, fields.category, fields.note, state);
         QVERIFY(done.has_value());
         if (serverVersion)
-            run(QStringLiteral(R"(UPDATE entries SET server_id = 's', version = %1, server_value = value,
-    server_recorded_at = recorded_at, server_recorded_offset = recorded_offset, server_category = category,
-    server_note = note, server_deleted = 0 WHERE category = '%2')")
+            run(QStringLiteral("UPDATE entries SET server_id = 's', version = %1 WHERE category = '%2'")
                     .arg(*serverVersion)
                     .arg(QLatin1StringView(category)));
     }
@@ -62,20 +60,18 @@ VALUES (?, ?, ?, ?, ?, ?, ?, ?, 0, ?, ''))"),
     void addOperation(int seq, int account, int entry, OperationType type, OperationState state,
                       std::optional<int> baseVersion = {})
     {
-        const auto id = numberedId<ClientEntryId>(entry);
-        const EntryFields fields = localFields(id);
-        const bool isDeletion = type == OperationType::DeleteEntry;
-        const QByteArray payload = isDeletion                           ? QByteArray()
-                                   : type == OperationType::CreateEntry ? encodeCreateEntry(id, fields)
-                                                                        : encodeUpdateEntry(fields);
+        const auto id = numberedId<RecordId>(entry);
+        const RecordRequest request = makeRecordRequest(
+            entryCollection(), type, id, type == OperationType::Delete ? Fields() : localFields(id));
         const auto completedAt = isUnfinished(state) ? std::nullopt : std::optional(2);
-        const auto done = executeUpdate(m_connection, QStringLiteral(R"(INSERT INTO offline_operations
-    (seq, operation_id, account_id, local_entity_id, operation_type, payload_version, payload_json,
+        const auto done =
+            executeUpdate(m_connection, QStringLiteral(R"(INSERT INTO offline_operations
+    (seq, operation_id, account_id, collection, local_entity_id, operation_type, payload_version, payload_json,
      payload_fingerprint, base_version, state, is_head, created_at, completed_at)
-VALUES (?, ?, ?, ?, ?, 1, ?, ?, ?, ?, 1, 1, ?))"),
-                                        seq, numberedId<OperationId>(seq), account, id, type, payload,
-                                        fingerprint(type, id, isDeletion ? nullptr : &fields), baseVersion,
-                                        state, completedAt);
+VALUES (?, ?, ?, 'entries', ?, ?, 1, ?, ?, ?, ?, 1, 1, ?))"),
+                          seq, numberedId<OperationId>(seq), account, id, type,
+                          encodeRecordRequest(entryCollection(), request),
+                          fingerprint(entryCollection(), request), baseVersion, state, completedAt);
         QVERIFY2(done.has_value(), qPrintable(done ? QString() : done.error().detail));
     }
 
@@ -87,14 +83,14 @@ VALUES (?, ?, ?, ?, ?, 1, ?, ?, ?, ?, 1, 1, ?))"),
                 .arg(seq));
         const auto finishedAt = result ? std::optional(2) : std::nullopt;
         const auto done = executeUpdate(m_connection, QStringLiteral(R"(INSERT INTO operation_attempts
-    (operation_id, attempt_no, account_id, trigger, started_at, finished_at, result)
-SELECT operation_id, attempt_count, account_id, 0, 1, ?, ? FROM offline_operations WHERE seq = ?)"),
+    (operation_seq, attempt_no, account_id, trigger, started_at, finished_at, result)
+SELECT seq, attempt_count, account_id, 0, 1, ?, ? FROM offline_operations WHERE seq = ?)"),
                                         finishedAt, result, seq);
         QVERIFY(done.has_value());
     }
 
 private:
-    EntryFields localFields(const ClientEntryId &id)
+    Fields localFields(const RecordId &id)
     {
         const auto category = selectFirst(
             m_connection, QStringLiteral("SELECT category FROM entries WHERE local_id = ?"), readText, id);
@@ -120,30 +116,31 @@ inline void buildQueue(StoreBuilder &store)
     using enum OperationType;
     using enum OperationState;
     store.addEntry(2, 11, "synced", SyncState::Synced, 1);
-    store.addOperation(1, 2, 11, CreateEntry, Done);
+    store.addOperation(1, 2, 11, Create, Done);
     store.addAttempt(1, AttemptResult::Acknowledged);
-    store.run(QStringLiteral(R"(INSERT INTO entry_history (account_id, local_id, reason, replaced_at, value,
-    recorded_at, recorded_offset, category, note)
-SELECT account_id, local_id, 0, 1, value, recorded_at, recorded_offset, category, note
-FROM entries WHERE category = 'synced')"));
+    store.run(
+        QStringLiteral(
+            R"(INSERT INTO record_history (account_id, collection, local_id, reason, replaced_at, fields)
+SELECT account_id, 'entries', local_id, 0, 1, '%1' FROM entries WHERE category = 'synced')")
+            .arg(QString::fromUtf8(encodeFields(sampleFields(QStringLiteral("synced"))))));
 
     store.addEntry(2, 12, "waiting", SyncState::Pending, {});
-    store.addOperation(2, 2, 12, CreateEntry, Superseded);
-    store.addOperation(3, 2, 12, CreateEntry, Pending);
+    store.addOperation(2, 2, 12, Create, Superseded);
+    store.addOperation(3, 2, 12, Create, Pending);
     store.run(QStringLiteral(R"(UPDATE offline_operations
 SET superseded_by = (SELECT operation_id FROM offline_operations WHERE seq = 3) WHERE seq = 2)"));
 
     store.addEntry(2, 13, "sending", SyncState::Sending, 1);
-    store.addOperation(4, 2, 13, UpdateEntry, Sending, 1);
+    store.addOperation(4, 2, 13, Update, Sending, 1);
     store.addAttempt(4, AttemptResult::Unknown);
     store.addAttempt(4, {});
     store.run(QStringLiteral(
         "UPDATE offline_operations SET lease_owner = 'me', lease_expires_at = 9 WHERE seq = 4"));
-    store.addOperation(5, 2, 13, UpdateEntry, Pending);
+    store.addOperation(5, 2, 13, Update, Pending);
     store.run(QStringLiteral("UPDATE offline_operations SET is_head = 0 WHERE seq = 5"));
 
     store.addEntry(2, 14, "retry", SyncState::RetryWaiting, {});
-    store.addOperation(6, 2, 14, CreateEntry, RetryWaiting);
+    store.addOperation(6, 2, 14, Create, RetryWaiting);
     store.addAttempt(6, AttemptResult::Deferred);
     store.run(QStringLiteral(R"(UPDATE offline_operations
 SET wait_started_at = 5, wait_length = 10, last_error_code = 'RATE_LIMITED' WHERE seq = 6)"));
@@ -151,28 +148,31 @@ SET wait_started_at = 5, wait_length = 10, last_error_code = 'RATE_LIMITED' WHER
         "UPDATE entries SET sync_error = 'RATE_LIMITED', next_attempt_at = 15 WHERE category = 'retry'"));
 
     store.addEntry(2, 15, "rejected", SyncState::NeedsAttention, {});
-    store.addOperation(7, 2, 15, CreateEntry, PermanentFailed);
+    store.addOperation(7, 2, 15, Create, PermanentFailed);
     store.addAttempt(7, AttemptResult::Rejected);
 
     store.addEntry(2, 16, "conflict", SyncState::Conflict, 2);
-    store.addOperation(8, 2, 16, UpdateEntry, Conflict, 1);
+    store.addOperation(8, 2, 16, Update, Conflict, 1);
     store.addAttempt(8, AttemptResult::Conflict);
-    store.run(QStringLiteral("UPDATE entries SET server_value = 1 WHERE category = 'conflict'"));
+    EntryFields remote = sampleFields(QStringLiteral("conflict"));
+    remote.value = *Decimal::fromThousandths(1);
+    store.run(QStringLiteral("UPDATE entries SET server_fields = '%1' WHERE category = 'conflict'")
+                  .arg(QString::fromUtf8(encodeFields(remote))));
 
     store.addEntry(2, 17, "deleted", SyncState::Pending, 1);
-    store.addOperation(9, 2, 17, DeleteEntry, Pending, 1);
+    store.addOperation(9, 2, 17, Delete, Pending, 1);
     store.run(QStringLiteral("UPDATE entries SET deleted = 1 WHERE category = 'deleted'"));
 
     store.addEntry(2, 18, "quarantined", SyncState::NeedsAttention, {});
-    store.addOperation(10, 2, 18, CreateEntry, Quarantined);
+    store.addOperation(10, 2, 18, Create, Quarantined);
     store.run(QStringLiteral(
         "UPDATE offline_operations SET payload_version = 9, payload_json = x'00' WHERE seq = 10"));
 
     store.addEntry(2, 19, "discarded", SyncState::Synced, 1);
-    store.addOperation(11, 2, 19, UpdateEntry, Discarded, 1);
+    store.addOperation(11, 2, 19, Update, Discarded, 1);
     store.addAttempt(11, AttemptResult::Rejected);
 
-    store.addOperation(12, 3, 3, CreateEntry, Pending);
+    store.addOperation(12, 3, 3, Create, Pending);
 }
 
 } // namespace daybook

@@ -237,7 +237,13 @@ private Q_SLOTS:
         QFETCH(OpenWindow, open);
         QFETCH(QString, language);
         applyLanguage(language);
-        WindowFixture fixture(std::make_unique<SyntheticEntrySource>(30));
+        auto entries = std::make_unique<ListEntrySource>();
+        for (int number = 0; number < 30; ++number) {
+            Entry rejected = SyntheticEntrySource::entry(number);
+            rejected.sync = {SyncState::NeedsAttention, QStringLiteral("FORBIDDEN"), {}};
+            entries->put(rejected);
+        }
+        WindowFixture fixture(std::move(entries));
         fixture.window.setViewState(fixture.crowdedState());
         QTest::keyClick(&fixture.window, Qt::Key_3, Qt::ControlModifier);
         fixture.select(0);

@@ -27,8 +27,8 @@ public:
         qputenv("TZ", "UTC");
         QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
         qRegisterMetaType<EntryFields>();
-        qRegisterMetaType<EntryEdit>();
-        qRegisterMetaType<ClientEntryId>();
+        qRegisterMetaType<RecordEdit>();
+        qRegisterMetaType<RecordId>();
     }
 
     explicit WindowFixture(std::unique_ptr<EntrySource> entries, QSize size = {1000, 640})
@@ -37,7 +37,7 @@ public:
           window(clock)
     {
         QObject::connect(&window, &MainWindow::detailsRequested, &window,
-                         [this](const std::optional<ClientEntryId> &id) {
+                         [this](const std::optional<RecordId> &id) {
                              detailsEntryId = id;
                              sendDetails();
                          });
@@ -86,15 +86,16 @@ public:
     }
 
     /// Returns details with one operation whose state matches the sync state of \p entry.
-    static EntryDetails detailsOf(const Entry &entry)
+    static RecordDetails detailsOf(const Entry &entry)
     {
-        EntryDetails details{entry, {}};
+        RecordDetails details{
+            {entryCollection(), entry.id, entry.fields, entry.deleted, entry.server, entry.sync}, {}};
         if (!isUnsynced(entry.sync.state))
             return details;
         Operation operation;
         operation.id = OperationId(entry.id.uuid());
         operation.sequence = 1;
-        operation.entryId = entry.id;
+        operation.recordId = entry.id;
         operation.createdAt = entry.fields.recordedAt.instant;
         operation.lastErrorCode = entry.sync.errorCode;
         switch (entry.sync.state) {
@@ -113,8 +114,8 @@ public:
 
     void sendDetails()
     {
-        const auto entries = detailsEntryId ? source->entriesById({}, {*detailsEntryId})
-                                            : Result<QList<Entry>>(QList<Entry>());
+        const auto entries =
+            detailsEntryId ? source->entriesById({*detailsEntryId}) : Result<QList<Entry>>(QList<Entry>());
         window.setDetails(entries->isEmpty() ? std::nullopt : std::optional(detailsOf(entries->first())));
     }
 
@@ -123,10 +124,12 @@ public:
     void putEntry(Source &list, const Entry &entry)
     {
         list.put(entry);
-        model.entriesChanged({entry.id});
+        model.recordsChanged({entry.id});
         if (detailsEntryId == entry.id)
             sendDetails();
     }
+
+    void waitUntilLoaded() const { WAIT_VERIFY(!model.isLoading()); }
 
     /// Focuses the table and selects only \p row, regardless of the keyboard modifiers.
     void select(int row)
@@ -162,7 +165,7 @@ public:
     FakeClock clock;
     std::unique_ptr<EntrySource> source;
     EntryTableModel model;
-    std::optional<ClientEntryId> detailsEntryId;
+    std::optional<RecordId> detailsEntryId;
     MainWindow window;
 };
 

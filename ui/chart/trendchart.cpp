@@ -81,8 +81,8 @@ QSize TrendChart::minimumSizeHint() const
 
 void TrendChart::setTrend(const TrendRange &range, const Trend &trend)
 {
-    const auto currentKey =
-        m_currentIndex < 0 ? std::nullopt : std::optional(m_trend.points[m_currentIndex].key);
+    const auto currentId =
+        m_currentIndex < 0 ? std::nullopt : std::optional(m_trend.points[m_currentIndex].id);
     m_trend = trend;
     m_maxConnectedGap = maxConnectedGap(trend.points);
     if (!trend.points.isEmpty()) {
@@ -90,15 +90,15 @@ void TrendChart::setTrend(const TrendRange &range, const Trend &trend)
         m_until = range.until.value_or(startOfLocalDay(localDateOf(trend.points.last()).addDays(1)));
     }
     m_currentIndex = -1;
-    setCurrentEntry(currentKey);
+    setCurrentEntry(currentId);
     updateSummary();
     update();
 }
 
-void TrendChart::setCurrentEntry(const std::optional<EntryKey> &key)
+void TrendChart::setCurrentEntry(const std::optional<RecordId> &id)
 {
     const auto it = std::find_if(m_trend.points.begin(), m_trend.points.end(),
-                                 [&key](const TrendPoint &point) { return point.key == key; });
+                                 [&id](const TrendPoint &point) { return point.id == id; });
     setCurrentIndex(it == m_trend.points.end() ? -1 : it - m_trend.points.begin());
 }
 
@@ -240,7 +240,7 @@ void TrendChart::keyPressEvent(QKeyEvent *event)
     case Qt::Key_Return:
     case Qt::Key_Enter:
         if (m_currentIndex >= 0)
-            Q_EMIT entryActivated(m_trend.points[m_currentIndex].key);
+            Q_EMIT entryActivated(m_trend.points[m_currentIndex].id);
         return;
     default: QWidget::keyPressEvent(event);
     }
@@ -275,7 +275,7 @@ void TrendChart::mousePressEvent(QMouseEvent *event)
     if (point < 0)
         return;
     setCurrentIndex(point);
-    Q_EMIT entryActivated(m_trend.points[point].key);
+    Q_EMIT entryActivated(m_trend.points[point].id);
 }
 
 bool TrendChart::event(QEvent *event)

@@ -18,15 +18,15 @@ public:
 
     /// Replaces the data. The current point stays current if \p trend still contains its entry.
     void setTrend(const TrendRange &range, const Trend &trend);
-    /// Highlights the point of the entry \p key, or no point if the chart does not contain that entry.
-    void setCurrentEntry(const std::optional<EntryKey> &key);
+    /// Highlights the point of the entry \p id, or no point if the chart does not contain that entry.
+    void setCurrentEntry(const std::optional<RecordId> &id);
     /// Describes the current point or, if there is none, the number and range of the values.
     QString summary() const;
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
-    void entryActivated(const daybook::EntryKey &key);
+    void entryActivated(const daybook::RecordId &id);
     void summaryChanged();
 
 protected:

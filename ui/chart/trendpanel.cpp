@@ -87,7 +87,7 @@ void TrendPanel::setTrend(const TrendRange &range, const Trend &trend)
     m_chart->setTrend(range, trend);
 }
 
-void TrendPanel::setCurrentEntry(const std::optional<EntryKey> &key) { m_chart->setCurrentEntry(key); }
+void TrendPanel::setCurrentEntry(const std::optional<RecordId> &id) { m_chart->setCurrentEntry(id); }
 
 void TrendPanel::keyPressEvent(QKeyEvent *event)
 {

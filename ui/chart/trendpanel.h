@@ -31,13 +31,13 @@ public:
     TrendSpan span() const { return m_span; }
     /// Shows the result of trendRequested() or a later update. Ignores data for any other range.
     void setTrend(const TrendRange &range, const Trend &trend);
-    void setCurrentEntry(const std::optional<EntryKey> &key);
+    void setCurrentEntry(const std::optional<RecordId> &id);
 
 Q_SIGNALS:
     /// Requests the data for \p range, now and after each change. \c std::nullopt stops the updates.
     void trendRequested(const std::optional<daybook::TrendRange> &range);
     void spanChanged(daybook::TrendSpan span);
-    void entryActivated(const daybook::EntryKey &key);
+    void entryActivated(const daybook::RecordId &id);
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;

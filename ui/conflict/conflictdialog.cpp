@@ -19,7 +19,7 @@ constexpr int maxVisibleGridLines = 11;
 
 } // namespace
 
-ConflictDialog::ConflictDialog(const EntryConflict &conflict, QWidget *parent)
+ConflictDialog::ConflictDialog(const RecordConflict &conflict, QWidget *parent)
     : QDialog(parent),
       ui(std::make_unique<Ui::ConflictDialog>()),
       m_conflict(conflict)
@@ -56,7 +56,7 @@ void ConflictDialog::updateConflict()
     const bool isDeletedOnServer = !m_conflict.remote;
     for (const auto &side : {m_conflict.local, m_conflict.remote, m_conflict.base})
         if (side) {
-            ui->headlineLabel->setText(headlineText(*side, locale()));
+            ui->headlineLabel->setText(headlineText(EntryFields::from(*side), locale()));
             break;
         }
     if (isDeletedLocally) {
@@ -78,7 +78,7 @@ void ConflictDialog::updateConflict()
     updateControls();
 }
 
-void ConflictDialog::setConflict(const std::optional<EntryConflict> &conflict)
+void ConflictDialog::setConflict(const std::optional<RecordConflict> &conflict)
 {
     const bool isResolved = !conflict || conflict->id != m_conflict.id;
     const bool wasResolved = std::exchange(m_isResolved, isResolved);
@@ -136,11 +136,11 @@ QString ConflictDialog::outcomeText() const
         return tr("The server version will be kept, and your version will be saved as a new entry.");
     if (!ui->grid->isComplete())
         return tr("Select the version to keep in each row.");
-    const std::optional<EntryFields> fields = ui->grid->selectedFields();
+    const std::optional<Fields> fields = ui->grid->selectedFields();
     if (!fields)
         return tr("The entry will be deleted on all devices.");
     return tr("The entry will be saved as “%1”. The other values remain in its history.")
-        .arg(headlineText(*fields, locale()));
+        .arg(headlineText(EntryFields::from(*fields), locale()));
 }
 
 void ConflictDialog::submit()

@@ -21,13 +21,13 @@ class ConflictDialog final : public QDialog
     Q_OBJECT
 
 public:
-    explicit ConflictDialog(const EntryConflict &conflict, QWidget *parent = nullptr);
+    explicit ConflictDialog(const RecordConflict &conflict, QWidget *parent = nullptr);
     ~ConflictDialog() override;
 
-    const ClientEntryId &entryId() const { return m_conflict.id; }
+    const RecordId &entryId() const { return m_conflict.id; }
     /// Updates the versions and keeps the user's selection. If \p conflict is empty or belongs to another
     /// entry, the conflict counts as resolved and the controls are disabled.
-    void setConflict(const std::optional<EntryConflict> &conflict);
+    void setConflict(const std::optional<RecordConflict> &conflict);
     void showError(const QString &text);
 
 Q_SIGNALS:
@@ -46,7 +46,7 @@ private:
     void submit();
 
     std::unique_ptr<Ui::ConflictDialog> ui;
-    EntryConflict m_conflict;
+    RecordConflict m_conflict;
     bool m_isResolved = false; ///< The conflict was resolved outside this dialog.
 };
 

@@ -1,5 +1,7 @@
 #include "ui/conflict/conflictgrid.h"
 
+#include "models/entry/fieldtext.h"
+#include "sync/record/merge.h"
 #include "ui/conflict/wrappingradiobutton.h"
 #include "ui/presentation/entrytext.h"
 
@@ -14,9 +16,6 @@ namespace daybook {
 
 namespace {
 
-constexpr std::array conflictFields = {EntryField::Value, EntryField::RecordedAt, EntryField::Category,
-                                       EntryField::Note};
-
 QLabel *createColumnHeader(const QString &text)
 {
     auto *label = new QLabel(text);
@@ -30,26 +29,24 @@ QLabel *createColumnHeader(const QString &text)
 
 ConflictGrid::ConflictGrid(QWidget *parent)
     : QWidget(parent),
+      m_grid(new QGridLayout(this)),
       m_baseHeader(createColumnHeader(tr("Original")))
 {
-    auto *grid = new QGridLayout(this);
-    grid->setContentsMargins(0, 0, 0, 0);
-    grid->setHorizontalSpacing(fontMetrics().averageCharWidth() * 2);
-    grid->addWidget(m_baseHeader, 0, 1);
-    grid->addWidget(createColumnHeader(tr("Local")), 0, 2);
-    grid->addWidget(createColumnHeader(tr("Server")), 0, 3);
-    for (Row &row : m_fieldRows)
-        addRow(grid, row);
-    addRow(grid, m_deletionRow);
+    m_grid->setContentsMargins(0, 0, 0, 0);
+    m_grid->setHorizontalSpacing(fontMetrics().averageCharWidth() * 2);
+    m_grid->addWidget(m_baseHeader, 0, 1);
+    m_grid->addWidget(createColumnHeader(tr("Local")), 0, 2);
+    m_grid->addWidget(createColumnHeader(tr("Server")), 0, 3);
+    m_deletionRow = createRow();
     for (const int column : {1, 2, 3})
-        grid->setColumnStretch(column, 1);
-    grid->setRowStretch(grid->rowCount(), 1);
+        m_grid->setColumnStretch(column, 1);
 }
 
-void ConflictGrid::addRow(QGridLayout *grid, Row &row)
+ConflictGrid::Row ConflictGrid::createRow()
 {
-    const int gridRow = grid->rowCount();
-    row = {new QLabel, new QLabel, new WrappingRadioButton, new WrappingRadioButton, new QButtonGroup(this)};
+    const int gridRow = m_grid->rowCount();
+    const Row row{
+        new QLabel, new QLabel, new WrappingRadioButton, new WrappingRadioButton, new QButtonGroup(this), {}};
     row.name->setForegroundRole(QPalette::PlaceholderText);
     row.base->setTextFormat(Qt::PlainText);
     row.base->setWordWrap(true);
@@ -58,18 +55,38 @@ void ConflictGrid::addRow(QGridLayout *grid, Row &row)
     const int margin = fontMetrics().height() / 3;
     for (QLabel *label : {row.name, row.base})
         label->setContentsMargins(0, margin, 0, margin);
-    grid->addWidget(row.name, gridRow, 0, Qt::AlignTop);
-    grid->addWidget(row.base, gridRow, 1, Qt::AlignTop);
-    grid->addWidget(row.local, gridRow, 2);
-    grid->addWidget(row.server, gridRow, 3);
+    m_grid->addWidget(row.name, gridRow, 0, Qt::AlignTop);
+    m_grid->addWidget(row.base, gridRow, 1, Qt::AlignTop);
+    m_grid->addWidget(row.local, gridRow, 2);
+    m_grid->addWidget(row.server, gridRow, 3);
     row.group->addButton(row.local);
     row.group->addButton(row.server);
     connect(row.group, &QButtonGroup::buttonToggled, this, &ConflictGrid::selectionChanged);
+    return row;
 }
 
-void ConflictGrid::setConflict(const EntryConflict &conflict)
+void ConflictGrid::createFieldRows()
+{
+    QHash<int, qsizetype> rowOfGroup;
+    QWidget *previous = m_deletionRow.server;
+    for (const FieldSpec &field : std::as_const(m_conflict.collection.fields)) {
+        if (field.mergeGroup == 0 || !rowOfGroup.contains(field.mergeGroup)) {
+            rowOfGroup[field.mergeGroup] = m_fieldRows.size();
+            const Row &row = m_fieldRows.emplaceBack(createRow());
+            // New widgets would follow the buttons of the dialog in the tab order.
+            for (QWidget *button : {row.local, row.server})
+                setTabOrder(std::exchange(previous, button), button);
+        }
+        m_fieldRows[rowOfGroup[field.mergeGroup]].fields += field.name;
+    }
+    m_grid->setRowStretch(m_grid->rowCount(), 1);
+}
+
+void ConflictGrid::setConflict(const RecordConflict &conflict)
 {
     m_conflict = conflict;
+    if (m_fieldRows.isEmpty())
+        createFieldRows();
     m_baseHeader->setVisible(conflict.base.has_value());
     if (isDeleteConflict())
         showDeletionRow();
@@ -81,24 +98,36 @@ void ConflictGrid::setConflict(const EntryConflict &conflict)
 void ConflictGrid::showFieldRows()
 {
     setRowActive(m_deletionRow, false);
-    const EntryFields &local = *m_conflict.local;
-    const EntryFields &server = *m_conflict.remote;
-    const QList<EntryField> changedFields = differingFields(local, server);
-    for (const EntryField field : conflictFields) {
-        Row &row = m_fieldRows[static_cast<size_t>(field)];
-        const QString name = fieldName(field);
-        const QString localText = fieldText(local, field, locale());
-        const QString serverText = fieldText(server, field, locale());
+    const Fields &local = *m_conflict.local;
+    const Fields &server = *m_conflict.remote;
+    const std::optional<Fields> &base = m_conflict.base;
+    for (Row &row : m_fieldRows) {
+        const auto differ = [&row](const Fields &a, const Fields &b) {
+            return std::ranges::any_of(differingFields(a, b),
+                                       [&row](const QString &field) { return row.fields.contains(field); });
+        };
+        const auto describe = [&](const Fields &fields) {
+            QStringList values;
+            for (const QString &field : std::as_const(row.fields))
+                values += fieldText(fields.value(field), locale());
+            return values.join(u'\n');
+        };
+        QStringList titles;
+        for (const QString &field : std::as_const(row.fields))
+            titles += fieldTitle(field);
+        const QString name = titles.join(u'\n');
+        const QString localText = describe(local);
+        const QString serverText = describe(server);
         row.name->setText(name);
-        row.base->setText(m_conflict.base ? fieldText(*m_conflict.base, field, locale()) : QString());
+        row.base->setText(base ? describe(*base) : QString());
         row.local->setPlainText(localText, tr("%1 on this device: %2").arg(name, localText));
         row.server->setPlainText(serverText, tr("%1 on the server: %2").arg(name, serverText));
         std::optional<Side> changedSide;
-        if (m_conflict.base && !differingFields(*m_conflict.base, server).contains(field))
+        if (base && !differ(*base, server))
             changedSide = Side::Local;
-        else if (m_conflict.base && !differingFields(*m_conflict.base, local).contains(field))
+        else if (base && !differ(*base, local))
             changedSide = Side::Server;
-        setRowActive(row, changedFields.contains(field), changedSide);
+        setRowActive(row, differ(local, server), changedSide);
     }
 }
 
@@ -106,8 +135,8 @@ void ConflictGrid::showDeletionRow()
 {
     for (Row &row : m_fieldRows)
         setRowActive(row, false);
-    const auto describe = [this](const std::optional<EntryFields> &side) {
-        return side ? entryText(*side, locale()) : tr("Deleted");
+    const auto describe = [this](const std::optional<Fields> &side) {
+        return side ? entryText(m_conflict.collection, *side, locale()) : tr("Deleted");
     };
     const QString localText = describe(m_conflict.local);
     const QString serverText = describe(m_conflict.remote);
@@ -159,15 +188,16 @@ bool ConflictGrid::isComplete() const
     return std::all_of(m_fieldRows.begin(), m_fieldRows.end(), hasSelection) && hasSelection(m_deletionRow);
 }
 
-std::optional<EntryFields> ConflictGrid::selectedFields() const
+std::optional<Fields> ConflictGrid::selectedFields() const
 {
     if (isDeleteConflict())
         return m_deletionRow.local->isChecked() ? m_conflict.local : m_conflict.remote;
-    EntryFields fields = *m_conflict.remote;
-    for (const EntryField field : conflictFields) {
-        const Row &row = m_fieldRows[static_cast<size_t>(field)];
-        if (row.isActive && row.local->isChecked())
-            copyField(fields, field, *m_conflict.local);
+    Fields fields = *m_conflict.remote;
+    for (const Row &row : m_fieldRows) {
+        if (!row.isActive || !row.local->isChecked())
+            continue;
+        for (const QString &field : row.fields)
+            fields.set(field, m_conflict.local->value(field));
     }
     return fields;
 }

@@ -1,11 +1,8 @@
 #pragma once
 
 #include "sync/record/conflict.h"
-#include "sync/record/merge.h"
 
 #include <QWidget>
-
-#include <array>
 
 class QButtonGroup;
 class QGridLayout;
@@ -17,8 +14,8 @@ class WrappingRadioButton;
 
 /// Shows the merge base, the local version and the server version of an entry side by side.
 ///
-/// Each differing field has a row in which the user selects a side. If one side deleted the entry, a single
-/// row represents the whole entry.
+/// Each differing field or merge group has a row in which the user selects a side. If one side deleted the
+/// entry, a single row represents the whole entry.
 class ConflictGrid final : public QWidget
 {
     Q_OBJECT
@@ -29,14 +26,14 @@ public:
     explicit ConflictGrid(QWidget *parent = nullptr);
 
     /// Shows \p conflict and keeps the existing selection. In a new row, a side is preselected if only that
-    /// side changed the field.
-    void setConflict(const EntryConflict &conflict);
+    /// side changed the field. Every call must pass a conflict of the same collection.
+    void setConflict(const RecordConflict &conflict);
     void selectAll(Side side);
     void clearSelection();
     bool isAllSelected(Side side) const;
     bool isComplete() const; ///< Returns true if every row has a selected side.
     /// Returns the merged fields, or nothing if the user selected the deletion.
-    std::optional<EntryFields> selectedFields() const;
+    std::optional<Fields> selectedFields() const;
 
 Q_SIGNALS:
     void selectionChanged();
@@ -49,21 +46,24 @@ private:
         WrappingRadioButton *local = nullptr;
         WrappingRadioButton *server = nullptr;
         QButtonGroup *group = nullptr;
+        QStringList fields; ///< One field, or the fields of a merge group.
         bool isActive = false;
 
         WrappingRadioButton *button(Side side) const { return side == Side::Local ? local : server; }
     };
 
-    void addRow(QGridLayout *grid, Row &row);
+    Row createRow();
+    void createFieldRows();
     void showFieldRows();
     void showDeletionRow();
     static void setRowActive(Row &row, bool isActive, std::optional<Side> initialSide = {});
     static void setRowSelection(const Row &row, std::optional<Side> side);
     bool isDeleteConflict() const { return !m_conflict.local || !m_conflict.remote; }
 
-    EntryConflict m_conflict;
+    RecordConflict m_conflict;
+    QGridLayout *m_grid;
     QLabel *m_baseHeader;
-    std::array<Row, 4> m_fieldRows; ///< Indexed by EntryField.
+    QList<Row> m_fieldRows;
     Row m_deletionRow;
 };
 

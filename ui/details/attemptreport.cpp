@@ -50,9 +50,9 @@ QString attemptReport(const Attempt &attempt)
 
 } // namespace
 
-QString attemptReport(const EntryDetails &details, Instant now)
+QString attemptReport(const RecordDetails &details, Instant now)
 {
-    const Entry &entry = details.entry;
+    const Record &entry = details.record;
     QStringList lines{
         QStringLiteral("Daybook %1, %2").arg(QStringLiteral(DAYBOOK_VERSION), isoTimestamp(now)),
         QStringLiteral("Entry %1, server version %2, error %3")

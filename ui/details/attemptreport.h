@@ -8,6 +8,6 @@ namespace daybook {
 ///
 /// The report is not translated. It contains IDs, UTC timestamps and error codes, but no entry contents and
 /// no error details from the server.
-QString attemptReport(const EntryDetails &details, Instant now);
+QString attemptReport(const RecordDetails &details, Instant now);
 
 } // namespace daybook

@@ -20,11 +20,11 @@ struct OperationTypeRow
 };
 
 constexpr std::array operationTypeRows = {
-    OperationTypeRow{OperationType::CreateEntry, QLatin1StringView("add"),
+    OperationTypeRow{OperationType::Create, QLatin1StringView("add"),
                      QT_TRANSLATE_NOOP("AttemptText", "Created")},
-    OperationTypeRow{OperationType::UpdateEntry, QLatin1StringView("edit"),
+    OperationTypeRow{OperationType::Update, QLatin1StringView("edit"),
                      QT_TRANSLATE_NOOP("AttemptText", "Edited")},
-    OperationTypeRow{OperationType::DeleteEntry, QLatin1StringView("delete"),
+    OperationTypeRow{OperationType::Delete, QLatin1StringView("delete"),
                      QT_TRANSLATE_NOOP("AttemptText", "Deleted")},
 };
 

@@ -4,7 +4,7 @@
 
 namespace daybook {
 
-AvailableActions availableActionsFor(const EntryDetails &details, const SyncBlocker &blocker)
+AvailableActions availableActionsFor(const RecordDetails &details, const SyncBlocker &blocker)
 {
     const auto head = std::find_if(
         details.operations.begin(), details.operations.end(),
@@ -25,7 +25,7 @@ AvailableActions availableActionsFor(const EntryDetails &details, const SyncBloc
             isRejected,
             hasConflict,
             isQuarantined || (!hasConflict && !isCancelRequested),
-            hasConflict || !details.entry.deleted,
+            hasConflict || !details.record.deleted,
             !hasConflict && isPendingDeletion(last->operation)};
 }
 

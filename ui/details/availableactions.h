@@ -19,6 +19,6 @@ struct AvailableActions
 
 /// Returns the actions for the entry in \p details. Retrying a pending change is unavailable while \p blocker
 /// needs user action.
-AvailableActions availableActionsFor(const EntryDetails &details, const SyncBlocker &blocker);
+AvailableActions availableActionsFor(const RecordDetails &details, const SyncBlocker &blocker);
 
 } // namespace daybook

@@ -80,16 +80,16 @@ HistoryView::HistoryView(const Clock &clock, QWidget *parent)
         const Revision *revision = selectedRevision();
         if (revision == nullptr)
             return;
-        QGuiApplication::clipboard()->setText(entryText(revision->fields, locale()));
+        QGuiApplication::clipboard()->setText(entryText(m_current.collection, revision->fields, locale()));
         QToolTip::showText(m_copyButton->mapToGlobal(m_copyButton->rect().bottomLeft()), tr("Copied"),
                            m_copyButton);
     });
     updateControls();
 }
 
-void HistoryView::setRevisions(const QList<Revision> &revisions, const EntryFields &currentFields)
+void HistoryView::setRevisions(const QList<Revision> &revisions, const Record &current)
 {
-    m_currentFields = currentFields;
+    m_current = current;
     if (revisions != m_revisions) {
         const Revision *previous = selectedRevision();
         const qsizetype row = previous == nullptr ? -1 : revisions.indexOf(*previous);
@@ -113,10 +113,10 @@ void HistoryView::populate()
     for (const Revision &revision : std::as_const(m_revisions)) {
         const QString heading =
             tr("%1 (%2)").arg(historyReasonText(revision.reason), timeText(revision.replacedAt, now));
-        auto *item = new QStandardItem(
-            themedIcon(historyReasonIcon(revision.reason), Severity::Muted),
-            heading + QLatin1Char('\n') +
-                entryText(revision.fields, locale()).replace(QLatin1Char('\n'), QStringLiteral(" · ")));
+        auto *item = new QStandardItem(themedIcon(historyReasonIcon(revision.reason), Severity::Muted),
+                                       heading + QLatin1Char('\n') +
+                                           entryText(m_current.collection, revision.fields, locale())
+                                               .replace(QLatin1Char('\n'), QStringLiteral(" · ")));
         item->setEditable(false);
         m_model->appendRow(item);
     }
@@ -131,8 +131,10 @@ const Revision *HistoryView::selectedRevision() const
 void HistoryView::updateControls()
 {
     const Revision *revision = selectedRevision();
+    // Restoring does not change fields that the collection does not describe.
     m_restoreButton->setEnabled(m_isRestoreEnabled && revision != nullptr &&
-                                revision->fields != m_currentFields);
+                                m_current.collection.withUnknownFields(revision->fields, m_current.fields) !=
+                                    m_current.fields);
     m_copyButton->setEnabled(revision != nullptr);
 }
 

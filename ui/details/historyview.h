@@ -21,13 +21,13 @@ public:
     /// \p clock must outlive the view.
     explicit HistoryView(const Clock &clock, QWidget *parent = nullptr);
 
-    /// Updates the list and keeps the selection. A revision that equals \p currentFields cannot be restored.
-    void setRevisions(const QList<Revision> &revisions, const EntryFields &currentFields);
+    /// Updates the list and keeps the selection. A revision that equals \p current cannot be restored.
+    void setRevisions(const QList<Revision> &revisions, const Record &current);
     /// Sets whether revisions can be restored. Restoring is disabled during a conflict, for example.
     void setRestoreEnabled(bool enabled);
 
 Q_SIGNALS:
-    void restoreRequested(const daybook::EntryFields &fields);
+    void restoreRequested(const daybook::Fields &fields);
 
 private:
     const Revision *selectedRevision() const;
@@ -36,7 +36,7 @@ private:
 
     const Clock &m_clock;
     QList<Revision> m_revisions;
-    EntryFields m_currentFields;
+    Record m_current;
     bool m_isRestoreEnabled = true;
     QStandardItemModel *m_model;
     WrappingTreeView *m_view;

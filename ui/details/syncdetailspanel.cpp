@@ -2,6 +2,7 @@
 
 #include "models/items/attemptmodel.h"
 #include "models/items/datetimeformat.h"
+#include "sync/core/text.h"
 #include "ui/details/attemptproxymodel.h"
 #include "ui/details/attemptreport.h"
 #include "ui/details/availableactions.h"
@@ -34,13 +35,13 @@ void setTextOrHide(QLabel *label, const QString &text)
     label->setHidden(text.isEmpty());
 }
 
-/// Shortens \p note so that it does not push the lists out of the panel.
-QString truncatedNote(const QString &note)
+/// Shortens \p text so that it does not push the lists out of the panel.
+QString truncatedText(const QString &text)
 {
     constexpr int maxLines = 6;
     constexpr int maxCharacters = 300;
-    const QString start = note.section(QLatin1Char('\n'), 0, maxLines - 1).left(maxCharacters);
-    return start.size() == note.size() ? note
+    const QString start = text.section(QLatin1Char('\n'), 0, maxLines - 1).left(maxCharacters);
+    return start.size() == text.size() ? text
                                        : removeUnstorableCharacters(start).trimmed() + QStringLiteral("…");
 }
 
@@ -52,13 +53,13 @@ struct SyncDetailsPanel::Private
 
     void setupUi();
     void connectButtons();
-    void showDetails(const EntryDetails &newDetails);
+    void showDetails(const RecordDetails &newDetails);
     void refresh();
     void updateButtons(const AvailableActions &available);
 
     SyncDetailsPanel *q;
     const Clock &clock;
-    std::optional<EntryDetails> details;
+    std::optional<RecordDetails> details;
     SyncBlocker blocker;
 
     AttemptModel attemptModel;
@@ -67,7 +68,7 @@ struct SyncDetailsPanel::Private
     QWidget *page = new QWidget;
     QLabel *headlineLabel = createWrappingLabel();
     QLabel *timeLabel = createWrappingLabel();
-    QLabel *noteLabel = createWrappingLabel();
+    QLabel *fieldsLabel = createWrappingLabel();
     IconLabel *stateIcon = new IconLabel;
     QLabel *stateLabel = createWrappingLabel();
     QLabel *adviceLabel = createWrappingLabel();
@@ -105,7 +106,7 @@ SyncDetailsPanel::Private::Private(SyncDetailsPanel *detailsPanel, const Clock &
     placeholderLabel->setObjectName(QStringLiteral("selectionHintLabel"));
     headlineLabel->setObjectName(QStringLiteral("headlineLabel"));
     timeLabel->setObjectName(QStringLiteral("timeLabel"));
-    noteLabel->setObjectName(QStringLiteral("noteLabel"));
+    fieldsLabel->setObjectName(QStringLiteral("fieldsLabel"));
     stateLabel->setObjectName(QStringLiteral("syncStateLabel"));
     adviceLabel->setObjectName(QStringLiteral("adviceLabel"));
     noOperationsLabel->setObjectName(QStringLiteral("noOperationsLabel"));
@@ -153,7 +154,7 @@ void SyncDetailsPanel::Private::setupUi()
     pageLayout->addWidget(timeLabel);
     pageLayout->addLayout(stateLayout);
     pageLayout->addLayout(buttonLayout);
-    pageLayout->addWidget(noteLabel); // Below the buttons, because the note may be long.
+    pageLayout->addWidget(fieldsLabel); // Below the buttons, because the note may be long.
     pageLayout->addWidget(tabBar);
     pageLayout->addWidget(stack, 1);
     stack->setMinimumHeight(q->fontMetrics().height() * 8);
@@ -186,10 +187,10 @@ void SyncDetailsPanel::Private::setupUi()
 void SyncDetailsPanel::Private::connectButtons()
 {
     const auto connectButton = [this](QPushButton *button,
-                                      void (SyncDetailsPanel::*signal)(const ClientEntryId &)) {
+                                      void (SyncDetailsPanel::*signal)(const RecordId &)) {
         connect(button, &QPushButton::clicked, q, [this, signal] {
             if (details)
-                Q_EMIT(q->*signal)(details->entry.id);
+                Q_EMIT(q->*signal)(details->record.id);
         });
     };
     connectButton(undoDeletionButton, &SyncDetailsPanel::undoDeletionRequested);
@@ -203,30 +204,34 @@ void SyncDetailsPanel::Private::connectButtons()
         QToolTip::showText(copyButton->mapToGlobal(copyButton->rect().bottomLeft()), tr("Copied"),
                            copyButton);
     });
-    connect(historyView, &HistoryView::restoreRequested, q, [this](const EntryFields &fields) {
-        const Entry &entry = details->entry;
+    connect(historyView, &HistoryView::restoreRequested, q, [this](const Fields &fields) {
+        const Record &entry = details->record;
         const auto version = entry.server ? std::optional(entry.server->version) : std::nullopt;
         Q_EMIT q->restoreRequested({entry.id, entry.fields, version, fields});
     });
     connect(countdownTimer, &QTimer::timeout, q, [this] { refresh(); });
 }
 
-void SyncDetailsPanel::Private::showDetails(const EntryDetails &newDetails)
+void SyncDetailsPanel::Private::showDetails(const RecordDetails &newDetails)
 {
-    const EntryFields &fields = newDetails.entry.fields;
+    const Record &record = newDetails.record;
+    const EntryFields fields = EntryFields::from(record.fields);
     setTextOrHide(headlineLabel, headlineText(fields, q->locale()));
     const QString recorded = dateTimeText(fields.recordedAt, q->locale());
-    setTextOrHide(timeLabel,
-                  newDetails.entry.deleted ? tr("%1 (deleted on this device)").arg(recorded) : recorded);
-    setTextOrHide(noteLabel,
-                  fields.note.isEmpty() ? QString() : tr("Note: %1").arg(truncatedNote(fields.note)));
+    setTextOrHide(timeLabel, record.deleted ? tr("%1 (deleted on this device)").arg(recorded) : recorded);
+    Fields shortened = record.fields;
+    for (const auto &[name, value] : record.fields) {
+        if (const auto *text = std::get_if<QString>(&value))
+            shortened.set(name, truncatedText(*text));
+    }
+    setTextOrHide(fieldsLabel, detailLines(record.collection, shortened, q->locale()).join(u'\n'));
     attemptView->saveScrollPosition();
     attemptModel.setOperations(newDetails.operations);
     attemptView->restoreScrollPosition();
     attemptView->setHidden(newDetails.operations.isEmpty());
     noOperationsLabel->setVisible(newDetails.operations.isEmpty() &&
-                                  newDetails.entry.sync.state != SyncState::LocalOnly);
-    historyView->setRevisions(newDetails.revisions, fields);
+                                  record.sync.state != SyncState::LocalOnly);
+    historyView->setRevisions(newDetails.revisions, record);
     tabBar->setVisible(!newDetails.revisions.isEmpty());
     if (newDetails.revisions.isEmpty())
         tabBar->setCurrentIndex(0);
@@ -240,7 +245,7 @@ void SyncDetailsPanel::Private::refresh()
         return;
     }
     const Instant now = clock.now();
-    const SyncStatus &status = details->entry.sync;
+    const SyncStatus &status = details->record.sync;
     const BadgeText text = badgeText(status, now, blocker);
     stateIcon->setIcon(badgeIcon(status.state));
     setTextOrHide(stateLabel, text.description);
@@ -280,7 +285,7 @@ SyncDetailsPanel::SyncDetailsPanel(const Clock &clock, QWidget *parent)
 
 SyncDetailsPanel::~SyncDetailsPanel() = default;
 
-void SyncDetailsPanel::setDetails(const std::optional<EntryDetails> &details)
+void SyncDetailsPanel::setDetails(const std::optional<RecordDetails> &details)
 {
     d->details = details;
     if (details)

@@ -22,7 +22,7 @@ public:
 
     /// Shows \p details, or a placeholder if they are empty. Updating the same entry keeps the selection and
     /// scroll position.
-    void setDetails(const std::optional<EntryDetails> &details);
+    void setDetails(const std::optional<RecordDetails> &details);
     /// Sets the number of selected entries, which determines the placeholder text.
     void setSelectedCount(int count);
     void setBlocker(const SyncBlocker &blocker);
@@ -30,13 +30,13 @@ public:
     QString detailsText() const;
 
 Q_SIGNALS:
-    void retryRequested(const daybook::ClientEntryId &id);
-    void editRequested(const daybook::ClientEntryId &id);
-    void resolveRequested(const daybook::ClientEntryId &id);
-    void undoDeletionRequested(const daybook::ClientEntryId &id);
-    void sendAsNewRequested(const daybook::ClientEntryId &id);
-    void discardRequested(const daybook::ClientEntryId &id); ///< Not yet confirmed by the user.
-    void restoreRequested(const daybook::EntryEdit &edit);   ///< \p edit restores an earlier revision.
+    void retryRequested(const daybook::RecordId &id);
+    void editRequested(const daybook::RecordId &id);
+    void resolveRequested(const daybook::RecordId &id);
+    void undoDeletionRequested(const daybook::RecordId &id);
+    void sendAsNewRequested(const daybook::RecordId &id);
+    void discardRequested(const daybook::RecordId &id);     ///< Not yet confirmed by the user.
+    void restoreRequested(const daybook::RecordEdit &edit); ///< \p edit restores an earlier revision.
 
 protected:
     void showEvent(QShowEvent *event) override;

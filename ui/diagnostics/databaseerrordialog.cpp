@@ -95,13 +95,13 @@ DatabaseErrorDialog::Action DatabaseErrorDialog::selectedAction() const
 QString recoveryReportText(const RecoveryReport &report)
 {
     QStringList lines;
-    if (report.entryCount == 0 && report.unsyncedCount == 0)
+    if (report.recordCount == 0 && report.unsyncedCount == 0)
         lines += DatabaseErrorDialog::tr("No entries could be recovered from the damaged database.");
     else
         lines += DatabaseErrorDialog::tr("%Ln entry(s) recovered (%1 not synced yet).", nullptr,
-                                         static_cast<int>(report.entryCount))
+                                         static_cast<int>(report.recordCount))
                      .arg(QLocale().toString(report.unsyncedCount));
-    if (!report.lostCount && report.entryCount > 0)
+    if (!report.lostCount && report.recordCount > 0)
         lines += DatabaseErrorDialog::tr("Some entries may be lost. Their number could not be determined.");
     else if (report.lostCount > 0)
         lines += DatabaseErrorDialog::tr("%Ln entry(s) could not be recovered.", nullptr,

@@ -1,11 +1,15 @@
 #include "ui/editor/entryeditdialog.h"
 
+#include "models/entry/fieldtext.h"
 #include "ui/editor/entryvalidation.h"
+#include "ui/widgets/widgetutils.h"
 #include "ui_entryeditdialog.h"
 
 #include <QShortcut>
 
 namespace daybook {
+
+using namespace Qt::StringLiterals;
 
 EntryEditDialog::EntryEditDialog(const Entry &entry, const QStringList &categories, const Clock &clock,
                                  QWidget *parent)
@@ -23,8 +27,10 @@ EntryEditDialog::EntryEditDialog(const Entry &entry, const QStringList &categori
     ui->noteEdit->setPlainText(entry.fields.note);
     ui->valueEdit->selectAll();
     m_initialValue = ui->valueEdit->text();
-    m_initialCategory = ui->categoryEdit->text();
+    m_lineEditors[u"category"_s] = {ui->categoryEdit, ui->categoryEdit->text()};
+    addAdditionalEditors();
     m_initialNote = ui->noteEdit->document()->toRawText();
+    m_initialOptionalFields = optionalFields();
 
     connect(ui->buttonBox, &QDialogButtonBox::accepted, this, &EntryEditDialog::save);
     connect(ui->buttonBox, &QDialogButtonBox::rejected, this, &QDialog::reject);
@@ -42,44 +48,65 @@ EntryEditDialog::EntryEditDialog(const Entry &entry, const QStringList &categori
 
 EntryEditDialog::~EntryEditDialog() = default;
 
+/// Inserts a row for each of the additionalEntryFields() between the category and the time.
+void EntryEditDialog::addAdditionalEditors()
+{
+    QWidget *previous = ui->categoryEdit;
+    for (const FieldSpec &field : additionalEntryFields()) {
+        auto *edit = new QLineEdit(formatFieldValue(Fields(m_entry.fields).value(field.name), locale()));
+        edit->setObjectName(field.name + "Edit"_L1);
+        edit->setAccessibleName(fieldTitle(field.name));
+        auto *label = new QLabel(tr("%1:").arg(fieldTitle(field.name)));
+        int timeRow = 0;
+        ui->formLayout->getWidgetPosition(ui->timeEdit, &timeRow, nullptr);
+        ui->formLayout->insertRow(timeRow, label, edit);
+        label->setBuddy(edit);
+        setTabOrder(std::exchange(previous, edit), edit);
+        m_lineEditors[field.name] = {edit, edit->text()};
+    }
+    assignMissingMnemonics(*this);
+}
+
 void EntryEditDialog::showError(const QString &text) { ui->errorMessage->showError(text); }
 
 bool EntryEditDialog::hasUnsavedChanges() const
 {
     const auto recordedAt = ui->timeEdit->recordedAt();
     return ui->valueEdit->text() != m_initialValue || !recordedAt ||
-           *recordedAt != m_entry.fields.recordedAt || category() != m_entry.fields.category ||
-           note() != m_entry.fields.note;
+           *recordedAt != m_entry.fields.recordedAt || optionalFields() != m_initialOptionalFields;
 }
 
-/// Returns the category to save. An unchanged category is not trimmed.
-QString EntryEditDialog::category() const
+/// Returns the text to save for each optional field. An unchanged field keeps its stored text, including
+/// surrounding spaces and the line endings that the widgets normalize.
+QMap<QString, QString> EntryEditDialog::optionalFields() const
 {
-    return ui->categoryEdit->text() == m_initialCategory ? m_entry.fields.category
-                                                         : ui->categoryEdit->text().trimmed();
-}
-
-/// Returns the note to save. An unchanged note keeps its original line endings, which the widget normalizes.
-QString EntryEditDialog::note() const
-{
-    QString text = ui->noteEdit->document()->toRawText();
-    if (text == m_initialNote)
-        return m_entry.fields.note;
-    return text.replace(QChar::ParagraphSeparator, QLatin1Char('\n'));
+    const Fields stored = m_entry.fields;
+    QMap<QString, QString> texts;
+    for (const auto &[name, editor] : m_lineEditors.asKeyValueRange()) {
+        const QString text = editor.edit->text();
+        texts[name] =
+            text == editor.initialText ? formatFieldValue(stored.value(name), locale()) : text.trimmed();
+    }
+    QString note = ui->noteEdit->document()->toRawText();
+    texts[u"note"_s] =
+        note == m_initialNote ? m_entry.fields.note : note.replace(QChar::ParagraphSeparator, u'\n');
+    return texts;
 }
 
 void EntryEditDialog::save()
 {
     const auto result =
-        validateEntry({ui->valueEdit->text(), ui->timeEdit->recordedAt(), category(), note()}, locale());
+        validateEntry({ui->valueEdit->text(), ui->timeEdit->recordedAt(), optionalFields()}, locale());
     if (const auto *error = std::get_if<FieldError>(&result)) {
         ui->errorMessage->showSuggestions(error->text, error->suggestions, ui->valueEdit);
-        switch (error->field) {
-        case EntryField::Value: ui->valueEdit->setFocus(); break;
-        case EntryField::RecordedAt: ui->timeEdit->setFocus(); break;
-        case EntryField::Category: ui->categoryEdit->setFocus(); break;
-        case EntryField::Note: ui->noteEdit->setFocus(); break;
-        }
+        if (m_lineEditors.contains(error->field))
+            m_lineEditors[error->field].edit->setFocus();
+        else if (error->field == u"note")
+            ui->noteEdit->setFocus();
+        else if (error->field == u"recordedAt")
+            ui->timeEdit->setFocus();
+        else
+            ui->valueEdit->setFocus();
         return;
     }
     ui->errorMessage->clear();

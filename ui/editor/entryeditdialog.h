@@ -6,6 +6,8 @@
 
 #include <memory>
 
+class QLineEdit;
+
 namespace daybook {
 
 namespace Ui {
@@ -25,26 +27,34 @@ public:
                     QWidget *parent = nullptr);
     ~EntryEditDialog() override;
 
-    const ClientEntryId &entryId() const { return m_entry.id; }
+    const RecordId &entryId() const { return m_entry.id; }
     void showError(const QString &text);
     /// Returns true if any field differs from its initial value.
     bool hasUnsavedChanges() const;
 
 Q_SIGNALS:
-    void saveRequested(const daybook::EntryEdit &edit);
+    void saveRequested(const daybook::RecordEdit &edit);
 
 private:
+    /// The input field of an optional entry field other than the note.
+    struct LineEditor
+    {
+        QLineEdit *edit = nullptr;
+        QString initialText;
+    };
+
+    void addAdditionalEditors();
     void save();
-    QString category() const;
-    QString note() const;
+    QMap<QString, QString> optionalFields() const;
 
     std::unique_ptr<Ui::EntryEditDialog> ui;
     Entry m_entry;
+    QMap<QString, LineEditor> m_lineEditors; ///< By field name.
 
     // The initial widget contents. The widgets' modified flags miss changes such as a completion.
     QString m_initialValue;
-    QString m_initialCategory;
     QString m_initialNote;
+    QMap<QString, QString> m_initialOptionalFields;
 };
 
 } // namespace daybook

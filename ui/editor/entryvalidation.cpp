@@ -1,5 +1,8 @@
 #include "ui/editor/entryvalidation.h"
 
+#include "models/entry/fieldtext.h"
+#include "sync/core/text.h"
+
 #include <QCoreApplication>
 #include <QRegularExpression>
 
@@ -8,6 +11,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// The translation context of this file.
@@ -15,8 +20,6 @@ struct EntryValidation
 {
     Q_DECLARE_TR_FUNCTIONS(EntryValidation)
 };
-
-qsizetype codePointCount(const QString &text) { return text.toUcs4().size(); }
 
 /// Removes a leading or trailing unit, as in "72.4 kg" and "€ 12.30".
 QString withoutUnit(const QString &text)
@@ -49,28 +52,28 @@ QString invalidNumberText(const QString &text, const QLocale &locale)
 FieldError invalidValueError(const QString &text, const QList<Decimal> &candidates, const QLocale &locale)
 {
     if (text.trimmed().isEmpty())
-        return {EntryField::Value, EntryValidation::tr("Enter a value.")};
+        return {u"value"_s, EntryValidation::tr("Enter a value.")};
     if (candidates.size() == 2) {
         const QStringList suggestions{candidates[0].toUserText(locale), candidates[1].toUserText(locale)};
-        return {EntryField::Value,
+        return {u"value"_s,
                 EntryValidation::tr("“%1” can mean %2 or %3. Choose the correct value.")
                     .arg(text.trimmed(), suggestions[0], suggestions[1]),
                 suggestions};
     }
     if (const auto commaValue = Decimal::parseWithDecimalComma(text)) {
         const QString suggestion = commaValue->toUserText(locale);
-        return {EntryField::Value,
+        return {u"value"_s,
                 EntryValidation::tr("The decimal separator is “%1”. Did you mean %2?")
                     .arg(locale.decimalPoint(), suggestion),
                 {suggestion}};
     }
     if (const auto unitless = Decimal::parseCandidates(withoutUnit(text), locale); unitless.size() == 1) {
         const QString suggestion = unitless.first().toUserText(locale);
-        return {EntryField::Value,
+        return {u"value"_s,
                 EntryValidation::tr("Enter the value without a unit. Did you mean %1?").arg(suggestion),
                 {suggestion}};
     }
-    return {EntryField::Value, invalidNumberText(text.trimmed(), locale)};
+    return {u"value"_s, invalidNumberText(text.trimmed(), locale)};
 }
 
 } // namespace
@@ -82,22 +85,27 @@ std::variant<EntryFields, FieldError> validateEntry(const EntryInput &input, con
         return invalidValueError(input.value, candidates, locale);
     if (!input.recordedAt)
         return FieldError{
-            EntryField::RecordedAt,
+            u"recordedAt"_s,
             EntryValidation::tr(
                 "This time does not exist because the clocks move forward. Choose another time.")};
-    const QString category = removeUnstorableCharacters(input.category);
-    if (const auto length = codePointCount(category); length > maximumCategoryCodePoints)
-        return FieldError{EntryField::Category,
-                          EntryValidation::tr("The category has %n character(s). Shorten it to %1 or fewer.",
-                                              nullptr, static_cast<int>(length))
-                              .arg(maximumCategoryCodePoints)};
-    const QString note = removeUnstorableCharacters(input.note);
-    if (const auto length = codePointCount(note); length > maximumNoteCodePoints)
-        return FieldError{EntryField::Note,
-                          EntryValidation::tr("The note has %n character(s). Shorten it to %1 or fewer.",
-                                              nullptr, static_cast<int>(length))
-                              .arg(maximumNoteCodePoints)};
-    return EntryFields{candidates.first(), *input.recordedAt, category, note};
+    Fields fields{{u"value"_s, candidates.first()}, {u"recordedAt"_s, *input.recordedAt}};
+    for (const FieldSpec &field : entryCollection().fields) {
+        if (field.isRequired)
+            continue;
+        const QString text = removeUnstorableCharacters(input.optionalFields.value(field.name));
+        const auto value = parseFieldValue(field, text, locale);
+        if (!value && field.type == FieldType::Decimal)
+            return FieldError{field.name, invalidNumberText(text, locale)};
+        if (!value)
+            return FieldError{
+                field.name,
+                EntryValidation::tr("The field “%1” has %n character(s). Shorten it to %2 or fewer.", nullptr,
+                                    static_cast<int>(text.toUcs4().size()))
+                    .arg(fieldTitle(field.name))
+                    .arg(field.maximumCodePoints)};
+        fields.set(field.name, *value);
+    }
+    return EntryFields::from(fields);
 }
 
 } // namespace daybook

@@ -1,7 +1,6 @@
 #pragma once
 
 #include "models/entry/entry.h"
-#include "sync/record/merge.h"
 
 #include <variant>
 
@@ -10,7 +9,7 @@ namespace daybook {
 /// Identifies an invalid form field and explains how to correct it.
 struct FieldError
 {
-    EntryField field;
+    QString field; ///< The name in entryCollection().
     QString text;
     QStringList suggestions{}; ///< Values that the user may have meant, formatted for the locale.
 };
@@ -20,8 +19,7 @@ struct EntryInput
 {
     QString value;
     Result<OffsetDateTime> recordedAt;
-    QString category;
-    QString note;
+    QMap<QString, QString> optionalFields; ///< The text of the other input fields, by field name.
 };
 
 /// Converts \p input to entry fields, or returns the first error.

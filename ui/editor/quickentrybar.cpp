@@ -13,6 +13,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 QuickEntryBar::QuickEntryBar(const Clock &clock, QWidget *parent)
     : QWidget(parent),
       m_value(new ValueEdit),
@@ -85,24 +87,18 @@ bool QuickEntryBar::hasUnsavedChanges() const
     return !m_value->text().isEmpty() || !m_note->text().isEmpty();
 }
 
-QWidget *QuickEntryBar::widgetForField(EntryField field) const
-{
-    switch (field) {
-    case EntryField::Value: return m_value;
-    case EntryField::RecordedAt: return m_time;
-    case EntryField::Category: return m_category;
-    case EntryField::Note: break;
-    }
-    return m_note;
-}
-
 void QuickEntryBar::save()
 {
-    const auto result = validateEntry(
-        {m_value->text(), m_time->recordedAt(), m_category->text().trimmed(), m_note->text()}, locale());
+    const auto result =
+        validateEntry({m_value->text(),
+                       m_time->recordedAt(),
+                       {{u"category"_s, m_category->text().trimmed()}, {u"note"_s, m_note->text()}}},
+                      locale());
     if (const auto *error = std::get_if<FieldError>(&result)) {
         m_error->showSuggestions(error->text, error->suggestions, m_value);
-        widgetForField(error->field)->setFocus();
+        const QMap<QString, QWidget *> editors{
+            {u"recordedAt"_s, m_time}, {u"category"_s, m_category}, {u"note"_s, m_note}};
+        editors.value(error->field, m_value)->setFocus();
         return;
     }
     m_error->clear();

@@ -1,7 +1,6 @@
 #pragma once
 
 #include "models/entry/entry.h"
-#include "sync/record/merge.h"
 
 #include <QWidget>
 
@@ -40,7 +39,6 @@ protected:
 
 private:
     void save();
-    QWidget *widgetForField(EntryField field) const;
 
     QLineEdit *m_value;
     CategoryEdit *m_category;

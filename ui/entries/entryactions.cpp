@@ -55,7 +55,7 @@ EntryActions::EntryActions(const MainWindowActions &actions, EntryBrowser &brows
     connect(panel, &SyncDetailsPanel::discardRequested, this, &EntryActions::discard);
 }
 
-void EntryActions::emitForSelectedEntry(void (EntryActions::*signal)(const ClientEntryId &))
+void EntryActions::emitForSelectedEntry(void (EntryActions::*signal)(const RecordId &))
 {
     if (const auto entry = m_browser.selectedEntry())
         Q_EMIT(this->*signal)(entry->id);
@@ -101,7 +101,7 @@ void EntryActions::remove()
     entries.removeIf([](const Entry &entry) { return entry.deleted; });
     if (entries.isEmpty())
         return;
-    QList<ClientEntryId> ids;
+    QList<RecordId> ids;
     for (const Entry &entry : entries)
         ids.append(entry.id);
     const bool isSingle = ids.size() == 1;

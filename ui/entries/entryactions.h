@@ -24,17 +24,17 @@ public:
     void resolveConflict(); ///< Requests the conflict dialog if the selected entry has a conflict.
 
 Q_SIGNALS:
-    void deleteRequested(const QList<daybook::ClientEntryId> &ids);
-    void retryRequested(const daybook::ClientEntryId &id);
-    void undoDeletionRequested(const daybook::ClientEntryId &id);
-    void sendAsNewRequested(const daybook::ClientEntryId &id);
-    void discardRequested(const daybook::ClientEntryId &id);
+    void deleteRequested(const QList<daybook::RecordId> &ids);
+    void retryRequested(const daybook::RecordId &id);
+    void undoDeletionRequested(const daybook::RecordId &id);
+    void sendAsNewRequested(const daybook::RecordId &id);
+    void discardRequested(const daybook::RecordId &id);
     void editorRequested(const daybook::Entry &entry);
-    void conflictDialogRequested(const daybook::EntryConflict &conflict);
+    void conflictDialogRequested(const daybook::RecordConflict &conflict);
     void failed(const QString &reason); ///< \p reason is a message for the user.
 
 private:
-    void emitForSelectedEntry(void (EntryActions::*signal)(const ClientEntryId &));
+    void emitForSelectedEntry(void (EntryActions::*signal)(const RecordId &));
     void edit();
     QList<Entry> selectedEntries();
     void remove();

@@ -24,7 +24,7 @@ constexpr QLatin1StringView detailsSplitterKey("why-share");
 EntryBrowser::EntryBrowser(const Clock &clock, QWidget *parent)
     : QWidget(parent),
       m_proxyModel(new SyncBadgeProxyModel(clock, this)),
-      m_filterBar(new FilterBar),
+      m_filterBar(new FilterBar(clock)),
       m_failureSummary(new FailureSummary),
       m_table(new EntryTableView),
       m_detailsPanel(new SyncDetailsPanel(clock)),
@@ -33,11 +33,6 @@ EntryBrowser::EntryBrowser(const Clock &clock, QWidget *parent)
       m_detailsSplitter(new QSplitter(Qt::Horizontal)),
       m_chartSplitter(new QSplitter(Qt::Vertical))
 {
-    // Connect before the table does, because the table drops the selection on these signals.
-    connect(m_proxyModel, &QAbstractItemModel::rowsAboutToBeRemoved, this,
-            [this](const QModelIndex &, int first, int last) { saveSelection(first, last); });
-    connect(m_proxyModel, &QAbstractItemModel::modelAboutToBeReset, this,
-            [this] { saveSelection(0, m_proxyModel->rowCount() - 1); });
     m_table->setModel(m_proxyModel);
     setupSplitters();
     auto *mainLayout = new QVBoxLayout(this);
@@ -96,14 +91,15 @@ void EntryBrowser::setEntryModel(EntryTableModel *model)
     m_hasFailures = false;
     setDetails({});
     m_model = model;
-    m_savedSelection.reset();
+    m_entryToReveal.reset();
     updateTrendCategory();
     if (!model)
         return;
     connect(model, &EntryTableModel::readFailed, this, &EntryBrowser::readFailed);
-    connect(model, &EntryTableModel::seekFinished, this, &EntryBrowser::handleSeekResult);
+    connect(model, &EntryTableModel::loaded, this, &EntryBrowser::finishReveal);
     model->setFilter(m_filterBar->filter());
     m_proxyModel->setSourceModel(model);
+    m_table->sortByColumn(EntryTableModel::Day, Qt::DescendingOrder);
 }
 
 void EntryBrowser::setViewState(const ViewState &viewState)
@@ -124,7 +120,7 @@ void EntryBrowser::setViewState(const ViewState &viewState)
     Q_EMIT selectionChangedOrUpdated();
 }
 
-void EntryBrowser::setDetails(const std::optional<EntryDetails> &details)
+void EntryBrowser::setDetails(const std::optional<RecordDetails> &details)
 {
     m_details = details;
     // The panel's buttons are about to be hidden. Move the focus explicitly, or Qt would pass it to an input
@@ -156,79 +152,41 @@ void EntryBrowser::updateTrendCategory()
                                       : std::nullopt);
 }
 
-bool EntryBrowser::revealAddedEntry(const ClientEntryId &id)
+bool EntryBrowser::revealAddedEntry(const RecordId &id)
 {
-    const auto key = m_model ? m_model->visibleKey(id) : std::nullopt;
-    // Without a filter, a missing key means a read error, which is reported separately.
-    if (!key)
+    // Without a filter, a mismatch means a read error, which is reported separately.
+    if (!m_model || !m_model->matchesFilter(id))
         return m_filterBar->filter() == EntryFilter();
-    m_chartSelection.reset();
-    m_savedSelection.reset();
-    m_isSeekingAddedEntry = true;
-    m_model->seek(*key);
+    const int row = m_model->rowOf(id);
+    const QRect rowRect = m_table->visualRect(m_proxyModel->index(row, EntryTableModel::Value));
+    if (row < 0 || !m_table->viewport()->rect().contains(QPoint(0, rowRect.center().y())))
+        revealEntry(id);
     return true;
 }
 
-void EntryBrowser::revealEntry(const EntryKey &key)
+/// Selects the entry \p id and scrolls to it. If the filter hides the entry, clears all but the category.
+void EntryBrowser::revealEntry(const RecordId &id)
 {
-    m_chartSelection = key;
-    m_savedSelection.reset();
-    m_isSeekingAddedEntry = false;
-    if (m_model)
-        m_model->seek(key);
-}
-
-/// Remembers the selected entry if its row is about to be removed, and schedules a search for its new row.
-///
-/// The model replaces rows when the filter changes and when it cannot compute a row diff.
-void EntryBrowser::saveSelection(int firstRow, int lastRow)
-{
-    const QModelIndex current = m_table->currentIndex();
-    if (!m_detailsEntryId && m_savedSelection) // Restart a search that the model change interrupted.
-        QMetaObject::invokeMethod(this, &EntryBrowser::findSavedSelection, Qt::QueuedConnection);
-    if (!m_detailsEntryId || current.row() < firstRow || current.row() > lastRow)
+    if (!m_model)
         return;
-    const QRect rowRect = m_table->visualRect(current);
-    m_savedSelection = m_detailsEntryId;
-    m_savedSelectionTop =
-        m_table->viewport()->rect().intersects(rowRect) ? std::optional(rowRect.top()) : std::nullopt;
-    QMetaObject::invokeMethod(this, &EntryBrowser::findSavedSelection, Qt::QueuedConnection);
-}
-
-void EntryBrowser::findSavedSelection()
-{
-    const auto key = m_model && m_savedSelection ? m_model->visibleKey(*m_savedSelection) : std::nullopt;
-    if (key)
-        m_model->seek(*key);
-    else
-        m_savedSelection.reset();
-}
-
-/// Selects the \p row that the model found. If a filter hides an entry selected in the chart, clears the
-/// filter and searches again.
-void EntryBrowser::handleSeekResult(const std::optional<int> &row)
-{
-    if (std::exchange(m_savedSelection, {})) {
-        if (row && m_table->selectedCount() == 0)
-            m_table->selectRowAt(*row, m_savedSelectionTop);
-        return;
-    }
-    const std::optional<QString> category = m_filterBar->filter().category;
-    const bool isAdded = std::exchange(m_isSeekingAddedEntry, false);
-    if (row) {
-        const QModelIndex index = m_proxyModel->index(*row, EntryTableModel::Time);
-        if (isAdded && m_table->viewport()->rect().contains(m_table->visualRect(index).center()))
-            return;
-        m_table->selectionModel()->setCurrentIndex(index, QItemSelectionModel::ClearAndSelect |
-                                                              QItemSelectionModel::Rows);
-        m_table->scrollTo(index, QAbstractItemView::PositionAtCenter);
-    } else if (m_chartSelection &&
-               m_filterBar->filter() != EntryFilter{EntryFilter::Sync::All, {}, category}) {
+    if (!m_model->matchesFilter(id)) {
         m_failureSummary->selectCause({});
-        m_filterBar->reset(category);
-        m_savedSelection.reset(); // The filter change saved the previous selection.
-        m_model->seek(*std::exchange(m_chartSelection, {}));
+        m_filterBar->reset(std::optional<QString>(m_filterBar->filter().category));
     }
+    m_entryToReveal = id;
+    finishReveal();
+}
+
+/// Selects the entry that revealEntry() requested. If it has no row yet, waits for the model to load.
+void EntryBrowser::finishReveal()
+{
+    const int row = m_entryToReveal ? m_model->rowOf(*m_entryToReveal) : -1;
+    if (row >= 0 || !m_model->isLoading())
+        m_entryToReveal.reset();
+    if (row < 0)
+        return;
+    m_table->selectRowInPlace(row);
+    m_table->scrollTo(m_table->currentIndex(), QAbstractItemView::PositionAtCenter);
 }
 
 void EntryBrowser::showEvent(QShowEvent *event)
@@ -262,12 +220,10 @@ void EntryBrowser::restoreSplitterState(const QVariantMap &state)
         m_hasSplitterSizes = true;
 }
 
-QList<Entry> EntryBrowser::selectedEntries()
+QList<Entry> EntryBrowser::selectedEntries() const
 {
-    const int count = m_table->selectedCount();
-    if (m_model && count > 1)
-        m_model->finishCounting();
-    return m_table->selectedCount() == count ? m_table->selectedEntries() : QList<Entry>();
+    const QList<Entry> entries = m_table->selectedEntries();
+    return entries.size() == m_table->selectedCount() ? entries : QList<Entry>();
 }
 
 std::optional<Entry> EntryBrowser::selectedEntry() const
@@ -276,7 +232,7 @@ std::optional<Entry> EntryBrowser::selectedEntry() const
     return selected.isEmpty() ? std::nullopt : std::optional(selected.first());
 }
 
-std::optional<EntryConflict> EntryBrowser::conflict() const
+std::optional<RecordConflict> EntryBrowser::conflict() const
 {
     return m_details ? findConflict(*m_details) : std::nullopt;
 }
@@ -297,6 +253,9 @@ void EntryBrowser::applyFilter()
     updateFailureSummary();
     updatePlaceholderText();
     updateTrendCategory();
+    m_entryToReveal.reset();
+    if (!m_table->isSelectedRowVisible())
+        m_table->scrollToTop();
     if (m_model)
         m_model->setFilter(m_filterBar->filter());
 }
@@ -306,10 +265,8 @@ void EntryBrowser::handleSelectionChange()
     const std::optional<Entry> entry = selectedEntry();
     m_detailsPanel->setSelectedCount(m_table->selectedCount());
     const auto id = entry ? std::optional(entry->id) : std::nullopt;
-    if (m_model)
-        m_model->pin(id);
     if (std::exchange(m_detailsEntryId, id) != id) {
-        m_trendPanel->setCurrentEntry(entry ? std::optional(keyOf(*entry)) : std::nullopt);
+        m_trendPanel->setCurrentEntry(id);
         setDetails({});
         Q_EMIT detailsRequested(id);
     }
@@ -320,7 +277,7 @@ void EntryBrowser::updatePlaceholderText()
 {
     const EntryFilter &filter = m_filterBar->filter();
     const bool isFiltered = filter != EntryFilter();
-    const bool isSyncOnly = filter.search.isEmpty() && !filter.category && !filter.errorCode;
+    const bool isSyncOnly = filter == EntryFilter{.sync = filter.sync};
     const auto text = [&]() -> QString {
         if (!isFiltered && m_hasAccount && !m_hasPulled)
             return (tr("The entries of this account have not been downloaded yet.") + QLatin1Char('\n') +

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/entry/entrysource.h"
+#include "models/entry/entry.h"
 #include "sync/core/clock.h"
 #include "sync/record/conflict.h"
 #include "sync/record/recorddetails.h"
@@ -33,11 +33,11 @@ public:
     /// \p clock must outlive the widget.
     explicit EntryBrowser(const Clock &clock, QWidget *parent = nullptr);
 
-    /// Shows \p model and resets the filter and selection. \p model may be null and is not owned.
+    /// Shows \p model and resets the filter, order and selection. \p model may be null and is not owned.
     void setEntryModel(EntryTableModel *model);
     void setViewState(const ViewState &viewState);
     /// Sets the details of the selected entry, in response to detailsRequested().
-    void setDetails(const std::optional<EntryDetails> &details);
+    void setDetails(const std::optional<RecordDetails> &details);
     void setDetailsVisible(bool visible);
     /// Returns the sizes of the table, chart and Sync Details panel for restoreSplitterState().
     QVariantMap saveSplitterState() const;
@@ -47,7 +47,7 @@ public:
 
     /// Selects and scrolls to the new entry \p id, unless its row is already visible.
     /// \returns false if the current filter hides the entry.
-    bool revealAddedEntry(const ClientEntryId &id);
+    bool revealAddedEntry(const RecordId &id);
 
     FilterBar &filterBar() { return *m_filterBar; }
     FailureSummary &failureSummary() { return *m_failureSummary; }
@@ -56,19 +56,19 @@ public:
     TrendPanel &trendPanel() { return *m_trendPanel; }
     /// Returns the selected entry if exactly one is selected.
     std::optional<Entry> selectedEntry() const;
-    /// Returns the selected entries, newest first, for an action on all of them.
+    /// Returns the selected entries, from top to bottom, for an action on all of them.
     ///
-    /// Finishes counting the rows first. Returns an empty list if that changes the number of selected rows,
-    /// because the selection then differs from the one that the user saw.
-    QList<Entry> selectedEntries();
+    /// Returns an empty list if a selected entry no longer exists, because the action would then affect other
+    /// entries than the user saw.
+    QList<Entry> selectedEntries() const;
     /// Returns the conflict of the selected entry, if it has one.
-    std::optional<EntryConflict> conflict() const;
+    std::optional<RecordConflict> conflict() const;
     /// Returns the actions for the selected entry, or std::nullopt until its details are set.
     std::optional<AvailableActions> availableActions() const;
 
 Q_SIGNALS:
     void selectionChangedOrUpdated();
-    void detailsRequested(const std::optional<daybook::ClientEntryId> &id); ///< See setDetails().
+    void detailsRequested(const std::optional<daybook::RecordId> &id); ///< See setDetails().
     void readFailed(const daybook::Error &error); ///< Rows may be missing until the next change.
 
 protected:
@@ -78,10 +78,8 @@ private:
     void applyFilter();
     void updateFailureSummary();
     void handleSelectionChange();
-    void revealEntry(const EntryKey &key);
-    void saveSelection(int firstRow, int lastRow);
-    void findSavedSelection();
-    void handleSeekResult(const std::optional<int> &row);
+    void revealEntry(const RecordId &id);
+    void finishReveal();
     void updateTrendCategory();
     void updatePlaceholderText();
     void setupSplitters();
@@ -97,18 +95,15 @@ private:
     QSplitter *m_detailsSplitter;
     QSplitter *m_chartSplitter; ///< Holds the table and the chart.
     QStringList m_categories;
-    std::optional<EntryKey> m_chartSelection; ///< The entry selected in the chart, to select in the table.
-    bool m_isSeekingAddedEntry = false;
-    std::optional<ClientEntryId> m_savedSelection; ///< The selected entry while its row is being replaced.
-    std::optional<int> m_savedSelectionTop;        ///< Its y position in the viewport, if it was visible.
+    std::optional<RecordId> m_entryToReveal; ///< The entry to select once the model has its row.
     bool m_hasAccount = false;
     qint64 m_localEntryCount = 0;
     bool m_hasPulled = true;
     bool m_hasFailures = false;
     bool m_hasSplitterSizes = false;
     QPointer<EntryTableModel> m_model;
-    std::optional<ClientEntryId> m_detailsEntryId; ///< The argument of the last detailsRequested().
-    std::optional<EntryDetails> m_details;
+    std::optional<RecordId> m_detailsEntryId; ///< The argument of the last detailsRequested().
+    std::optional<RecordDetails> m_details;
     SyncBlocker m_blocker;
 };
 

@@ -50,9 +50,11 @@ void EntryDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelIn
         option->direction = Qt::RightToLeft;
         option->displayAlignment |= Qt::AlignAbsolute;
     }
-    if (index.column() == EntryTableModel::Day && index.row() != m_topRow &&
-        (index.row() < m_topRow || !startsDay(index)))
-        option->text.clear();
+    if (index.column() == EntryTableModel::Day && index.row() != m_topRow) {
+        const bool isGrouped = index.data(EntryTableModel::DayStartRole).isValid();
+        if (isGrouped && (index.row() < m_topRow || !startsDay(index)))
+            option->text.clear();
+    }
     if (index.column() == EntryTableModel::Badge) {
         const int textWidth = option->rect.width() - option->decorationSize.width();
         if (textWidth < option->fontMetrics.averageCharWidth() * 6)

@@ -19,16 +19,44 @@ namespace daybook {
 
 using namespace std::chrono_literals;
 
+namespace {
+
+/// Pads the titles like the cells below them, so that a right-aligned title does not touch the next title.
+class PaddedHeaderView final : public QHeaderView
+{
+public:
+    using QHeaderView::QHeaderView;
+
+protected:
+    void initStyleOptionForIndex(QStyleOptionHeader *option, int logicalIndex) const override
+    {
+        QHeaderView::initStyleOptionForIndex(option, logicalIndex);
+        option->text = u' ' + option->text + u' ';
+    }
+};
+
+/// Installs the header of \p table, which must happen before its ColumnLayout is created.
+QTableView *withPaddedHeader(QTableView *table)
+{
+    table->setHorizontalHeader(new PaddedHeaderView(Qt::Horizontal, table));
+    table->horizontalHeader()->setSectionsClickable(true);
+    return table;
+}
+
+} // namespace
+
 EntryTableView::EntryTableView(QWidget *parent)
     : QTableView(parent),
       m_delegate(new EntryDelegate(this)),
-      m_columnLayout(new ColumnLayout(this)),
+      m_columnLayout(new ColumnLayout(withPaddedHeader(this))),
       m_placeholder(new QWidget),
       m_placeholderLabel(new QLabel),
       m_showAllButton(new QPushButton(tr("Show All Entries"))),
       m_countdownTimer(new QTimer(this)),
       m_fitColumnsTimer(new QTimer(this))
 {
+    horizontalHeader()->setSortIndicator(EntryTableModel::Day, Qt::DescendingOrder);
+    setSortingEnabled(true);
     setItemDelegate(m_delegate);
     setSelectionBehavior(SelectRows);
     setSelectionMode(ExtendedSelection);
@@ -88,6 +116,8 @@ void EntryTableView::setModel(QAbstractItemModel *model)
         connect(model, afterSignal, this, &EntryTableView::restoreScrollPosition);
     connect(model, &QAbstractItemModel::rowsAboutToBeMoved, this, &EntryTableView::saveScrollPosition);
     connect(model, &QAbstractItemModel::rowsMoved, this, &EntryTableView::restoreScrollPosition);
+    connect(model, &QAbstractItemModel::layoutAboutToBeChanged, this, &EntryTableView::prepareLayoutChange);
+    connect(model, &QAbstractItemModel::layoutChanged, this, &EntryTableView::finishLayoutChange);
     connect(model, &QAbstractItemModel::modelReset, this, &EntryTableView::handleModelReset);
     connect(model, &QAbstractItemModel::dataChanged, this, &EntryTableView::selectionChangedOrUpdated);
     connect(model, &QAbstractItemModel::dataChanged, m_fitColumnsTimer, qOverload<>(&QTimer::start));
@@ -124,13 +154,20 @@ int EntryTableView::selectedCount() const
     return count;
 }
 
-void EntryTableView::selectRowAt(int row, const std::optional<int> &top)
+void EntryTableView::selectRowInPlace(int row)
 {
     const int scrollValue = verticalScrollBar()->value();
     selectionModel()->setCurrentIndex(model()->index(row, EntryTableModel::Time),
                                       QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
     updateGeometries(); // The scroll range may be out of date.
-    verticalScrollBar()->setValue(top ? verticalHeader()->sectionPosition(row) - *top : scrollValue);
+    verticalScrollBar()->setValue(scrollValue);
+}
+
+bool EntryTableView::isSelectedRowVisible() const
+{
+    const int row = currentIndex().row();
+    return row >= 0 && selectionModel()->isSelected(currentIndex()) && row >= rowAt(0) &&
+           row < rowAfterLastVisible();
 }
 
 int EntryTableView::firstSelectedRow() const
@@ -144,7 +181,7 @@ int EntryTableView::firstSelectedRow() const
 void EntryTableView::selectNearestRow(int row)
 {
     if (row >= 0 && selectedCount() == 0 && model()->rowCount() > 0)
-        selectRowAt(std::min(row, model()->rowCount() - 1), {});
+        selectRowInPlace(std::min(row, model()->rowCount() - 1));
 }
 
 QList<Entry> EntryTableView::selectedEntries() const
@@ -196,22 +233,45 @@ void EntryTableView::keyPressEvent(QKeyEvent *event)
         QTableView::keyPressEvent(event);
 }
 
+EntryTableView::ScrollAnchor EntryTableView::anchorAt(int row) const
+{
+    return {model()->index(row, 0), rowViewportPosition(row)};
+}
+
+void EntryTableView::scrollToAnchor(const ScrollAnchor &anchor)
+{
+    if (!anchor.index.isValid())
+        return;
+    updateGeometries(); // The scroll range is out of date.
+    verticalScrollBar()->setValue(verticalHeader()->sectionPosition(anchor.index.row()) - anchor.y);
+}
+
 void EntryTableView::saveScrollPosition()
 {
-    const int value = verticalScrollBar()->value();
-    m_topIndex = value > 0 ? model()->index(rowAt(0), 0) : QModelIndex();
-    m_topOffset = m_topIndex.isValid() ? value - verticalHeader()->sectionPosition(m_topIndex.row()) : 0;
+    m_topAnchor = verticalScrollBar()->value() > 0 ? anchorAt(rowAt(0)) : ScrollAnchor();
 }
 
 void EntryTableView::restoreScrollPosition()
 {
     updatePlaceholder();
     m_fitColumnsTimer->start();
-    if (!m_topIndex.isValid())
-        return;
-    updateGeometries(); // The scroll range is out of date.
-    verticalScrollBar()->setValue(verticalHeader()->sectionPosition(m_topIndex.row()) + m_topOffset);
-    m_topIndex = QModelIndex();
+    scrollToAnchor(std::exchange(m_topAnchor, {}));
+}
+
+void EntryTableView::prepareLayoutChange()
+{
+    saveScrollPosition();
+    m_selectionAnchor = isSelectedRowVisible() ? anchorAt(currentIndex().row()) : ScrollAnchor();
+}
+
+/// Keeps the top row in place, unless that would move the selected row out of view.
+void EntryTableView::finishLayoutChange()
+{
+    restoreScrollPosition();
+    if (const ScrollAnchor selection = std::exchange(m_selectionAnchor, {}); !isSelectedRowVisible())
+        scrollToAnchor(selection);
+    // The selection model emits no signal if a layout change removes selected rows.
+    Q_EMIT selectionChangedOrUpdated();
 }
 
 void EntryTableView::paintEvent(QPaintEvent *event)

@@ -13,7 +13,7 @@ namespace daybook {
 class EntryDelegate;
 class ColumnLayout;
 
-/// Shows entries grouped by day.
+/// Shows entries in sortable columns, grouped by day if they are sorted by time.
 ///
 /// The visible rows keep their position when rows are inserted or removed above them, unless the view is
 /// scrolled to the top. Badges with a countdown are repainted every second while they are visible.
@@ -31,13 +31,12 @@ public:
 
     ColumnLayout &columnLayout() { return *m_columnLayout; }
     int selectedCount() const;
-    /// Selects \p row and scrolls it to \p top pixels below the top of the viewport. Keeps the scroll
-    /// position if \p top is empty.
-    void selectRowAt(int row, const std::optional<int> &top);
-    int firstSelectedRow() const; ///< Returns -1 if no row is selected.
+    void selectRowInPlace(int row);    ///< Selects \p row and keeps the scroll position.
+    bool isSelectedRowVisible() const; ///< Returns true if the current row is selected and in the viewport.
+    int firstSelectedRow() const;      ///< Returns -1 if no row is selected.
     /// Selects \p row, or the last row if there are fewer rows. Does nothing if there is a selection.
     void selectNearestRow(int row);
-    /// Returns the selected entries, newest first. Reads uncached entries from the database.
+    /// Returns the selected entries from top to bottom. Reads uncached entries from the database.
     QList<Entry> selectedEntries() const;
 
     /// Disables keyboard search, which would load every row.
@@ -60,7 +59,18 @@ protected:
     void selectionChanged(const QItemSelection &selected, const QItemSelection &deselected) override;
 
 private:
+    /// A row and its distance from the top of the viewport in pixels.
+    struct ScrollAnchor
+    {
+        QPersistentModelIndex index;
+        int y = 0;
+    };
+
     void setupPlaceholder();
+    ScrollAnchor anchorAt(int row) const;
+    void scrollToAnchor(const ScrollAnchor &anchor);
+    void prepareLayoutChange();
+    void finishLayoutChange();
     void saveScrollPosition();
     void restoreScrollPosition();
     void handleModelReset();
@@ -78,8 +88,8 @@ private:
     QPushButton *m_showAllButton;
     QTimer *m_countdownTimer;
     QTimer *m_fitColumnsTimer;
-    QPersistentModelIndex m_topIndex; ///< The top visible row while rows are changing.
-    int m_topOffset = 0;
+    ScrollAnchor m_topAnchor;       ///< The top visible row while rows are changing.
+    ScrollAnchor m_selectionAnchor; ///< The visible selected row during a layout change.
 };
 
 } // namespace daybook

@@ -26,7 +26,7 @@ QString causeText(const FailureGroup &cause)
                           FailureSummary::tr("Install the latest version of Daybook.")}
             : problemText(cause.errorCode);
     const QString summary = FailureSummary::tr("%Ln entry(s) could not be synced: %1.", nullptr,
-                                               static_cast<int>(cause.entryCount))
+                                               static_cast<int>(cause.recordCount))
                                 .arg(description.reason);
     return description.advice.isEmpty() ? summary : summary + QLatin1Char(' ') + description.advice;
 }

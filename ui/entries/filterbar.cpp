@@ -1,5 +1,6 @@
 #include "ui/entries/filterbar.h"
 
+#include "ui/entries/datefilter.h"
 #include "ui/presentation/themedicon.h"
 #include "ui/widgets/chip.h"
 
@@ -29,7 +30,7 @@ constexpr auto searchDelay = 60ms;
 struct FilterBar::Private
 {
     explicit Private(FilterBar *filterBar);
-    void setupUi();
+    void setupUi(const Clock &clock);
     void addChip(EntryFilter::Sync sync, const QString &text, const QString &toolTip);
     Chip *chip(EntryFilter::Sync sync) const { return chips[static_cast<size_t>(sync)]; }
     void apply();
@@ -42,6 +43,7 @@ struct FilterBar::Private
     std::array<Chip *, 4> chips{};
     QComboBox *categoryCombo;
     QLineEdit *searchEdit;
+    DateFilter *dateFilter = nullptr;
     QTimer *searchTimer;
     QString preeditText; ///< Uncommitted input method text, which the search includes.
     QStringList categories;
@@ -51,7 +53,7 @@ struct FilterBar::Private
 
 FilterBar::Private::Private(FilterBar *filterBar)
     : q(filterBar),
-      mainLayout(new QBoxLayout(QBoxLayout::LeftToRight, filterBar)),
+      mainLayout(new QBoxLayout(QBoxLayout::LeftToRight)),
       fieldsLayout(new QHBoxLayout),
       chipRow(new QWidget),
       categoryCombo(new QComboBox),
@@ -63,7 +65,7 @@ FilterBar::Private::Private(FilterBar *filterBar)
     connect(searchTimer, &QTimer::timeout, q, [this] { apply(); });
 }
 
-void FilterBar::Private::setupUi()
+void FilterBar::Private::setupUi(const Clock &clock)
 {
     auto *chipLayout = new QHBoxLayout(chipRow);
     chipLayout->setContentsMargins(0, 0, 0, 0);
@@ -79,7 +81,6 @@ void FilterBar::Private::setupUi()
     chip(EntryFilter::Sync::NotSynced)->setObjectName(QStringLiteral("notSyncedChip"));
     chip(EntryFilter::Sync::NeedsAttention)->setObjectName(QStringLiteral("needsAttentionChip"));
     chip(EntryFilter::Sync::Conflicts)->setObjectName(QStringLiteral("conflictsChip"));
-    chip(EntryFilter::Sync::All)->setChecked(true);
 
     categoryCombo->setObjectName(QStringLiteral("categoryFilterCombo"));
     categoryCombo->setAccessibleName(tr("Category"));
@@ -91,8 +92,8 @@ void FilterBar::Private::setupUi()
 
     searchEdit->setObjectName(QStringLiteral("searchEdit"));
     searchEdit->setAccessibleName(tr("Search"));
-    searchEdit->setPlaceholderText(tr("Search categories and notes"));
-    searchEdit->setToolTip(tr("Search for words that start with this text (Ctrl+F)"));
+    searchEdit->setPlaceholderText(tr("Search entries"));
+    searchEdit->setToolTip(tr("Show only entries that contain these words (Ctrl+F)"));
     searchEdit->setClearButtonEnabled(true);
     searchEdit->addAction(themedIcon(QLatin1StringView("search"), Severity::Muted),
                           QLineEdit::LeadingPosition);
@@ -109,9 +110,18 @@ void FilterBar::Private::setupUi()
 
     fieldsLayout->addWidget(categoryCombo, 1);
     fieldsLayout->addWidget(searchEdit, 2);
-    mainLayout->setContentsMargins(0, 0, 0, 0);
     mainLayout->addWidget(chipRow);
     mainLayout->addLayout(fieldsLayout, 1);
+    auto *outerLayout = new QVBoxLayout(q);
+    outerLayout->setContentsMargins(0, 0, 0, 0);
+    outerLayout->addLayout(mainLayout);
+
+    // Create the date filter last, because that determines the tab order.
+    dateFilter = new DateFilter(clock, q);
+    fieldsLayout->addWidget(dateFilter->periodCombo());
+    outerLayout->addWidget(dateFilter);
+    connect(dateFilter, &DateFilter::rangeChanged, q, [this] { apply(); });
+    chip(EntryFilter::Sync::All)->setChecked(true);
 }
 
 void FilterBar::Private::addChip(EntryFilter::Sync sync, const QString &text, const QString &toolTip)
@@ -139,6 +149,7 @@ void FilterBar::Private::apply()
         newFilter.category = categoryCombo->currentText();
     if (newFilter.sync == EntryFilter::Sync::NeedsAttention)
         newFilter.errorCode = cause;
+    std::tie(newFilter.from, newFilter.to) = dateFilter->range();
     if (std::exchange(filter, newFilter) != newFilter)
         Q_EMIT q->filterChanged(filter);
 }
@@ -151,9 +162,11 @@ void FilterBar::Private::updateRowLayout()
     mainLayout->setDirection(fitsInOneRow ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
 }
 
-FilterBar::FilterBar(QWidget *parent) : QWidget(parent), d(std::make_unique<Private>(this))
+FilterBar::FilterBar(const Clock &clock, QWidget *parent)
+    : QWidget(parent),
+      d(std::make_unique<Private>(this))
 {
-    d->setupUi();
+    d->setupUi(clock);
     setCounts({});
 }
 
@@ -165,6 +178,8 @@ void FilterBar::reset(const std::optional<QString> &category)
 {
     {
         const QSignalBlocker blocker(d->categoryCombo);
+        const QSignalBlocker dateBlocker(d->dateFilter);
+        d->dateFilter->reset();
         d->preeditText.clear();
         // Unlike clear(), this erases the undo history, which the next user must not see.
         d->searchEdit->setText({});
@@ -176,7 +191,7 @@ void FilterBar::reset(const std::optional<QString> &category)
     d->apply();
 }
 
-void FilterBar::setCounts(const EntryCounts &counts)
+void FilterBar::setCounts(const RecordCounts &counts)
 {
     d->chip(EntryFilter::Sync::NotSynced)->setCount(counts.notSynced);
     d->chip(EntryFilter::Sync::NeedsAttention)->setCount(counts.needAttention);

@@ -1,6 +1,7 @@
 #pragma once
 
-#include "models/entry/entrysource.h"
+#include "models/entry/entryfilter.h"
+#include "sync/core/clock.h"
 #include "sync/record/recorddetails.h"
 
 #include <QWidget>
@@ -9,7 +10,7 @@
 
 namespace daybook {
 
-/// Edits the EntryFilter with sync state chips, a category combo box and a search field.
+/// Edits the EntryFilter with sync state chips, a category combo box, a search field and a date filter.
 ///
 /// The search is debounced, so that typing does not wait for queries.
 class FilterBar final : public QWidget
@@ -17,13 +18,14 @@ class FilterBar final : public QWidget
     Q_OBJECT
 
 public:
-    explicit FilterBar(QWidget *parent = nullptr);
+    /// \p clock must outlive the widget.
+    explicit FilterBar(const Clock &clock, QWidget *parent = nullptr);
     ~FilterBar() override;
 
     const EntryFilter &filter() const;
     /// Clears the filter except for \p category, and clears the undo history of the search field.
     void reset(const std::optional<QString> &category = {});
-    void setCounts(const EntryCounts &counts);
+    void setCounts(const RecordCounts &counts);
     /// Shows or hides the sync state chips, which apply only with an account. Hiding them selects All.
     void setSyncFiltersVisible(bool visible);
     /// Sets the categories to offer and keeps the selected category. The call has no effect while the popup

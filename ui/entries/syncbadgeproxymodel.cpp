@@ -40,7 +40,7 @@ QVariant SyncBadgeProxyModel::data(const QModelIndex &index, int role) const
                              role == HasCountdownRole;
     const bool isContentColumn = index.column() == EntryTableModel::Value ||
                                  index.column() == EntryTableModel::Category ||
-                                 index.column() == EntryTableModel::Note;
+                                 index.column() >= EntryTableModel::Note;
     if (isContentColumn && role == Qt::FontRole)
         return deletionFont(QIdentityProxyModel::data(index, EntryTableModel::EntryRole));
     if (!isBadge || !isBadgeRole)

@@ -1,5 +1,6 @@
 #include "ui/importexport/csvoptionsform.h"
 
+#include "models/entry/fieldtext.h"
 #include "ui/editor/categoryedit.h"
 
 #include <QComboBox>
@@ -61,8 +62,23 @@ CsvOptionsForm::CsvOptionsForm(const QStringList &categories, QWidget *parent)
     for (size_t i = 0; i < names.size(); ++i) {
         m_columns[i] = addComboBox(names[i]);
         m_columns[i]->setObjectName(QString::fromLatin1(objectNames[i]));
-        connect(m_columns[i], &QComboBox::activated, this,
-                [this, i] { assignColumn(static_cast<ColumnRole>(i), m_columns[i]->currentData().toInt()); });
+        connect(m_columns[i], &QComboBox::activated, this, [this, i] {
+            const int column = m_columns[i]->currentData().toInt();
+            releaseColumn(column);
+            m_overrides.columns[i] = column;
+            Q_EMIT overridesChanged();
+        });
+    }
+    for (const FieldSpec &field : additionalEntryFields()) {
+        QComboBox *comboBox = addComboBox(tr("%1:").arg(fieldTitle(field.name)));
+        comboBox->setObjectName(field.name + QLatin1StringView("ColumnCombo"));
+        m_additionalColumns[field.name] = comboBox;
+        connect(comboBox, &QComboBox::activated, this, [this, comboBox, name = field.name] {
+            const int column = comboBox->currentData().toInt();
+            releaseColumn(column);
+            m_overrides.additionalColumns[name] = column;
+            Q_EMIT overridesChanged();
+        });
     }
     m_category->setCategories(categories);
     m_categoryLabel = addField(tr("&Assign category:"), m_category);
@@ -119,13 +135,13 @@ QLabel *CsvOptionsForm::addField(const QString &name, QWidget *field)
     return label;
 }
 
-void CsvOptionsForm::assignColumn(ColumnRole role, int column)
+/// Removes the override that uses \p column, because a column can provide only one field.
+void CsvOptionsForm::releaseColumn(int column)
 {
-    for (std::optional<int> &other : m_overrides.columns) // A column can have only one role.
-        if (column != noColumn && other == column)
-            other.reset();
-    m_overrides.column(role) = column;
-    Q_EMIT overridesChanged();
+    if (column == noColumn)
+        return;
+    std::ranges::replace(m_overrides.columns, std::optional(column), std::optional<int>());
+    m_overrides.additionalColumns.remove(m_overrides.additionalColumns.key(column));
 }
 
 void CsvOptionsForm::setColumnNames(const QStringList &columns)
@@ -133,7 +149,7 @@ void CsvOptionsForm::setColumnNames(const QStringList &columns)
     if (columns == m_columnNames)
         return;
     m_columnNames = columns;
-    for (QComboBox *comboBox : m_columns) {
+    for (QComboBox *comboBox : QList(m_columns.begin(), m_columns.end()) + m_additionalColumns.values()) {
         comboBox->clear();
         comboBox->addItem(tr("None"), noColumn);
         for (int i = 0; i < columns.size(); ++i)
@@ -153,6 +169,8 @@ void CsvOptionsForm::setReport(const ImportReport &report)
         setColumnNames(report.columns);
     for (size_t i = 0; i < m_columns.size(); ++i)
         selectItemData(m_columns[i], format.columnIndex(static_cast<ColumnRole>(i)));
+    for (const auto &[name, comboBox] : m_additionalColumns.asKeyValueRange())
+        selectItemData(comboBox, format.additionalColumns.value(name, noColumn));
     for (QWidget *widget : {static_cast<QWidget *>(m_category), static_cast<QWidget *>(m_categoryLabel)})
         widget->setVisible(format.columnIndex(ColumnRole::Category) == noColumn);
 }

@@ -35,7 +35,7 @@ private:
     QComboBox *addComboBox(const QString &name, const ComboItems &items = {});
     QLabel *addField(const QString &name, QWidget *field);
     void setColumnNames(const QStringList &columns);
-    void assignColumn(ColumnRole role, int column);
+    void releaseColumn(int column);
 
     CsvFormat m_overrides;
     QStringList m_columnNames;
@@ -44,7 +44,8 @@ private:
     QComboBox *m_separator;
     QComboBox *m_decimalPoint;
     QComboBox *m_dateOrder;
-    std::array<QComboBox *, 5> m_columns{}; ///< Indexed by column role.
+    std::array<QComboBox *, 5> m_columns{};         ///< Indexed by column role.
+    QMap<QString, QComboBox *> m_additionalColumns; ///< By field name.
     CategoryEdit *m_category;
     QLabel *m_categoryLabel;
 };

@@ -1,5 +1,6 @@
 #include "ui/importexport/importdialog.h"
 
+#include "models/entry/fieldtext.h"
 #include "ui/importexport/csvoptionsform.h"
 #include "ui/presentation/entrytext.h"
 #include "ui/presentation/errortext.h"
@@ -24,17 +25,19 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr int progressSteps = 1000;
 
-QStringList previewCells(const EntryFields &fields, const QLocale &locale)
+/// Returns the names of the fields in the columns of the preview.
+QStringList previewFields()
 {
-    QStringList cells;
-    for (const EntryField field :
-         {EntryField::RecordedAt, EntryField::Category, EntryField::Value, EntryField::Note})
-        cells += fieldText(fields, field, locale).simplified();
-    return cells;
+    QStringList names = {u"recordedAt"_s, u"category"_s, u"value"_s};
+    for (const FieldSpec &field : additionalEntryFields())
+        names += field.name;
+    return names << u"note"_s;
 }
 
 QString invalidRowReason(const InvalidRow &row)
@@ -45,7 +48,7 @@ QString invalidRowReason(const InvalidRow &row)
     case ErrorKind::InvalidTime:
         return row.text.isEmpty() ? ImportDialog::tr("Missing time")
                                   : ImportDialog::tr("Invalid date or time");
-    case ErrorKind::InvalidText: return ImportDialog::tr("Category or note too long");
+    case ErrorKind::InvalidText: return ImportDialog::tr("Text too long");
     case ErrorKind::NotFound: return ImportDialog::tr("Deleted before the export");
     default: return ImportDialog::tr("Malformed row");
     }
@@ -96,7 +99,10 @@ void ImportDialog::setupUi()
     QSizePolicy policy = m_progress->sizePolicy();
     policy.setRetainSizeWhenHidden(true); // Keep the layout stable.
     m_progress->setSizePolicy(policy);
-    m_previewTree = addTreeTab(tr("Preview"), {tr("Time"), tr("Category"), tr("Value"), tr("Note")});
+    QStringList titles;
+    for (const QString &name : previewFields())
+        titles += fieldTitle(name);
+    m_previewTree = addTreeTab(tr("Preview"), titles);
     m_previewTree->headerItem()->setTextAlignment(2, Qt::AlignRight | Qt::AlignVCenter);
     new PlaceholderLabel(tr("No valid entries"), m_previewTree);
     m_invalidRowsTree = addTreeTab(tr("Invalid Rows"), {tr("Line"), tr("Problem"), tr("Content")});
@@ -122,6 +128,7 @@ void ImportDialog::setupUi()
     column->addWidget(m_summary);
     column->addWidget(m_error);
     column->addLayout(buttons);
+    assignMissingMnemonics(*this);
 }
 
 QTreeWidget *ImportDialog::addTreeTab(const QString &name, const QStringList &columns)
@@ -224,9 +231,12 @@ void ImportDialog::updatePreview()
 {
     m_previewTree->clear();
     for (const EntryFields &fields : std::as_const(m_report.preview)) {
-        auto *item = new QTreeWidgetItem(m_previewTree, previewCells(fields, locale()));
+        QStringList cells;
+        for (const QString &name : previewFields())
+            cells += fieldText(Fields(fields).value(name), locale()).simplified();
+        auto *item = new QTreeWidgetItem(m_previewTree, cells);
         item->setTextAlignment(2, Qt::AlignRight | Qt::AlignVCenter);
-        item->setToolTip(3, plainToolTip(fields.note));
+        item->setToolTip(item->columnCount() - 1, plainToolTip(fields.note));
     }
     m_invalidRowsPlaceholder->setText(m_report.importedCount() + m_report.duplicates > 0
                                           ? tr("All rows are valid")

@@ -46,7 +46,7 @@ EntryEditDialog *DialogController::openEditor(const Entry &entry, const QStringL
     return m_editor;
 }
 
-ConflictDialog *DialogController::openConflict(const EntryConflict &conflict)
+ConflictDialog *DialogController::openConflict(const RecordConflict &conflict)
 {
     m_conflictDialog = new ConflictDialog(conflict, m_window);
     m_conflictDialog->setAttribute(Qt::WA_DeleteOnClose);

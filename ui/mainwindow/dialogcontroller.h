@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/entry/entry.h"
 #include "sync/core/account.h"
 #include "sync/core/servercertificate.h"
 #include "sync/record/conflict.h"
@@ -37,7 +38,7 @@ public:
     // These functions return the new dialog, so that the window can connect to its signals. A dialog of the
     // same kind must not be open.
     EntryEditDialog *openEditor(const Entry &entry, const QStringList &categories, const Clock &clock);
-    ConflictDialog *openConflict(const EntryConflict &conflict);
+    ConflictDialog *openConflict(const RecordConflict &conflict);
     SignOutDialog *openSignOut(const ViewState &viewState);
     /// Creates the sign-in dialog with the server and username of \p account. The caller opens it.
     SignInDialog *createSignIn(const Account &account, bool hasLocalEntries);

@@ -6,6 +6,7 @@
 #include "ui/conflict/conflictdialog.h"
 #include "ui/details/syncdetailspanel.h"
 #include "ui/diagnostics/diagnosticsdialog.h"
+#include "ui/diagnostics/invalidrecordsbanner.h"
 #include "ui/editor/entryeditdialog.h"
 #include "ui/editor/quickentrybar.h"
 #include "ui/entries/columnlayout.h"
@@ -95,6 +96,7 @@ MainWindow::MainWindow(const Clock &clock, QWidget *parent)
     m_quickEntry = new QuickEntryBar(clock);
     m_signInBanner = createSignInBanner();
     m_faultBanner = new FaultBanner;
+    m_invalidRecordsBanner = new InvalidRecordsBanner;
     m_message = new InlineMessage(InlineMessage::CloseMode::CloseButton);
     m_browser = new EntryBrowser(clock);
     m_entryActions = new EntryActions(m_actions, *m_browser, *m_dialogs, this);
@@ -130,15 +132,16 @@ void MainWindow::setEntryModel(EntryTableModel *model)
 
 void MainWindow::setViewState(const ViewState &viewState)
 {
-    using Connection = ViewState::Connection;
+    using enum ViewState::Connection;
     const ViewState previous = std::exchange(m_viewState, viewState);
-    if (previous.connection == Connection::Paused && viewState.connection != Connection::Paused &&
+    if (previous.connection == Paused && viewState.connection != Paused &&
         m_message->text() == m_syncErrorText)
         m_message->clear();
     m_actions.updateForState(viewState);
     m_browser->setViewState(viewState);
-    m_signInBanner->setVisible(viewState.connection == Connection::SignInNeeded);
+    m_signInBanner->setVisible(viewState.connection == SignInNeeded);
     m_faultBanner->setFaults(viewState.faults);
+    m_invalidRecordsBanner->setCount(viewState.invalidRecordCount);
     m_syncStatusBar->setViewState(viewState);
     m_trayIcon->setViewState(viewState);
     m_notificationPolicy->setViewState(viewState);
@@ -156,7 +159,7 @@ void MainWindow::setCategories(const QStringList &categories)
     m_browser->setCategories(categories);
 }
 
-void MainWindow::setDetails(const std::optional<EntryDetails> &details)
+void MainWindow::setDetails(const std::optional<RecordDetails> &details)
 {
     m_browser->setDetails(details);
     // If the user's own resolution ended the conflict, the dialog must not report it as an outside change.
@@ -272,7 +275,7 @@ DiagnosticsDialog &MainWindow::diagnostics()
 
 ImportExportController &MainWindow::importExport() { return *m_importExport; }
 
-void MainWindow::entryAdded(const ClientEntryId &id)
+void MainWindow::entryAdded(const RecordId &id)
 {
     m_pendingRequest = PendingRequest::None;
     m_message->clear();
@@ -281,7 +284,7 @@ void MainWindow::entryAdded(const ClientEntryId &id)
     m_quickEntry->clear();
 }
 
-void MainWindow::entryEdited(const ClientEntryId &id)
+void MainWindow::entryEdited(const RecordId &id)
 {
     m_pendingRequest = PendingRequest::None;
     m_message->clear();
@@ -289,7 +292,7 @@ void MainWindow::entryEdited(const ClientEntryId &id)
         editor->accept();
 }
 
-void MainWindow::conflictResolved(const ClientEntryId &id)
+void MainWindow::conflictResolved(const RecordId &id)
 {
     m_pendingRequest = PendingRequest::None;
     m_message->clear();
@@ -418,6 +421,7 @@ void MainWindow::setupUi()
     centralLayout->addWidget(m_quickEntry);
     centralLayout->addWidget(m_signInBanner);
     centralLayout->addWidget(m_faultBanner);
+    centralLayout->addWidget(m_invalidRecordsBanner);
     centralLayout->addWidget(m_message);
     centralLayout->addWidget(m_browser, 1);
     setCentralWidget(central);
@@ -524,6 +528,8 @@ void MainWindow::connectWidgets()
     connect(m_dialogs, &DialogController::keepLocalEntriesRequested, this,
             &MainWindow::keepLocalEntriesRequested);
     connect(m_faultBanner, &FaultBanner::removeAllRequested, this, [this] { Q_EMIT faultsRequested({}); });
+    connect(m_invalidRecordsBanner, &InvalidRecordsBanner::detailsRequested, m_actions.diagnostics,
+            &QAction::trigger);
     connect(m_browser, &EntryBrowser::selectionChangedOrUpdated, this, [this] {
         m_actions.updateForSelection(m_browser->table().selectedCount(), m_browser->availableActions());
     });
@@ -581,13 +587,13 @@ void MainWindow::openEditor(const Entry &entry)
     if (m_dialogs->editor())
         return;
     const EntryEditDialog *dialog = m_dialogs->openEditor(entry, m_categories, m_clock);
-    connect(dialog, &EntryEditDialog::saveRequested, this, [this](const EntryEdit &edit) {
+    connect(dialog, &EntryEditDialog::saveRequested, this, [this](const RecordEdit &edit) {
         m_pendingRequest = PendingRequest::Edit;
         Q_EMIT editEntryRequested(edit);
     });
 }
 
-void MainWindow::openConflictDialog(const EntryConflict &conflict)
+void MainWindow::openConflictDialog(const RecordConflict &conflict)
 {
     if (m_dialogs->conflictDialog())
         return;

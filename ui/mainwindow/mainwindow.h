@@ -26,6 +26,7 @@ class EntryActions;
 class EntryBrowser;
 class EntryTableModel;
 class FaultBanner;
+class InvalidRecordsBanner;
 class ImportExportController;
 class InlineMessage;
 class NetworkLabDialog;
@@ -56,7 +57,7 @@ public:
     /// Sets the details of the selected entry, or std::nullopt if the entry no longer exists.
     ///
     /// Call this in response to detailsRequested() and whenever the details change.
-    void setDetails(const std::optional<EntryDetails> &details);
+    void setDetails(const std::optional<RecordDetails> &details);
     /// Checks \p theme in the menu. Does not apply the theme.
     void setTheme(Theme theme);
     /// Shows or hides the chart and sets its time span.
@@ -91,11 +92,11 @@ public Q_SLOTS:
     void showAndActivate(); ///< Also restores a minimized or hidden window.
     void quit();            ///< Emits closed() without asking, even if the window would close to the tray.
     /// Completes addEntryRequested(): clears the quick entry bar and reveals the entry.
-    void entryAdded(const daybook::ClientEntryId &id);
+    void entryAdded(const daybook::RecordId &id);
     /// Completes editEntryRequested(): closes the edit dialog.
-    void entryEdited(const daybook::ClientEntryId &id);
+    void entryEdited(const daybook::RecordId &id);
     /// Completes resolveRequested(): closes the conflict dialog.
-    void conflictResolved(const daybook::ClientEntryId &id);
+    void conflictResolved(const daybook::RecordId &id);
     /// Shows \p error in the form that made the request, or in the window. The user's input is kept.
     void requestFailed(const daybook::Error &error);
     /// Reports that background syncing is paused by \p error. See syncErrorText().
@@ -115,17 +116,17 @@ public Q_SLOTS:
 
 Q_SIGNALS:
     void addEntryRequested(const daybook::EntryFields &fields);
-    void editEntryRequested(const daybook::EntryEdit &edit);
+    void editEntryRequested(const daybook::RecordEdit &edit);
     void resolveRequested(const daybook::ConflictResolution &resolution);
-    void deleteEntriesRequested(const QList<daybook::ClientEntryId> &ids);
-    void retryRequested(const daybook::ClientEntryId &id);
-    void discardRequested(const daybook::ClientEntryId &id); ///< Already confirmed by the user.
-    void undoDeletionRequested(const daybook::ClientEntryId &id);
-    void sendAsNewRequested(const daybook::ClientEntryId &id);
-    void retryCauseRequested(const QString &errorCode); ///< For all entries with this error.
-    void detailsRequested(const std::optional<daybook::ClientEntryId> &id); ///< See setDetails().
-    void trendRequested(const std::optional<daybook::TrendRange> &range);   ///< Empty if the chart is hidden.
-    void chartSettingsChanged(bool visible, daybook::TrendSpan span);       ///< See setChart().
+    void deleteEntriesRequested(const QList<daybook::RecordId> &ids);
+    void retryRequested(const daybook::RecordId &id);
+    void discardRequested(const daybook::RecordId &id); ///< Already confirmed by the user.
+    void undoDeletionRequested(const daybook::RecordId &id);
+    void sendAsNewRequested(const daybook::RecordId &id);
+    void retryCauseRequested(const QString &errorCode);                ///< For all entries with this error.
+    void detailsRequested(const std::optional<daybook::RecordId> &id); ///< See setDetails().
+    void trendRequested(const std::optional<daybook::TrendRange> &range); ///< Empty if the chart is hidden.
+    void chartSettingsChanged(bool visible, daybook::TrendSpan span);     ///< See setChart().
     void undoRequested();
     void redoRequested();
     void faultsRequested(const QStringList &faults); ///< Replaces all active Network Lab faults.
@@ -175,7 +176,7 @@ private:
     void updateNetworkLab();
 
     void openEditor(const Entry &entry);
-    void openConflictDialog(const EntryConflict &conflict);
+    void openConflictDialog(const RecordConflict &conflict);
     void openSignInDialog(const Account &account, bool hasLocalEntries);
     void openSignOutDialog();
 
@@ -199,6 +200,7 @@ private:
     QuickEntryBar *m_quickEntry = nullptr;
     Banner *m_signInBanner = nullptr;
     FaultBanner *m_faultBanner = nullptr;
+    InvalidRecordsBanner *m_invalidRecordsBanner = nullptr;
     InlineMessage *m_message = nullptr;
     EntryBrowser *m_browser = nullptr;
     EntryActions *m_entryActions = nullptr;

@@ -68,7 +68,7 @@ QString pendingText(const QueueSummary &queue, Instant now)
 }
 
 /// Counts entries rather than operations, to match the filter chips.
-QString attentionText(const EntryCounts &entries)
+QString attentionText(const RecordCounts &entries)
 {
     QStringList texts;
     if (entries.needAttention > 0)
@@ -78,7 +78,7 @@ QString attentionText(const EntryCounts &entries)
     return texts.join(QLatin1String(", "));
 }
 
-QString attentionToolTip(const QueueSummary &queue, const EntryCounts &entries)
+QString attentionToolTip(const QueueSummary &queue, const RecordCounts &entries)
 {
     const auto rejected = static_cast<int>(queue.permanentFailed);
     const auto conflicts = static_cast<int>(queue.conflict);
@@ -102,9 +102,9 @@ QString attentionToolTip(const QueueSummary &queue, const EntryCounts &entries)
 /// Returns the connection and account changes to announce to screen readers.
 QStringList announcementsFor(const ViewState &previous, const ViewState &current)
 {
-    using Connection = ViewState::Connection;
+    using enum ViewState::Connection;
     QStringList announcements;
-    if (current.connection == Connection::SignInNeeded && previous.connection != Connection::SignInNeeded)
+    if (current.connection == SignInNeeded && previous.connection != SignInNeeded)
         announcements << connectionText(current);
     if (current.untrustedCertificate && !previous.untrustedCertificate)
         announcements << connectionText(current);

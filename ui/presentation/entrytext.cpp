@@ -1,11 +1,15 @@
 #include "ui/presentation/entrytext.h"
 
+#include "models/entry/fieldtext.h"
+#include "models/io/csvformat.h"
 #include "models/io/csvreader.h"
 #include "models/items/datetimeformat.h"
 
 #include <QCoreApplication>
 
 namespace daybook {
+
+using namespace Qt::StringLiterals;
 
 namespace {
 
@@ -14,8 +18,6 @@ struct EntryText
 {
     Q_DECLARE_TR_FUNCTIONS(EntryText)
 };
-
-QString orDash(const QString &text) { return text.isEmpty() ? QStringLiteral("–") : text; }
 
 /// Formats \p time so that spreadsheets recognize it, omitting zero seconds and milliseconds.
 ///
@@ -34,26 +36,12 @@ QString spreadsheetTime(const OffsetDateTime &time)
 
 } // namespace
 
-QString fieldName(EntryField field)
+QString fieldText(const FieldValue &value, const QLocale &locale)
 {
-    switch (field) {
-    case EntryField::Value: return EntryText::tr("Value");
-    case EntryField::RecordedAt: return EntryText::tr("Time");
-    case EntryField::Category: return EntryText::tr("Category");
-    case EntryField::Note: break;
-    }
-    return EntryText::tr("Note");
-}
-
-QString fieldText(const EntryFields &fields, EntryField field, const QLocale &locale)
-{
-    switch (field) {
-    case EntryField::Value: return fields.value.toUserText(locale);
-    case EntryField::RecordedAt: return dateTimeText(fields.recordedAt, locale);
-    case EntryField::Category: return orDash(fields.category);
-    case EntryField::Note: break;
-    }
-    return orDash(fields.note);
+    if (const auto *time = std::get_if<OffsetDateTime>(&value))
+        return dateTimeText(*time, locale);
+    const QString text = formatFieldValue(value, locale);
+    return text.isEmpty() ? u"–"_s : text;
 }
 
 QString headlineText(const EntryFields &fields, const QLocale &locale)
@@ -62,25 +50,45 @@ QString headlineText(const EntryFields &fields, const QLocale &locale)
     return fields.category.isEmpty() ? value : QStringLiteral("%1 %2").arg(value, fields.category);
 }
 
-QString entryText(const EntryFields &fields, const QLocale &locale)
+QStringList detailLines(const Collection &collection, const Fields &fields, const QLocale &locale)
 {
-    QStringList lines{headlineText(fields, locale), dateTimeText(fields.recordedAt, locale)};
-    if (!fields.note.isEmpty())
-        lines << fields.note;
-    return lines.join(QLatin1Char('\n'));
+    static const QStringList headingFields = {u"value"_s, u"category"_s, u"recordedAt"_s};
+    QStringList lines;
+    for (const FieldSpec &field : collection.fields) {
+        if (fields.contains(field.name) && !headingFields.contains(field.name))
+            lines += EntryText::tr("%1: %2").arg(fieldTitle(field.name),
+                                                 fieldText(fields.value(field.name), locale));
+    }
+    return lines;
+}
+
+QString entryText(const Collection &collection, const Fields &fields, const QLocale &locale)
+{
+    const EntryFields entry = EntryFields::from(fields);
+    const QStringList heading{headlineText(entry, locale), dateTimeText(entry.recordedAt, locale)};
+    return (heading + detailLines(collection, fields, locale)).join(u'\n');
 }
 
 QString clipboardText(const QList<Entry> &entries, const QLocale &locale)
 {
-    constexpr QLatin1Char tab('\t');
-    QString text = toCsvRow({fieldName(EntryField::RecordedAt), fieldName(EntryField::Value),
-                             fieldName(EntryField::Category), fieldName(EntryField::Note)},
-                            tab);
+    QStringList names = {u"recordedAt"_s, u"value"_s, u"category"_s, u"note"_s};
+    for (const FieldSpec &field : additionalEntryFields()) {
+        const auto hasValue = [&field](const Entry &entry) {
+            return Fields(entry.fields).contains(field.name);
+        };
+        if (std::any_of(entries.begin(), entries.end(), hasValue))
+            names += field.name;
+    }
+    QStringList titles;
+    for (const QString &name : std::as_const(names))
+        titles += fieldTitle(name);
+    QString text = toCsvRow(titles, QLatin1Char('\t'));
     for (const Entry &entry : entries) {
-        const EntryFields &fields = entry.fields;
-        text += toCsvRow({spreadsheetTime(fields.recordedAt), fields.value.toUserText(locale),
-                          escapeFormula(fields.category), escapeFormula(fields.note)},
-                         tab);
+        const Fields fields = entry.fields;
+        QStringList cells = {spreadsheetTime(entry.fields.recordedAt)};
+        for (const QString &name : names.sliced(1))
+            cells += toCsvCell(fields.value(name), locale);
+        text += toCsvRow(cells, QLatin1Char('\t'));
     }
     return text;
 }

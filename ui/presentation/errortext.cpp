@@ -43,6 +43,13 @@ constexpr std::array problemTextRows = {
                    retryAdvice},
     ProblemTextRow{"INVALID_CURSOR", QT_TRANSLATE_NOOP("ProblemText", "the sync cursor is invalid"),
                    noAdvice},
+    ProblemTextRow{"INVALID_COLLECTION",
+                   QT_TRANSLATE_NOOP("ProblemText", "the server does not accept this kind of data"),
+                   updateAdvice},
+    ProblemTextRow{"TOO_MANY_COLLECTIONS",
+                   QT_TRANSLATE_NOOP("ProblemText", "the account has too many kinds of data"),
+                   QT_TRANSLATE_NOOP("ProblemText",
+                                     "Contact the server administrator and retry, or discard the change.")},
     ProblemTextRow{"UNAUTHENTICATED", QT_TRANSLATE_NOOP("ProblemText", "the session is invalid"), noAdvice},
     ProblemTextRow{"TOKEN_EXPIRED", QT_TRANSLATE_NOOP("ProblemText", "the session has expired"), noAdvice},
     ProblemTextRow{"INVALID_CREDENTIALS",
@@ -116,6 +123,10 @@ constexpr std::array problemTextRows = {
         QT_TRANSLATE_NOOP("ProblemText", "the server lost this change when it was restored from a backup"),
         QT_TRANSLATE_NOOP("ProblemText",
                           "Retry to send the change again, or discard it to keep the server version.")},
+    ProblemTextRow{
+        "SERVER_TOO_OLD",
+        QT_TRANSLATE_NOOP("ProblemText", "the server must be updated before this change can be sent"),
+        QT_TRANSLATE_NOOP("ProblemText", "Contact the server administrator, or edit or discard the change.")},
     ProblemTextRow{"NO_REPLY", QT_TRANSLATE_NOOP("ProblemText", "the server did not respond"), noAdvice},
     ProblemTextRow{
         "UNEXPECTED_REPLY",
@@ -178,7 +189,8 @@ QString errorText(const Error &error)
         return ErrorText::tr(
             "Enter a number with at most 12 digits before and 3 digits after the decimal separator.");
     case ErrorKind::InvalidTime: return ErrorText::tr("This time does not exist in your time zone.");
-    case ErrorKind::InvalidText: return ErrorText::tr("The category or note is too long.");
+    case ErrorKind::InvalidText:
+        return ErrorText::tr("A field contains too much text. Shorten it and try again.");
     case ErrorKind::InvalidArgument:
         if (error.code == QLatin1StringView("FILE_ERROR")) // The detail consists of translated sentences.
             return error.detail;

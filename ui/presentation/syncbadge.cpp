@@ -110,23 +110,23 @@ SyncBlocker pauseBlocker(const ViewState &viewState)
 
 SyncBlocker syncBlockerFor(const ViewState &viewState)
 {
-    using Connection = ViewState::Connection;
+    using enum ViewState::Connection;
     switch (viewState.connection) {
-    case Connection::WorkingOffline:
+    case WorkingOffline:
         return {SyncBadge::tr("you are working offline"),
                 SyncBadge::tr("Turn off Work Offline to resume syncing."),
                 {},
                 true};
-    case Connection::SignInNeeded: return {SyncBadge::tr("you need to sign in again"), {}, {}, true};
-    case Connection::Paused: return pauseBlocker(viewState);
-    case Connection::NoAccount: return {};
+    case SignInNeeded: return {SyncBadge::tr("you need to sign in again"), {}, {}, true};
+    case Paused: return pauseBlocker(viewState);
+    case NoAccount: return {};
     default: break;
     }
     if (viewState.queue.throttledUntil)
         return {SyncBadge::tr("the server requested a delay"), {}, viewState.queue.throttledUntil, false};
-    if (viewState.connection == Connection::Offline)
+    if (viewState.connection == Offline)
         return connectionBlocker(viewState, clientcode::notReachable);
-    if (viewState.connection == Connection::ServerNotResponding)
+    if (viewState.connection == ServerNotResponding)
         return connectionBlocker(viewState, clientcode::noReply);
     return {};
 }

@@ -35,8 +35,9 @@ struct ViewState
     qint64 unacknowledgedCount = 0;    ///< Changes sent without a response. Counted only during sign-out.
     qint64 localEntryCount = 0;        ///< Entries that can be moved into the current account.
     bool hasPulled = true;             ///< False until the server's entries have been downloaded.
-    EntryCounts entryCounts;           ///< The counts on the filter chips.
+    RecordCounts entryCounts;          ///< The counts on the filter chips.
     QList<FailureGroup> failureGroups; ///< The errors of the entries that need attention.
+    qsizetype invalidRecordCount = 0;  ///< Records on the server that this client cannot read.
     UndoState undo;
     std::optional<Instant> lastSyncedAt;
     std::optional<Instant> nextAttemptAt;

@@ -37,4 +37,30 @@ void disableRichText(QMessageBox &box)
         label->setTextFormat(Qt::PlainText);
 }
 
+void assignMissingMnemonics(const QWidget &window)
+{
+    const QList<QLabel *> labels = window.findChildren<QLabel *>();
+    QString usedTexts;
+    for (const QAbstractButton *button : window.findChildren<QAbstractButton *>())
+        usedTexts += button->text();
+    for (const QLabel *label : labels)
+        usedTexts += label->buddy() ? label->text() : QString();
+    const auto isFree = [&usedTexts](QChar c) {
+        return c.unicode() < 128 && c.isLetter() &&
+               !usedTexts.contains(QStringLiteral("&") + c, Qt::CaseInsensitive);
+    };
+    const QString alphabet = QStringLiteral("ABCDEFGHIJKLMNOPQRSTUVWXYZ");
+    for (QLabel *label : labels) {
+        QString text = label->text();
+        if (!label->buddy() || text.contains(u'&'))
+            continue;
+        if (const auto letter = std::find_if(text.cbegin(), text.cend(), isFree); letter != text.cend())
+            text.insert(letter - text.cbegin(), u'&');
+        else if (const auto other = std::ranges::find_if(alphabet, isFree); other != alphabet.end())
+            text.insert(text.size() - (text.endsWith(u':') ? 1 : 0), QStringLiteral("(&%1)").arg(*other));
+        label->setText(text);
+        usedTexts += text;
+    }
+}
+
 } // namespace daybook

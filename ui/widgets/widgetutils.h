@@ -20,4 +20,8 @@ QString plainToolTip(const QString &text);
 /// QMessageBox::setTextFormat() does not apply to the informative text.
 void disableRichText(QMessageBox &box);
 
+/// Adds a mnemonic to each label in \p window that has a buddy but no mnemonic. Use it for labels that are
+/// generated at runtime. The mnemonic differs from those of the other labels and buttons.
+void assignMissingMnemonics(const QWidget &window);
+
 } // namespace daybook

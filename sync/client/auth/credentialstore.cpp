@@ -114,17 +114,17 @@ void CredentialStore::clear(std::function<void(Result<void>)> callback)
     Result<void> fileRemoval;
     if (QFileInfo::exists(m_filePath) && !QFile::remove(m_filePath))
         fileRemoval = Error{ErrorKind::Credentials, QStringLiteral("cannot remove %1").arg(m_filePath)};
-    const auto removeEntry = [this, fileRemoval, callback] {
+    const auto removeRecord = [this, fileRemoval, callback] {
         m_scope.keychain.remove(this, m_key,
                                 [fileRemoval, callback](const KeychainResult &) { callback(fileRemoval); });
     };
     if (!QFileInfo::exists(keychainMarkerPath())) {
-        removeEntry();
+        removeRecord();
         return;
     }
     // Overwrite the tokens first. If the keychain is locked, libsecret reports an error for a write but not
     // for a removal.
-    m_scope.keychain.write(this, m_key, "{}", [this, removeEntry, callback](const KeychainResult &result) {
+    m_scope.keychain.write(this, m_key, "{}", [this, removeRecord, callback](const KeychainResult &result) {
         if (!result.ok) {
             callback(Error{ErrorKind::Credentials,
                            QStringLiteral("cannot remove the session from the keychain; unlock the keychain, "
@@ -132,7 +132,7 @@ void CredentialStore::clear(std::function<void(Result<void>)> callback)
             return;
         }
         QFile::remove(keychainMarkerPath());
-        removeEntry();
+        removeRecord();
     });
 }
 

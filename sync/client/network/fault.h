@@ -9,7 +9,7 @@
 
 namespace daybook {
 
-/// A network fault that FaultInjectingTransport simulates.
+/// A network fault that FaultInjector simulates.
 struct Fault
 {
     enum class Kind {

@@ -17,13 +17,13 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr const char *ifMatchHeader = "If-Match";
-/// Entry versions start at 1.
+/// Record versions start at 1.
 constexpr qint64 nonexistentVersion = 0;
 
-bool isEntryUrl(const QUrl &url)
+bool isOperationRequest(const TransportRequest &request)
 {
-    const QString entries = QLatin1StringView(path::entries);
-    return url.path() == entries || url.path().startsWith(entries + QLatin1Char('/'));
+    return !request.header(header::idempotencyKey).isEmpty() &&
+           request.url.path() != QLatin1StringView(path::receipts);
 }
 
 /// Returns \p request with an If-Match version that makes the server respond with 412 and its current state.
@@ -39,16 +39,15 @@ TransportRequest withStaleIfMatch(TransportRequest request)
 /// Picks a fault for Kind::Mix. Avoids the standard distributions, whose results differ between libraries.
 Fault randomFault(std::mt19937_64 &generator)
 {
-    using Kind = Fault::Kind;
     static constexpr std::array mix = {
-        Fault{Kind::LoseRequest},
-        Fault{Kind::LoseReply},
-        Fault{Kind::CutReply},
-        Fault{Kind::Html},
-        Fault{Kind::Latency, 300ms},
-        Fault{Kind::Status, {}, 500},
-        Fault{Kind::Status, {}, 503, 1s},
-        Fault{Kind::Status, {}, 429, 1s},
+        Fault{Fault::Kind::LoseRequest},
+        Fault{Fault::Kind::LoseReply},
+        Fault{Fault::Kind::CutReply},
+        Fault{Fault::Kind::Html},
+        Fault{Fault::Kind::Latency, 300ms},
+        Fault{Fault::Kind::Status, {}, 500},
+        Fault{Fault::Kind::Status, {}, 503, 1s},
+        Fault{Fault::Kind::Status, {}, 429, 1s},
     };
     return mix.at(generator() % mix.size());
 }
@@ -101,34 +100,64 @@ private:
 
 } // namespace
 
-FaultInjectingTransport::FaultInjectingTransport(std::unique_ptr<Transport> transport,
-                                                 const QList<Fault> &faults, const Clock &clock,
-                                                 HitHandler hitHandler)
-    : m_transport(std::move(transport)),
-      m_clock(clock),
-      m_hitHandler(std::move(hitHandler))
+/// The transport that FaultInjector::decorator() creates.
+class FaultInjector::FaultyTransport final : public Transport
 {
-    setFaults(faults);
+public:
+    FaultyTransport(std::unique_ptr<Transport> transport, FaultInjector &injector)
+        : m_transport(std::move(transport)),
+          m_injector(injector)
+    {
+    }
+
+    std::unique_ptr<TransportCall> send(const TransportRequest &request, Handler handler) override;
+    bool supportsBatches() const override
+    {
+        return m_injector.faults().isEmpty() && m_transport->supportsBatches();
+    }
+
+private:
+    std::unique_ptr<Transport> m_transport;
+    FaultInjector &m_injector;
+};
+
+TransportDecorator FaultInjector::decorator()
+{
+    return [this](std::unique_ptr<Transport> transport) {
+        return std::make_unique<FaultyTransport>(std::move(transport), *this);
+    };
 }
 
-void FaultInjectingTransport::setFaults(const QList<Fault> &faults)
+QList<Fault> FaultInjector::faults() const
 {
+    const QMutexLocker locker(&m_mutex);
+    QList<Fault> faults;
+    for (const ActiveFault &active : m_activeFaults)
+        faults.append(active.fault);
+    return faults;
+}
+
+void FaultInjector::setFaults(const QList<Fault> &faults)
+{
+    const QMutexLocker locker(&m_mutex);
     m_activeFaults.clear();
     m_corruptedPaths.clear();
     for (const Fault &fault : faults)
         m_activeFaults.push_back({fault, std::mt19937_64(fault.seed)});
 }
 
-std::unique_ptr<TransportCall> FaultInjectingTransport::send(const TransportRequest &request, Handler handler)
+std::unique_ptr<TransportCall> FaultInjector::FaultyTransport::send(const TransportRequest &request,
+                                                                    Handler handler)
 {
-    const QList<Fault> triggered = isEntryUrl(request.url) ? consumeFaults(request) : QList<Fault>();
+    const QList<Fault> triggered =
+        isOperationRequest(request) ? m_injector.consumeFaults(request) : QList<Fault>();
     if (triggered.isEmpty())
         return m_transport->send(request, std::move(handler));
 
-    reportHits(request, triggered);
     Milliseconds latency{};
     std::optional<Fault> failure;
     for (const Fault &fault : triggered) {
+        m_injector.reportHit(request, fault);
         if (fault.kind == Fault::Kind::Latency)
             latency += fault.latency;
         else
@@ -148,8 +177,9 @@ std::unique_ptr<TransportCall> FaultInjectingTransport::send(const TransportRequ
 }
 
 /// Returns the faults to apply to \p request: any number of latencies and at most one other fault.
-QList<Fault> FaultInjectingTransport::consumeFaults(const TransportRequest &request)
+QList<Fault> FaultInjector::consumeFaults(const TransportRequest &request)
 {
+    const QMutexLocker locker(&m_mutex);
     QList<Fault> triggered;
     bool hasFailure = false;
     for (ActiveFault &active : m_activeFaults) {
@@ -169,9 +199,9 @@ QList<Fault> FaultInjectingTransport::consumeFaults(const TransportRequest &requ
 
 /// Returns true and consumes one hit if \p active triggers for \p request.
 ///
-/// If-Match is corrupted only once per entry. The client responds to a 412 with a new operation, and
+/// If-Match is corrupted only once per record. The client responds to a 412 with a new operation, and
 /// corrupting every such operation would loop forever.
-bool FaultInjectingTransport::tryTrigger(ActiveFault &active, const TransportRequest &request)
+bool FaultInjector::tryTrigger(ActiveFault &active, const TransportRequest &request)
 {
     Fault &fault = active.fault;
     const QString path = request.url.path();
@@ -187,15 +217,13 @@ bool FaultInjectingTransport::tryTrigger(ActiveFault &active, const TransportReq
     return true;
 }
 
-void FaultInjectingTransport::reportHits(const TransportRequest &request, const QList<Fault> &triggered) const
+void FaultInjector::reportHit(const TransportRequest &request, const Fault &fault)
 {
-    QList<Fault> remaining;
-    for (const ActiveFault &active : m_activeFaults)
-        remaining.append(active.fault);
     const QString requestLine = QString::fromLatin1(request.method) + QLatin1Char(' ') + request.url.path();
     const QString operation = QString::fromLatin1(request.header(header::idempotencyKey));
-    for (const Fault &fault : triggered)
-        m_hitHandler({m_clock.now(), fault.toText(), requestLine, operation}, remaining);
+    QMetaObject::invokeMethod(this, [this, fault, requestLine, operation] {
+        Q_EMIT faultHit({m_clock.now(), fault.toText(), requestLine, operation});
+    });
 }
 
 } // namespace daybook

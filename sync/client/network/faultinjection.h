@@ -4,11 +4,10 @@
 #include "sync/client/network/transport.h"
 #include "sync/core/clock.h"
 
-#include <QMetaType>
+#include <QMutex>
+#include <QObject>
 #include <QSet>
 
-#include <functional>
-#include <memory>
 #include <random>
 #include <vector>
 
@@ -20,34 +19,40 @@ struct FaultHit
     Instant at;
     QString fault;       ///< Fault::toText() without `times`, `percent` and `seed`
     QString request;     ///< method and path
-    QString operationId; ///< the Idempotency-Key, if any
+    QString operationId; ///< the Idempotency-Key
 
     bool operator==(const FaultHit &) const = default;
 };
 
-/// A Transport decorator that simulates network faults.
+/// Simulates network faults in the transports that decorator() wraps.
 ///
-/// Only requests to `/v1/entries` are affected, so that signing in still works. A request receives all
-/// triggered latency faults and the first other fault that triggers. Use it only in the thread of the wrapped
-/// transport.
-class FaultInjectingTransport final : public Transport
+/// Only requests that create, update or delete a record are affected. A request receives all triggered
+/// latency faults and the first other fault that triggers. Batches are disabled while faults are active, so
+/// that each fault affects exactly one operation.
+///
+/// All functions are thread-safe.
+class FaultInjector final : public QObject
 {
+    Q_OBJECT
+
 public:
-    /// Called from send() for each applied fault. \p remaining lists the faults that are still active.
-    using HitHandler = std::function<void(const FaultHit &hit, const QList<Fault> &remaining)>;
+    /// \p clock must outlive the injector, and is read only in the injector's thread.
+    explicit FaultInjector(const Clock &clock) : m_clock(clock) {}
 
-    /// \p clock must outlive this object.
-    FaultInjectingTransport(std::unique_ptr<Transport> transport, const QList<Fault> &faults,
-                            const Clock &clock, HitHandler hitHandler);
+    /// Returns a value for SyncService::Configuration::pushDecorator. The injector must outlive the service.
+    TransportDecorator decorator();
 
-    [[nodiscard]] std::unique_ptr<TransportCall> send(const TransportRequest &request,
-                                                      Handler handler) override;
-    /// Disables batches while faults are active, so that each fault affects exactly one operation.
-    bool supportsBatches() const override { return m_activeFaults.empty() && m_transport->supportsBatches(); }
+    /// Returns the faults that are still active.
+    QList<Fault> faults() const;
     /// Replaces the active faults for subsequent requests and reseeds their random generators.
     void setFaults(const QList<Fault> &faults);
 
+Q_SIGNALS:
+    /// Emitted in the injector's thread for each fault that is applied to a request.
+    void faultHit(const daybook::FaultHit &hit);
+
 private:
+    class FaultyTransport;
     struct ActiveFault
     {
         Fault fault; ///< remainingHits decreases with each hit
@@ -56,11 +61,10 @@ private:
 
     QList<Fault> consumeFaults(const TransportRequest &request);
     bool tryTrigger(ActiveFault &active, const TransportRequest &request);
-    void reportHits(const TransportRequest &request, const QList<Fault> &triggered) const;
+    void reportHit(const TransportRequest &request, const Fault &fault);
 
-    std::unique_ptr<Transport> m_transport;
     const Clock &m_clock;
-    HitHandler m_hitHandler;
+    mutable QMutex m_mutex; ///< protects the members below
     std::vector<ActiveFault> m_activeFaults;
     QSet<QString> m_corruptedPaths; ///< paths whose If-Match has already been corrupted
 };

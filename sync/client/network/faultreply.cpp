@@ -32,7 +32,7 @@ constexpr std::array injectedProblems = {
     InjectedProblem{503, ProblemCode::StorageUnavailable},
 };
 /// Statuses that are injected as a gateway's error page. This includes 404 and 410: the server's own codes
-/// report that an entry is gone, and the client would store that as the server state.
+/// report that a record is gone, and the client would store that as the server state.
 constexpr std::array gatewayStatuses = {404, 410, 425, 502, 504};
 
 std::optional<ProblemCode> injectedProblemCode(const Fault &fault)

@@ -11,9 +11,6 @@ class QNetworkAccessManager;
 
 namespace daybook {
 
-/// The maximum size of a response body. A larger response is aborted and reported as NoReply.
-constexpr qint64 maximumReplyBytes = 1024 * 1024;
-
 /// Runs one HTTP request on a QNetworkAccessManager, which owns the job.
 ///
 /// The timeout covers the whole request, unlike QNetworkRequest::setTransferTimeout(), so a slow response

@@ -1,8 +1,8 @@
 #include "sync/client/network/requestbuilder.h"
 
+#include "sync/protocol/batchmessages.h"
 #include "sync/protocol/endpoints.h"
 #include "sync/protocol/messages.h"
-#include "sync/testhooks/mutant.h"
 
 #include <QUrlQuery>
 
@@ -11,7 +11,7 @@ namespace daybook {
 namespace {
 
 /// Keeps the transaction that applies a page short, so that it does not delay a concurrent save.
-constexpr int changesPerPage = 200;
+constexpr int changesPerPage = 500;
 
 TransportRequest baseRequest(const QByteArray &method, const QString &origin, const QByteArray &path)
 {
@@ -50,21 +50,25 @@ TransportRequest jsonPostRequest(const QString &origin, const QByteArray &path, 
     return request;
 }
 
-/// Returns the idempotency key, which must be the same for every attempt.
-QByteArray idempotencyKeyFor(const Operation &operation)
-{
-    const QByteArray key = operation.id.toString().toLatin1();
-    return isMutant(Mutant::NewIdPerAttempt) ? key + '.' + QByteArray::number(operation.attemptCount) : key;
-}
-
 QByteArray httpMethodFor(OperationType type)
 {
     switch (type) {
-    case OperationType::CreateEntry: return "POST";
-    case OperationType::UpdateEntry: return "PUT";
-    case OperationType::DeleteEntry: return "DELETE";
+    case OperationType::Create: return "POST";
+    case OperationType::Update: return "PUT";
+    case OperationType::Delete: return "DELETE";
     }
     return {};
+}
+
+/// Returns the parts of the request for \p operation, which are the same for every attempt.
+BatchOperation requestParts(const Operation &operation)
+{
+    const bool isCreate = operation.type == OperationType::Create;
+    return {operation.id.toString(), httpMethodFor(operation.type),
+            isCreate ? path::records(operation.collection)
+                     : path::record(operation.collection, operation.recordId),
+            operation.baseVersion && !isCreate ? versionTag(*operation.baseVersion) : QByteArray(),
+            operation.payload};
 }
 
 /// Returns a `DELETE /v1/receipts` request. The server returns the receipt if it has executed the operation,
@@ -87,22 +91,23 @@ TransportRequest operationRequest(const Account &account, const Operation &opera
 {
     if (operation.cancelRequested)
         return cancelOperationRequest(account, operation.id, accessToken);
-    const bool isCreate = operation.type == OperationType::CreateEntry;
-    TransportRequest result =
-        accountRequest(account, httpMethodFor(operation.type),
-                       isCreate ? QByteArray(path::entries) : path::entry(operation.entryId), accessToken);
-    result.headers.emplaceBack(header::idempotencyKey, idempotencyKeyFor(operation));
-    if (operation.baseVersion && !isCreate)
-        result.headers.emplaceBack("If-Match", versionTag(*operation.baseVersion));
-    if (operation.type != OperationType::DeleteEntry)
-        setBody(result, operation.payload);
+    const BatchOperation parts = requestParts(operation);
+    TransportRequest result = accountRequest(account, parts.method, parts.path, accessToken);
+    result.headers.emplaceBack(header::idempotencyKey, parts.operationId.toLatin1());
+    if (!parts.ifMatch.isNull())
+        result.headers.emplaceBack("If-Match", parts.ifMatch);
+    if (operation.type != OperationType::Delete)
+        setBody(result, parts.body);
     return result;
 }
 
-TransportRequest batchRequest(const Account &account, const QByteArray &body, const QString &accessToken)
+TransportRequest batchRequest(const Account &account, const QList<Lease> &leases, const QString &accessToken)
 {
+    std::vector<BatchOperation> operations;
+    for (const Lease &lease : leases)
+        operations.push_back(requestParts(lease.operation));
     TransportRequest result = accountRequest(account, "POST", path::batch, accessToken);
-    setBody(result, body);
+    setBody(result, encodeBatch(operations));
     return result;
 }
 
@@ -113,22 +118,27 @@ TransportRequest receiptRequest(const Account &account, const OperationId &id, c
     return result;
 }
 
-TransportRequest changesRequest(const Account &account, const QString &cursor,
+TransportRequest changesRequest(const Account &account, const Schema &schema, const QString &cursor,
                                 std::chrono::seconds longPollTimeout, const QString &accessToken)
 {
     TransportRequest result = accountRequest(account, "GET", path::changes, accessToken);
+    QStringList names;
+    for (const Collection &collection : schema.collections)
+        names.append(collection.name);
     QUrlQuery query;
     query.addQueryItem(QStringLiteral("cursor"), QString::fromLatin1(QUrl::toPercentEncoding(cursor)));
     query.addQueryItem(QStringLiteral("limit"), QString::number(changesPerPage));
     query.addQueryItem(QStringLiteral("wait"), QString::number(longPollTimeout.count()));
+    query.addQueryItem(QStringLiteral("collections"), names.join(QLatin1Char(',')));
     result.url.setQuery(query);
     result.timeout = requestTimeout + longPollTimeout;
     return result;
 }
 
-TransportRequest readEntryRequest(const Account &account, const ClientEntryId &id, const QString &accessToken)
+TransportRequest readRecordRequest(const Account &account, const Collection &collection, const RecordId &id,
+                                   const QString &accessToken)
 {
-    return accountRequest(account, "GET", path::entry(id), accessToken);
+    return accountRequest(account, "GET", path::record(collection, id), accessToken);
 }
 
 TransportRequest signUpRequest(const QString &serverOrigin, const QString &username, const QString &password,

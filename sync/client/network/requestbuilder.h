@@ -2,7 +2,7 @@
 
 #include "sync/client/network/transport.h"
 #include "sync/core/account.h"
-#include "sync/record/operation.h"
+#include "sync/queue/lease.h"
 
 namespace daybook {
 
@@ -15,18 +15,19 @@ QByteArray versionTag(qint64 version);
 /// operation.
 TransportRequest operationRequest(const Account &account, const Operation &operation,
                                   const QString &accessToken);
-/// Returns a `POST /v1/batch` request with the encoded operations in \p body.
-TransportRequest batchRequest(const Account &account, const QByteArray &body, const QString &accessToken);
+/// Returns a `POST /v1/batch` request with the operations of \p leases, none of which may be canceled.
+TransportRequest batchRequest(const Account &account, const QList<Lease> &leases, const QString &accessToken);
 /// Returns a `GET /v1/receipts` request for the outcome of operation \p id.
 TransportRequest receiptRequest(const Account &account, const OperationId &id, const QString &accessToken);
-/// Returns a `GET /v1/changes` request that starts at \p cursor, or at the beginning if \p cursor is empty.
+/// Returns a `GET /v1/changes` request for all collections of \p schema. It starts at \p cursor, or at the
+/// beginning if \p cursor is empty.
 ///
 /// The request timeout is extended by \p longPollTimeout.
-TransportRequest changesRequest(const Account &account, const QString &cursor,
+TransportRequest changesRequest(const Account &account, const Schema &schema, const QString &cursor,
                                 std::chrono::seconds longPollTimeout, const QString &accessToken);
-/// Returns a `GET /v1/entries/{id}` request.
-TransportRequest readEntryRequest(const Account &account, const ClientEntryId &id,
-                                  const QString &accessToken);
+/// Returns a `GET` request for the record \p id.
+TransportRequest readRecordRequest(const Account &account, const Collection &collection, const RecordId &id,
+                                   const QString &accessToken);
 
 TransportRequest signUpRequest(const QString &serverOrigin, const QString &username, const QString &password,
                                const QString &displayName);

@@ -16,6 +16,8 @@ namespace daybook {
 
 /// The default timeout for a request, from connecting until the last byte of the response.
 inline constexpr Milliseconds requestTimeout = std::chrono::seconds(30);
+/// The maximum size of a response body. A larger response is aborted and reported as NoReply.
+inline constexpr qint64 maximumReplyBytes = 1024 * 1024;
 
 /// An HTTP request. The URL is absolute, and the caller sets all headers, including any Authorization header.
 struct TransportRequest
@@ -86,5 +88,8 @@ public:
     /// Returns true if several operations may be sent in one batch request.
     virtual bool supportsBatches() const { return false; }
 };
+
+/// Returns a transport that wraps the given transport, for example to log requests or to simulate faults.
+using TransportDecorator = std::function<std::unique_ptr<Transport>(std::unique_ptr<Transport>)>;
 
 } // namespace daybook

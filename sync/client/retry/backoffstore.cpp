@@ -29,7 +29,7 @@ Result<void> BackoffStore::save()
     return {};
 }
 
-Result<ChangedEntries> BackoffStore::clear()
+Result<ChangedRecords> BackoffStore::clear()
 {
     auto changed = m_store.clearBackoff();
     if (changed)

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sync/client/syncstatemachine.h"
+#include "sync/store/syncstore.h"
 
 namespace daybook {
 
@@ -21,7 +22,7 @@ public:
     /// wins.
     Result<void> save();
     /// Clears the backoff of the account and of all its operations.
-    Result<ChangedEntries> clear();
+    Result<ChangedRecords> clear();
 
 private:
     SyncStore &m_store;

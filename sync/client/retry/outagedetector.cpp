@@ -2,22 +2,23 @@
 
 namespace daybook {
 
-bool OutageDetector::recordPush(const QList<FinishedAttempt> &attempts)
+bool OutageDetector::recordPush(const QList<ClassifiedResponse> &responses)
 {
     bool isAmbiguous = false;
-    for (const FinishedAttempt &attempt : attempts) {
-        switch (attempt.response.kind) {
+    for (const ClassifiedResponse &response : responses) {
+        switch (response.kind) {
         case ClassifiedResponse::Kind::Acknowledged:
         case ClassifiedResponse::Kind::AlreadyDeleted:
         case ClassifiedResponse::Kind::Conflict:
-        case ClassifiedResponse::Kind::Rejected: m_failedEntries.clear(); break;
+        case ClassifiedResponse::Kind::ServerTooOld:
+        case ClassifiedResponse::Kind::Rejected: m_failedRecords.clear(); break;
         case ClassifiedResponse::Kind::ServerError:
         case ClassifiedResponse::Kind::Unknown:
         case ClassifiedResponse::Kind::Unexpected:
             isAmbiguous = true;
             // After an unexpected response to a batch, its operations are retried singly and counted then.
-            if (attempts.size() == 1 || attempt.response.kind != ClassifiedResponse::Kind::Unexpected)
-                m_failedEntries.insert(attempt.lease.operation.entryId);
+            if (responses.size() == 1 || response.kind != ClassifiedResponse::Kind::Unexpected)
+                m_failedRecords.insert(response.recordId);
             break;
         default: break;
         }

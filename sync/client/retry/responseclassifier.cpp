@@ -2,10 +2,14 @@
 
 #include "sync/client/network/requestbuilder.h"
 #include "sync/client/retry/retryafter.h"
+#include "sync/protocol/batchmessages.h"
 #include "sync/protocol/endpoints.h"
 #include "sync/protocol/messages.h"
-#include "sync/queue/payload.h"
-#include "sync/testhooks/mutant.h"
+#include "sync/record/merge.h"
+
+#include <QHash>
+
+#include <algorithm>
 
 namespace daybook {
 
@@ -137,13 +141,11 @@ std::optional<ClassifiedResponse> classifyServerError(const TransportReply &repl
                              unknown->retryable);
 }
 
-std::optional<Problem> decodeServerProblem(const TransportReply &reply)
+std::optional<Problem> decodeServerProblem(const TransportReply &reply, const Collection &collection = {})
 {
-    if (isMutant(Mutant::ProxyRejectionTrusted) && reply.status == 403)
-        return Problem{ProblemCode::Forbidden};
     if (reply.completion != Completion::Complete || !hasProtocolHeader(reply))
         return std::nullopt;
-    return decodeProblem(reply.body, reply.status);
+    return decodeProblem(reply.body, reply.status, collection);
 }
 
 ClassifiedResponse classifyError(const TransportReply &reply, const std::optional<Problem> &problem,
@@ -184,32 +186,44 @@ bool isPossibleSuccess(const Operation &operation, int status, qint64 version)
     // Any later version is valid, because a restored server skips versions.
     if (version <= operation.baseVersion.value_or(0))
         return false;
-    if (operation.type == OperationType::DeleteEntry)
+    if (operation.type == OperationType::Delete)
         return status == 204;
-    return status == 200 || (status == 201 && operation.type == OperationType::CreateEntry);
+    return status == 200 || (status == 201 && operation.type == OperationType::Create);
 }
 
-/// Returns true if the fields are equal apart from the UTC offset, which the server's fingerprint ignores.
-bool hasSameContent(EntryFields received, const EntryFields &expected)
+/// Returns true if \p received can be a stored response to \p sent whose content the server erased after the
+/// record was deleted. The server keeps only the top-level times, and sets the top-level numbers to zero.
+bool isErased(const Fields &received, const Fields &sent)
 {
-    received.recordedAt.utcOffset = expected.recordedAt.utcOffset;
-    return received == expected;
+    return std::all_of(received.begin(), received.end(), [&sent](const auto &field) {
+        const auto *time = std::get_if<OffsetDateTime>(&field.second);
+        return time ? time->instant == sent.get<OffsetDateTime>(field.first).instant
+                    : field.second == FieldValue(Decimal());
+    });
 }
 
-std::optional<ServerState> entryState(const Operation &operation, const TransportReply &reply)
+std::optional<ServerState> recordState(const Operation &operation, const TransportReply &reply)
 {
-    const std::optional<EntryResource> entry = decodeEntry(reply.body);
-    const auto sentFields = payloadFields(operation);
-    if (!entry || !sentFields || entry->clientEntryId != operation.entryId ||
-        entityTag(reply) != versionTag(entry->version))
+    const Collection &collection = operation.collection;
+    const std::optional<RecordResource> record = decodeRecord(collection, reply.body);
+    if (!record || !operation.fields || record->id != operation.recordId ||
+        entityTag(reply) != versionTag(record->version))
         return std::nullopt;
-    // After an entry is deleted, the server clears its value, category and note in stored responses.
-    const bool isBlankReplay =
-        isReplayed(reply) && hasSameContent(entry->fields, {{}, sentFields->recordedAt, {}, {}});
-    if (!isBlankReplay && !hasSameContent(entry->fields, *sentFields))
-        return std::nullopt;
-    return ServerState{entry->entryId, entry->version, isReplayed(reply) ? *sentFields : entry->fields,
-                       false};
+    ServerState state{record->serverId, record->version, *operation.fields, false};
+    if (record->fields == state.fields)
+        return state;
+    // A request of version 1 leaves the nested fields unchanged, so they can have any value.
+    if (operation.payloadVersion == flatSchemaVersion) {
+        const Fields nested = collection.nestedFields(record->fields);
+        for (const auto &[name, value] : nested)
+            state.fields.set(name, value);
+    }
+    // UTC offsets may differ, because the server's fingerprint ignores them.
+    const bool isSameContent = differingFields(record->fields, state.fields).isEmpty();
+    if (isReplayed(reply))
+        return isSameContent || isErased(record->fields, state.fields) ? std::optional(state) : std::nullopt;
+    state.fields = record->fields;
+    return isSameContent ? std::optional(state) : std::nullopt;
 }
 
 /// A 204 response has no body, so the ETag and Idempotent-Replayed headers must validate it.
@@ -226,21 +240,20 @@ std::optional<ServerState> deletedState(const TransportReply &reply)
 /// Returns the server state that \p operation produced as \p version.
 ServerState stateAfterOperation(const Operation &operation, qint64 version)
 {
-    const bool deletes = operation.type == OperationType::DeleteEntry;
-    return {{}, version, deletes ? EntryFields() : payloadFields(operation).value(), deletes};
+    return {{}, version, operation.fields.value_or(Fields()), operation.type == OperationType::Delete};
 }
 
 /// Returns the server state in a success response, or no value if the response does not match \p operation.
 std::optional<ServerState> acknowledgedState(const Operation &operation, const TransportReply &reply)
 {
     const auto state =
-        operation.type == OperationType::DeleteEntry ? deletedState(reply) : entryState(operation, reply);
+        operation.type == OperationType::Delete ? deletedState(reply) : recordState(operation, reply);
     return state && isPossibleSuccess(operation, reply.status, state->version) ? state : std::nullopt;
 }
 
-ServerState toServerState(const CurrentEntry &current)
+ServerState toServerState(const CurrentRecord &current)
 {
-    return {current.entryId, current.version, current.fields, current.deleted};
+    return {current.serverId, current.version, current.fields, current.deleted};
 }
 
 /// Returns the tombstone in \p problem. If there is none, assumes the version after the operation's base
@@ -258,13 +271,13 @@ bool isPossibleRejection(const Operation &operation, const Problem &problem)
 {
     // Tombstones have no id.
     const bool isLive = problem.current && !problem.current->deleted;
-    if (isLive && problem.current->clientEntryId != operation.entryId)
+    if (isLive && problem.current->id != operation.recordId)
         return false;
     switch (problem.code) {
     case ProblemCode::EntryNotFound:
     case ProblemCode::EntryDeleted: return !isLive;
-    case ProblemCode::VersionConflict: return operation.type != OperationType::CreateEntry;
-    case ProblemCode::ClientEntryIdTaken: return operation.type == OperationType::CreateEntry;
+    case ProblemCode::VersionConflict: return operation.type != OperationType::Create;
+    case ProblemCode::ClientEntryIdTaken: return operation.type == OperationType::Create;
     default: return true;
     }
 }
@@ -277,18 +290,26 @@ ClassifiedResponse asConflict(ClassifiedResponse rejected, std::optional<ServerS
     return rejected;
 }
 
-/// Refines \p rejected for the error codes that depend on the operation type.
-ClassifiedResponse classifyEntryRejection(const Operation &operation, const TransportReply &reply,
-                                          const Problem &problem, ClassifiedResponse rejected)
+ClassifiedResponse serverTooOldResponse(const TransportReply &reply)
 {
-    const bool isDelete = operation.type == OperationType::DeleteEntry;
+    return makeResponse(
+        Kind::ServerTooOld, AttemptResult::Deferred, reply, clientcode::serverTooOld,
+        QStringLiteral("The server must be updated before this change can be sent. Contact the "
+                       "server administrator, or edit or discard the change."));
+}
+
+/// Refines \p rejected for the error codes that depend on the operation.
+ClassifiedResponse classifyRecordRejection(const Operation &operation, const TransportReply &reply,
+                                           const Problem &problem, ClassifiedResponse rejected)
+{
+    const bool isDelete = operation.type == OperationType::Delete;
     switch (problem.code) {
     case ProblemCode::OperationResultExpired:
         return acknowledgedResponse(Kind::ReceiptRequired, reply, std::nullopt);
     case ProblemCode::EntryNotFound:
         if (isDelete)
             return acknowledgedResponse(Kind::AlreadyDeleted, reply, tombstone(operation, problem));
-        return operation.type == OperationType::UpdateEntry ? asConflict(rejected, std::nullopt) : rejected;
+        return operation.type == OperationType::Update ? asConflict(rejected, std::nullopt) : rejected;
     case ProblemCode::EntryDeleted:
         if (isDelete)
             return acknowledgedResponse(Kind::AlreadyDeleted, reply, tombstone(operation, problem));
@@ -298,8 +319,31 @@ ClassifiedResponse classifyEntryRejection(const Operation &operation, const Tran
         // Merging and resolving both require the current server state.
         return problem.current ? asConflict(rejected, toServerState(*problem.current))
                                : unexpectedResponse(reply);
+    case ProblemCode::SchemaVersionUnsupported:
+        return operation.payloadVersion > flatSchemaVersion ? serverTooOldResponse(reply) : rejected;
+    case ProblemCode::NotFound: // A current server accepts every collection.
+        return operation.collection.flatEndpoint ? rejected : serverTooOldResponse(reply);
     default: return rejected;
     }
+}
+
+/// Converts \p result to a standalone reply, which inherits the protocol and Date headers of \p batchReply.
+TransportReply toTransportReply(const BatchResult &result, const TransportReply &batchReply)
+{
+    TransportReply reply{Completion::Complete, result.status, result.headers, result.body, {}};
+    for (const char *name : {header::protocol, "Date"})
+        if (const auto value = batchReply.header(name); value && !reply.header(name))
+            reply.headers.emplaceBack(name, *value);
+    return reply;
+}
+
+/// Makes the operation retry in a smaller batch without backoff. This also applies to an operation that needs
+/// a receipt, because receipts are requested only for single requests.
+ClassifiedResponse asBatchRejected(ClassifiedResponse response)
+{
+    response.kind = Kind::BatchRejected;
+    response.outcome.result = AttemptResult::Deferred;
+    return withoutBackoff(response);
 }
 
 } // namespace
@@ -319,20 +363,48 @@ ClassifiedResponse classifyResponse(const Operation &operation, const TransportR
         if (const std::optional<ServerState> serverState = acknowledgedState(operation, reply))
             return acknowledgedResponse(Kind::Acknowledged, reply, serverState);
     }
-    const std::optional<Problem> problem = decodeServerProblem(reply);
+    const std::optional<Problem> problem = decodeServerProblem(reply, operation.collection);
     if (problem && !isPossibleRejection(operation, *problem))
         return unexpectedResponse(reply);
     const ClassifiedResponse result = classifyError(reply, problem, now);
     return problem && result.kind == Kind::Rejected
-               ? classifyEntryRejection(operation, reply, *problem, result)
+               ? classifyRecordRejection(operation, reply, *problem, result)
                : result;
+}
+
+QList<ClassifiedResponse> classifyBatch(const QList<Lease> &leases, const TransportReply &reply, Instant now)
+{
+    const bool isServerResponse = isSuccess(reply) && reply.status == 200 && hasProtocolHeader(reply);
+    const auto results = isServerResponse ? decodeBatchResults(reply.body) : std::nullopt;
+    if (!results) {
+        const ClassifiedResponse failure = classifyFailure(reply, now);
+        return QList<ClassifiedResponse>(leases.size(),
+                                         failure.kind == Kind::Rejected ? asBatchRejected(failure) : failure);
+    }
+    QHash<QString, const BatchResult *> resultsById;
+    for (const BatchResult &result : *results)
+        resultsById.insert(result.operationId, &result);
+    QList<ClassifiedResponse> responses;
+    responses.reserve(leases.size());
+    bool hasProgress = false;
+    for (const Lease &lease : leases) {
+        const BatchResult *result = resultsById.value(lease.operation.id.toString());
+        const ClassifiedResponse response = classifyResponse(
+            lease.operation, result ? toTransportReply(*result, reply) : TransportReply(), now);
+        // The server defers the remaining operations if the records in earlier results fill the response.
+        const bool isResponseFull = hasProgress && response.kind == Kind::DependencyFailed;
+        hasProgress |= response.serverState.has_value();
+        responses.append(isResponseFull || response.kind == Kind::ReceiptRequired ? asBatchRejected(response)
+                                                                                  : response);
+    }
+    return responses;
 }
 
 ClassifiedResponse classifyReceipt(const Operation &operation, const TransportReply &reply, Instant now)
 {
     const bool isServerResponse = isSuccess(reply) && hasProtocolHeader(reply);
     const std::optional<Receipt> receipt = isServerResponse ? decodeReceipt(reply.body) : std::nullopt;
-    if (receipt && receipt->clientEntryId == operation.entryId && receipt->operationType == operation.type) {
+    if (receipt && receipt->recordId == operation.recordId && receipt->operationType == operation.type) {
         if (isPossibleSuccess(operation, receipt->status, receipt->version)) {
             ClassifiedResponse success = acknowledgedResponse(
                 Kind::Acknowledged, reply, stateAfterOperation(operation, receipt->version));

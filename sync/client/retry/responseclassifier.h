@@ -2,8 +2,7 @@
 
 #include "sync/client/network/transport.h"
 #include "sync/protocol/problem.h"
-#include "sync/record/operation.h"
-#include "sync/store/syncstore.h"
+#include "sync/queue/lease.h"
 
 #include <optional>
 
@@ -14,15 +13,16 @@ struct ClassifiedResponse
 {
     enum class Kind {
         Acknowledged,     ///< the server applied the operation
-        AlreadyDeleted,   ///< a deletion found the entry already deleted; serverState is the tombstone
+        AlreadyDeleted,   ///< a deletion found the record already deleted; serverState is the tombstone
         ReceiptRequired,  ///< executed earlier, but the stored response has expired
-        Conflict,         ///< the server state differs; serverState is empty if the entry is missing
+        Conflict,         ///< the server state differs; serverState is empty if the record is missing
         Rejected,         ///< rejected permanently; the user must act
         DependencyFailed, ///< not executed because an earlier operation failed; retry without backoff
         BatchRejected,    ///< the response applies to the whole batch; retry in a smaller batch
         InProgress,       ///< an earlier attempt is still running; retry after retryAfter
         Throttled,        ///< pause the account for retryAfter or the probe backoff
         ServerError,      ///< retry after the operation's backoff
+        ServerTooOld,     ///< not executed, because the server must be updated; retry after the backoff
         SessionExpired,   ///< refresh the access token and retry
         AccountMismatch,  ///< the token belongs to another account; pause syncing
         NotReachable,     ///< nothing was sent; back off and then probe the server
@@ -35,6 +35,9 @@ struct ClassifiedResponse
     AttemptOutcome outcome;                 ///< recorded in the attempt log
     std::optional<ServerState> serverState; ///< for Acknowledged, AlreadyDeleted and Conflict
     std::optional<Milliseconds> retryAfter; ///< positive, at most 24 hours, without jitter
+    // The following members are set when the response is committed.
+    RecordId recordId;      ///< null for a pull
+    Milliseconds backoff{}; ///< for Throttled: how long the account pauses
 };
 
 /// Classifies the \p reply to operationRequest().
@@ -42,6 +45,12 @@ struct ClassifiedResponse
 /// A success or rejection counts only if it is a complete response from a Daybook server that matches
 /// \p operation. If the operation was canceled, the reply is classified as a receipt.
 ClassifiedResponse classifyResponse(const Operation &operation, const TransportReply &reply, Instant now);
+
+/// Classifies the \p reply to batchRequest() and returns one result per lease.
+///
+/// Each result is classified like the response to a single request. A missing result is Unknown. If the
+/// server rejects the batch as a whole, every result is BatchRejected.
+QList<ClassifiedResponse> classifyBatch(const QList<Lease> &leases, const TransportReply &reply, Instant now);
 
 /// Classifies the \p reply to receiptRequest().
 /// \returns Acknowledged with the state that \p operation produced, regardless of later changes; Rejected if

@@ -45,4 +45,9 @@ Milliseconds retryAfterWithJitter(Milliseconds retryAfter, Random &random)
     return retryAfter + randomDurationUpTo(retryAfter / retryAfterJitterDivisor, random);
 }
 
+Milliseconds throttleBackoff(std::optional<Milliseconds> retryAfter, int probeStep, Random &random)
+{
+    return retryAfter ? retryAfterWithJitter(*retryAfter, random) : probeBackoff(probeStep + 1, random);
+}
+
 } // namespace daybook

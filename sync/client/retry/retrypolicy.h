@@ -3,6 +3,8 @@
 #include "sync/core/clock.h"
 #include "sync/core/random.h"
 
+#include <optional>
+
 namespace daybook {
 
 // Backoff functions. Jitter prevents clients that failed together from retrying together.
@@ -19,5 +21,9 @@ Milliseconds probeBackoff(int step, Random &random);
 
 /// Returns \p retryAfter plus up to 10% of jitter.
 Milliseconds retryAfterWithJitter(Milliseconds retryAfter, Random &random);
+
+/// Returns how long to pause a throttled account: \p retryAfter with jitter if the response has that header,
+/// otherwise the probe backoff that follows \p probeStep.
+Milliseconds throttleBackoff(std::optional<Milliseconds> retryAfter, int probeStep, Random &random);
 
 } // namespace daybook

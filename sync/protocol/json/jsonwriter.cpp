@@ -37,46 +37,50 @@ struct JsonSerializer
 
 } // namespace
 
-JsonWriter &JsonWriter::text(QLatin1StringView name, const QString &value)
+JsonWriter &JsonWriter::text(QAnyStringView name, const QString &value)
 {
     return rawJson(name, jsonString(value));
 }
 
-JsonWriter &JsonWriter::number(QLatin1StringView name, qint64 value)
+JsonWriter &JsonWriter::number(QAnyStringView name, qint64 value)
 {
     return rawJson(name, QByteArray::number(value));
 }
 
-JsonWriter &JsonWriter::number(QLatin1StringView name, const Decimal &value)
+JsonWriter &JsonWriter::number(QAnyStringView name, const Decimal &value)
 {
     return rawJson(name, value.toString().toLatin1());
 }
 
-JsonWriter &JsonWriter::boolean(QLatin1StringView name, bool value)
+JsonWriter &JsonWriter::boolean(QAnyStringView name, bool value)
 {
     return rawJson(name, value ? QByteArrayLiteral("true") : QByteArrayLiteral("false"));
 }
 
-JsonWriter &JsonWriter::time(QLatin1StringView name, Instant value)
+JsonWriter &JsonWriter::time(QAnyStringView name, Instant value)
 {
     return text(name, OffsetDateTime{value, {}}.toRfc3339());
 }
 
-JsonWriter &JsonWriter::rawJson(QLatin1StringView name, const QByteArray &value)
+JsonWriter &JsonWriter::rawJson(QAnyStringView name, const QByteArray &value)
 {
     if (!m_members.isEmpty())
         m_members += ',';
-    m_members += '"' + QByteArray(name.data(), name.size()) + "\":" + value;
+    m_members += '"' + name.toString().toLatin1() + "\":" + value;
     return *this;
 }
 
 QByteArray jsonString(const QString &text)
 {
     const QByteArray utf8 = text.toUtf8();
-    if (std::none_of(utf8.begin(), utf8.end(), needsJsonEscape))
-        return '"' + utf8 + '"';
-    return QByteArray::fromStdString(boost::json::serialize(
-        boost::json::string_view(utf8.constData(), static_cast<std::size_t>(utf8.size()))));
+    QByteArray json = std::none_of(utf8.begin(), utf8.end(), needsJsonEscape)
+                          ? '"' + utf8 + '"'
+                          : QByteArray::fromStdString(boost::json::serialize(boost::json::string_view(
+                                utf8.constData(), static_cast<std::size_t>(utf8.size()))));
+    // SQLite replaces U+FFFE and U+FFFF in text columns, which store JSON fields and undescribed fields.
+    if (json.contains('\xEF'))
+        json.replace("\xEF\xBF\xBE", "\\ufffe").replace("\xEF\xBF\xBF", "\\uffff");
+    return json;
 }
 
 QByteArray serializeJson(const JsonValue &value) { return std::visit(JsonSerializer(), value.content); }

@@ -18,14 +18,14 @@ struct JsonValue;
 class JsonWriter
 {
 public:
-    JsonWriter &text(QLatin1StringView name, const QString &value);
-    JsonWriter &number(QLatin1StringView name, qint64 value);
-    JsonWriter &number(QLatin1StringView name, const Decimal &value);
-    JsonWriter &boolean(QLatin1StringView name, bool value);
+    JsonWriter &text(QAnyStringView name, const QString &value);
+    JsonWriter &number(QAnyStringView name, qint64 value);
+    JsonWriter &number(QAnyStringView name, const Decimal &value);
+    JsonWriter &boolean(QAnyStringView name, bool value);
     /// Adds \p value as an RFC 3339 timestamp in UTC.
-    JsonWriter &time(QLatin1StringView name, Instant value);
+    JsonWriter &time(QAnyStringView name, Instant value);
     /// Adds \p value, which must be serialized JSON.
-    JsonWriter &rawJson(QLatin1StringView name, const QByteArray &value);
+    JsonWriter &rawJson(QAnyStringView name, const QByteArray &value);
 
     /// Returns the serialized object.
     QByteArray object() const { return '{' + m_members + '}'; }

@@ -1,5 +1,7 @@
 #include "sync/protocol/json/objectreader.h"
 
+#include "sync/core/text.h"
+
 #include <algorithm>
 
 namespace daybook {
@@ -27,23 +29,24 @@ ObjectReader::ObjectReader(const JsonValue &value) : m_members(std::get_if<JsonO
         addError(QString(), QStringLiteral("must be an object"));
 }
 
-const JsonValue *ObjectReader::find(QLatin1StringView name) const
+const JsonValue *ObjectReader::find(QAnyStringView name) const
 {
     if (!m_members)
         return nullptr;
-    const auto member = std::find_if(m_members->begin(), m_members->end(),
-                                     [name](const JsonMember &candidate) { return candidate.name == name; });
+    const auto member =
+        std::find_if(m_members->begin(), m_members->end(),
+                     [name](const JsonMember &candidate) { return QAnyStringView(candidate.name) == name; });
     return member == m_members->end() ? nullptr : &member->value;
 }
 
-bool ObjectReader::has(QLatin1StringView name) const
+bool ObjectReader::has(QAnyStringView name) const
 {
     const JsonValue *value = find(name);
     return value && !value->isNull();
 }
 
 template<typename T>
-const T *ObjectReader::required(QLatin1StringView name, QLatin1StringView typeName)
+const T *ObjectReader::required(QAnyStringView name, QLatin1StringView typeName)
 {
     m_knownNames.append(name);
     const JsonValue *value = find(name);
@@ -53,7 +56,7 @@ const T *ObjectReader::required(QLatin1StringView name, QLatin1StringView typeNa
     return content;
 }
 
-QString ObjectReader::text(QLatin1StringView name, int maximumCodePoints)
+QString ObjectReader::text(QAnyStringView name, int maximumCodePoints)
 {
     const QString *text = required<QString>(name, "a string"_L1);
     if (!text)
@@ -63,7 +66,7 @@ QString ObjectReader::text(QLatin1StringView name, int maximumCodePoints)
     return *text;
 }
 
-QString ObjectReader::text(QLatin1StringView name, Result<void> (*validate)(const QString &))
+QString ObjectReader::text(QAnyStringView name, Result<void> (*validate)(const QString &))
 {
     const QString *text = required<QString>(name, "a string"_L1);
     if (!text)
@@ -73,7 +76,7 @@ QString ObjectReader::text(QLatin1StringView name, Result<void> (*validate)(cons
     return *text;
 }
 
-QString ObjectReader::optionalText(QLatin1StringView name, int maximumCodePoints)
+QString ObjectReader::optionalText(QAnyStringView name, int maximumCodePoints)
 {
     if (has(name))
         return text(name, maximumCodePoints);
@@ -81,7 +84,7 @@ QString ObjectReader::optionalText(QLatin1StringView name, int maximumCodePoints
     return {};
 }
 
-Decimal ObjectReader::decimal(QLatin1StringView name)
+Decimal ObjectReader::decimal(QAnyStringView name)
 {
     const auto *number = required<JsonNumber>(name, "a number"_L1);
     if (!number)
@@ -93,7 +96,7 @@ Decimal ObjectReader::decimal(QLatin1StringView name)
     return {};
 }
 
-OffsetDateTime ObjectReader::time(QLatin1StringView name)
+OffsetDateTime ObjectReader::time(QAnyStringView name)
 {
     const auto *text = required<QString>(name, "a string"_L1);
     if (!text)
@@ -105,13 +108,13 @@ OffsetDateTime ObjectReader::time(QLatin1StringView name)
     return {};
 }
 
-bool ObjectReader::boolean(QLatin1StringView name)
+bool ObjectReader::boolean(QAnyStringView name)
 {
     const bool *value = required<bool>(name, "true or false"_L1);
     return value && *value;
 }
 
-qint64 ObjectReader::integer(QLatin1StringView name, qint64 minimum, qint64 maximum)
+qint64 ObjectReader::integer(QAnyStringView name, qint64 minimum, qint64 maximum)
 {
     const auto *number = required<JsonNumber>(name, "a number"_L1);
     if (!number)
@@ -126,36 +129,36 @@ qint64 ObjectReader::integer(QLatin1StringView name, qint64 minimum, qint64 maxi
     return minimum;
 }
 
-ClientEntryId ObjectReader::entryId(QLatin1StringView name)
+RecordId ObjectReader::recordId(QAnyStringView name)
 {
     const auto *text = required<QString>(name, "a string"_L1);
     if (!text)
         return {};
-    const auto id = ClientEntryId::fromString(*text);
+    const auto id = RecordId::fromString(*text);
     if (!id)
         reject(name, QStringLiteral("must be a UUID, such as 4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12"));
-    return id.value_or(ClientEntryId());
+    return id.value_or(RecordId());
 }
 
-const JsonValue *ObjectReader::object(QLatin1StringView name)
+const JsonValue *ObjectReader::object(QAnyStringView name)
 {
     return required<JsonObject>(name, "an object"_L1) ? find(name) : nullptr;
 }
 
-const JsonArray &ObjectReader::array(QLatin1StringView name)
+const JsonArray &ObjectReader::array(QAnyStringView name)
 {
     static const JsonArray empty;
     const auto *array = required<JsonArray>(name, "an array"_L1);
     return array ? *array : empty;
 }
 
-const JsonValue *ObjectReader::any(QLatin1StringView name)
+const JsonValue *ObjectReader::any(QAnyStringView name)
 {
     m_knownNames.append(name);
     return has(name) ? find(name) : nullptr;
 }
 
-QList<int> ObjectReader::integers(QLatin1StringView name)
+QList<int> ObjectReader::integers(QAnyStringView name)
 {
     QList<int> integers;
     for (const JsonValue &element : array(name)) {
@@ -169,7 +172,7 @@ QList<int> ObjectReader::integers(QLatin1StringView name)
     return integers;
 }
 
-QStringList ObjectReader::texts(QLatin1StringView name)
+QStringList ObjectReader::texts(QAnyStringView name)
 {
     QStringList texts;
     for (const JsonValue &element : array(name)) {
@@ -181,16 +184,18 @@ QStringList ObjectReader::texts(QLatin1StringView name)
     return texts;
 }
 
-void ObjectReader::requireSchemaVersion(int supported)
+int ObjectReader::schemaVersion(int oldest, int newest)
 {
     const auto *number = required<JsonNumber>("schemaVersion"_L1, "a number"_L1);
-    m_isSchemaUnsupported = number && toInteger(*number) != supported;
+    const qint64 version = number ? toInteger(*number).value_or(0) : oldest;
+    m_isSchemaUnsupported = version < oldest || version > newest;
+    return m_isSchemaUnsupported ? oldest : int(version);
 }
 
-void ObjectReader::reject(QLatin1StringView name, const QString &detail)
+void ObjectReader::reject(QAnyStringView name, const QString &detail)
 {
     if (m_members)
-        addError(jsonPointerSegment(name), detail);
+        addError(jsonPointerSegment(name.toString()), detail);
 }
 
 void ObjectReader::rejectUnknownMembers()
@@ -198,7 +203,8 @@ void ObjectReader::rejectUnknownMembers()
     if (!m_members)
         return;
     for (const JsonMember &member : *m_members)
-        if (std::find(m_knownNames.begin(), m_knownNames.end(), member.name) == m_knownNames.end())
+        if (std::find(m_knownNames.begin(), m_knownNames.end(), QAnyStringView(member.name)) ==
+            m_knownNames.end())
             addError(jsonPointerSegment(member.name), QStringLiteral("is not a known member"));
 }
 

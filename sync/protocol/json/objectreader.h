@@ -16,40 +16,41 @@ constexpr qint64 unlimitedInteger = std::numeric_limits<qint64>::max();
 /// Reads and validates the members of one JSON object.
 ///
 /// If a member is missing or invalid, the accessor records an error and returns a default value. Check
-/// isValid() after reading all members. The JsonValue must outlive the reader.
+/// isValid() after reading all members. The JsonValue and the member names must outlive the reader.
 class ObjectReader
 {
 public:
     /// If \p value is not an object, records a single error with an empty pointer.
     explicit ObjectReader(const JsonValue &value);
 
-    QString text(QLatin1StringView name, int maximumCodePoints = unlimitedLength);
+    QString text(QAnyStringView name, int maximumCodePoints = unlimitedLength);
     /// Reads a string and checks it with \p validate.
-    QString text(QLatin1StringView name, Result<void> (*validate)(const QString &));
+    QString text(QAnyStringView name, Result<void> (*validate)(const QString &));
     /// Reads a string. Returns an empty string if the member is absent or null.
-    QString optionalText(QLatin1StringView name, int maximumCodePoints = unlimitedLength);
-    Decimal decimal(QLatin1StringView name);
-    OffsetDateTime time(QLatin1StringView name);
-    bool boolean(QLatin1StringView name);
+    QString optionalText(QAnyStringView name, int maximumCodePoints = unlimitedLength);
+    Decimal decimal(QAnyStringView name);
+    OffsetDateTime time(QAnyStringView name);
+    bool boolean(QAnyStringView name);
     /// Reads an integer in any JSON notation, such as `3` or `3.0`.
-    qint64 integer(QLatin1StringView name, qint64 minimum = 0, qint64 maximum = unlimitedInteger);
-    ClientEntryId entryId(QLatin1StringView name);
+    qint64 integer(QAnyStringView name, qint64 minimum = 0, qint64 maximum = unlimitedInteger);
+    RecordId recordId(QAnyStringView name);
     /// Returns a nested object for use with another ObjectReader, or null after recording an error.
-    const JsonValue *object(QLatin1StringView name);
+    const JsonValue *object(QAnyStringView name);
     /// Reads an array of non-negative integers.
-    QList<int> integers(QLatin1StringView name);
-    QStringList texts(QLatin1StringView name);
+    QList<int> integers(QAnyStringView name);
+    QStringList texts(QAnyStringView name);
     /// Returns an array, or an empty array after recording an error.
-    const JsonArray &array(QLatin1StringView name);
+    const JsonArray &array(QAnyStringView name);
     /// Returns an optional member of any type, or nullptr if it is absent or JSON null.
-    const JsonValue *any(QLatin1StringView name);
+    const JsonValue *any(QAnyStringView name);
     /// Returns true if the member is present and not null.
-    bool has(QLatin1StringView name) const;
+    bool has(QAnyStringView name) const;
 
-    /// Reads `schemaVersion`. If it differs from \p supported, problem() reports only that error.
-    void requireSchemaVersion(int supported);
+    /// Reads `schemaVersion`. If it is not in the range from \p oldest to \p newest, problem() reports only
+    /// that error.
+    int schemaVersion(int oldest, int newest);
     /// Records an error for the member \p name.
-    void reject(QLatin1StringView name, const QString &detail);
+    void reject(QAnyStringView name, const QString &detail);
     /// Records an error for each member that has not been read.
     void rejectUnknownMembers();
 
@@ -58,13 +59,13 @@ public:
     Problem problem() const;
 
 private:
-    const JsonValue *find(QLatin1StringView name) const;
+    const JsonValue *find(QAnyStringView name) const;
     template<typename T>
-    const T *required(QLatin1StringView name, QLatin1StringView typeName);
+    const T *required(QAnyStringView name, QLatin1StringView typeName);
     void addError(const QString &pointer, const QString &detail);
 
     const JsonObject *m_members; ///< null if the value is not an object
-    QList<QLatin1StringView> m_knownNames;
+    QList<QAnyStringView> m_knownNames;
     QList<ValidationError> m_errors;
     bool m_isSchemaUnsupported = false;
 };

@@ -1,7 +1,7 @@
 #include "sync/server/api/accountcontroller.h"
 
 #include "sync/server/common/response.h"
-#include "sync/server/records/entryoperation.h"
+#include "sync/server/records/recordoperation.h"
 #include "sync/testhooks/failpoint.h"
 
 namespace daybook::server {

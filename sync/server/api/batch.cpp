@@ -3,6 +3,7 @@
 #include "sync/protocol/endpoints.h"
 #include "sync/server/api/router.h"
 #include "sync/server/common/response.h"
+#include "sync/server/common/responsebudget.h"
 #include "sync/server/storage/transactionalhandler.h"
 
 #include <QSet>
@@ -25,23 +26,23 @@ ServerRequest toStandaloneRequest(const BatchOperation &operation)
 std::optional<OperationType> operationType(Endpoint endpoint)
 {
     switch (endpoint) {
-    case Endpoint::CreateEntry: return OperationType::CreateEntry;
-    case Endpoint::UpdateEntry: return OperationType::UpdateEntry;
-    case Endpoint::DeleteEntry: return OperationType::DeleteEntry;
+    case Endpoint::CreateRecord: return OperationType::Create;
+    case Endpoint::UpdateRecord: return OperationType::Update;
+    case Endpoint::DeleteRecord: return OperationType::Delete;
     default: return std::nullopt;
     }
 }
 
-Decoded<EntryOperation> parseOperation(const Route &route, const ServerRequest &request)
+Decoded<RecordOperation> parseOperation(const Route &route, const ServerRequest &request)
 {
     const std::optional<OperationType> type = operationType(route.endpoint);
     if (!type)
         return validationFailed(
-            {{QStringLiteral("/path"), QStringLiteral("must be the path of an entry operation")}});
+            {{QStringLiteral("/path"), QStringLiteral("must be the path of an operation on a record")}});
     if (request.body.size() > maxRequestBodyBytes)
         return Problem{ProblemCode::PayloadTooLarge,
                        QStringLiteral("The body of this operation is too large.")};
-    return parseEntryOperation(*type, route.entryId, request);
+    return parseRecordOperation(route.collection, *type, route.recordId, request);
 }
 
 BatchResult toBatchResult(const QString &operationId, const ServerResponse &response)
@@ -52,75 +53,112 @@ BatchResult toBatchResult(const QString &operationId, const ServerResponse &resp
     return result;
 }
 
-ServerResponse executeInSavepoint(const EntryOperation &operation, bool dependencyFailed,
-                                  Transaction &transaction, IdempotencyGate &gate)
+ServerResponse batchFullResponse()
 {
-    std::optional<Problem> blocker;
-    if (dependencyFailed)
-        blocker = {ProblemCode::DependencyFailed,
-                   QStringLiteral("An earlier operation on the same entry in this batch failed.")};
-    ServerResponse response;
-    const auto failure = transaction.withSavepoint([&] { response = gate.execute(operation, blocker); });
-    return failure ? storageErrorResponse(TransactionExecutor::toOutcome(failure)) : response;
+    return problemResponse(
+        {ProblemCode::DependencyFailed,
+         QStringLiteral("The earlier results fill the response. Send this operation again.")});
+}
+
+/// Returns the problem for \p operation if an earlier operation on its record has failed.
+Problem dependencyFailedProblem(const RecordOperation &operation)
+{
+    return {ProblemCode::DependencyFailed,
+            QStringLiteral("An earlier operation on the same %1 in this batch failed.")
+                .arg(QLatin1StringView(operation.collection.flatEndpoint ? "entry" : "record"))};
 }
 
 } // namespace
 
-Decoded<Batch> Batch::parse(const ServerRequest &request)
+Decoded<Batch> Batch::parse(const Schema &schema, const ServerRequest &request)
 {
     if (const auto problem = checkJsonContent(request))
         return *problem;
     if (request.body.size() > maximumBatchBytes)
         return Problem{ProblemCode::PayloadTooLarge, QStringLiteral("A batch must not exceed 1 MiB.")};
-    const Decoded<std::vector<BatchElement>> elements = decodeBatch(request.body);
+    const Decoded<std::vector<BatchElement>> elements = decodeBatch(schema, request.body);
     if (const auto *problem = std::get_if<Problem>(&elements))
         return *problem;
     Batch batch;
     for (const BatchElement &element : std::get<std::vector<BatchElement>>(elements))
-        batch.m_elements.push_back(parseElement(element));
+        batch.m_elements.push_back(parseElement(schema, element));
     return batch;
 }
 
-Batch::Element Batch::parseElement(const BatchElement &element)
+Batch::Element Batch::parseElement(const Schema &schema, const BatchElement &element)
 {
     const ServerRequest request = toStandaloneRequest(element.operation);
-    const auto routed = route(request);
+    const auto routed = route(schema, request);
     const auto *matchedRoute = std::get_if<Route>(&routed);
-    Element parsed{element.operation.operationId, element.entryId, {}};
-    if (const ClientEntryId pathId = entryIdFromTarget(request.target); !pathId.isNull())
-        parsed.entryId = pathId;
+    Element parsed{element.operation.operationId, element.recordId, {}};
+    if (const RecordId pathId = recordIdFromTarget(request.target); !pathId.isNull())
+        parsed.recordId = pathId;
     if (!matchedRoute || element.problem) {
         parsed.operation =
             element.problem ? problemResponse(*element.problem) : std::get<ServerResponse>(routed);
         return parsed;
     }
-    Decoded<EntryOperation> operation = parseOperation(*matchedRoute, request);
+    Decoded<RecordOperation> operation = parseOperation(*matchedRoute, request);
     if (const auto *problem = std::get_if<Problem>(&operation))
         parsed.operation = problemResponse(*problem);
     else
-        parsed.operation = std::get<EntryOperation>(std::move(operation));
+        parsed.operation = std::get<RecordOperation>(std::move(operation));
     return parsed;
 }
 
 ServerResponse Batch::execute(Transaction &transaction, IdempotencyGate &gate,
                               const RateLimitCheck &checkRateLimit, const OperationObserver &observer) const
 {
+    std::vector<Element> elements = m_elements;
+    for (Element &element : elements)
+        if (auto rejection = checkRateLimit())
+            element.operation = std::move(*rejection);
+
+    // A savepoint for each operation is expensive, so it is used only after an attempt without them fails.
+    std::vector<ServerResponse> responses;
+    const auto executeDirectly = [&gate](const RecordOperation &operation,
+                                         const std::optional<Problem> &blocker) {
+        return gate.execute(operation, blocker);
+    };
+    const auto executeInSavepoint = [&](const RecordOperation &operation,
+                                        const std::optional<Problem> &blocker) {
+        ServerResponse response;
+        const auto failure = transaction.withSavepoint([&] { response = gate.execute(operation, blocker); });
+        return failure ? storageErrorResponse(TransactionExecutor::toOutcome(failure)) : response;
+    };
+    if (transaction.withSavepoint([&] { responses = executeElements(elements, executeDirectly); }))
+        responses = executeElements(elements, executeInSavepoint);
+
     std::vector<BatchResult> results;
-    QSet<ClientEntryId> failedEntries;
-    for (const auto &[operationId, entryId, operation] : m_elements) {
-        const auto *entryOperation = std::get_if<EntryOperation>(&operation);
-        std::optional<ServerResponse> response = checkRateLimit();
-        if (!response)
-            response = entryOperation ? executeInSavepoint(*entryOperation, failedEntries.contains(entryId),
-                                                           transaction, gate)
-                                      : std::get<ServerResponse>(operation);
-        if (response->status >= 400)
-            failedEntries.insert(entryId);
-        if (entryOperation)
-            observer(entryOperation->type, *response);
-        results.push_back(toBatchResult(operationId, *response));
+    for (std::size_t i = 0; i < m_elements.size(); ++i) {
+        if (const auto *operation = std::get_if<RecordOperation>(&m_elements[i].operation))
+            observer(operation->request.type, responses[i]);
+        results.push_back(toBatchResult(m_elements[i].operationId, responses[i]));
     }
     return jsonResponse(200, encodeBatchResults(results));
+}
+
+std::vector<ServerResponse> Batch::executeElements(const std::vector<Element> &elements,
+                                                   const OperationRunner &run)
+{
+    std::vector<ServerResponse> responses;
+    QSet<RecordId> failedRecords;
+    ResponseBudget budget;
+    for (const Element &element : elements) {
+        const auto *operation = std::get_if<RecordOperation>(&element.operation);
+        if (budget.isExhausted())
+            responses.push_back(batchFullResponse());
+        else if (operation == nullptr)
+            responses.push_back(std::get<ServerResponse>(element.operation));
+        else if (failedRecords.contains(element.recordId))
+            responses.push_back(run(*operation, dependencyFailedProblem(*operation)));
+        else
+            responses.push_back(run(*operation, std::nullopt));
+        if (responses.back().status >= 400)
+            failedRecords.insert(element.recordId);
+        budget.add(responses.back().body);
+    }
+    return responses;
 }
 
 ServerResponse Batch::respondToAll(const ServerResponse &response) const
@@ -135,7 +173,7 @@ QByteArrayList Batch::operationIds() const
 {
     QByteArrayList ids;
     for (const Element &element : m_elements)
-        if (const auto *operation = std::get_if<EntryOperation>(&element.operation))
+        if (const auto *operation = std::get_if<RecordOperation>(&element.operation))
             ids.append(operation->id);
     return ids;
 }

@@ -7,8 +7,9 @@ namespace daybook::server {
 
 /// The operations of one `POST /v1/batch` request.
 ///
-/// Each operation gets the same result as a standalone request, with one exception: after an operation fails,
-/// later operations on the same entry fail with 424, unless they have a stored response to replay.
+/// Each operation gets the same result as a standalone request, with two exceptions that result in 424. After
+/// an operation fails, later operations on the same record fail, unless they have a stored response to
+/// replay. When the response has used up its ResponseBudget, the remaining operations are not executed.
 class Batch
 {
 public:
@@ -20,7 +21,7 @@ public:
 
     /// Parses \p request without accessing the database. Returns a problem only if the envelope is invalid;
     /// an invalid element gets its own error result.
-    static Decoded<Batch> parse(const ServerRequest &request);
+    static Decoded<Batch> parse(const Schema &schema, const ServerRequest &request);
 
     /// Executes the operations in order. An internal error rolls back only the operation that caused it.
     ServerResponse execute(Transaction &transaction, IdempotencyGate &gate,
@@ -34,12 +35,19 @@ private:
     struct Element
     {
         QString operationId; ///< as sent by the client; null if missing
-        ClientEntryId entryId;
-        /// The parsed operation, or the error response if the element is invalid.
-        std::variant<EntryOperation, ServerResponse> operation;
+        RecordId recordId;
+        /// The parsed operation, or the error response if the element is invalid or over the rate limit.
+        std::variant<RecordOperation, ServerResponse> operation;
     };
 
-    static Element parseElement(const BatchElement &element);
+    /// Has the parameters of IdempotencyGate::execute().
+    using OperationRunner =
+        std::function<ServerResponse(const RecordOperation &, const std::optional<Problem> &)>;
+
+    static Element parseElement(const Schema &schema, const BatchElement &element);
+    /// Returns one response for each of \p elements, and calls \p run for the valid operations.
+    static std::vector<ServerResponse> executeElements(const std::vector<Element> &elements,
+                                                       const OperationRunner &run);
 
     std::vector<Element> m_elements;
 };

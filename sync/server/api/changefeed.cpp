@@ -16,10 +16,9 @@ constexpr int maxLongPollSeconds = 30;
 /// Limits the load, because every write makes each long poll of the account query again.
 constexpr qsizetype maxLongPollsPerAccount = 64;
 
-struct ChangeQuery
+struct FeedRequest
 {
-    std::optional<ChangeCursor> cursor; ///< empty to read from the start
-    int limit = maxPageSize;
+    ChangeQuery query;
     std::chrono::seconds wait{};
 };
 
@@ -34,11 +33,18 @@ std::optional<int> parseClampedNumber(const QString &text, int min, int max)
     return isNumber && number >= min ? std::optional(number) : std::nullopt;
 }
 
-Decoded<ChangeQuery> parseChangeQuery(const ServerRequest &request)
+Decoded<FeedRequest> parseFeedRequest(const ServerRequest &request)
 {
     const QUrlQuery items(QString::fromLatin1(request.target.mid(request.target.indexOf('?') + 1)));
     const auto text = [&items](const char *name) { return items.queryItemValue(QLatin1StringView(name)); };
     ChangeQuery query;
+    if (const QString name = QStringLiteral("collections"); items.hasQueryItem(name)) {
+        query.collections = items.queryItemValue(name, QUrl::FullyDecoded).split(QLatin1Char(','));
+        query.collections.sort();
+        query.collections.removeDuplicates();
+        if (!std::all_of(query.collections.cbegin(), query.collections.cend(), isValidCollectionName))
+            return invalidCollectionProblem();
+    }
     if (const QString cursor = text("cursor"); !cursor.isEmpty()) {
         query.cursor = ChangeCursor::fromString(cursor);
         if (!query.cursor)
@@ -53,8 +59,7 @@ Decoded<ChangeQuery> parseChangeQuery(const ServerRequest &request)
             ProblemCode::MalformedRequest,
             QStringLiteral("The limit and wait parameters must be integers; limit must be at least 1.")};
     query.limit = *limit;
-    query.wait = std::chrono::seconds(*wait);
-    return query;
+    return FeedRequest{query, std::chrono::seconds(*wait)};
 }
 
 } // namespace
@@ -64,24 +69,39 @@ struct ChangeFeed::Poll
 {
     Poll(const ServerRequest &httpRequest, ResponseCallback respond)
         : request(httpRequest),
-          query(parseChangeQuery(httpRequest)),
+          parameters(parseFeedRequest(httpRequest)),
           responder(std::move(respond))
     {
-        if (const auto *parsed = std::get_if<ChangeQuery>(&query))
+        if (const auto *parsed = std::get_if<FeedRequest>(&parameters))
             deadline = std::chrono::steady_clock::now() + parsed->wait;
     }
 
+    ChangeQuery query()
+    {
+        const std::lock_guard lock(cursorMutex);
+        return std::get<FeedRequest>(parameters).query;
+    }
+
+    /// Continues after an empty page, so that the next check skips the changes in other collections.
+    void advanceTo(const QString &cursor)
+    {
+        const std::lock_guard lock(cursorMutex);
+        std::get<FeedRequest>(parameters).query.cursor = ChangeCursor::fromString(cursor);
+    }
+
     const ServerRequest request;
-    const Decoded<ChangeQuery> query;
+    Decoded<FeedRequest> parameters;
+    std::mutex cursorMutex; ///< guards the cursor in `parameters`, because checks can overlap
     std::chrono::steady_clock::time_point deadline;
     OnceResponder responder;
     QByteArray accountId;           ///< set by the first check
     std::atomic_flag isCheckQueued; ///< coalesces wake-ups: a queued check sees all earlier commits
 };
 
-ChangeFeed::ChangeFeed(TransactionExecutor &executor, Authenticator &authenticator, const Clock &clock,
-                       TimerThread &timer)
+ChangeFeed::ChangeFeed(TransactionExecutor &executor, const Schema &schema, Authenticator &authenticator,
+                       const Clock &clock, TimerThread &timer)
     : m_executor(executor),
+      m_schema(schema),
       m_authenticator(authenticator),
       m_clock(clock),
       m_timer(timer)
@@ -100,16 +120,18 @@ void ChangeFeed::check(const PollPointer &poll, Pass pass)
 {
     const auto hasResult = std::make_shared<bool>(true);
     const auto findPage = [this, poll, pass, hasResult](Transaction &transaction, const Actor &actor) {
-        if (const auto *problem = std::get_if<Problem>(&poll->query))
+        if (const auto *problem = std::get_if<Problem>(&poll->parameters))
             return problemResponse(*problem);
         if (pass == Pass::First)
             poll->accountId = actor.account.accountId.toLatin1();
-        const auto &query = std::get<ChangeQuery>(poll->query);
-        const auto changes = findChanges(transaction, actor, query.cursor, query.limit, m_clock.now());
+        const auto changes = findChanges(transaction, m_schema, actor, poll->query(), m_clock.now());
         if (const auto *problem = std::get_if<Problem>(&changes))
             return problemResponse(*problem);
-        *hasResult = !std::get<ChangePage>(changes).changes.empty();
-        return jsonResponse(200, encodeChangePage(std::get<ChangePage>(changes)));
+        const auto &page = std::get<ChangePage>(changes);
+        *hasResult = !page.changes.empty() || transaction.hasFailed();
+        if (!*hasResult)
+            poll->advanceTo(page.nextCursor);
+        return jsonResponse(200, encodeChangePage(page));
     };
     const auto handler =
         pass == Pass::First

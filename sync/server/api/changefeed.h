@@ -9,15 +9,15 @@
 
 namespace daybook::server {
 
-/// Handles `GET /v1/changes`, which returns the entries that changed after a cursor and supports long
+/// Handles `GET /v1/changes`, which returns the records that changed after a cursor and supports long
 /// polling.
 ///
 /// Thread-safe. Call stopLongPolls() before destroying the executor.
 class ChangeFeed
 {
 public:
-    ChangeFeed(TransactionExecutor &executor, Authenticator &authenticator, const Clock &clock,
-               TimerThread &timer);
+    ChangeFeed(TransactionExecutor &executor, const Schema &schema, Authenticator &authenticator,
+               const Clock &clock, TimerThread &timer);
 
     void handle(const ServerRequest &request, ResponseCallback respond);
     /// Wakes the long polls of \p accountId in all server processes. Call after the change has committed.
@@ -41,6 +41,7 @@ private:
     bool canWait(const Poll &poll);
 
     TransactionExecutor &m_executor;
+    const Schema &m_schema;
     Authenticator &m_authenticator;
     const Clock &m_clock;
     TimerThread &m_timer;

@@ -4,7 +4,7 @@
 #include "sync/protocol/json/jsonwriter.h"
 #include "sync/server/api/router.h"
 #include "sync/server/common/crypto.h"
-#include "sync/server/records/entryoperation.h"
+#include "sync/server/records/recordoperation.h"
 
 #include <cstdio>
 
@@ -64,13 +64,13 @@ struct RequestLogContext
     steady_clock::time_point receivedAt = steady_clock::now();
 };
 
-RequestLogContext makeLogContext(const ServerRequest &request)
+RequestLogContext makeLogContext(const Schema &schema, const ServerRequest &request)
 {
     RequestLogContext context;
     context.peer = request.clientKey;
-    const auto routed = route(request);
+    const auto routed = route(schema, request);
     if (const auto *matched = std::get_if<Route>(&routed))
-        context.route = name(matched->endpoint);
+        context.route = name(*matched);
     const Decoded<QByteArray> key = parseIdempotencyKey(request);
     if (const auto *parsed = std::get_if<QByteArray>(&key))
         context.keyHash = shortHash(*parsed);
@@ -107,17 +107,18 @@ void installJsonLogger(const QString &level)
     qInstallMessageHandler(writeJsonLogLine);
 }
 
-ResponseCallback withAccessLog(const ServerRequest &request, Metrics &metrics, ResponseCallback respond)
+ResponseCallback withAccessLog(const Schema &schema, const ServerRequest &request, Metrics &metrics,
+                               ResponseCallback respond)
 {
-    return
-        [context = makeLogContext(request), &metrics, respond = std::move(respond)](ServerResponse response) {
-            const auto elapsed = steady_clock::now() - context.receivedAt;
-            metrics.recordResponse(context.route, response.status);
-            metrics.recordDuration(context.route, elapsed);
-            if (lcRequests().isInfoEnabled() || response.status >= 500)
-                logRequest(context, response, elapsed);
-            respond(std::move(response));
-        };
+    return [context = makeLogContext(schema, request), &metrics,
+            respond = std::move(respond)](ServerResponse response) {
+        const auto elapsed = steady_clock::now() - context.receivedAt;
+        metrics.recordResponse(context.route, response.status);
+        metrics.recordDuration(context.route, elapsed);
+        if (lcRequests().isInfoEnabled() || response.status >= 500)
+            logRequest(context, response, elapsed);
+        respond(std::move(response));
+    };
 }
 
 void logRejectedRequest(const Problem &problem, const QString &peer, Metrics &metrics)

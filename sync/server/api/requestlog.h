@@ -17,7 +17,8 @@ void installJsonLogger(const QString &level);
 /// Returns a callback that logs \p request, records it in \p metrics and calls \p respond. The log contains
 /// the route, the client address and a hash of the idempotency key, but no content. \p metrics must outlive
 /// the callback.
-ResponseCallback withAccessLog(const ServerRequest &request, Metrics &metrics, ResponseCallback respond);
+ResponseCallback withAccessLog(const Schema &schema, const ServerRequest &request, Metrics &metrics,
+                               ResponseCallback respond);
 /// Logs and counts a request that the HTTP server rejected before routing.
 void logRejectedRequest(const Problem &problem, const QString &peer, Metrics &metrics);
 

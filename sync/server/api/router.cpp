@@ -2,6 +2,7 @@
 
 #include "sync/protocol/endpoints.h"
 #include "sync/server/common/response.h"
+#include "sync/server/records/recordrepository.h"
 
 #include <algorithm>
 #include <array>
@@ -12,8 +13,8 @@ namespace {
 struct RouteDefinition
 {
     const char *method;
-    const char *path;
-    bool hasEntryId; ///< the path is followed by `/{clientEntryId}`
+    const char *path; ///< null for the records of a collection
+    bool hasRecordId; ///< the path is followed by a record ID
     Endpoint endpoint;
 };
 
@@ -23,10 +24,10 @@ constexpr std::array routeTable = {
     RouteDefinition{"POST", path::sessions, false, Endpoint::SignIn},
     RouteDefinition{"POST", path::sessionRefresh, false, Endpoint::Refresh},
     RouteDefinition{"DELETE", path::currentSession, false, Endpoint::SignOut},
-    RouteDefinition{"POST", path::entries, false, Endpoint::CreateEntry},
-    RouteDefinition{"GET", path::entries, true, Endpoint::ReadEntry},
-    RouteDefinition{"PUT", path::entries, true, Endpoint::UpdateEntry},
-    RouteDefinition{"DELETE", path::entries, true, Endpoint::DeleteEntry},
+    RouteDefinition{"POST", nullptr, false, Endpoint::CreateRecord},
+    RouteDefinition{"GET", nullptr, true, Endpoint::ReadRecord},
+    RouteDefinition{"PUT", nullptr, true, Endpoint::UpdateRecord},
+    RouteDefinition{"DELETE", nullptr, true, Endpoint::DeleteRecord},
     RouteDefinition{"POST", path::batch, false, Endpoint::Batch},
     RouteDefinition{"GET", path::changes, false, Endpoint::ReadChanges},
     RouteDefinition{"GET", path::receipts, false, Endpoint::ReadReceipt},
@@ -40,34 +41,63 @@ constexpr std::array routeTable = {
 
 QByteArray stripQuery(const QByteArray &target) { return target.split('?').first(); }
 
-QByteArray routeName(const RouteDefinition &definition)
+/// Returns the collection whose records are at \p path, or one without a name if there is none.
+Decoded<Collection> collectionAt(const Schema &schema, const QByteArray &path)
 {
-    return QByteArray(definition.method) + ' ' + definition.path +
-           (definition.hasEntryId ? "/{clientEntryId}" : "");
+    const Collection *flat = schema.flatCollection();
+    if (flat && path == flat->flatEndpoint->path)
+        return *flat;
+    const QByteArray segment = path.split('/').value(3);
+    if (path != QByteArray(path::collections) + '/' + segment + "/records")
+        return Collection();
+    const QString name = QString::fromLatin1(segment);
+    if (!isValidCollectionName(name))
+        return invalidCollectionProblem();
+    if (flat && name == flat->name)
+        return Problem{
+            ProblemCode::InvalidCollection,
+            QStringLiteral("Use %1 for this collection.").arg(QLatin1StringView(flat->flatEndpoint->path))};
+    return collectionNamed(schema, name);
+}
+
+QByteArray routeName(const RouteDefinition &definition, const Collection &collection)
+{
+    const QByteArray method = QByteArray(definition.method) + ' ';
+    if (definition.path != nullptr)
+        return method + definition.path;
+    const auto &flat = collection.flatEndpoint;
+    const QByteArray records = flat ? flat->path : QByteArray(path::collections) + "/{name}/records";
+    const QByteArray idMember = flat ? flat->idMember.toLatin1() : "id";
+    return method + records + (definition.hasRecordId ? "/{" + idMember + '}' : QByteArray());
 }
 
 } // namespace
 
-ClientEntryId entryIdFromTarget(const QByteArray &target)
+RecordId recordIdFromTarget(const QByteArray &target)
 {
-    const QByteArray prefix = QByteArray(path::entries) + '/';
     const QByteArray path = stripQuery(target);
-    if (!path.startsWith(prefix))
-        return {};
-    return ClientEntryId::fromString(QString::fromLatin1(path.mid(prefix.size()))).value_or(ClientEntryId());
+    return RecordId::fromString(QString::fromLatin1(path.mid(path.lastIndexOf('/') + 1)))
+        .value_or(RecordId());
 }
 
-std::variant<Route, ServerResponse> route(const ServerRequest &request)
+std::variant<Route, ServerResponse> route(const Schema &schema, const ServerRequest &request)
 {
     const QByteArray path = stripQuery(request.target);
-    const ClientEntryId entryId = entryIdFromTarget(path);
+    const RecordId recordId = recordIdFromTarget(path);
+    const auto addressed = collectionAt(schema, recordId.isNull() ? path : path.left(path.lastIndexOf('/')));
+    if (const auto *problem = std::get_if<Problem>(&addressed))
+        return problemResponse(*problem);
+    const auto &collection = std::get<Collection>(addressed);
     const QByteArray method = request.method == "HEAD" ? "GET" : request.method; // HttpServer omits the body.
     QByteArrayList allowed;
     for (const RouteDefinition &definition : routeTable) {
-        if (definition.hasEntryId ? entryId.isNull() : path != definition.path)
+        const bool pathMatches = definition.path != nullptr ? path == definition.path
+                                                            : !collection.name.isEmpty() &&
+                                                                  definition.hasRecordId != recordId.isNull();
+        if (!pathMatches)
             continue;
         if (method == definition.method)
-            return Route{definition.endpoint, entryId};
+            return Route{definition.endpoint, collection, recordId};
         allowed.append(definition.method);
         if (allowed.last() == "GET")
             allowed.append("HEAD");
@@ -80,19 +110,20 @@ std::variant<Route, ServerResponse> route(const ServerRequest &request)
     return response;
 }
 
-QByteArray name(Endpoint endpoint)
+QByteArray name(const Route &route)
 {
-    const auto definition =
-        std::find_if(routeTable.begin(), routeTable.end(),
-                     [endpoint](const RouteDefinition &r) { return r.endpoint == endpoint; });
-    return routeName(*definition);
+    return routeName(*std::ranges::find(routeTable, route.endpoint, &RouteDefinition::endpoint),
+                     route.collection);
 }
 
-QByteArrayList allEndpointNames()
+QByteArrayList allRouteNames(const Schema &schema)
 {
     QByteArrayList names;
-    for (const RouteDefinition &definition : routeTable)
-        names.append(routeName(definition));
+    for (const RouteDefinition &definition : routeTable) {
+        names.append(routeName(definition, {}));
+        if (definition.path == nullptr && schema.flatCollection())
+            names.append(routeName(definition, *schema.flatCollection()));
+    }
     return names;
 }
 

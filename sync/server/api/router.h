@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sync/core/ids.h"
+#include "sync/record/collection.h"
 #include "sync/server/common/request.h"
 
 #include <variant>
@@ -14,10 +15,10 @@ enum class Endpoint {
     SignIn,
     Refresh,
     SignOut,
-    CreateEntry,
-    ReadEntry,
-    UpdateEntry,
-    DeleteEntry,
+    CreateRecord,
+    ReadRecord,
+    UpdateRecord,
+    DeleteRecord,
     Batch,
     ReadChanges,
     ReadReceipt,
@@ -29,22 +30,24 @@ enum class Endpoint {
     ReadOpenApi,
 };
 
-/// The endpoint that a request addresses, and the parameter in its path.
+/// The endpoint that a request addresses, and the parameters in its path.
 struct Route
 {
     Endpoint endpoint = Endpoint::Live;
-    ClientEntryId entryId; ///< null unless the path contains an entry ID
+    Collection collection = {}; ///< has no name unless the path addresses records
+    RecordId recordId = {};     ///< null unless the path contains a record ID
 };
 
-/// Returns the ID in a `/v1/entries/{id}` target, or a null ID for other paths. Ignores the query.
-ClientEntryId entryIdFromTarget(const QByteArray &target);
+/// Returns the record ID at the end of \p target, or a null ID if there is none. Ignores the query.
+RecordId recordIdFromTarget(const QByteArray &target);
 
-/// Returns the route for the method and path of \p request, or a 404 or 405 response. Ignores the query.
-std::variant<Route, ServerResponse> route(const ServerRequest &request);
+/// Returns the route for the method and path of \p request. Ignores the query. Returns a 404 or 405 response
+/// if there is no such route, and a 400 response if the path has an invalid collection name.
+std::variant<Route, ServerResponse> route(const Schema &schema, const ServerRequest &request);
 
-/// Returns the method and path as in openapi.json, such as `PUT /v1/entries/{clientEntryId}`.
-QByteArray name(Endpoint endpoint);
-/// Returns the name() of every endpoint.
-QByteArrayList allEndpointNames();
+/// Returns the method and path as in openapi.json, such as `PUT /v1/collections/{name}/records/{id}`.
+QByteArray name(const Route &route);
+/// Returns the name() of every route.
+QByteArrayList allRouteNames(const Schema &schema);
 
 } // namespace daybook::server

@@ -26,14 +26,14 @@ ServerResponse invalidCredentials()
         {ProblemCode::InvalidCredentials, QStringLiteral("The username or password is incorrect.")});
 }
 
-/// Idempotency records are deleted before entries, so that a completed operation never lacks its entry.
+/// Idempotency records are deleted first, so that a completed operation never lacks its record.
 constexpr std::array batchDeleteStatements = {
     "DELETE FROM outbox WHERE actor_id = ? AND event_number IN"
     " (SELECT event_number FROM outbox WHERE actor_id = ? LIMIT 500)",
     "DELETE FROM idempotency_records WHERE actor_id = ? AND operation_id IN"
     " (SELECT operation_id FROM idempotency_records WHERE actor_id = ? LIMIT 500)",
-    "DELETE FROM entries WHERE actor_id = ? AND client_entry_id IN"
-    " (SELECT client_entry_id FROM entries WHERE actor_id = ? LIMIT 500)",
+    "DELETE FROM records WHERE actor_id = ? AND record_id IN"
+    " (SELECT record_id FROM records WHERE actor_id = ? LIMIT 500)",
 };
 
 /// Clears the password hash, which prevents sign-in, and revokes all sessions.
@@ -64,6 +64,7 @@ bool removeNextBatch(Transaction &transaction, qint64 actorId)
         });
     if (hasMore)
         return false;
+    transaction.execute("DELETE FROM collections WHERE actor_id = ?", {actorId});
     transaction.execute("DELETE FROM webhooks WHERE actor_id = ?", {actorId});
     transaction.execute("DELETE FROM accounts WHERE actor_id = ?", {actorId});
     return true;

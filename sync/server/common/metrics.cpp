@@ -23,8 +23,7 @@ using prometheus::Histogram;
 const Histogram::BucketBoundaries durationBuckets = {0.001, 0.0025, 0.005, 0.01, 0.025, 0.05,
                                                      0.1,   0.25,   0.5,   1,    2.5,   10};
 
-constexpr std::array operationTypes = {OperationType::CreateEntry, OperationType::UpdateEntry,
-                                       OperationType::DeleteEntry};
+constexpr std::array operationTypes = {OperationType::Create, OperationType::Update, OperationType::Delete};
 
 /// Returns the value of the header \p name, or an empty array.
 QByteArray headerValue(const ServerResponse &response, const char *name)
@@ -76,7 +75,7 @@ struct Metrics::Private
             .Register(registry);
     Family<Counter> &outcomes = counters(
         "idempotency_requests_total",
-        "Entry operations by outcome: executed, replayed, conflict (key reused) or refused (not recorded).");
+        "Record operations by outcome: executed, replayed, conflict (key reused) or refused (not recorded).");
     Family<Counter> &replays =
         counters("idempotency_replays_total", "Operations answered with a stored response.");
     Counter &conflicts =

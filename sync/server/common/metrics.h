@@ -26,7 +26,7 @@ public:
     /// Counts a response. \p route is the endpoint name from the router.
     void recordResponse(const QByteArray &route, int status);
     void recordDuration(const QByteArray &route, std::chrono::duration<double> duration);
-    /// Counts the outcome of an entry operation, standalone or in a batch.
+    /// Counts the outcome of a record operation, standalone or in a batch.
     void recordOperation(OperationType type, const ServerResponse &response);
     void setConnectionCount(std::size_t count);
     /// Sets the number of undelivered webhook events and the age of the oldest.

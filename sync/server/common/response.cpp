@@ -45,6 +45,13 @@ ServerResponse shuttingDownResponse()
     return problemResponse({ProblemCode::StorageUnavailable, QStringLiteral("The server is shutting down.")});
 }
 
+Problem invalidCollectionProblem()
+{
+    return {ProblemCode::InvalidCollection,
+            QStringLiteral(
+                "A collection name must start with a letter and have 1 to 32 characters from a-z 0-9 _")};
+}
+
 ServerResponse inProgressResponse()
 {
     return problemResponse(

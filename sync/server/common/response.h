@@ -14,6 +14,8 @@ ServerResponse rateLimitedResponse(const QString &detail, std::chrono::seconds r
 /// Returns \p response with a Daybook-Account header that names \p accountId.
 ServerResponse withAccountHeader(ServerResponse response, const QByteArray &accountId);
 
+/// Returns the problem for an invalid collection name.
+Problem invalidCollectionProblem();
 /// Returns the 409 response for a duplicate of an operation that is still running.
 ServerResponse inProgressResponse();
 /// Returns the 503 response that is sent during shutdown.

@@ -1,34 +1,24 @@
 #include "sync/server/records/changecursor.h"
 
 #include "sync/server/common/crypto.h"
-#include "sync/server/records/entryrepository.h"
+#include "sync/server/records/recordrepository.h"
 
 #include <algorithm>
 
 namespace daybook::server {
 namespace {
 
-/// Clients reject responses larger than 1 MiB.
-constexpr qsizetype maxPageBytes = 900'000;
-
-/// Returns an upper bound for the JSON size of \p entry. An escaped control character takes six bytes.
-qsizetype maxEncodedSize(const StoredEntry &entry)
-{
-    return 400 + 6 * (entry.resource.fields.category.size() + entry.resource.fields.note.size());
-}
-
 QString shortHashString(const QByteArray &id) { return QString::fromLatin1(shortHash(id)); }
 
 /// Returns whether \p cursor shows that the database was restored without running `restored`: its change
-/// number is unused or belongs to a different operation. The second case cannot be detected if that entry has
-/// changed again.
-bool wasRestored(const EntryRepository &entries, const ChangeCursor &cursor, qint64 latest)
+/// number is unused or belongs to a different operation. The second case cannot be detected if that record
+/// has changed again.
+bool wasRestored(const RecordRepository &records, const ChangeCursor &cursor, qint64 latest)
 {
     if (cursor.number == 0 || cursor.number > latest)
         return cursor.number > latest;
-    const std::vector<StoredEntry> next = entries.changedAfter(cursor.number - 1, 1);
-    return !next.empty() && next.front().changeNumber == cursor.number &&
-           shortHashString(next.front().lastOperationId) != cursor.operationHash;
+    const std::optional<QByteArray> operationId = records.operationOfChange(cursor.number);
+    return operationId && shortHashString(*operationId) != cursor.operationHash;
 }
 
 /// Expires the cursors of one account and raises its lowest version, so that no version is issued twice. The
@@ -42,18 +32,19 @@ void beginAccountEpoch(Transaction &transaction, const Actor &actor, qint64 lowe
         {std::max(lowestVersion + 1, toEpochMilliseconds(now) / 1000), actor.id, lowestVersion});
 }
 
-ChangePage pageAfter(ChangeCursor cursor, const EntryRepository &entries, int limit)
+/// \p latest is the last change number of the account.
+ChangePage pageAfter(ChangeCursor cursor, const RecordRepository &records, const QStringList &collections,
+                     int limit, qint64 latest)
 {
     ChangePage page;
-    qsizetype bytes = 0;
-    for (const StoredEntry &entry : entries.changedAfter(cursor.number, limit + 1)) {
-        bytes += maxEncodedSize(entry);
-        page.hasMore = static_cast<int>(page.changes.size()) == limit || bytes > maxPageBytes;
-        if (page.hasMore)
-            break;
-        page.changes.push_back({entry.resource, entry.deleted});
-        cursor.number = entry.changeNumber;
-        cursor.operationHash = shortHashString(entry.lastOperationId);
+    if (cursor.number < latest) {
+        const ChangedRecords changed = records.changedAfter(cursor.number, collections, limit);
+        for (const StoredRecord &record : changed.records)
+            page.changes.push_back({record.collection, record.resource, record.deleted});
+        page.hasMore = changed.hasMore;
+        cursor.number = page.hasMore ? changed.records.back().changeNumber : latest;
+        cursor.operationHash =
+            shortHashString(records.operationOfChange(cursor.number).value_or(QByteArray()));
     }
     page.nextCursor = cursor.toString();
     return page;
@@ -64,22 +55,25 @@ ChangePage pageAfter(ChangeCursor cursor, const EntryRepository &entries, int li
 // The checksum prevents a corrupted cursor from being mistaken for evidence of a restore.
 QString ChangeCursor::toString() const
 {
-    const QString position =
-        QStringList{epoch, accountHash, operationHash, QString::number(number)}.join(QLatin1Char('.'));
+    QStringList parts = {epoch, accountHash, operationHash, QString::number(number)};
+    if (!collectionsHash.isEmpty())
+        parts.prepend(collectionsHash);
+    const QString position = parts.join(QLatin1Char('.'));
     return position + QLatin1Char('.') + shortHashString(position.toLatin1());
 }
 
 std::optional<ChangeCursor> ChangeCursor::fromString(const QString &text)
 {
-    const QStringList parts = text.split(QLatin1Char('.'));
+    QStringList parts = text.split(QLatin1Char('.'));
+    const QString collectionsHash = parts.size() == 6 ? parts.takeFirst() : QString();
     if (parts.size() != 5)
         return std::nullopt;
-    const ChangeCursor cursor{parts[0], parts[1], parts[2], parts[3].toLongLong()};
+    const ChangeCursor cursor{collectionsHash, parts[0], parts[1], parts[2], parts[3].toLongLong()};
     return cursor.number >= 0 && cursor.toString() == text ? std::optional(cursor) : std::nullopt;
 }
 
-Decoded<ChangePage> findChanges(Transaction &transaction, const Actor &actor,
-                                const std::optional<ChangeCursor> &after, int limit, Instant now)
+Decoded<ChangePage> findChanges(Transaction &transaction, const Schema &schema, const Actor &actor,
+                                const ChangeQuery &query, Instant now)
 {
     ChangeCursor start;
     qint64 latest = 0;
@@ -95,20 +89,25 @@ Decoded<ChangePage> findChanges(Transaction &transaction, const Actor &actor,
             start.accountHash = shortHashString(actor.account.accountId.toLatin1());
         }
     }
-    const EntryRepository entries(transaction, actor.id);
-    if (!after)
-        return pageAfter(start, entries, limit);
-    const bool isCurrentEpoch = after->epoch == start.epoch;
-    if (isCurrentEpoch && after->accountHash != start.accountHash)
+    QStringList collections = query.collections;
+    if (!collections.isEmpty())
+        start.collectionsHash = shortHashString(collections.join(QLatin1Char(',')).toLatin1());
+    else if (const Collection *flat = schema.flatCollection())
+        collections.append(flat->name);
+    const RecordRepository records(transaction, schema, actor.id);
+    const ChangeCursor after = query.cursor.value_or(start);
+    const bool isCurrentEpoch = after.epoch == start.epoch;
+    if (isCurrentEpoch && after.accountHash != start.accountHash)
         return Problem{ProblemCode::InvalidCursor, QStringLiteral("The cursor belongs to another account.")};
-    const bool isRestoreDetected = isCurrentEpoch && wasRestored(entries, *after, latest);
+    const bool isRestoreDetected = isCurrentEpoch && wasRestored(records, after, latest);
     if (isRestoreDetected)
         beginAccountEpoch(transaction, actor, lowestVersion, now);
     if (isRestoreDetected || !isCurrentEpoch)
         return Problem{
             ProblemCode::CursorExpired,
             QStringLiteral("The database was restored from a backup. Read the feed again from the start.")};
-    return pageAfter(*after, entries, limit);
+    return pageAfter(after.collectionsHash == start.collectionsHash ? after : start, records, collections,
+                     query.limit, latest);
 }
 
 } // namespace daybook::server

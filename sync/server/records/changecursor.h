@@ -9,6 +9,7 @@ namespace daybook::server {
 /// database is restored from a backup.
 struct ChangeCursor
 {
+    QString collectionsHash; ///< identifies ChangeQuery::collections; empty if that is empty
     QString epoch;
     QString accountHash;
     QString operationHash; ///< short hash of the ID of the operation that made the change
@@ -18,11 +19,21 @@ struct ChangeCursor
     static std::optional<ChangeCursor> fromString(const QString &text);
 };
 
-/// Returns up to \p limit entries that changed after the cursor \p after, or from the start if it is empty.
+/// Selects a page of the change feed.
+struct ChangeQuery
+{
+    /// Sorted and without duplicates. If empty, selects the collection with a FlatEndpoint.
+    QStringList collections;
+    std::optional<ChangeCursor> cursor; ///< empty to read from the start
+    int limit = 0;
+};
+
+/// Returns the page that \p query selects. Reads from the start if the cursor belongs to other collections.
+/// The cursor of the last page is past the changes in all collections, so later calls do not scan them again.
 ///
 /// Fails with InvalidCursor for another account's cursor and with CursorExpired after a restore. If the
 /// cursor reveals a restore, starts a new epoch for the account at time \p now.
-Decoded<ChangePage> findChanges(Transaction &transaction, const Actor &actor,
-                                const std::optional<ChangeCursor> &after, int limit, Instant now);
+Decoded<ChangePage> findChanges(Transaction &transaction, const Schema &schema, const Actor &actor,
+                                const ChangeQuery &query, Instant now);
 
 } // namespace daybook::server

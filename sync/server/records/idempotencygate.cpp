@@ -1,8 +1,9 @@
 #include "sync/server/records/idempotencygate.h"
 
 #include "sync/protocol/endpoints.h"
-#include "sync/protocol/fingerprint.h"
+#include "sync/record/merge.h"
 #include "sync/server/common/response.h"
+#include "sync/server/storage/storedids.h"
 #include "sync/testhooks/failpoint.h"
 
 namespace daybook::server {
@@ -51,31 +52,26 @@ ServerResponse withReplayHeaders(ServerResponse response, bool replayed, Instant
 }
 
 /// Returns an operation with an empty fingerprint, which matches no request.
-EntryOperation placeholderOperation(const QByteArray &operationId)
+RecordOperation placeholderOperation(const QByteArray &operationId)
 {
-    EntryOperation operation;
+    RecordOperation operation;
     operation.id = operationId;
-    operation.fingerprint = "";
     return operation;
-}
-
-Problem keyReusedProblem()
-{
-    return {ProblemCode::IdempotencyKeyReused,
-            QStringLiteral("This Idempotency-Key was already used for a different request.")};
 }
 
 } // namespace
 
-IdempotencyGate::IdempotencyGate(Transaction &transaction, qint64 actorId, Instant now, Retention retention)
+IdempotencyGate::IdempotencyGate(Transaction &transaction, const Schema &schema, qint64 actorId, Instant now,
+                                 Retention retention)
     : m_transaction(transaction),
+      m_records(transaction, schema, actorId),
       m_actorId(actorId),
       m_now(now),
       m_retention(retention)
 {
 }
 
-ServerResponse IdempotencyGate::execute(const EntryOperation &operation,
+ServerResponse IdempotencyGate::execute(const RecordOperation &operation,
                                         const std::optional<Problem> &blocker)
 {
     while (!claim(operation)) {
@@ -91,19 +87,19 @@ ServerResponse IdempotencyGate::execute(const EntryOperation &operation,
     if (problem == nullptr && blocker)
         problem = &*blocker;
     if (problem != nullptr) {
-        removeRecord(operation.id);
+        releaseClaim(operation.id);
         return problemResponse(*problem);
     }
-    EntryRepository entries(m_transaction, m_actorId);
-    entries.lock();
-    const std::optional<OperationResult> result = executeOperation(entries, operation, m_now);
-    if (!result) {
-        removeRecord(operation.id); // Leave the key valid for its original request.
-        return problemResponse(keyReusedProblem());
+    m_records.lock();
+    const Decoded<OperationResult> outcome = executeOperation(m_records, operation, m_now);
+    if (const auto *rejection = std::get_if<Problem>(&outcome)) {
+        releaseClaim(operation.id);
+        return problemResponse(*rejection);
     }
-    complete(operation, *result);
+    const auto &result = std::get<OperationResult>(outcome);
+    complete(operation, result);
     failpoint(Failpoint::ServerBeforeCommit);
-    return withReplayHeaders(result->response, false, m_now + m_retention.response);
+    return withReplayHeaders(result.response, false, m_now + m_retention.response);
 }
 
 // A running operation holds its claim. If the claim succeeds, the operation is neither complete nor running.
@@ -111,36 +107,35 @@ ServerResponse IdempotencyGate::receipt(const QByteArray &operationId)
 {
     std::optional<IdempotencyRecord> record = find(operationId);
     if (!record && claim(placeholderOperation(operationId)))
-        removeRecord(operationId);
+        releaseClaim(operationId);
     else if (!record)
         record = find(operationId);
     if (!record || record->fingerprint.isEmpty()) // empty if withdrawn
         return problemResponse({ProblemCode::OperationUnknown,
                                 QStringLiteral("This account has not executed an operation with this key.")});
     return jsonResponse(200,
-                        encodeReceipt({record->response.status, record->type, record->entryId,
+                        encodeReceipt({record->response.status, record->type, record->recordId,
                                        record->version, record->completedAt, record->responseExpiresAt}));
 }
 
 ServerResponse IdempotencyGate::withdraw(const QByteArray &operationId)
 {
-    const EntryOperation operation = placeholderOperation(operationId);
+    const RecordOperation operation = placeholderOperation(operationId);
     if (claim(operation)) {
-        EntryRepository(m_transaction, m_actorId).lock(); // Detects a concurrent account removal.
-        complete(operation, rejectOperation(operation.type, std::nullopt));
+        m_records.lock(); // Detects a concurrent account removal.
+        complete(operation, rejectOperation(operation.collection, operation.request.type, std::nullopt));
     }
     return receipt(operationId);
 }
 
-bool IdempotencyGate::claim(const EntryOperation &operation)
+bool IdempotencyGate::claim(const RecordOperation &operation)
 {
     return m_transaction.claim(
         "INSERT INTO idempotency_records (actor_id, operation_id, operation_type, fingerprint,"
-        " fingerprint_version, status, client_entry_id, created_at, response_expires_at,"
-        " tombstone_expires_at) VALUES (?, ?, ?, ?, ?, 'processing', ?, ?, ?, ?)"
+        " record_id, created_at, response_expires_at, tombstone_expires_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?)"
         " ON CONFLICT DO NOTHING",
-        {m_actorId, QString::fromLatin1(operation.id), int(operation.type), operation.fingerprint,
-         fingerprintVersion, operation.entryId.toString(), toEpochMilliseconds(m_now),
+        {m_actorId, packKey(operation.id), int(operation.request.type), operation.fingerprint,
+         packRecordId(operation.request.id), toEpochMilliseconds(m_now),
          toEpochMilliseconds(m_now + m_retention.response),
          toEpochMilliseconds(m_now + m_retention.tombstone)});
 }
@@ -148,17 +143,16 @@ bool IdempotencyGate::claim(const EntryOperation &operation)
 std::optional<IdempotencyGate::IdempotencyRecord> IdempotencyGate::find(const QByteArray &operationId)
 {
     Rows rows = m_transaction.execute(
-        "SELECT operation_type, fingerprint, client_entry_id, response_status, response_headers,"
-        " response_body, resource_version, completed_at, response_expires_at FROM idempotency_records"
+        "SELECT operation_type, fingerprint, record_id, response_status, response_headers,"
+        " response_body, record_version, created_at, response_expires_at FROM idempotency_records"
         " WHERE actor_id = ? AND operation_id = ?",
-        {m_actorId, QString::fromLatin1(operationId)});
+        {m_actorId, packKey(operationId)});
     if (!rows.next())
         return std::nullopt;
-    const bool isWithdrawn = rows.bytes(1).isEmpty();
     return IdempotencyRecord{
         .type = static_cast<OperationType>(rows.integer(0)),
         .fingerprint = rows.bytes(1),
-        .entryId = isWithdrawn ? ClientEntryId() : rows.required(ClientEntryId::fromString(rows.text(2))),
+        .recordId = rows.required(unpackRecordId(rows.bytes(2))),
         .response = deserializeResponse(static_cast<int>(rows.integer(3)), rows.bytes(4), rows.bytes(5)),
         .hasResponse = !rows.isNull(4),
         .version = rows.integer(6),
@@ -166,23 +160,23 @@ std::optional<IdempotencyGate::IdempotencyRecord> IdempotencyGate::find(const QB
         .responseExpiresAt = fromEpochMilliseconds(rows.integer(8))};
 }
 
-void IdempotencyGate::removeRecord(const QByteArray &operationId)
+void IdempotencyGate::releaseClaim(const QByteArray &operationId)
 {
     m_transaction.execute("DELETE FROM idempotency_records WHERE actor_id = ? AND operation_id = ?",
-                          {m_actorId, QString::fromLatin1(operationId)});
+                          {m_actorId, packKey(operationId)});
 }
 
-void IdempotencyGate::complete(const EntryOperation &operation, const OperationResult &result)
+void IdempotencyGate::complete(const RecordOperation &operation, const OperationResult &result)
 {
-    m_transaction.execute(
-        "UPDATE idempotency_records SET status = 'completed', response_status = ?, response_headers = ?,"
-        " response_body = ?, resource_id = ?, resource_version = ?, completed_at = ?"
-        " WHERE actor_id = ? AND operation_id = ?",
-        {result.response.status, serializeHeaders(result.response), result.response.body, result.entryId,
-         result.version, toEpochMilliseconds(m_now), m_actorId, QString::fromLatin1(operation.id)});
+    m_transaction.execute("UPDATE idempotency_records SET response_status = ?, response_headers = ?,"
+                          " response_body = ?, server_id = ?, record_version = ?"
+                          " WHERE actor_id = ? AND operation_id = ?",
+                          {result.response.status, serializeHeaders(result.response), result.response.body,
+                           packKey(result.serverId.toLatin1()), result.version, m_actorId,
+                           packKey(operation.id)});
 }
 
-ServerResponse IdempotencyGate::replay(const EntryOperation &operation, const IdempotencyRecord &record)
+ServerResponse IdempotencyGate::replay(const RecordOperation &operation, const IdempotencyRecord &record)
 {
     if (operation.fingerprint != record.fingerprint) {
         Problem problem = keyReusedProblem();
@@ -196,37 +190,33 @@ ServerResponse IdempotencyGate::replay(const EntryOperation &operation, const Id
 
 /// Returns the names of the fields in which \p operation differs from the original request. The list is empty
 /// if the stored response no longer shows the original content.
-QStringList IdempotencyGate::differingFields(const EntryOperation &operation, const IdempotencyRecord &record)
+QStringList IdempotencyGate::differingFields(const RecordOperation &operation,
+                                             const IdempotencyRecord &record)
 {
-    const std::optional<EntryResource> stored = decodeEntry(record.response.body);
-    if (!stored || operation.type != record.type || operation.entryId != record.entryId ||
-        fingerprint(record.type, record.entryId, &stored->fields) != record.fingerprint)
+    const Collection &collection = operation.collection;
+    const std::optional<RecordResource> stored = decodeRecord(collection, record.response.body);
+    if (!stored || operation.fingerprintWith(stored->fields) != record.fingerprint)
         return {};
-    const EntryFields &requested = operation.fields;
-    QStringList names;
-    if (requested.value != stored->fields.value)
-        names.append(QStringLiteral("value"));
-    if (requested.recordedAt.instant != stored->fields.recordedAt.instant)
-        names.append(QStringLiteral("recordedAt"));
-    if (requested.category != stored->fields.category)
-        names.append(QStringLiteral("category"));
-    if (requested.note != stored->fields.note)
-        names.append(QStringLiteral("note"));
+    const QStringList differing = daybook::differingFields(operation.request.fields, stored->fields);
+    QStringList names = collection.flatEndpoint ? collection.flatEndpoint->fields : QStringList();
+    names.removeIf([&differing](const QString &name) { return !differing.contains(name); });
+    if (operation.request.schemaVersion != flatSchemaVersion)
+        names += differing;
+    names.removeDuplicates();
     return names;
 }
 
 /// Builds the response to a retry after the stored response has expired, without executing it again. A
-/// success is confirmed if the entry is unchanged since. A rejection is rebuilt from the entry's current
+/// success is confirmed if the record is unchanged since. A rejection is rebuilt from the record's current
 /// state.
-ServerResponse IdempotencyGate::replayExpired(const EntryOperation &operation,
+ServerResponse IdempotencyGate::replayExpired(const RecordOperation &operation,
                                               const IdempotencyRecord &record)
 {
-    const std::optional<StoredEntry> entry =
-        EntryRepository(m_transaction, m_actorId).find(operation.entryId);
+    const std::optional<StoredRecord> current = m_records.find(operation.request.id);
     if (record.response.status >= 400)
-        return rejectOperation(operation.type, entry).response;
-    if (entry && entry->resource.version == record.version)
-        return confirmOperation(*entry).response;
+        return rejectOperation(operation.collection, operation.request.type, current).response;
+    if (current && current->resource.version == record.version)
+        return confirmOperation(*current).response;
     return problemResponse({ProblemCode::OperationResultExpired,
                             QStringLiteral("The operation succeeded, but its response has expired.")});
 }

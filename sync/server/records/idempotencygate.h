@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/server/records/entrycommands.h"
+#include "sync/server/records/recordcommands.h"
 
 namespace daybook::server {
 
@@ -19,11 +19,12 @@ public:
         std::chrono::seconds tombstone{}; ///< how long a retry is recognized
     };
 
-    IdempotencyGate(Transaction &transaction, qint64 actorId, Instant now, Retention retention);
+    IdempotencyGate(Transaction &transaction, const Schema &schema, qint64 actorId, Instant now,
+                    Retention retention);
 
     /// Executes \p operation, or replays its response if it has a record. If \p blocker is set, a new
     /// operation fails with that problem and leaves no record.
-    ServerResponse execute(const EntryOperation &operation, const std::optional<Problem> &blocker = {});
+    ServerResponse execute(const RecordOperation &operation, const std::optional<Problem> &blocker = {});
     /// Returns 200 with the outcome of the operation, or 404 if it was not executed.
     ServerResponse receipt(const QByteArray &operationId);
     /// Like receipt(), but also reserves an unused \p operationId, so that a delayed request with it is
@@ -33,9 +34,9 @@ public:
 private:
     struct IdempotencyRecord
     {
-        OperationType type = OperationType::CreateEntry;
+        OperationType type = OperationType::Create;
         QByteArray fingerprint;
-        ClientEntryId entryId;
+        RecordId recordId;
         ServerResponse response;
         bool hasResponse = false; ///< false once purged, even before responseExpiresAt
         qint64 version = 0;
@@ -43,15 +44,16 @@ private:
         Instant responseExpiresAt;
     };
 
-    bool claim(const EntryOperation &operation);
+    bool claim(const RecordOperation &operation);
     std::optional<IdempotencyRecord> find(const QByteArray &operationId);
-    void removeRecord(const QByteArray &operationId);
-    void complete(const EntryOperation &operation, const OperationResult &result);
-    ServerResponse replay(const EntryOperation &operation, const IdempotencyRecord &record);
-    static QStringList differingFields(const EntryOperation &operation, const IdempotencyRecord &record);
-    ServerResponse replayExpired(const EntryOperation &operation, const IdempotencyRecord &record);
+    void releaseClaim(const QByteArray &operationId);
+    void complete(const RecordOperation &operation, const OperationResult &result);
+    ServerResponse replay(const RecordOperation &operation, const IdempotencyRecord &record);
+    static QStringList differingFields(const RecordOperation &operation, const IdempotencyRecord &record);
+    ServerResponse replayExpired(const RecordOperation &operation, const IdempotencyRecord &record);
 
     Transaction &m_transaction;
+    RecordRepository m_records;
     const qint64 m_actorId;
     const Instant m_now;
     const Retention m_retention;

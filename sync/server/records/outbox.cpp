@@ -18,42 +18,41 @@ namespace {
 constexpr int maxWebhooksPerScan = 32;
 constexpr int maxEventsPerBatch = 256;
 
-QString eventType(const StoredEntry &entry)
+QByteArray eventPayload(const QString &accountId, const StoredRecord &record)
 {
-    if (entry.deleted)
-        return u"entry.deleted"_s;
-    return entry.changeNumber == 0 ? u"entry.created"_s : u"entry.updated"_s;
-}
-
-QByteArray eventPayload(const QString &accountId, const StoredEntry &entry)
-{
-    const QByteArray data = JsonWriter()
-                                .text("accountId"_L1, accountId)
-                                .rawJson("entry"_L1, encodeChange({entry.resource, entry.deleted}))
-                                .object();
+    const bool isFlat = record.collection.flatEndpoint.has_value();
+    const QLatin1StringView subject = isFlat ? "entry"_L1 : "record"_L1;
+    const QLatin1StringView action = record.deleted             ? ".deleted"_L1
+                                     : record.changeNumber == 0 ? ".created"_L1
+                                                                : ".updated"_L1;
+    JsonWriter data;
+    data.text("accountId"_L1, accountId);
+    if (!isFlat)
+        data.text("collection"_L1, record.collection.name);
+    data.rawJson(subject, encodeChange({record.collection, record.resource, record.deleted}));
     return JsonWriter()
-        .text("type"_L1, eventType(entry))
-        .time("timestamp"_L1, entry.resource.updatedAt)
-        .rawJson("data"_L1, data)
+        .text("type"_L1, QString(subject) + action)
+        .time("timestamp"_L1, record.resource.updatedAt)
+        .rawJson("data"_L1, data.object())
         .object();
 }
 
 /// Returns due retries first, then new events in order. Skips new events that are behind a failed event of
-/// the same entry.
+/// the same record.
 std::vector<OutboxEvent> dueEvents(Transaction &transaction, qint64 webhookId, Instant now)
 {
     Rows rows = transaction.execute(
-        "SELECT event_number, actor_id, client_entry_id, operation_id, event_id, payload, attempts"
+        "SELECT event_number, actor_id, record_id, operation_id, event_id, payload, attempts"
         " FROM outbox e WHERE webhook_id = ? AND due_at <= ? AND (attempts > 0 OR NOT EXISTS"
         " (SELECT 1 FROM outbox f WHERE f.attempts > 0 AND f.actor_id = e.actor_id"
-        " AND f.client_entry_id = e.client_entry_id AND f.webhook_id = e.webhook_id))"
+        " AND f.record_id = e.record_id AND f.webhook_id = e.webhook_id))"
         " ORDER BY due_at DESC, event_number LIMIT ?",
         {webhookId, toEpochMilliseconds(now), maxEventsPerBatch});
     std::vector<OutboxEvent> events;
     while (rows.next())
         events.push_back({.number = rows.integer(0),
                           .actorId = rows.integer(1),
-                          .entryId = rows.text(2),
+                          .recordId = rows.text(2),
                           .operationId = rows.text(3).toLatin1(),
                           .id = rows.text(4).toLatin1(),
                           .payload = rows.bytes(5),
@@ -63,15 +62,15 @@ std::vector<OutboxEvent> dueEvents(Transaction &transaction, qint64 webhookId, I
 
 } // namespace
 
-void Outbox::add(qint64 actorId, const QString &accountId, const StoredEntry &entry)
+void Outbox::add(qint64 actorId, const QString &accountId, const StoredRecord &record)
 {
-    const EntryResource &resource = entry.resource;
+    const RecordResource &resource = record.resource;
     m_transaction.execute(
-        "INSERT INTO outbox (webhook_id, actor_id, client_entry_id, operation_id, event_id, payload,"
+        "INSERT INTO outbox (webhook_id, actor_id, record_id, operation_id, event_id, payload,"
         " created_at) SELECT webhook_id, ?, ?, ?, ?, ?, ? FROM webhooks"
         " WHERE status = 'active' AND (actor_id IS NULL OR actor_id = ?)",
-        {actorId, resource.clientEntryId.toString(), QString::fromLatin1(entry.lastOperationId),
-         QUuid::createUuid().toString(QUuid::WithoutBraces), eventPayload(accountId, entry),
+        {actorId, resource.id.toString(), QString::fromLatin1(record.lastOperationId),
+         QUuid::createUuid().toString(QUuid::WithoutBraces), eventPayload(accountId, record),
          toEpochMilliseconds(resource.updatedAt), actorId});
 }
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/server/records/entryrepository.h"
+#include "sync/server/records/recordrepository.h"
 
 namespace daybook::server {
 
@@ -11,7 +11,7 @@ struct OutboxEvent
 
     qint64 number = 0; ///< increases with each event
     qint64 actorId = 0;
-    QString entryId;
+    QString recordId;
     QByteArray operationId;
     QByteArray id; ///< identical for every webhook and attempt, like the payload
     QByteArray payload;
@@ -29,7 +29,7 @@ struct DeliveryBatch
     bool isActive = true;              ///< false if the webhook is gone or removed; its events are discarded
     qint64 leaseToken = 0;             ///< fencing token; lease() and commitResults() each increment it
     int failures = 0;                  ///< consecutive failed batches
-    std::vector<OutboxEvent> events{}; ///< in order for each entry
+    std::vector<OutboxEvent> events{}; ///< in order for each record
 };
 
 /// The number of undelivered events and the creation time of the oldest.
@@ -42,14 +42,14 @@ struct OutboxStats
 /// The transactional outbox for webhook events.
 ///
 /// Events are committed together with the change that causes them and deleted after delivery. The events of
-/// one entry are delivered in order.
+/// one record are delivered in order.
 class Outbox
 {
 public:
     explicit Outbox(Transaction &transaction) : m_transaction(transaction) {}
 
-    /// Queues an event with the state of \p entry for each webhook that applies to the account.
-    void add(qint64 actorId, const QString &accountId, const StoredEntry &entry);
+    /// Queues an event with the state of \p record for each webhook that applies to the account.
+    void add(qint64 actorId, const QString &accountId, const StoredRecord &record);
 
     /// Returns the batches that are due at \p now, without leasing them.
     std::vector<DeliveryBatch> findDue(Instant now) const;

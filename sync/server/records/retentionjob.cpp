@@ -1,6 +1,6 @@
 #include "sync/server/records/retentionjob.h"
 
-#include "sync/protocol/messages.h"
+#include "sync/server/records/recordrepository.h"
 #include "sync/testhooks/failpoint.h"
 
 #include <condition_variable>
@@ -12,18 +12,11 @@ constexpr int retentionBatchSize = 500;
 /// The ratio of pause time to working time.
 constexpr int pauseFactor = 3;
 
-/// The primary key of an idempotency record.
-struct RecordKey
+/// The serial numbers of the idempotency records in one batch.
+struct SerialRange
 {
-    qint64 actorId = 0;
-    QString operationId;
-};
-
-/// The records of one batch.
-struct RecordRange
-{
-    RecordKey after;
-    RecordKey last;
+    qint64 after = 0;
+    qint64 last = 0;
 };
 
 void interruptibleSleep(std::chrono::steady_clock::duration duration, const std::stop_token &stopToken)
@@ -34,27 +27,26 @@ void interruptibleSleep(std::chrono::steady_clock::duration duration, const std:
     condition.wait_for(lock, stopToken, duration, [] { return false; });
 }
 
-/// Returns the last key of the batch that follows \p after, or nothing if no records follow.
-std::optional<RecordKey> lastKeyOfBatch(Transaction &transaction, const RecordKey &after)
+/// Returns the last serial number of the batch that follows \p after, or 0 if no idempotency records follow.
+qint64 lastSerialOfBatch(Transaction &transaction, qint64 after)
 {
     Rows rows = transaction.execute(
-        "SELECT actor_id, operation_id FROM (SELECT actor_id, operation_id FROM idempotency_records"
-        " WHERE (actor_id, operation_id) > (?, ?) ORDER BY actor_id, operation_id LIMIT ?) AS step"
-        " ORDER BY actor_id DESC, operation_id DESC LIMIT 1",
-        {after.actorId, after.operationId, retentionBatchSize});
-    return rows.next() ? std::optional(RecordKey{rows.integer(0), rows.text(1)}) : std::nullopt;
+        "SELECT coalesce(max(serial_number), 0) FROM (SELECT serial_number FROM idempotency_records"
+        " WHERE serial_number > ? ORDER BY serial_number LIMIT ?) AS batch",
+        {after, retentionBatchSize});
+    return rows.next() ? rows.integer(0) : 0;
 }
 
-/// Deletes the expired records in \p range and stores the creation time of the newest of them. The integrity
-/// check reports a missing record only if its entry was written after that time.
-void purgeExpiredRecords(Transaction &transaction, const RecordRange &range, qint64 now)
+/// Deletes the expired idempotency records in \p range and stores the creation time of the newest of them.
+/// The integrity check reports a missing operation only if its record was written after that time.
+void purgeExpiredRecords(Transaction &transaction, const SerialRange &range, qint64 now)
 {
     qint64 newestCreatedAt = 0;
     {
-        Rows rows = transaction.execute(
-            "DELETE FROM idempotency_records WHERE (actor_id, operation_id) > (?, ?)"
-            " AND (actor_id, operation_id) <= (?, ?) AND tombstone_expires_at <= ? RETURNING created_at",
-            {range.after.actorId, range.after.operationId, range.last.actorId, range.last.operationId, now});
+        Rows rows =
+            transaction.execute("DELETE FROM idempotency_records WHERE serial_number > ?"
+                                " AND serial_number <= ? AND tombstone_expires_at <= ? RETURNING created_at",
+                                {range.after, range.last, now});
         while (rows.next())
             newestCreatedAt = std::max(newestCreatedAt, rows.integer(0));
     }
@@ -65,63 +57,72 @@ void purgeExpiredRecords(Transaction &transaction, const RecordRange &range, qin
                             {QString::number(newestCreatedAt), newestCreatedAt});
 }
 
-void purgeExpiredResponses(Transaction &transaction, const RecordRange &range, qint64 now)
+void purgeExpiredResponses(Transaction &transaction, const SerialRange &range, qint64 now)
 {
-    transaction.execute(
-        "UPDATE idempotency_records SET response_headers = NULL, response_body = NULL"
-        " WHERE (actor_id, operation_id) > (?, ?) AND (actor_id, operation_id) <= (?, ?)"
-        " AND response_expires_at <= ? AND response_headers IS NOT NULL",
-        {range.after.actorId, range.after.operationId, range.last.actorId, range.last.operationId, now});
+    transaction.execute("UPDATE idempotency_records SET response_headers = NULL, response_body = NULL"
+                        " WHERE serial_number > ? AND serial_number <= ?"
+                        " AND response_expires_at <= ? AND response_headers IS NOT NULL",
+                        {range.after, range.last, now});
 }
 
-void redactFields(EntryFields &fields)
+/// Returns only the times among the top-level fields, because clients require a valid time in a response.
+Fields redactedFields(const Collection &collection, const Fields &fields)
 {
-    fields.value = {};
-    fields.category.clear();
-    fields.note.clear();
-}
-
-QByteArray redactedBody(const QByteArray &body, int status)
-{
-    if (auto entry = decodeEntry(body)) {
-        redactFields(entry->fields);
-        return encodeEntry(*entry);
+    const Fields flat = collection.flatFields(fields);
+    Fields redacted;
+    for (const auto &[name, value] : flat) {
+        if (hasType(value, FieldType::Time))
+            redacted.set(name, value);
+        else if (hasType(value, FieldType::Decimal))
+            redacted.set(name, Decimal());
     }
-    auto problem = decodeProblem(body, status);
+    return redacted;
+}
+
+QByteArray redactedBody(const Collection &collection, const QByteArray &body, int status)
+{
+    if (auto record = decodeRecord(collection, body)) {
+        record->fields = redactedFields(collection, record->fields);
+        return encodeRecord(collection, *record);
+    }
+    auto problem = decodeProblem(body, status, collection);
     if (!problem || !problem->current)
         return body;
     problem->current->deleted = true; // A tombstone is encoded without its fields.
     return encodeProblem(*problem);
 }
 
-void redactDeletedEntries(Transaction &transaction, const RecordRange &range)
+void redactDeletedRecords(Transaction &transaction, const Schema &schema, const SerialRange &range)
 {
-    std::vector<std::pair<RecordKey, QByteArray>> redacted;
+    std::vector<std::pair<qint64, QByteArray>> redacted;
     {
+        // With a join, PostgreSQL may scan all records.
         Rows rows = transaction.execute(
-            "SELECT actor_id, operation_id, response_body, response_status FROM idempotency_records r"
-            " WHERE (actor_id, operation_id) > (?, ?) AND (actor_id, operation_id) <= (?, ?)"
-            // With EXISTS, PostgreSQL overestimates the range and scans all entries.
-            " AND response_body IS NOT NULL AND (SELECT deleted FROM entries e"
-            " WHERE e.actor_id = r.actor_id AND e.client_entry_id = r.client_entry_id) = 1",
-            {range.after.actorId, range.after.operationId, range.last.actorId, range.last.operationId});
+            "SELECT * FROM (SELECT serial_number, response_body, response_status, (SELECT collection FROM "
+            "records r"
+            " WHERE r.actor_id = o.actor_id AND r.record_id = o.record_id AND deleted = 1) AS collection"
+            " FROM idempotency_records o WHERE serial_number > ? AND serial_number <= ?"
+            " AND response_body IS NOT NULL) AS batch WHERE collection IS NOT NULL",
+            {range.after, range.last});
         while (rows.next()) {
-            const QByteArray body = redactedBody(rows.bytes(2), static_cast<int>(rows.integer(3)));
-            if (body != rows.bytes(2))
-                redacted.emplace_back(RecordKey{rows.integer(0), rows.text(1)}, body);
+            const QByteArray body = redactedBody(collectionNamed(schema, rows.text(3)), rows.bytes(1),
+                                                 static_cast<int>(rows.integer(2)));
+            if (body != rows.bytes(1))
+                redacted.emplace_back(rows.integer(0), body);
         }
     }
-    for (const auto &[key, body] : redacted)
-        transaction.execute(
-            "UPDATE idempotency_records SET response_body = ? WHERE actor_id = ? AND operation_id = ?",
-            {body, key.actorId, key.operationId});
+    for (const auto &[serialNumber, body] : redacted)
+        transaction.execute("UPDATE idempotency_records SET response_body = ?"
+                            " WHERE serial_number = ? AND response_body IS NOT NULL",
+                            {body, serialNumber});
 }
 
 } // namespace
 
-RetentionJob::RetentionJob(TransactionExecutor &executor, const Clock &clock,
+RetentionJob::RetentionJob(TransactionExecutor &executor, const Schema &schema, const Clock &clock,
                            std::chrono::milliseconds interval)
     : m_executor(executor),
+      m_schema(schema),
       m_clock(clock),
       m_thread([this, interval](const std::stop_token &stopToken) {
           for (interruptibleSleep(interval, stopToken); !stopToken.stop_requested();
@@ -135,20 +136,19 @@ RetentionJob::~RetentionJob() = default;
 
 TransactionExecutor::Outcome RetentionJob::run(const std::stop_token &stopToken)
 {
-    RecordRange range;
+    SerialRange range;
     bool isDone = false;
     while (!isDone && !stopToken.stop_requested()) {
         const auto startedAt = std::chrono::steady_clock::now();
         const auto purgeBatch = [&](Transaction &transaction) {
             const qint64 now = toEpochMilliseconds(m_clock.now());
-            const std::optional<RecordKey> last = lastKeyOfBatch(transaction, range.after);
-            isDone = !last;
+            range.last = lastSerialOfBatch(transaction, range.after);
+            isDone = range.last == 0;
             if (isDone)
                 return;
-            range.last = *last;
             purgeExpiredRecords(transaction, range, now);
             purgeExpiredResponses(transaction, range, now);
-            redactDeletedEntries(transaction, range);
+            redactDeletedRecords(transaction, m_schema, range);
         };
         if (const auto outcome = m_executor.writeBlocking(purgeBatch);
             outcome != TransactionExecutor::Outcome::Committed)

@@ -5,7 +5,7 @@
 
 namespace daybook::server {
 
-/// Purges expired responses and idempotency records, and redacts the content of deleted entries from stored
+/// Purges expired responses and idempotency records, and redacts the content of deleted records from stored
 /// responses.
 ///
 /// Works in short transactions with pauses between them, so that other writers are not delayed. Thread-safe.
@@ -14,7 +14,8 @@ class RetentionJob
 {
 public:
     /// Starts a thread that runs the job every \p interval.
-    RetentionJob(TransactionExecutor &executor, const Clock &clock, std::chrono::milliseconds interval);
+    RetentionJob(TransactionExecutor &executor, const Schema &schema, const Clock &clock,
+                 std::chrono::milliseconds interval);
     ~RetentionJob();
     Q_DISABLE_COPY_MOVE(RetentionJob)
 
@@ -26,6 +27,7 @@ private:
     TransactionExecutor::Outcome run(const std::stop_token &stopToken);
 
     TransactionExecutor &m_executor;
+    const Schema &m_schema;
     const Clock &m_clock;
     std::jthread m_thread;
 };

@@ -1,9 +1,11 @@
 #include "sync/server/storage/integritycheck.h"
 
+#include "sync/server/records/recordrepository.h"
 #include "sync/server/storage/migrations.h"
 #include "sync/server/storage/transaction.h"
 
 #include <array>
+#include <utility>
 
 namespace daybook::server {
 namespace {
@@ -15,40 +17,40 @@ struct IntegrityRule
 };
 
 constexpr std::array integrityRules = {
-    // Each write increments the entry's version and the account's change number, so the totals must match.
+    // Each write increments the record's version and the account's change number, so the totals must match.
     // Restored accounts skip versions and are exempt from that comparison.
     IntegrityRule{"Accounts with inconsistent change numbers: %1",
                   "SELECT count(*) FROM accounts LEFT JOIN (SELECT actor_id, sum(version) AS writes,"
-                  " max(change_number) AS latest FROM entries GROUP BY actor_id) AS changes USING (actor_id)"
+                  " max(change_number) AS latest FROM records GROUP BY actor_id) AS changes USING (actor_id)"
                   " WHERE (last_change <> coalesce(latest, 0)"
                   " OR (lowest_version = 1 AND last_change <> coalesce(writes, 0)))"
                   " AND password_hash <> ''"},
     IntegrityRule{"Partly removed accounts (run \"account remove\" again): %1",
                   "SELECT count(*) FROM accounts WHERE password_hash = ''"},
     IntegrityRule{"Incomplete operations: %1",
-                  "SELECT count(*) FROM idempotency_records WHERE status <> 'completed'"},
+                  "SELECT count(*) FROM idempotency_records WHERE response_status IS NULL"},
+    IntegrityRule{"Completed operations whose record is missing or outdated: %1",
+                  "SELECT count(*) FROM idempotency_records o LEFT JOIN records r USING (actor_id, record_id)"
+                  " WHERE response_status < 300"
+                  " AND (r.version IS NULL OR r.server_id <> o.server_id OR r.version < o.record_version)"},
+    IntegrityRule{"Records that do not match their last operation: %1",
+                  "SELECT count(*) FROM records r JOIN idempotency_records o"
+                  " ON o.actor_id = r.actor_id AND o.operation_id = r.last_operation_id"
+                  " WHERE o.record_id <> r.record_id OR o.record_version <> r.version"
+                  " OR o.response_status >= 300"},
     IntegrityRule{
-        "Completed operations whose entry is missing or outdated: %1",
-        "SELECT count(*) FROM idempotency_records r LEFT JOIN entries e USING (actor_id, client_entry_id)"
-        " WHERE response_status < 300"
-        " AND (e.entry_id IS NULL OR e.entry_id <> r.resource_id OR e.version < r.resource_version)"},
-    IntegrityRule{"Entries that do not match their last operation: %1",
-                  "SELECT count(*) FROM entries e JOIN idempotency_records r"
-                  " ON r.actor_id = e.actor_id AND r.operation_id = e.last_operation_id"
-                  " WHERE r.client_entry_id <> e.client_entry_id OR r.resource_version <> e.version"
-                  " OR r.response_status >= 300"},
-    IntegrityRule{
-        "Entries whose last operation has no record: %1",
-        "SELECT count(*) FROM entries e JOIN accounts a ON a.actor_id = e.actor_id AND password_hash <> ''"
-        " LEFT JOIN idempotency_records r"
-        " ON r.actor_id = e.actor_id AND r.operation_id = e.last_operation_id"
-        " WHERE r.operation_id IS NULL AND e.updated_at >"
+        "Records whose last operation is missing: %1",
+        "SELECT count(*) FROM records r JOIN accounts a ON a.actor_id = r.actor_id AND password_hash <> ''"
+        " LEFT JOIN idempotency_records o"
+        " ON o.actor_id = r.actor_id AND o.operation_id = r.last_operation_id"
+        " WHERE o.operation_id IS NULL AND r.updated_at >"
         " coalesce((SELECT CAST(value AS BIGINT) FROM meta WHERE name = 'forgotten_until'), 0)"},
-    IntegrityRule{"Rows without an account: %1",
-                  "SELECT count(*) FROM (SELECT actor_id FROM entries UNION ALL SELECT actor_id FROM "
-                  "idempotency_records"
-                  " UNION ALL SELECT actor_id FROM sessions) AS owned LEFT JOIN accounts a USING (actor_id)"
-                  " WHERE a.actor_id IS NULL"},
+    IntegrityRule{
+        "Rows without an account: %1",
+        "SELECT count(*) FROM (SELECT actor_id FROM records"
+        " UNION ALL SELECT actor_id FROM idempotency_records UNION ALL SELECT actor_id FROM collections"
+        " UNION ALL SELECT actor_id FROM sessions) AS owned LEFT JOIN accounts a USING (actor_id)"
+        " WHERE a.actor_id IS NULL"},
 };
 
 /// Returns the errors that `PRAGMA integrity_check` reports.
@@ -62,9 +64,33 @@ QStringList checkSqliteIntegrity(Transaction &transaction)
     return violations;
 }
 
+/// Returns the number of records that RecordRepository cannot read. Reads in batches, because libpq keeps a
+/// whole result in memory.
+qint64 countUnreadableRecords(Transaction &transaction, const Schema &schema)
+{
+    qint64 count = 0;
+    qint64 actorId = 0;
+    qint64 changeNumber = 0;
+    for (bool hasMore = true; std::exchange(hasMore, false);) {
+        Rows rows =
+            transaction.execute("SELECT actor_id, change_number, collection, deleted, fields FROM records"
+                                " WHERE (actor_id, change_number) > (?, ?)"
+                                " ORDER BY actor_id, change_number LIMIT 1000",
+                                {actorId, changeNumber});
+        while (rows.next()) {
+            hasMore = true;
+            actorId = rows.integer(0);
+            changeNumber = rows.integer(1);
+            if (!rows.flag(3) && !decodeStoredFields(collectionNamed(schema, rows.text(2)), rows.bytes(4)))
+                ++count;
+        }
+    }
+    return count;
+}
+
 } // namespace
 
-Result<QStringList> checkIntegrity(const QString &location)
+Result<QStringList> checkIntegrity(const QString &location, const Schema &schema)
 {
     TRY_ASSIGN(const auto database, openReadOnly(location, RequiredSchema::Current));
     const Error unreadable{ErrorKind::StoreUnavailable, QStringLiteral("Cannot read the database.")};
@@ -78,6 +104,8 @@ Result<QStringList> checkIntegrity(const QString &location)
         if (rows.next() && rows.integer(0) > 0)
             violations.append(QString::fromLatin1(rule.message).arg(rows.integer(0)));
     }
+    if (const qint64 count = countUnreadableRecords(transaction, schema); count > 0)
+        violations.append(QStringLiteral("Records with invalid fields: %1").arg(count));
     if (transaction.hasFailed() || !database->run("COMMIT"))
         return unreadable;
     return violations;

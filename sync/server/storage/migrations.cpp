@@ -1,5 +1,7 @@
 #include "sync/server/storage/migrations.h"
 
+#include "sync/server/storage/legacytables.h"
+
 #include <algorithm>
 #include <array>
 #include <span>
@@ -7,7 +9,7 @@
 namespace daybook::server {
 namespace {
 
-// Entry and idempotency keys start with actor_id, so every lookup is scoped to an account. Tokens are looked
+// Record and idempotency keys start with actor_id, so every lookup is scoped to an account. Tokens are looked
 // up globally because they identify the account. Times are milliseconds since the Unix epoch.
 constexpr const char *v1Initial[] = {
     // The epoch changes on a restore, which expires all change feed cursors.
@@ -41,44 +43,6 @@ constexpr const char *v1Initial[] = {
     " first_used_at INTEGER,"
     " voided INTEGER NOT NULL DEFAULT 0,"
     " PRIMARY KEY (session_id, number)) STRICT",
-
-    "CREATE TABLE entries ("
-    " actor_id INTEGER NOT NULL REFERENCES accounts,"
-    " client_entry_id TEXT NOT NULL,"
-    " entry_id TEXT NOT NULL,"
-    " version INTEGER NOT NULL,"
-    " deleted INTEGER NOT NULL,"
-    " value INTEGER NOT NULL,"
-    " recorded_at INTEGER NOT NULL,"
-    " recorded_offset INTEGER NOT NULL,"
-    " category TEXT NOT NULL,"
-    " note TEXT NOT NULL,"
-    " created_at INTEGER NOT NULL,"
-    " updated_at INTEGER NOT NULL,"
-    " change_number INTEGER NOT NULL,"
-    " last_operation_id TEXT NOT NULL,"
-    " PRIMARY KEY (actor_id, client_entry_id),"
-    " UNIQUE (actor_id, change_number)) STRICT",
-
-    // A retry is replayed until response_expires_at and recognized until tombstone_expires_at.
-    "CREATE TABLE idempotency_records ("
-    " actor_id INTEGER NOT NULL REFERENCES accounts,"
-    " operation_id TEXT NOT NULL,"
-    " operation_type INTEGER NOT NULL,"
-    " fingerprint BLOB NOT NULL,"
-    " fingerprint_version INTEGER NOT NULL,"
-    " status TEXT NOT NULL CHECK (status IN ('processing', 'completed')),"
-    " response_status INTEGER,"
-    " response_headers BLOB,"
-    " response_body BLOB,"
-    " client_entry_id TEXT NOT NULL,"
-    " resource_id TEXT,"
-    " resource_version INTEGER,"
-    " created_at INTEGER NOT NULL,"
-    " completed_at INTEGER,"
-    " response_expires_at INTEGER NOT NULL,"
-    " tombstone_expires_at INTEGER NOT NULL,"
-    " PRIMARY KEY (actor_id, operation_id)) STRICT",
 };
 
 constexpr const char *v2Outbox[] = {
@@ -124,10 +88,59 @@ constexpr const char *v4AccountRemoval[] = {
     "ALTER TABLE token_pairs DROP COLUMN voided",
 };
 
+// Both large tables append their rows, so the randomly ordered idempotency keys affect only a small index.
+// See storedids.h for the format of the IDs.
+constexpr const char *v5Records[] = {
+    // fields is the result of encodeFields(). server_id is empty unless the collection has a FlatEndpoint.
+    "CREATE TABLE records ("
+    " actor_id INTEGER NOT NULL REFERENCES accounts,"
+    " record_id BLOB NOT NULL,"
+    " collection TEXT NOT NULL,"
+    " server_id BLOB NOT NULL,"
+    " version INTEGER NOT NULL,"
+    " deleted INTEGER NOT NULL,"
+    " created_at INTEGER NOT NULL,"
+    " updated_at INTEGER NOT NULL,"
+    " change_number INTEGER NOT NULL,"
+    " last_operation_id BLOB NOT NULL,"
+    " fields TEXT NOT NULL,"
+    " PRIMARY KEY (actor_id, record_id),"
+    " UNIQUE (actor_id, change_number)) STRICT",
+
+    // The collections that count toward the limit of an account.
+    "CREATE TABLE collections ("
+    " actor_id INTEGER NOT NULL REFERENCES accounts,"
+    " name TEXT NOT NULL,"
+    " PRIMARY KEY (actor_id, name)) STRICT",
+
+    // A retry is replayed until response_expires_at and recognized until tombstone_expires_at.
+    // response_status is NULL while the operation is running.
+    "CREATE TABLE idempotency_records ("
+    " serial_number INTEGER PRIMARY KEY,"
+    " actor_id INTEGER NOT NULL REFERENCES accounts,"
+    " operation_id BLOB NOT NULL,"
+    " operation_type INTEGER NOT NULL,"
+    " fingerprint BLOB NOT NULL,"
+    " record_id BLOB NOT NULL,"
+    " server_id BLOB,"
+    " record_version INTEGER,"
+    " created_at INTEGER NOT NULL,"
+    " response_expires_at INTEGER NOT NULL,"
+    " tombstone_expires_at INTEGER NOT NULL,"
+    " response_status INTEGER,"
+    " response_headers BLOB,"
+    " response_body BLOB,"
+    " UNIQUE (actor_id, operation_id)) STRICT",
+
+    "ALTER TABLE outbox RENAME COLUMN client_entry_id TO record_id",
+};
+/// Earlier versions have the tables that legacytables.h converts. A new database never gets them.
+constexpr int firstRecordsVersion = 5;
+
 using Migration = std::span<const char *const>;
 /// The migration at index n upgrades version n to n + 1.
 const std::array migrations = {Migration(v1Initial), Migration(v2Outbox), Migration(v3LowestVersion),
-                               Migration(v4AccountRemoval)};
+                               Migration(v4AccountRemoval), Migration(v5Records)};
 
 bool applyMigration(Database &database, Migration migration)
 {
@@ -144,21 +157,25 @@ Error schemaTooNewError()
 
 } // namespace
 
-Result<void> migrate(Database &database)
+Result<void> migrate(Database &database, const Schema &schema)
 {
     constexpr int latestVersion = static_cast<int>(migrations.size());
     const std::optional<int> version = database.beginMigration();
     const bool isTooNew = version > latestVersion;
-    bool succeeded = version && !isTooNew;
+    const bool hasLegacyTables = version > 0 && version < firstRecordsVersion;
+    bool succeeded = version && !isTooNew && (!hasLegacyTables || renameLegacyTables(database));
     for (int next = version.value_or(0); succeeded && next < latestVersion; ++next)
         succeeded = applyMigration(database, migrations[static_cast<std::size_t>(next)]);
+    if (succeeded && hasLegacyTables)
+        succeeded = convertLegacyTables(database, schema);
     if (succeeded &&
         (version == latestVersion ? database.run("COMMIT") : database.endMigration(latestVersion)))
         return {};
     database.run("ROLLBACK");
     if (isTooNew)
         return schemaTooNewError();
-    return Error{ErrorKind::StoreUnavailable, QStringLiteral("Cannot upgrade the database schema.")};
+    return Error{ErrorKind::StoreUnavailable,
+                 QStringLiteral("Cannot upgrade the database schema. The database is unchanged.")};
 }
 
 Result<std::unique_ptr<Database>> openReadOnly(const QString &location, RequiredSchema required)

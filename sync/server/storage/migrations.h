@@ -1,12 +1,13 @@
 #pragma once
 
+#include "sync/record/collection.h"
 #include "sync/server/storage/database.h"
 
 namespace daybook::server {
 
 /// Upgrades the schema to the current version in one transaction. Fails with StoreTooNew, without writing, if
-/// the schema is newer.
-Result<void> migrate(Database &database);
+/// the schema is newer. The flat collection of \p schema describes the records of versions 1 to 4.
+Result<void> migrate(Database &database, const Schema &schema);
 
 /// The schema versions that openReadOnly() accepts.
 enum class RequiredSchema { Current, CurrentOrOlder };

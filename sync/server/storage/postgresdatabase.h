@@ -2,6 +2,10 @@
 
 #include "sync/server/storage/database.h"
 
+#include <QHash>
+
+struct pg_conn;
+
 namespace daybook::server {
 
 /// Returns whether \p location is a valid `postgresql://` URL.
@@ -10,27 +14,40 @@ bool isPostgres(const QString &location);
 QString withoutPassword(const QString &location);
 
 /// A PostgreSQL connection. Writes use READ COMMITTED, and lock waits time out after two seconds.
+///
+/// All settings are local to a transaction. Behind a connection pooler, statements are not kept prepared, so
+/// the class works with PgBouncer in transaction mode.
 class PostgresDatabase final : public Database
 {
 public:
     static Result<std::unique_ptr<PostgresDatabase>> open(const QString &url);
+    ~PostgresDatabase() override;
 
     std::optional<Failure> beginRead() override;
     std::optional<Failure> beginWrite() override;
     std::optional<Failure> execute(const char *sql) override;
-    QVariant toBindValue(const QVariant &value) const override;
-    Failure classifyError(const char *sql, const QSqlError &error) const override;
+    std::unique_ptr<ResultSet> query(const char *sql, std::span<const SqlValue> values) override;
 
-    std::optional<int> schemaVersion() const override;
+    std::optional<int> schemaVersion() override;
     std::optional<int> beginMigration() override;
     bool executeSchemaStatement(const char *sql) override;
     bool endMigration(int version) override;
 
-    /// Returns the driver, for subscribing to notifications.
-    QSqlDriver *driver() const { return m_database.driver(); }
+    bool isOpen() const;
+    /// Returns whether the connection leads to a pooler, which may run each transaction in another session.
+    bool isPooled() const { return m_isPooled; }
+    /// Returns the socket descriptor, which becomes readable when a notification arrives.
+    int socket() const;
+    /// Returns the payloads of the notifications that other sessions have sent since the last call. Does not
+    /// block.
+    QByteArrayList takeNotifications();
 
 private:
-    PostgresDatabase() : Database("QPSQL", true) {}
+    explicit PostgresDatabase(pg_conn *connection) : Database(true), m_connection(connection) {}
+
+    pg_conn *const m_connection;
+    bool m_isPooled = true;
+    QHash<QByteArray, QByteArray> m_statementNames; ///< by SQL text; empty behind a pooler
 };
 
 } // namespace daybook::server

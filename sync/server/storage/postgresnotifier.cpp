@@ -2,16 +2,12 @@
 
 #include "sync/server/storage/transaction.h"
 
-#include <QAbstractEventDispatcher>
-#include <QSqlDriver>
-
 namespace daybook::server {
 namespace {
 
-const QString notificationChannel = QStringLiteral("daybook_changes");
 /// A NOTIFY payload must be shorter than 8000 bytes.
 constexpr qsizetype maxIdsPerNotification = 200;
-constexpr std::chrono::seconds reconnectInterval(1);
+constexpr std::chrono::seconds notifierInterval(1);
 
 } // namespace
 
@@ -20,17 +16,11 @@ PostgresNotifier::PostgresNotifier(const QString &url, Listener listener)
       m_listener(std::move(listener))
 {
     m_timer.moveToThread(&m_thread);
-    QObject::connect(&m_timer, &QTimer::timeout, [this] { reconnectAndFlush(); });
+    QObject::connect(&m_timer, &QTimer::timeout, [this] { onTimeout(); });
     m_thread.start();
     QMetaObject::invokeMethod(&m_timer, [this] {
-        // The driver does not report a lost connection and would keep polling the closed socket.
-        QObject::connect(QAbstractEventDispatcher::instance(), &QAbstractEventDispatcher::aboutToBlock,
-                         &m_timer, [this] {
-                             if (m_database != nullptr && !m_database->isOpen())
-                                 reconnectAndFlush();
-                         });
-        m_timer.start(reconnectInterval);
-        reconnectAndFlush();
+        m_timer.start(notifierInterval);
+        onTimeout();
     });
 }
 
@@ -39,6 +29,7 @@ PostgresNotifier::~PostgresNotifier()
     QMetaObject::invokeMethod(&m_timer, [this] {
         m_timer.stop();
         flush();
+        m_socketNotifier.reset();
         m_database.reset();
         m_thread.quit();
     });
@@ -62,31 +53,56 @@ void PostgresNotifier::unsubscribe()
     m_listener = {};
 }
 
-void PostgresNotifier::reconnectAndFlush()
+void PostgresNotifier::onTimeout()
 {
-    if (m_database != nullptr && !m_database->isOpen())
-        m_database.reset();
     if (m_database == nullptr)
-        listen();
+        connectAndListen();
+    if (m_database != nullptr && m_database->isPooled())
+        pollAccounts();
     flush();
 }
 
-void PostgresNotifier::listen()
+void PostgresNotifier::connectAndListen()
 {
+    m_socketNotifier.reset();
     auto opened = PostgresDatabase::open(m_url);
-    if (!opened || !(*opened)->run("SET synchronous_commit = off"))
+    if (!opened)
         return;
-    QSqlDriver *driver = (*opened)->driver();
-    QObject::connect(
-        driver, &QSqlDriver::notification, &m_timer,
-        [this](const QString &, QSqlDriver::NotificationSource source, const QVariant &accountIds) {
-            if (source == QSqlDriver::OtherSource)
-                dispatch(accountIds.toByteArray());
-        });
-    if (!driver->subscribeToNotification(notificationChannel))
-        return;
+    if (!(*opened)->isPooled()) {
+        if (!(*opened)->run("SET synchronous_commit = off; LISTEN daybook_changes"))
+            return;
+        m_socketNotifier = std::make_unique<QSocketNotifier>((*opened)->socket(), QSocketNotifier::Read);
+        QObject::connect(m_socketNotifier.get(), &QSocketNotifier::activated, &m_timer,
+                         [this] { receive(); });
+    }
     m_database = std::move(opened).value();
     dispatch({});
+}
+
+void PostgresNotifier::receive()
+{
+    if (m_database == nullptr)
+        return;
+    for (const QByteArray &accountIds : m_database->takeNotifications())
+        dispatch(accountIds);
+    if (m_database->isOpen())
+        return;
+    if (m_socketNotifier != nullptr) // It may be emitting a signal, so it is deleted when reconnecting.
+        m_socketNotifier->setEnabled(false);
+    m_database.reset();
+}
+
+void PostgresNotifier::pollAccounts()
+{
+    QHash<QByteArray, qint64> lastChanges;
+    const auto rows = m_database->query("SELECT account_id, last_change FROM accounts", {});
+    while (rows->next()) {
+        const QByteArray accountId = rows->bytes(0);
+        lastChanges.insert(accountId, rows->integer(1));
+        if (m_lastChanges.value(accountId) != rows->integer(1))
+            dispatch(accountId);
+    }
+    m_lastChanges = lastChanges;
 }
 
 void PostgresNotifier::dispatch(const QByteArray &accountIds)
@@ -105,17 +121,17 @@ void PostgresNotifier::flush()
             continue;
         const std::lock_guard lock(m_mutex);
         m_pending.insert(accountIds.begin(), accountIds.end());
-        return;
+        break;
     }
+    receive(); // Notifications that libpq read together with a result do not activate the socket notifier.
 }
 
 bool PostgresNotifier::notify(const QByteArrayList &accountIds)
 {
-    if (m_database == nullptr || !m_database->isOpen())
+    if (m_database == nullptr)
         return false;
     Transaction transaction(*m_database, Transaction::Access::Write);
-    transaction.execute("SELECT pg_notify(?, ?)",
-                        {notificationChannel, QString::fromLatin1(accountIds.join(' '))});
+    transaction.execute("SELECT pg_notify('daybook_changes', ?)", {SqlValue::fromUtf8(accountIds.join(' '))});
     return !transaction.hasFailed();
 }
 

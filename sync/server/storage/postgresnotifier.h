@@ -2,6 +2,7 @@
 
 #include "sync/server/storage/postgresdatabase.h"
 
+#include <QSocketNotifier>
 #include <QThread>
 #include <QTimer>
 
@@ -17,6 +18,9 @@ namespace daybook::server {
 /// Notifications are sent on a separate connection after the change has committed, because PostgreSQL
 /// serializes the commits of transactions that contain NOTIFY. Thread-safe. The destructor sends pending
 /// notifications.
+///
+/// LISTEN does not work behind a connection pooler. The notifier then polls the change numbers of all
+/// accounts once per second.
 class PostgresNotifier
 {
 public:
@@ -35,9 +39,13 @@ public:
     void unsubscribe();
 
 private:
-    /// Reconnects if the connection was lost, and sends pending notifications.
-    void reconnectAndFlush();
-    void listen();
+    /// Reconnects if the connection was lost, sends pending notifications, and polls if necessary.
+    void onTimeout();
+    void connectAndListen();
+    /// Dispatches the notifications that have arrived, and drops the connection if it was lost.
+    void receive();
+    /// Dispatches the accounts whose change number differs from the last call.
+    void pollAccounts();
     void flush();
     bool notify(const QByteArrayList &accountIds);
     QByteArrayList takePending();
@@ -49,8 +57,10 @@ private:
     std::mutex m_listenerMutex; ///< held while the listener runs
     Listener m_listener;
     QThread m_thread;
-    QTimer m_timer; ///< lives in m_thread, as does m_database
+    QTimer m_timer; ///< lives in m_thread, as do the members below
     std::unique_ptr<PostgresDatabase> m_database;
+    std::unique_ptr<QSocketNotifier> m_socketNotifier; ///< null behind a pooler
+    QHash<QByteArray, qint64> m_lastChanges;           ///< by account ID; used only behind a pooler
 };
 
 } // namespace daybook::server

@@ -6,34 +6,105 @@
 #include <QFile>
 #include <QFileInfo>
 
+#include <sqlite3.h>
+
+#include <utility>
+
 namespace daybook::server {
 namespace {
 
 /// How long to wait for a lock that another process holds, such as `account add` or `purge`.
 constexpr int sqliteBusyTimeoutMs = 1000;
 
-/// Primary result codes from sqlite3.h. The Qt driver reports them as strings.
-enum SqliteCode {
-    None = 0, // a driver error, such as a parameter count mismatch
-    GeneralError = 1,
-    Corrupt = 11,
-    TooBig = 18,
-    Constraint,
-    Mismatch,
-    Misuse,
-    Range = 25,
-    NotADatabase
-};
+/// The last three settings reduce disk writes. Savepoint journals stay in memory, and the index of the random
+/// idempotency keys stays in the cache and is checkpointed less often.
+constexpr auto sqliteWriterSettings =
+    "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA foreign_keys = ON;"
+    " PRAGMA temp_store = MEMORY; PRAGMA cache_size = -8192; PRAGMA wal_autocheckpoint = 4000";
 
-int primaryCode(const QSqlError &error) { return error.nativeErrorCode().toInt() & 0xff; }
-
-Error openError(const QSqlError &error)
+Error openError(sqlite3 *connection)
 {
-    const int code = primaryCode(error);
-    const bool damaged = code == Corrupt || code == NotADatabase;
-    return {damaged ? ErrorKind::StoreCorrupt : ErrorKind::StoreUnavailable,
-            QStringLiteral("Cannot open the database: %1.").arg(error.text())};
+    const int code = sqlite3_errcode(connection);
+    const bool damaged = code == SQLITE_CORRUPT || code == SQLITE_NOTADB;
+    return {
+        damaged ? ErrorKind::StoreCorrupt : ErrorKind::StoreUnavailable,
+        QStringLiteral("Cannot open the database: %1.").arg(QString::fromUtf8(sqlite3_errmsg(connection)))};
 }
+
+/// Logs the result \p code of \p sql and classifies it.
+Failure classifySqliteError(sqlite3 *connection, int code, const char *sql)
+{
+    qCWarning(lcServer, "Statement failed (%s): %s", sqlite3_errmsg(connection), sql);
+    switch (code) {
+    case SQLITE_ERROR:
+    case SQLITE_TOOBIG:
+    case SQLITE_CONSTRAINT:
+    case SQLITE_MISMATCH:
+    case SQLITE_MISUSE:
+    case SQLITE_RANGE: return Failure::InternalError;
+    default: return Failure::Unavailable;
+    }
+}
+
+int bindValue(sqlite3_stmt *statement, int position, const SqlValue &value)
+{
+    const char *data = value.bytes.constData(); // never null, which would bind NULL
+    const auto size = static_cast<sqlite3_uint64>(value.bytes.size());
+    switch (value.type) {
+    case SqlValue::Type::Integer: return sqlite3_bind_int64(statement, position, value.integer);
+    case SqlValue::Type::Text:
+        return sqlite3_bind_text64(statement, position, data, size, SQLITE_TRANSIENT, SQLITE_UTF8);
+    case SqlValue::Type::Blob: return sqlite3_bind_blob64(statement, position, data, size, SQLITE_TRANSIENT);
+    case SqlValue::Type::Null: break;
+    }
+    return sqlite3_bind_null(statement, position);
+}
+
+/// Steps through a bound statement, and resets it on destruction.
+class SqliteResultSet final : public ResultSet
+{
+public:
+    explicit SqliteResultSet(Failure failure) : m_failure(failure) {}
+    explicit SqliteResultSet(sqlite3_stmt *statement) : m_statement(statement)
+    {
+        step();
+        m_hasAffectedRows = !m_failure && sqlite3_changes(sqlite3_db_handle(m_statement)) > 0;
+    }
+    ~SqliteResultSet() override { sqlite3_reset(m_statement); }
+
+    bool next() override
+    {
+        if (!std::exchange(m_isBeforeFirstRow, false) && m_hasRow)
+            step();
+        return m_hasRow;
+    }
+    std::optional<Failure> failure() const override { return m_failure; }
+    bool hasAffectedRows() const override { return m_hasAffectedRows; }
+
+    int columnCount() const override { return sqlite3_column_count(m_statement); }
+    bool isNull(int column) const override { return sqlite3_column_type(m_statement, column) == SQLITE_NULL; }
+    qint64 integer(int column) const override { return sqlite3_column_int64(m_statement, column); }
+    QByteArray bytes(int column) const override
+    {
+        const auto *data = static_cast<const char *>(sqlite3_column_blob(m_statement, column));
+        return {data, sqlite3_column_bytes(m_statement, column)};
+    }
+
+private:
+    void step()
+    {
+        const int code = sqlite3_step(m_statement);
+        m_hasRow = code == SQLITE_ROW;
+        if (!m_hasRow && code != SQLITE_DONE)
+            m_failure = classifySqliteError(sqlite3_db_handle(m_statement), code, sqlite3_sql(m_statement));
+    }
+
+    sqlite3_stmt *m_statement = nullptr;
+    std::optional<Failure> m_failure;
+    bool m_isBeforeFirstRow = true;
+    bool m_hasRow = false;
+    bool m_hasAffectedRows = false;
+};
 
 /// Creates \p path with owner-only permissions. SQLite copies them to the -wal and -shm files.
 Result<void> createPrivateFile(const QString &path)
@@ -64,61 +135,41 @@ Result<std::unique_ptr<Database>> SqliteDatabase::open(const QString &path, Open
         return Error{ErrorKind::NotFound, QStringLiteral("The database file does not exist.")};
     TRY(isReadOnly ? Result<void>() : createPrivateFile(path));
     std::unique_ptr<SqliteDatabase> database(new SqliteDatabase);
-    QSqlDatabase &connection = database->m_database;
-    connection.setDatabaseName(path);
-    connection.setConnectOptions(QStringLiteral("QSQLITE_BUSY_TIMEOUT=%1").arg(sqliteBusyTimeoutMs) +
-                                 QLatin1StringView(isReadOnly ? ";QSQLITE_OPEN_READONLY" : ""));
-    if (!connection.open())
-        return openError(connection.lastError());
-    // Setting the journal mode writes to the file.
-    const char *journalMode = isReadOnly ? "PRAGMA journal_mode" : "PRAGMA journal_mode = WAL";
-    for (const char *pragma : {journalMode, "PRAGMA synchronous = FULL", "PRAGMA foreign_keys = ON"}) {
-        if (const QSqlError error = database->executeUncached(QLatin1StringView(pragma)); error.isValid())
-            return openError(error);
-    }
+    sqlite3 *&connection = database->m_connection;
+    const int flags = SQLITE_OPEN_NOMUTEX | (isReadOnly ? SQLITE_OPEN_READONLY : SQLITE_OPEN_READWRITE);
+    // A read-only connection queries the journal mode, which fails if the file is not a database.
+    const char *settings = isReadOnly ? "PRAGMA journal_mode" : sqliteWriterSettings;
+    if (sqlite3_open_v2(QFile::encodeName(path).constData(), &connection, flags, nullptr) != SQLITE_OK ||
+        sqlite3_busy_timeout(connection, sqliteBusyTimeoutMs) != SQLITE_OK ||
+        sqlite3_exec(connection, settings, nullptr, nullptr, nullptr) != SQLITE_OK)
+        return openError(connection);
     return std::unique_ptr<Database>(std::move(database));
 }
 
-std::optional<Failure> SqliteDatabase::execute(const char *sql)
+SqliteDatabase::~SqliteDatabase()
 {
-    QSqlError error;
-    QSqlQuery *query = prepared(sql, error);
-    if (query != nullptr) {
-        if (!query->exec())
-            error = query->lastError();
-        query->finish();
+    for (sqlite3_stmt *statement : std::as_const(m_statements))
+        sqlite3_finalize(statement);
+    sqlite3_close(m_connection);
+}
+
+std::unique_ptr<ResultSet> SqliteDatabase::query(const char *sql, std::span<const SqlValue> values)
+{
+    sqlite3_stmt *statement = m_statements.value(QByteArray::fromRawData(sql, qsizetype(qstrlen(sql))));
+    int code = SQLITE_OK;
+    if (statement == nullptr) {
+        code = sqlite3_prepare_v3(m_connection, sql, -1, SQLITE_PREPARE_PERSISTENT, &statement, nullptr);
+        if (code == SQLITE_OK)
+            m_statements.insert(sql, statement);
     }
-    return error.isValid() ? std::optional(classifyError(sql, error)) : std::nullopt;
+    for (std::size_t i = 0; i < values.size() && code == SQLITE_OK; ++i)
+        code = bindValue(statement, static_cast<int>(i) + 1, values[i]);
+    if (code != SQLITE_OK)
+        return std::make_unique<SqliteResultSet>(classifySqliteError(m_connection, code, sql));
+    return std::make_unique<SqliteResultSet>(statement);
 }
 
-// The driver would store a null string as NULL, so it is bound as an empty string; use an invalid QVariant
-// for NULL. SQLite strips one leading byte order mark from UTF-16 text, so an extra one is prepended.
-QVariant SqliteDatabase::toBindValue(const QVariant &value) const
-{
-    if (value.metaType().id() != QMetaType::QString)
-        return value;
-    const QString text = value.toString();
-    if (text.isNull())
-        return QStringLiteral("");
-    return text.startsWith(QChar(0xFEFF)) || text.startsWith(QChar(0xFFFE)) ? QChar(0xFEFF) + text : text;
-}
-
-Failure SqliteDatabase::classifyError(const char *sql, const QSqlError &error) const
-{
-    qCWarning(lcServer, "Statement failed (%s): %s", qUtf8Printable(error.text()), sql);
-    switch (primaryCode(error)) {
-    case None:
-    case GeneralError:
-    case TooBig:
-    case Constraint:
-    case Mismatch:
-    case Misuse:
-    case Range: return Failure::InternalError;
-    default: return Failure::Unavailable;
-    }
-}
-
-std::optional<int> SqliteDatabase::schemaVersion() const
+std::optional<int> SqliteDatabase::schemaVersion()
 {
     // Other applications set user_version too, so look for a table that every schema version has.
     const auto tables = queryInt("SELECT count(*) FROM sqlite_master WHERE name = 'idempotency_records'");
@@ -134,8 +185,7 @@ bool SqliteDatabase::executeSchemaStatement(const char *sql) { return run(sql); 
 
 bool SqliteDatabase::endMigration(int version)
 {
-    const QSqlError error = executeUncached(QStringLiteral("PRAGMA user_version = %1").arg(version));
-    return !error.isValid() && run("COMMIT");
+    return run(("PRAGMA user_version = " + QByteArray::number(version)).constData()) && run("COMMIT");
 }
 
 } // namespace daybook::server

@@ -2,6 +2,11 @@
 
 #include "sync/server/storage/database.h"
 
+#include <QHash>
+
+struct sqlite3;
+struct sqlite3_stmt;
+
 namespace daybook::server {
 
 /// An SQLite connection with WAL, `synchronous=FULL` and foreign keys. Only one transaction can write at a
@@ -11,20 +16,23 @@ class SqliteDatabase final : public Database
 public:
     /// Opens \p path. Creates a missing file with owner-only permissions, unless \p mode is ReadOnly.
     static Result<std::unique_ptr<Database>> open(const QString &path, OpenMode mode);
+    ~SqliteDatabase() override;
 
     std::optional<Failure> beginRead() override { return execute("BEGIN"); }
     std::optional<Failure> beginWrite() override { return execute("BEGIN IMMEDIATE"); }
-    std::optional<Failure> execute(const char *sql) override;
-    QVariant toBindValue(const QVariant &value) const override;
-    Failure classifyError(const char *sql, const QSqlError &error) const override;
+    std::optional<Failure> execute(const char *sql) override { return query(sql, {})->failure(); }
+    std::unique_ptr<ResultSet> query(const char *sql, std::span<const SqlValue> values) override;
 
-    std::optional<int> schemaVersion() const override;
+    std::optional<int> schemaVersion() override;
     std::optional<int> beginMigration() override;
     bool executeSchemaStatement(const char *sql) override;
     bool endMigration(int version) override;
 
 private:
-    SqliteDatabase() : Database("QSQLITE", false) {}
+    SqliteDatabase() : Database(false) {}
+
+    sqlite3 *m_connection = nullptr;
+    QHash<QByteArray, sqlite3_stmt *> m_statements; ///< by SQL text
 };
 
 } // namespace daybook::server

@@ -1,51 +1,35 @@
 #include "sync/server/storage/transaction.h"
 
-namespace daybook::server {
+#include "sync/core/logging.h"
 
-Rows::~Rows()
-{
-    if (m_query != nullptr)
-        m_query->finish();
-}
+namespace daybook::server {
 
 bool Rows::next()
 {
-    if (m_query == nullptr)
+    if (m_results == nullptr)
         return false;
-    if (m_query->next())
+    if (m_results->next())
         return true;
-    if (m_query->lastError().isValid())
-        m_transaction.fail("reading rows", m_query->lastError());
+    if (const auto failure = m_results->failure())
+        m_transaction.fail(*failure);
     return false;
 }
 
-Rows Transaction::execute(const char *sql, std::initializer_list<QVariant> values)
+Rows Transaction::execute(const char *sql, std::initializer_list<SqlValue> values)
 {
     if (hasFailed())
         return {*this, nullptr};
-    QSqlError error;
-    QSqlQuery *query = m_database.prepared(sql, error);
-    if (query == nullptr) {
-        fail(sql, error);
-        return {*this, nullptr};
-    }
-    int position = 0;
-    for (const QVariant &value : values)
-        query->bindValue(position++, m_database.toBindValue(value));
-    if (!query->exec()) {
-        fail(sql, query->lastError());
-        query->finish();
-        return {*this, nullptr};
-    }
-    return {*this, query};
+    auto results = m_database.query(sql, values);
+    m_failure = results->failure();
+    return {*this, hasFailed() ? nullptr : std::move(results)};
 }
 
-bool Transaction::lock(const char *sql, std::initializer_list<QVariant> values)
+bool Transaction::lock(const char *sql, std::initializer_list<SqlValue> values)
 {
     return !m_database.hasConcurrentWriters() || execute(sql, values).next();
 }
 
-bool Transaction::claim(const char *sql, std::initializer_list<QVariant> values)
+bool Transaction::claim(const char *sql, std::initializer_list<SqlValue> values)
 {
     if (hasFailed())
         return false;
@@ -55,7 +39,7 @@ bool Transaction::claim(const char *sql, std::initializer_list<QVariant> values)
     if (m_failure == Failure::LockTimeout)
         m_failure = Failure::ClaimTimeout;
     if (m_hasClaimTimedOut)
-        executeControl("SET LOCAL lock_timeout = 2000"); // the session default
+        executeControl("SET LOCAL lock_timeout = 2000"); // as set by beginWrite()
     return isClaimed;
 }
 
@@ -79,15 +63,16 @@ void Transaction::executeControl(const char *sql)
         m_failure = m_database.execute(sql);
 }
 
-void Transaction::fail(const char *sql, const QSqlError &error)
-{
-    m_failure = m_database.classifyError(sql, error);
-}
-
-void Transaction::requestRetry()
+void Transaction::fail(Failure failure)
 {
     if (!hasFailed())
-        m_failure = Failure::Retryable;
+        m_failure = failure;
+}
+
+void Transaction::failOnInvalidData()
+{
+    qCWarning(lcServer, "The database contains an invalid value. Run \"daybook-server check\".");
+    fail(Failure::InternalError);
 }
 
 } // namespace daybook::server

@@ -2,8 +2,6 @@
 
 #include "sync/server/storage/database.h"
 
-#include <QVariant>
-
 #include <functional>
 #include <initializer_list>
 #include <type_traits>
@@ -16,19 +14,23 @@ class Transaction;
 class Rows
 {
 public:
-    Rows(Transaction &transaction, QSqlQuery *query) : m_transaction(transaction), m_query(query) {}
-    ~Rows();
-    Q_DISABLE_COPY_MOVE(Rows)
+    /// \p results is null if the statement was skipped.
+    Rows(Transaction &transaction, std::unique_ptr<ResultSet> results)
+        : m_transaction(transaction),
+          m_results(std::move(results))
+    {
+    }
 
     bool next();
     /// Returns whether the statement inserted, updated or deleted any rows.
-    bool hasAffectedRows() const { return m_query != nullptr && m_query->numRowsAffected() > 0; }
+    bool hasAffectedRows() const { return m_results != nullptr && m_results->hasAffectedRows(); }
 
-    bool isNull(int column) const { return m_query->isNull(column); }
+    int columnCount() const { return m_results->columnCount(); }
+    bool isNull(int column) const { return m_results->isNull(column); }
     bool flag(int column) const { return integer(column) != 0; }
-    qint64 integer(int column) const { return m_query->value(column).toLongLong(); }
-    QString text(int column) const { return m_query->value(column).toString(); }
-    QByteArray bytes(int column) const { return m_query->value(column).toByteArray(); }
+    qint64 integer(int column) const { return m_results->integer(column); }
+    QString text(int column) const { return m_results->text(column); }
+    QByteArray bytes(int column) const { return m_results->bytes(column); }
     /// Unwraps \p value, which was parsed from a column. If it is empty, fails the transaction and returns a
     /// default value.
     template<typename Parsed>
@@ -36,7 +38,7 @@ public:
 
 private:
     Transaction &m_transaction;
-    QSqlQuery *m_query;
+    std::unique_ptr<ResultSet> m_results;
 };
 
 /// The database access of one TransactionExecutor task.
@@ -52,18 +54,17 @@ public:
 
     Transaction(Database &database, Access access) : m_database(database), m_access(access) {}
 
-    /// Executes \p sql, which must be a string literal, with positional \p values. Only one Rows object per
-    /// statement may exist at a time.
-    Rows execute(const char *sql, std::initializer_list<QVariant> values = {});
+    /// Executes \p sql with positional \p values. Only one Rows object per statement may exist at a time.
+    Rows execute(const char *sql, std::initializer_list<SqlValue> values = {});
 
     /// Returns whether other write transactions can run concurrently, which is true for PostgreSQL.
     bool hasConcurrentWriters() const { return m_database.hasConcurrentWriters(); }
     /// Executes a locking SELECT and returns whether it found a row. Data that was read earlier may be stale.
     /// With a single writer, does nothing and returns true.
-    bool lock(const char *sql, std::initializer_list<QVariant> values);
+    bool lock(const char *sql, std::initializer_list<SqlValue> values);
     /// Executes an `INSERT ... ON CONFLICT DO NOTHING` and returns whether it inserted the row. Fails the
     /// transaction with ClaimTimeout if an uncommitted transaction holds the row for too long.
-    bool claim(const char *sql, std::initializer_list<QVariant> values);
+    bool claim(const char *sql, std::initializer_list<SqlValue> values);
 
     /// Runs \p body in a savepoint and returns its failure, if any. InternalError and ClaimTimeout roll back
     /// only the savepoint; other failures fail the whole transaction.
@@ -81,11 +82,13 @@ public:
 
     bool hasFailed() const { return m_failure.has_value(); }
     std::optional<Failure> failure() const { return m_failure; }
-    /// Logs \p error and marks the transaction as failed.
-    void fail(const char *sql, const QSqlError &error);
+    /// Marks the transaction as failed, unless it already has a failure.
+    void fail(Failure failure);
+    /// Logs that a stored value is invalid, and fails the transaction with InternalError.
+    void failOnInvalidData();
     /// Fails the transaction so that the task is retried. Use when data that was read earlier has become
     /// stale.
-    void requestRetry();
+    void requestRetry() { fail(Failure::Retryable); }
 
 private:
     /// Executes a statement without parameters or results.
@@ -104,7 +107,7 @@ auto Rows::required(const Parsed &value) const
 {
     if (value)
         return *value;
-    m_transaction.fail("reading a column", QSqlError(QStringLiteral("the stored value is out of range")));
+    m_transaction.failOnInvalidData();
     return std::decay_t<decltype(*value)>();
 }
 

@@ -103,10 +103,11 @@ TransactionExecutor::Outcome TransactionExecutor::toOutcome(std::optional<Failur
     return Outcome::Unavailable;
 }
 
-Result<std::unique_ptr<TransactionExecutor>> TransactionExecutor::open(const QString &location)
+Result<std::unique_ptr<TransactionExecutor>> TransactionExecutor::open(const QString &location,
+                                                                       const Schema &schema)
 {
     TRY_ASSIGN(auto database, Database::open(location));
-    TRY(migrate(*database));
+    TRY(migrate(*database, schema));
     return std::unique_ptr<TransactionExecutor>(
         new TransactionExecutor(location, database->hasConcurrentWriters()));
 }

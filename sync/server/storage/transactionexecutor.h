@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sync/core/result.h"
+#include "sync/record/collection.h"
 #include "sync/server/common/blockingqueue.h"
 #include "sync/server/storage/keyedserialqueue.h"
 #include "sync/server/storage/transaction.h"
@@ -41,8 +42,10 @@ public:
         QByteArray serialKey = {};             ///< writes with the same key run one at a time
     };
 
-    /// Opens and migrates the database at \p location (see Database::open()), and starts the threads.
-    static Result<std::unique_ptr<TransactionExecutor>> open(const QString &location);
+    /// Opens and migrates the database at \p location (see Database::open() and migrate()), and starts the
+    /// threads.
+    static Result<std::unique_ptr<TransactionExecutor>> open(const QString &location,
+                                                             const Schema &schema = {});
     ~TransactionExecutor();
     Q_DISABLE_COPY_MOVE(TransactionExecutor)
 

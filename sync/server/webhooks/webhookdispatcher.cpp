@@ -98,7 +98,7 @@ void WebhookDispatcher::send(Delivery &delivery)
         if (event == nullptr)
             return;
         event->state = OutboxEvent::State::InFlight;
-        delivery.blockedEntries.insert(event->entryId);
+        delivery.blockedRecords.insert(event->recordId);
         delivery.hasSent = true;
         ++delivery.inFlight;
         m_client.send(makeWebhookRequest(*event, delivery.batch.url, delivery.batch.secret, m_clock.now()),
@@ -120,7 +120,7 @@ OutboxEvent *WebhookDispatcher::nextEvent(Delivery &delivery) const
     auto &events = delivery.batch.events;
     OutboxEvent *best = nullptr;
     for (OutboxEvent &event : events) {
-        if (event.state != OutboxEvent::State::Pending || delivery.blockedEntries.contains(event.entryId))
+        if (event.state != OutboxEvent::State::Pending || delivery.blockedRecords.contains(event.recordId))
             continue;
         if (!delivery.isFailing)
             return &event;
@@ -137,7 +137,7 @@ void WebhookDispatcher::handleResponse(Delivery &delivery, OutboxEvent &event,
     delivery.isFailing = response.status < 200 || response.status >= 300;
     if (!delivery.isFailing) {
         event.state = OutboxEvent::State::Delivered;
-        delivery.blockedEntries.remove(event.entryId);
+        delivery.blockedRecords.remove(event.recordId);
         return;
     }
     event.state = OutboxEvent::State::Failed;

@@ -33,7 +33,7 @@ private:
         bool isFailing = false;  ///< the last request failed
         bool hasSent = false;
         int inFlight = 0;                  ///< requests awaiting a response
-        QSet<QString> blockedEntries = {}; ///< entries with an event that is in flight or has failed
+        QSet<QString> blockedRecords = {}; ///< records with an event that is in flight or has failed
         Milliseconds retryAfter{};         ///< requested by the receiver
         QByteArray lastFailure = {};
     };

@@ -10,7 +10,7 @@ using namespace Qt::StringLiterals;
 
 bool WebhookRepository::add(const QString &url, const QString &secret, const QString &username, Instant now)
 {
-    QVariant actorId; // NULL selects all accounts.
+    SqlValue actorId; // NULL selects all accounts.
     if (!username.isEmpty()) {
         Rows rows = m_transaction.execute("SELECT actor_id FROM accounts WHERE username_key = ?",
                                           {usernameKey(username)});

@@ -10,6 +10,7 @@
 namespace daybook {
 
 class Connection;
+struct Schema;
 
 /// Describes a row that violates an invariant.
 struct Violation
@@ -25,7 +26,7 @@ constexpr int maxViolationsPerInvariant = 100;
 /// The result of checkIntegrity().
 struct IntegrityReport
 {
-    qint64 entries = 0;
+    qint64 records = 0;
     qint64 operations = 0;
     qint64 attempts = 0;
     std::array<qint64, 10> violationCounts{}; ///< per invariant, including unlisted violations
@@ -37,10 +38,10 @@ struct IntegrityReport
 
 /// Checks the invariants listed in queue.md for all accounts, in one read transaction.
 ///
-/// The check reads the whole database, which takes seconds for a million entries. It stops early if SQLite's
+/// The check reads the whole database, which takes seconds for a million records. It stops early if SQLite's
 /// own integrity check fails.
 ///
 /// Invariants 3, 4 and 9 describe behavior over time, so only their consequences for a snapshot are checked.
-Result<IntegrityReport> checkIntegrity(Connection &connection);
+Result<IntegrityReport> checkIntegrity(Connection &connection, const Schema &schema);
 
 } // namespace daybook

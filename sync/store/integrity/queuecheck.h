@@ -4,8 +4,8 @@
 
 namespace daybook {
 
-/// Checks each payload against its fingerprint (invariant 5), and each entry's local state and sync status
+/// Checks each payload against its fingerprint (invariant 5), and each record's local state and sync status
 /// against its unfinished operations (invariant 7). Must run inside the read transaction of checkIntegrity().
-Result<void> checkOperations(Connection &connection, IntegrityReport &report);
+Result<void> checkOperations(Connection &connection, const Schema &schema, IntegrityReport &report);
 
 } // namespace daybook

@@ -6,12 +6,12 @@
 
 namespace daybook {
 
-class Connection;
+struct Schema;
 
 /// Makes the queues of all accounts consistent again after a recovery has lost rows.
 ///
-/// A missing entry is rebuilt from its unfinished operations. Missing operations are replaced by a new
+/// A missing record is rebuilt from its unfinished operations. Missing operations are replaced by a new
 /// operation that sends the local state.
-Result<void> repairQueue(const QString &databasePath, Clock &clock, Random &random);
+Result<void> repairQueue(const QString &databasePath, const Schema &schema, Clock &clock, Random &random);
 
 } // namespace daybook

@@ -1,20 +1,25 @@
 #include "sync/store/integrity/recovery.h"
 
 #include "sync/sql/connection.h"
-#include "sync/sql/migrator.h"
 #include "sync/sql/sqlerror.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
+#include "sync/store/collectionlayout.h"
+#include "sync/store/collectiontable.h"
 #include "sync/store/integrity/btreescanner.h"
 #include "sync/store/integrity/queuerepair.h"
+#include "sync/store/migrator.h"
 
 #include <QDateTime>
 #include <QFile>
 #include <QFileInfo>
+#include <QSet>
 #include <QTemporaryDir>
 
 #include <algorithm>
 #include <filesystem>
+
+using namespace Qt::StringLiterals;
 
 namespace daybook {
 
@@ -23,12 +28,12 @@ namespace {
 /// Offset of the "version-valid-for" number in the SQLite file header.
 constexpr qsizetype versionValidForOffset = 92;
 
-/// Creates an empty database with schema \p version and owner-only permissions.
-Result<std::unique_ptr<Connection>> createEmptyDatabase(const QString &path, int version)
+/// Creates an empty database with owner-only permissions.
+Result<std::unique_ptr<Connection>> createEmptyDatabase(const QString &path)
 {
     if (!QFile(path).open(QIODevice::WriteOnly, QFile::ReadOwner | QFile::WriteOwner))
         return Error{ErrorKind::StoreReadOnly, QStringLiteral("cannot create %1").arg(path)};
-    return Connection::create(path, version);
+    return Connection::create(path);
 }
 
 /// Returns true if \p error is caused by the damaged source, so that recovery can continue.
@@ -38,133 +43,224 @@ bool canContinueAfter(const Error &error)
            error.kind != ErrorKind::StoreReadOnly && error.kind != ErrorKind::StoreTooNew;
 }
 
-/// A rowid table and the number of columns that it had in its first schema version.
+/// Returns \p result, or success if its error is caused by the damaged source.
+Result<void> ignoreDamage(const Result<void> &result)
+{
+    return result || canContinueAfter(result.error()) ? Result<void>() : result;
+}
+
+/// The number of lost rows; empty if no intact index is left to count them.
+using LostRowCount = std::optional<qint64>;
+
+/// A table of the new database.
 struct RecoveryTable
 {
-    const char *name;
-    qsizetype minColumnCount;
+    QString name;
+    QStringList columns;
+    QList<QMetaType> types;
+    bool hasRowIds = false;
+    bool holdsRecords = false;
+    bool isComplete = false;         ///< true if all rows of the damaged file have been copied
+    QSet<QByteArray> memberIds = {}; ///< the records that are known to belong to this collection
+
+    /// Returns true if \p row has the types of this table. A row lacks the columns that were added after it
+    /// was written.
+    bool fits(const QVariantList &row) const
+    {
+        return hasRowIds && row.size() <= types.size() &&
+               std::equal(row.begin(), row.end(), types.begin(), [](const QVariant &value, QMetaType type) {
+                   return value.isNull() || value.metaType() == type;
+               });
+    }
 };
 
-/// Copies the rows of \p table from all leaf pages of the file, bypassing the damaged b-tree. Rows are
-/// assigned to tables by their number of columns.
-Result<void> scavengeRows(Connection &connection, const RecoveryTable &table, BTreeScanner &scanner)
+/// Returns the tables of the new database. Omits `collections`, which already describes these tables.
+Result<QList<RecoveryTable>> listTables(Connection &connection, const Schema &schema)
 {
-    const QString name = QString::fromLatin1(table.name);
-    TRY_ASSIGN(const auto columns,
-               selectAll(connection, QStringLiteral("SELECT name FROM pragma_table_info(?, 'main')"),
-                         readText, name));
-    return runInTransaction(connection, [&](Transaction &) -> Result<void> {
+    const auto readTable = [&](const Statement &row) -> Result<RecoveryTable> {
+        RecoveryTable table{row.text(0), {}, {}, !row.flag(1), schema.find(row.text(0)) != nullptr};
+        const auto readColumn = [&table](const Statement &column) -> Result<QString> {
+            table.types += column.text(1) == "INTEGER"_L1 ? QMetaType::fromType<qint64>()
+                           : column.text(1) == "TEXT"_L1  ? QMetaType::fromType<QString>()
+                                                          : QMetaType::fromType<QByteArray>();
+            return u"\"%1\""_s.arg(column.text(0));
+        };
+        TRY_ASSIGN(table.columns,
+                   selectAll(connection, u"SELECT name, type FROM pragma_table_info(?, 'main')"_s, readColumn,
+                             table.name));
+        return table;
+    };
+    return selectAll(connection,
+                     u"SELECT name, wr FROM pragma_table_list WHERE schema = 'main' AND strict "
+                     "AND name <> 'collections' ORDER BY ncol, name"_s,
+                     readTable);
+}
+
+/// Fills RecoveryTable::memberIds from the readable parts of the table, its index and the queue.
+///
+/// Must run outside a transaction, because SQLite rejects all further writes after it has detected damage.
+void collectMemberIds(Connection &connection, RecoveryTable &table)
+{
+    for (const QString &sql :
+         {u"SELECT local_id FROM main.\"%1\""_s, u"SELECT local_id FROM damaged.\"%1\""_s,
+          u"SELECT local_entity_id FROM main.offline_operations WHERE collection = '%1'"_s}) {
+        Statement row(connection, sql.arg(table.name));
+        for (auto hasRow = row.next(); hasRow && *hasRow; hasRow = row.next())
+            table.memberIds.insert(row.bytes(0));
+    }
+}
+
+/// Copies rows from all leaf pages of the file into the incomplete \p tables, bypassing the damaged b-trees.
+///
+/// A page does not name its table, so rows are assigned by the types of their columns. If several collections
+/// fit and none is known to have the id, the incomplete collection with the fewest columns gets the row.
+Result<void> scavengeRows(Connection &connection, const QList<RecoveryTable> &tables, BTreeScanner &scanner)
+{
+    if (std::ranges::all_of(tables, &RecoveryTable::isComplete))
+        return {};
+    constexpr int localIdColumn = 2;
+    return runInTransaction(connection, [&](Transaction &) {
         Result<void> written;
         scanner.scan([&](qint64 rowId, QVariantList row) {
-            if (!written || row.size() < table.minColumnCount || row.size() > columns.size())
+            QList<const RecoveryTable *> candidates;
+            for (const RecoveryTable &table : tables)
+                if (table.fits(row))
+                    candidates += &table;
+            if (candidates.size() > 1) {
+                const auto owner = std::ranges::find_if(candidates, [&](const RecoveryTable *table) {
+                    return table->memberIds.contains(row.value(localIdColumn).toByteArray());
+                });
+                if (owner != candidates.end())
+                    candidates = {*owner};
+            }
+            candidates.removeIf([](const RecoveryTable *table) { return table->isComplete; });
+            if (!written || row.isEmpty() || candidates.isEmpty())
                 return;
             if (row.first().isNull())
                 row.first() = rowId;
-            Statement insert(connection,
-                             QStringLiteral("INSERT OR IGNORE INTO main.%1 (%2) VALUES (?%3)")
-                                 .arg(name, QStringList(columns.first(row.size())).join(QLatin1Char(',')),
-                                      QStringLiteral(", ?").repeated(row.size() - 1)));
-            insert.bind(row);
-            if (const auto inserted = insert.run(); !inserted && !canContinueAfter(inserted.error()))
-                written = inserted.error();
+            const RecoveryTable &table = *candidates.first();
+            written = ignoreDamage(execute(connection,
+                                           u"INSERT OR IGNORE INTO main.\"%1\" (%2) VALUES (?%3)"_s.arg(
+                                               table.name, table.columns.first(row.size()).join(u','),
+                                               u", ?"_s.repeated(row.size() - 1)),
+                                           row));
         });
         return written;
     });
 }
 
-/// The damaged file that rows are copied from.
-struct RecoverySource
+/// Copies \p table through SQL, which fails as a whole at the first damaged page.
+Result<void> copyTable(Connection &connection, RecoveryTable &table, bool isSchemaIntact)
 {
-    BTreeScanner scanner;
-    /// If true, a table that can be copied without an error is complete.
-    bool isSchemaIntact;
-};
-
-/// The number of lost rows; empty if no intact index is left to count them.
-using LostRowCount = std::optional<qint64>;
-
-/// Copies the readable rows of \p table and returns the number of lost rows.
-Result<LostRowCount> copyTable(Connection &connection, const RecoveryTable &table, RecoverySource &source)
-{
-    const QString name = QString::fromLatin1(table.name);
+    // The column names of a rebuilt schema may not match the rows, so those rows are copied by position.
+    const QString columns = isSchemaIntact ? u"d."_s + table.columns.join(", d."_L1) : u"*"_s;
     const auto copied = execute(
-        connection,
-        QStringLiteral("INSERT OR IGNORE INTO main.%1 SELECT * FROM damaged.%1 NOT INDEXED").arg(name));
-    if (copied && source.isSchemaIntact)
-        return LostRowCount(0);
-    if (!copied && !canContinueAfter(copied.error()))
-        return copied.error();
-    TRY(scavengeRows(connection, table, source.scanner));
-    const auto index = selectFirst(
-        connection, QStringLiteral("SELECT name FROM pragma_index_list(?, 'main') WHERE partial = 0"),
-        readText, name);
+        connection, u"INSERT OR %1 INTO main.\"%2\" SELECT %3 FROM damaged.\"%2\" d NOT INDEXED"_s.arg(
+                        table.name == "meta"_L1 ? "REPLACE"_L1 : "IGNORE"_L1, table.name, columns));
+    table.isComplete = copied && isSchemaIntact;
+    return ignoreDamage(copied);
+}
+
+/// Compares the number of rows in \p table with that in an index of the damaged file.
+LostRowCount countLostRows(Connection &connection, const RecoveryTable &table, bool isSchemaIntact)
+{
+    if (table.isComplete)
+        return 0;
+    const auto index =
+        selectFirst(connection, u"SELECT name FROM pragma_index_list(?, 'main') WHERE partial = 0"_s,
+                    readText, table.name);
     if (!index || !*index)
-        return LostRowCount();
+        return {};
     const auto lost = selectOne(connection,
-                                QStringLiteral("SELECT (SELECT count(*) FROM damaged.%1 INDEXED BY %2) - "
-                                               "(SELECT count(*) FROM main.%1)")
-                                    .arg(name, **index),
+                                u"SELECT (SELECT count(*) FROM damaged.\"%1\" INDEXED BY \"%2\") - "
+                                "(SELECT count(*) FROM main.\"%1\")"_s.arg(table.name, **index),
                                 readNumber);
     // With a rebuilt schema, the index may be empty, so a difference of zero proves nothing.
-    const bool isCountReliable = lost && (source.isSchemaIntact || *lost > 0);
+    const bool isCountReliable = lost && (isSchemaIntact || *lost > 0);
     return isCountReliable ? LostRowCount(std::max<qint64>(0, *lost)) : LostRowCount();
 }
 
-/// The attempts table has no row ids and cannot be scavenged. If the bulk copy fails, attempts are copied per
-/// operation.
-Result<void> copyAttempts(Connection &connection)
+/// The attempts have no row ids and cannot be scavenged, so they are copied per operation.
+Result<void> copyAttemptsSeparately(Connection &connection, const RecoveryTable &attempts)
 {
-    const QString copy = QStringLiteral("INSERT OR IGNORE INTO main.operation_attempts "
-                                        "SELECT * FROM damaged.operation_attempts");
-    const auto copied = execute(connection, copy);
-    if (copied || !canContinueAfter(copied.error()))
-        return copied;
-    const auto readId = [](const Statement &row) -> Result<OperationId> { return row.id<OperationId>(0); };
-    TRY_ASSIGN(
-        const auto operations,
-        selectAll(connection, QStringLiteral("SELECT operation_id FROM main.offline_operations"), readId));
-    for (const OperationId &id : operations)
-        if (const auto done = execute(connection, copy + QLatin1StringView(" WHERE operation_id = ?"), id);
-            !done && !canContinueAfter(done.error()))
-            return done;
+    // The first column refers to the operation: by its id before version 9, and by its seq since then.
+    const bool isKeyedBySeq = attempts.types.first() == QMetaType::fromType<qint64>();
+    const QString copy = u"INSERT OR IGNORE INTO main.operation_attempts SELECT * FROM "
+                         "damaged.operation_attempts WHERE %1 = "
+                         "(SELECT %2 FROM main.offline_operations WHERE seq = ?)"_s.arg(
+                             attempts.columns.first(), isKeyedBySeq ? "seq"_L1 : "operation_id"_L1);
+    TRY_ASSIGN(const auto operations,
+               selectAll(connection, u"SELECT seq FROM main.offline_operations"_s, readNumber));
+    for (const qint64 operation : operations)
+        TRY(ignoreDamage(execute(connection, copy, operation)));
     return {};
 }
 
-/// Copies the accounts and the `meta` table. Unreadable rows keep the defaults of a new database.
-Result<void> copyAccounts(Connection &connection, RecoverySource &source)
+/// Copies all readable rows and returns the number of lost records.
+Result<LostRowCount> copyRows(Connection &connection, const Schema &schema, BTreeScanner &scanner,
+                              bool isSchemaIntact)
 {
-    TRY(copyTable(connection, {"accounts", 12}, source));
+    TRY_ASSIGN(const auto tables, listTables(connection, schema));
+    QList<RecoveryTable> recordTables;
+    QList<RecoveryTable> otherTables;
+    for (RecoveryTable table : tables) {
+        TRY(copyTable(connection, table, isSchemaIntact));
+        (table.holdsRecords ? recordTables : otherTables) += table;
+    }
+    // Scavenge the operations first, because they identify the collection of a record.
+    TRY(scavengeRows(connection, otherTables, scanner));
+    if (recordTables.size() > 1)
+        for (RecoveryTable &table : recordTables)
+            collectMemberIds(connection, table);
+    TRY(scavengeRows(connection, recordTables, scanner));
+    for (const RecoveryTable &table : std::as_const(otherTables))
+        if (table.name == "operation_attempts"_L1 && !table.isComplete)
+            TRY(copyAttemptsSeparately(connection, table));
     // Rebuild lost accounts from the unique index. The next sign-in restores their names.
-    for (const char *statement :
-         {"INSERT OR IGNORE INTO main.accounts "
-          "(account_id, server_origin, server_account_id, username, display_name, signed_in) "
-          "SELECT account_id, server_origin, server_account_id, server_account_id, '', 0 "
-          "FROM damaged.accounts INDEXED BY sqlite_autoindex_accounts_1",
-          "INSERT OR REPLACE INTO main.meta SELECT * FROM damaged.meta",
-          "UPDATE main.accounts SET change_cursor = ''"})
-        if (const auto done = execute(connection, QString::fromLatin1(statement));
-            !done && !canContinueAfter(done.error()))
-            return done;
-    return {};
+    TRY(ignoreDamage(execute(
+        connection, u"INSERT OR IGNORE INTO main.accounts "
+                    "(account_id, server_origin, server_account_id, username, display_name, signed_in) "
+                    "SELECT account_id, server_origin, server_account_id, server_account_id, '', 0 "
+                    "FROM damaged.accounts INDEXED BY sqlite_autoindex_accounts_1"_s)));
+    TRY(execute(connection, u"UPDATE main.accounts SET change_cursor = ''"_s));
+
+    LostRowCount total = 0;
+    for (const RecoveryTable &table : std::as_const(recordTables)) {
+        const LostRowCount lost = countLostRows(connection, table, isSchemaIntact);
+        total = total && lost ? LostRowCount(*total + *lost) : LostRowCount();
+    }
+    return total;
 }
 
-/// Moves the unsynced entries of lost accounts to the local-only account, from which they can be transferred.
-/// Deletes the other rows of these accounts; their synced entries are still on the server.
-Result<void> reassignOrphans(Connection &connection)
+/// Moves the unsynced records of lost accounts to the local-only account, from which they can be transferred.
+/// Deletes the other rows of these accounts; their synced records are still on the server.
+Result<void> reassignOrphans(Connection &connection, const Schema &schema)
 {
-    for (const char *statement :
-         {"DELETE FROM main.entries WHERE account_id NOT IN (SELECT account_id FROM main.accounts) "
-          "AND (sync_state = 0 OR deleted = 1)",
-          "UPDATE OR IGNORE main.entries SET account_id = 1, sync_state = 7, sync_error = '', "
-          "next_attempt_at = NULL, server_id = NULL, version = NULL "
-          "WHERE account_id NOT IN (SELECT account_id FROM main.accounts)",
-          "DELETE FROM main.offline_operations WHERE account_id NOT IN (SELECT account_id FROM "
-          "main.accounts)",
-          "DELETE FROM main.operation_attempts "
-          "WHERE operation_id NOT IN (SELECT operation_id FROM main.offline_operations)",
-          "DELETE FROM main.entry_history WHERE account_id NOT IN (SELECT account_id FROM main.accounts)"})
-        TRY(execute(connection, QString::fromLatin1(statement)));
-    return {};
+    const QString isOrphan = u"account_id NOT IN (SELECT account_id FROM accounts)"_s;
+    for (const Collection &collection : schema.collections) {
+        const QString table = CollectionTable(collection).name();
+        TRY(execute(
+            connection,
+            u"UPDATE OR IGNORE %1 SET account_id = 1, sync_state = ?, sync_error = '', "
+            "next_attempt_at = NULL, server_id = NULL, version = NULL, server_deleted = 0, "
+            "server_fields = NULL WHERE sync_state <> ? AND deleted = 0 AND %2"_s.arg(table, isOrphan),
+            SyncState::LocalOnly, SyncState::Synced));
+        TRY(execute(connection, u"DELETE FROM %1 WHERE %2"_s.arg(table, isOrphan)));
+    }
+    for (const auto table : {"offline_operations"_L1, "record_history"_L1, "invalid_records"_L1})
+        TRY(execute(connection, u"DELETE FROM %1 WHERE %2"_s.arg(table, isOrphan)));
+    return execute(
+        connection,
+        u"DELETE FROM operation_attempts WHERE operation_seq NOT IN (SELECT seq FROM offline_operations)"_s);
+}
+
+/// Returns \p schema with the layouts that the damaged file stores, so that the new tables have the same
+/// columns in the same order. Returns \p schema unchanged if the layouts are unreadable.
+Schema storedSchema(Connection &connection, Schema schema)
+{
+    if (const auto layouts = readLayouts(connection, u"damaged"_s); layouts && !layouts->isEmpty())
+        schema.collections = *layouts;
+    return schema;
 }
 
 /// Attaches the damaged file with an exclusive lock that lasts until the connection closes, and returns its
@@ -182,7 +278,7 @@ Result<int> attachDamagedDatabase(Connection &connection, const QString &damaged
         return corruptRowError(QStringLiteral("%1 is not a Daybook database").arg(damaged));
     TRY_ASSIGN(const auto version,
                selectOne(connection, QStringLiteral("PRAGMA damaged.user_version"), readNumber));
-    if (version > latestSchemaVersion())
+    if (version > latestSchemaVersion)
         return Error{ErrorKind::StoreTooNew,
                      QStringLiteral("%1 was written by a newer version of Daybook").arg(damaged)};
     // Checkpoint the WAL, so that the kept file is self-contained.
@@ -192,34 +288,39 @@ Result<int> attachDamagedDatabase(Connection &connection, const QString &damaged
     return static_cast<int>(version);
 }
 
-/// A new database that contains the readable rows, and the number of lost entries.
+/// A new database that contains the readable rows, and the number of lost records.
 struct RecoveredDatabase
 {
     QString path;
-    std::unique_ptr<RecoverySource> source; ///< must outlive the connection that holds the file lock
+    std::unique_ptr<BTreeScanner> scanner; ///< must outlive the connection that holds the file lock
     std::unique_ptr<Connection> connection;
     LostRowCount lost;
+    bool isEmpty = true; ///< true if it has no records and no operations
 };
 
-/// Creates a database at \p path and copies all readable rows of the file \p damaged into it.
-Result<RecoveredDatabase> copyReadable(const QString &path, const QString &damaged, bool isSchemaIntact)
+/// Creates a database at \p path with the schema version of the file \p damaged, and copies all readable rows
+/// into it.
+Result<RecoveredDatabase> copyReadable(const QString &path, const QString &damaged, const Schema &schema,
+                                       bool isSchemaIntact)
 {
-    TRY_ASSIGN(auto created, createEmptyDatabase(path, 0));
-    Connection &connection = *created;
+    RecoveredDatabase recovered{path, {}, {}, {}};
+    TRY_ASSIGN(recovered.connection, createEmptyDatabase(path));
+    Connection &connection = *recovered.connection;
     TRY_ASSIGN(const auto version, attachDamagedDatabase(connection, damaged));
-    for (const auto &setting :
-         {QStringLiteral("PRAGMA main.synchronous = NORMAL"), QStringLiteral("PRAGMA foreign_keys = OFF")})
+    for (const auto &setting : {u"PRAGMA main.synchronous = NORMAL"_s, u"PRAGMA foreign_keys = OFF"_s})
         TRY(execute(connection, setting));
-    TRY(migrate(connection, version));
-    std::unique_ptr<RecoverySource> source(new RecoverySource{BTreeScanner(damaged), isSchemaIntact});
-    TRY(copyAccounts(connection, *source));
-    TRY_ASSIGN(const auto lost, copyTable(connection, {"entries", 19}, *source));
-    for (const RecoveryTable &table :
-         {RecoveryTable{"entry_history", 11}, RecoveryTable{"offline_operations", 24}})
-        TRY(copyTable(connection, table, *source));
-    TRY(copyAttempts(connection));
-    TRY(reassignOrphans(connection));
-    return RecoveredDatabase{path, std::move(source), std::move(created), lost};
+    const Schema stored = storedSchema(connection, schema);
+    TRY(createDatabase(connection, stored, version));
+    recovered.scanner = std::make_unique<BTreeScanner>(damaged);
+    TRY_ASSIGN(recovered.lost, copyRows(connection, stored, *recovered.scanner, isSchemaIntact));
+    QStringList tables = {u"offline_operations"_s};
+    for (const Collection &collection : stored.collections)
+        tables += collection.name;
+    recovered.isEmpty = std::ranges::none_of(tables, [&](const QString &table) {
+        const auto row = selectFirst(connection, u"SELECT 1 FROM main.\"%1\""_s.arg(table), readNumber);
+        return row && *row;
+    });
+    return recovered;
 }
 
 /// Copies a file page by page. Unreadable pages are filled with zeros, so that the other pages keep their
@@ -240,14 +341,16 @@ bool copyPages(const QString &from, const QString &to)
     return target.flush();
 }
 
-/// Copies \p damaged to \p copy and overwrites the header and schema pages with those of a new database.
-/// SQLite cannot read any table without these pages.
-Result<void> copyWithRebuiltSchema(const QString &damaged, const QString &copy)
+/// Copies \p damaged to \p copy and overwrites the header and schema pages with those of a new database of
+/// schema \p version. SQLite cannot read any table without these pages.
+Result<void> copyWithRebuiltSchema(const QString &damaged, const QString &copy, const Schema &schema,
+                                   int version)
 {
     const QString newPath = copy + QLatin1StringView(".new");
-    // The connection closes after this statement, which moves the new pages from the WAL into the file.
-    if (const auto connection = createEmptyDatabase(newPath, latestSchemaVersion()); !connection)
-        return connection.error();
+    { // Closing the connection moves the new pages from the WAL into the file.
+        TRY_ASSIGN(const auto connection, createEmptyDatabase(newPath));
+        TRY(createDatabase(*connection, schema, version));
+    }
     const Error diskFull{ErrorKind::DiskFull, QStringLiteral("cannot copy %1").arg(damaged)};
     for (const auto *suffix : {"", "-wal"}) {
         const QString from = damaged + QLatin1StringView(suffix);
@@ -273,18 +376,30 @@ Result<void> copyWithRebuiltSchema(const QString &damaged, const QString &copy)
 
 /// Copies the rows from the \p damaged file. If that fails, tries a copy of the file with a rebuilt schema.
 /// If that also fails, returns an empty database.
-Result<RecoveredDatabase> copyBestEffort(const QTemporaryDir &directory, const QString &damaged)
+Result<RecoveredDatabase> copyBestEffort(const QTemporaryDir &directory, const QString &damaged,
+                                         const Schema &schema)
 {
-    auto copied = copyReadable(directory.filePath(QStringLiteral("first")), damaged, true);
+    auto copied = copyReadable(directory.filePath(u"direct"_s), damaged, schema, true);
     if (copied || !canContinueAfter(copied.error()))
         return copied;
-    const QString copyPath = directory.filePath(QStringLiteral("copy"));
-    TRY(copyWithRebuiltSchema(damaged, copyPath));
-    copied = copyReadable(directory.filePath(QStringLiteral("second")), copyPath, false);
-    if (copied || !canContinueAfter(copied.error()))
+    // The schema version may be lost as well. No record or operation fits the tables of another version.
+    constexpr int lastLegacyVersion = 8;
+    for (const int version : {latestSchemaVersion, lastLegacyVersion}) {
+        const QString copyPath = directory.filePath(u"copy%1"_s.arg(version));
+        TRY(copyWithRebuiltSchema(damaged, copyPath, schema, version));
+        auto rebuilt = copyReadable(directory.filePath(u"rebuilt%1"_s.arg(version)), copyPath, schema, false);
+        if (!rebuilt && !canContinueAfter(rebuilt.error()))
+            return rebuilt;
+        if (rebuilt && (!copied || !rebuilt->isEmpty))
+            copied = std::move(rebuilt);
+        if (schema.upgradeLegacy == nullptr || (copied && !copied->isEmpty))
+            break;
+    }
+    if (copied)
         return copied;
-    const QString emptyPath = directory.filePath(QStringLiteral("empty"));
-    TRY_ASSIGN(auto empty, createEmptyDatabase(emptyPath, latestSchemaVersion()));
+    const QString emptyPath = directory.filePath(u"empty"_s);
+    TRY_ASSIGN(auto empty, createEmptyDatabase(emptyPath));
+    TRY(createDatabase(*empty, schema));
     return RecoveredDatabase{emptyPath, nullptr, std::move(empty), {}};
 }
 
@@ -321,7 +436,8 @@ Result<QString> replaceDatabase(const QString &path, const QString &recoveredPat
 
 } // namespace
 
-Result<RecoveryReport> recoverDatabase(const QString &path, Clock &clock, Random &random)
+Result<RecoveryReport> recoverDatabase(const QString &path, const Schema &schema, Clock &clock,
+                                       Random &random)
 {
     if (!QFileInfo(path).isFile())
         return Error{ErrorKind::StoreUnavailable, QStringLiteral("the file %1 does not exist").arg(path)};
@@ -330,18 +446,27 @@ Result<RecoveryReport> recoverDatabase(const QString &path, Clock &clock, Random
         return Error{ErrorKind::StoreReadOnly,
                      QStringLiteral("cannot create a temporary folder next to %1: %2")
                          .arg(path, directory.errorString())};
-    TRY_ASSIGN(const auto copied, copyBestEffort(directory, path));
+    TRY_ASSIGN(const auto copied, copyBestEffort(directory, path, schema));
     Connection &connection = *copied.connection;
-    const auto count = [&connection](const char *condition) {
-        const auto rowCount = selectOne(
-            connection, QStringLiteral("SELECT count(*) FROM main.entries ") + QLatin1StringView(condition),
-            readNumber);
+    { // The migration needs a connection without the damaged file, whose tables have the same names.
+        TRY_ASSIGN(const auto migrated, Connection::openOrCreate(copied.path, latestSchemaVersion, {}));
+        TRY(execute(*migrated, u"PRAGMA foreign_keys = OFF"_s));
+        TRY(migrate(*migrated, schema));
+        TRY(reassignOrphans(*migrated, schema));
+    }
+    TRY(execute(connection, u"SELECT 1 FROM main.sqlite_schema"_s)); // Loads the migrated schema.
+    const auto count = [&](const char *condition) {
+        const auto rowCount =
+            selectOne(connection,
+                      u"SELECT count(*) FROM %1 %2"_s.arg(allRecordsSql(schema, u"deleted, sync_state"_s),
+                                                          QLatin1StringView(condition)),
+                      readNumber);
         return rowCount ? *rowCount : 0;
     };
     const qint64 copiedCount = count("");
-    TRY(repairQueue(copied.path, clock, random));
+    TRY(repairQueue(copied.path, schema, clock, random));
     RecoveryReport report;
-    report.entryCount = count("WHERE deleted = 0");
+    report.recordCount = count("WHERE deleted = 0");
     report.unsyncedCount = count("WHERE sync_state BETWEEN 1 AND 6");
     if (copied.lost)
         report.lostCount = std::max<qint64>(0, *copied.lost - (count("") - copiedCount));

@@ -7,11 +7,14 @@
 
 namespace daybook {
 
+struct Schema;
+
 /// Replaces the damaged database at \p path with a new database that contains every readable row.
 ///
-/// The damaged file is kept in the same folder, and synced entries are downloaded again on the next sync.
+/// The damaged file is kept in the same folder, and synced records are downloaded again on the next sync.
 /// Fails with StoreBusy if another connection has the database open. On failure, the original file stays in
 /// place.
-Result<RecoveryReport> recoverDatabase(const QString &path, Clock &clock, Random &random);
+Result<RecoveryReport> recoverDatabase(const QString &path, const Schema &schema, Clock &clock,
+                                       Random &random);
 
 } // namespace daybook

@@ -10,7 +10,7 @@ namespace daybook {
 /// Applies pages of the server's change feed to the local tables. Use it only in the thread that owns its
 /// StoreContext.
 ///
-/// A page never overwrites unsynced local changes. Only a tombstone deletes an entry; absence from the feed
+/// A page never overwrites unsynced local changes. Only a tombstone deletes a record; absence from the feed
 /// does not.
 class ChangeApplier
 {
@@ -19,22 +19,24 @@ public:
 
     Result<PullCheckpoint> checkpoint() const;
     /// Implements SyncStore::applyChanges(). After the last page of a full resync, each call also scans one
-    /// batch of entries for changes that the server has lost. The result is up to date only when the scan is
+    /// batch of records for changes that the server has lost. The result is up to date only when the scan is
     /// complete.
     Result<PullResult> apply(Transaction &transaction, const PullCheckpoint &expected,
-                             const QList<RemoteEntry> &page, const QString &cursor, bool isLast);
+                             const QList<RemoteRecord> &page, const QString &cursor, bool isLast);
     /// Stores \p cursor. Returns false if the account's checkpoint is no longer \p expected.
     Result<bool> advanceCursor(Transaction &transaction, const PullCheckpoint &expected,
                                const QString &cursor);
     /// Implements SyncStore::beginFullResync().
     Result<void> beginFullResync(Transaction &transaction, const PullCheckpoint &expected);
     /// Records that a response reported a deletion. This invalidates pages that were requested earlier,
-    /// because they may still contain the entry.
+    /// because they may still contain the record.
     Result<void> recordDeletion(Transaction &transaction);
-    /// Queues the local state of \p entry, which a restored server has lost, as a rejected operation. The
+    /// Queues the local state of \p record, which a restored server has lost, as a rejected operation. The
     /// user decides whether to resend it.
-    Result<void> enqueueLostRecord(Transaction &transaction, const Entry &entry);
-    /// Restarts the scan for lost entries. Call this if the transaction of apply() was rolled back.
+    Result<void> enqueueLostRecord(Transaction &transaction, const Record &record);
+    Result<QList<InvalidRecord>> invalidRecords() const;
+
+    /// Restarts the scan for lost records. Call this if the transaction of apply() was rolled back.
     void resetScan() { m_scanEpoch.reset(); }
 
 private:
@@ -42,14 +44,15 @@ private:
     using Epoch = std::optional<qint64>;
 
     Result<Epoch> resyncEpoch() const;
-    Result<bool> applyEntry(Transaction &transaction, const RemoteEntry &remote, bool isResyncing);
-    Result<void> updateLocalState(Transaction &transaction, const ClientEntryId &id, bool isLost);
-    Result<void> enqueueLostDeletion(Transaction &transaction, const RemoteEntry &remote);
-    Result<bool> scanForLostEntries(Transaction &transaction, qint64 epoch, ChangedEntries &changed);
+    Result<bool> applyRecord(Transaction &transaction, const RemoteRecord &remote, bool isResyncing);
+    Result<void> updateLocalState(Transaction &transaction, const RecordId &id, bool isLost);
+    Result<void> setAside(Transaction &transaction, const RemoteRecord &remote, const QString &reason);
+    Result<void> enqueueLostDeletion(Transaction &transaction, const RemoteRecord &remote);
+    Result<bool> scanForLostRecords(Transaction &transaction, qint64 epoch, ChangedRecords &changed);
 
     StoreContext &m_context;
     Epoch m_scanEpoch;
-    qint64 m_scanPosition = std::numeric_limits<qint64>::min(); ///< position of the last scanned entry
+    RecordId m_scanPosition; ///< the last scanned record
 };
 
 } // namespace daybook

@@ -1,7 +1,6 @@
 #include "sync/store/mutations/coalescing.h"
 
 #include "sync/queue/payload.h"
-#include "sync/testhooks/mutant.h"
 
 #include <algorithm>
 
@@ -16,12 +15,12 @@ CoalescingPlan noOperationPlan(Supersedes supersedes)
     return {supersedes, std::nullopt, std::nullopt, std::nullopt};
 }
 
-/// Plans an update or deletion of an entry that exists on the server.
+/// Plans an update or deletion of a record that exists on the server.
 CoalescingPlan changePlan(const Mutation &mutation, Supersedes supersedes,
-                          const std::optional<qint64> &baseVersion, const std::optional<EntryFields> &base)
+                          const std::optional<qint64> &baseVersion, const std::optional<Fields> &base)
 {
-    return {supersedes, mutation.isDeletion() ? OperationType::DeleteEntry : OperationType::UpdateEntry,
-            baseVersion, base};
+    return {supersedes, mutation.isDeletion() ? OperationType::Delete : OperationType::Update, baseVersion,
+            base};
 }
 
 /// Plans an operation that inherits the merge base of the \p superseded operations. If it would overwrite
@@ -29,29 +28,29 @@ CoalescingPlan changePlan(const Mutation &mutation, Supersedes supersedes,
 CoalescingPlan replacementPlan(const QList<Operation> &superseded, const Mutation &mutation,
                                Supersedes supersedes)
 {
-    EntryFields base = *mergeBase(superseded);
-    for (const EntryField field : mutation.unseenFields)
-        copyField(base, field, mutation.base);
+    Fields base = *mergeBase(superseded);
+    for (const QString &field : mutation.unseenFields)
+        base.set(field, mutation.base.value(field));
     const bool isBaseCurrent = base == superseded.first().base;
     return changePlan(mutation, supersedes, isBaseCurrent ? superseded.first().baseVersion : noVersion, base);
 }
 
-/// Plans a create, or nothing for a deletion, for an entry that does not exist on the server.
+/// Plans a create, or nothing for a deletion, for a record that does not exist on the server.
 CoalescingPlan createPlan(const Mutation &mutation, Supersedes supersedes)
 {
     if (mutation.isDeletion())
         return noOperationPlan(supersedes);
-    return {supersedes, OperationType::CreateEntry, std::nullopt, std::nullopt};
+    return {supersedes, OperationType::Create, std::nullopt, std::nullopt};
 }
 
-/// Returns the If-Match version for a mutation of a synced entry.
+/// Returns the If-Match version for a mutation of a synced record.
 ///
 /// If the user saw the current server state, or undoes a deletion, this is the current version. Otherwise it
 /// is an outdated version or noVersion, and the server's conflict response leads to a three-way merge.
 qint64 baseVersionOf(const Mutation &mutation, const ServerState &server)
 {
     const bool isBaseCurrent = server.deleted ? mutation.isUndo : mutation.base == server.fields;
-    if (isBaseCurrent || isMutant(Mutant::BaseVersionFromPull))
+    if (isBaseCurrent)
         return server.version;
     // If the editor knew the current version but showed other values, it showed a local change that no longer
     // exists.
@@ -78,48 +77,48 @@ CoalescingPlan planForFailedHead(const Mutation &mutation, const std::optional<S
         return changePlan(mutation, Supersedes::AllOperations, server->version, server->fields);
     if (head.base) // Keep the merge base, so that an unresolved conflict is merged or reported again.
         return replacementPlan(pending.operations, mutation, Supersedes::AllOperations);
-    // Another device has created the entry, and the user has not seen its content.
+    // Another device has created the record, and the user has not seen its content.
     return changePlan(mutation, Supersedes::AllOperations, noVersion, mutation.base);
 }
 
 /// Returns the local state without the last operation, or an empty value if that state is deleted or
 /// unreadable.
-std::optional<EntryFields> stateWithoutLast(const std::optional<ServerState> &server,
-                                            const QList<Operation> &operations)
+std::optional<Fields> stateWithoutLast(const std::optional<ServerState> &server,
+                                       const QList<Operation> &operations)
 {
     if (operations.size() == 1)
         return existsOnServer(server) ? std::optional(server->fields) : std::nullopt;
     const Operation &previous = operations[operations.size() - 2];
     if (previous.cancelRequested)
         return stateWithout(previous, server);
-    if (previous.type == OperationType::DeleteEntry || !isReadable(previous))
+    if (previous.type == OperationType::Delete || !isReadable(previous))
         return std::nullopt;
-    return *payloadFields(previous);
+    return previous.fields;
 }
 
 } // namespace
 
-std::optional<EntryFields> mergeBase(const QList<Operation> &operations)
+std::optional<Fields> mergeBase(const QList<Operation> &operations)
 {
-    std::optional<EntryFields> base = operations.first().base;
+    std::optional<Fields> base = operations.first().base;
     for (qsizetype i = 1; base && i < operations.size(); ++i) {
         const Operation &later = operations[i];
         const Operation &previous = operations[i - 1];
-        if (later.baseVersion != noVersion || !later.base || previous.type == OperationType::DeleteEntry ||
+        if (later.baseVersion != noVersion || !later.base || previous.type == OperationType::Delete ||
             !isReadable(previous))
             continue;
         // Fields in which the later base differs from the preceding payload hold the values that the user
         // last saw.
-        for (const EntryField field : differingFields(*later.base, *payloadFields(previous)))
-            copyField(*base, field, *later.base);
+        for (const QString &field : differingFields(*later.base, *previous.fields))
+            base->set(field, later.base->value(field));
     }
     return base;
 }
 
-bool matchesServerState(const Entry &entry)
+bool matchesServerState(const Record &record)
 {
-    return existsOnServer(entry.server) ? !entry.deleted && entry.fields == entry.server->fields
-                                        : entry.deleted;
+    return existsOnServer(record.server) ? !record.deleted && record.fields == record.server->fields
+                                         : record.deleted;
 }
 
 bool isUnsent(const Operation &operation)
@@ -134,25 +133,25 @@ std::optional<ServerState> tombstoneOf(const QList<Operation> &operations)
     const auto last = std::find_if(operations.rbegin(), operations.rend(), [](const Operation &operation) {
         return operation.state == OperationState::Done;
     });
-    const bool isKnown = last != operations.rend() && last->type == OperationType::DeleteEntry &&
-                         last->baseVersion && last->base;
+    const bool isKnown =
+        last != operations.rend() && last->type == OperationType::Delete && last->baseVersion && last->base;
     return isKnown ? std::optional(ServerState{{}, *last->baseVersion + 1, *last->base, true}) : std::nullopt;
 }
 
-std::optional<EntryFields> stateWithout(const Operation &canceled, const std::optional<ServerState> &server,
-                                        const std::optional<ServerState> &tombstone)
+std::optional<Fields> stateWithout(const Operation &canceled, const std::optional<ServerState> &server,
+                                   const std::optional<ServerState> &tombstone)
 {
-    const std::optional<EntryFields> remote =
+    const std::optional<Fields> remote =
         existsOnServer(server) ? std::optional(server->fields) : std::nullopt;
-    if (canceled.type == OperationType::DeleteEntry)
+    if (canceled.type == OperationType::Delete)
         return remote || !server ? remote : canceled.base;
-    const auto local = payloadFields(canceled);
+    const std::optional<Fields> &local = canceled.fields;
     if (!remote || !local)
         return remote;
     const bool isCreation = !canceled.base || (tombstone && canceled.baseVersion == tombstone->version);
     if (isCreation)
         return remote == *local ? std::nullopt : remote;
-    return mergeFields(*local, *remote, *canceled.base).fields;
+    return mergeFields(canceled.collection, *local, *remote, *canceled.base).fields;
 }
 
 bool canSupersedeHead(const Mutation &mutation, const PendingOperations &pending)
@@ -165,7 +164,8 @@ bool canSupersedeHead(const Mutation &mutation, const PendingOperations &pending
     case OperationState::Conflict: return true;
     case OperationState::Pending:
     case OperationState::RetryWaiting:
-        return mutation.isUndo && !pending.mayHaveArrived && !isUnsent(head) && !head.mayExistOnServer;
+        return !pending.mayHaveArrived &&
+               (pending.isServerTooOld() || (mutation.isUndo && !isUnsent(head) && !head.mayExistOnServer));
     default: return false;
     }
 }
@@ -200,13 +200,13 @@ CoalescingPlan coalesce(const Mutation &mutation, const std::optional<ServerStat
     if (canSupersedeHead(mutation, pending))
         return planForFailedHead(mutation, server, pending);
     const Operation &last = operations.last();
-    // If the entry may exist on the server, the change needs the version from the response to the create.
+    // If the record may exist on the server, the change needs the version from the response to the create.
     if (isUnsent(last) && !last.mayExistOnServer) {
         const bool isOnlyOperation = operations.size() == 1;
         const bool isUnknownToServer = isOnlyOperation && !server;
         if (isOnlyOperation && mutation.isDeletion() && server && server->deleted)
             return noOperationPlan(Supersedes::LastOperation);
-        if (last.type == OperationType::CreateEntry || isUnknownToServer)
+        if (last.type == OperationType::Create || isUnknownToServer)
             return createPlan(mutation, Supersedes::LastOperation);
         if (last.base) // An operation without a base is unreadable and must be kept.
             return replacementPlan({last}, mutation, Supersedes::LastOperation);

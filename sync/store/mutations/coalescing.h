@@ -1,31 +1,32 @@
 #pragma once
 
-#include "models/entry/entry.h"
+#include "sync/record/attempt.h"
 #include "sync/record/merge.h"
 #include "sync/record/operation.h"
+#include "sync/record/record.h"
 
 #include <optional>
 
 namespace daybook {
 
-/// A base version that no entry has. The server responds to it with a conflict, which triggers a three-way
+/// A base version that no record has. The server responds to it with a conflict, which triggers a three-way
 /// merge.
 constexpr qint64 noVersion = 0;
 
-/// Describes the state that the user wants an entry to have.
+/// Describes the state that the user wants a record to have.
 struct Mutation
 {
-    std::optional<EntryFields> fields; ///< empty for a deletion
-    EntryFields base;                  ///< the values that the user saw before the change
+    std::optional<Fields> fields;      ///< empty for a deletion
+    Fields base;                       ///< the values that the user saw before the change
     std::optional<qint64> baseVersion; ///< the server version of base, if any
     bool isUndo = false;               ///< restores an earlier state, even if that is rejected or in conflict
     bool resolvesConflict = false;     ///< may overwrite the server's side of a conflict
-    QList<EntryField> unseenFields = {}; ///< would overwrite remote values that the user has not seen
+    QStringList unseenFields = {};     ///< would overwrite remote values that the user has not seen
 
     bool isDeletion() const { return !fields; }
 };
 
-/// The unfinished operations of an entry in queue order. The first operation is called the head.
+/// The unfinished operations of a record in queue order. The first operation is called the head.
 struct PendingOperations
 {
     QList<Operation> operations;
@@ -36,9 +37,15 @@ struct PendingOperations
     bool isRejected() const { return head() != nullptr && head()->state == OperationState::PermanentFailed; }
     bool hasConflict() const { return head() != nullptr && head()->state == OperationState::Conflict; }
     bool isQuarantined() const { return head() != nullptr && head()->state == OperationState::Quarantined; }
+    /// Returns true if the first operation waits for an update of the server.
+    bool isServerTooOld() const
+    {
+        return head() != nullptr && head()->state != OperationState::Sending &&
+               head()->lastErrorCode == clientcode::serverTooOld;
+    }
 };
 
-/// Describes how a mutation changes the queued operations of its entry.
+/// Describes how a mutation changes the queued operations of its record.
 struct CoalescingPlan
 {
     /// Specifies the queued operations that the mutation replaces.
@@ -51,15 +58,15 @@ struct CoalescingPlan
     Supersedes supersedes = Supersedes::Nothing;
     std::optional<OperationType> operationType; ///< empty if nothing has to be sent
     std::optional<qint64> baseVersion;          ///< empty if a preceding operation's response provides it
-    std::optional<EntryFields> base;            ///< empty for a create
+    std::optional<Fields> base;                 ///< empty for a create
 
     bool operator==(const CoalescingPlan &) const = default;
 };
 
-/// Returns true if the server has the entry and it is not a tombstone.
+/// Returns true if the server has the record and it is not a tombstone.
 inline bool existsOnServer(const std::optional<ServerState> &server) { return server && !server->deleted; }
-/// Returns true if the local state equals the server state, or if the entry exists on neither side.
-bool matchesServerState(const Entry &entry);
+/// Returns true if the local state equals the server state, or if the record exists on neither side.
+bool matchesServerState(const Record &record);
 
 /// Returns true if \p operation has never been leased, so that the server cannot know it.
 bool isUnsent(const Operation &operation);
@@ -67,24 +74,25 @@ bool isUnsent(const Operation &operation);
 /// an empty value otherwise, for example if the deletion has been purged.
 std::optional<ServerState> tombstoneOf(const QList<Operation> &operations);
 
-/// Returns the common merge base of an entry's unfinished \p operations, or an empty value if it is unknown.
+/// Returns the common merge base of a record's unfinished \p operations, or an empty value if it is unknown.
 ///
 /// This is the base of the first operation, except in fields where a later operation would overwrite a remote
 /// value that the user has not seen.
-std::optional<EntryFields> mergeBase(const QList<Operation> &operations);
+std::optional<Fields> mergeBase(const QList<Operation> &operations);
 
 /// Returns the server state without the effect of the \p canceled operation, which that state may already
 /// include.
 ///
-/// An empty result means that the entry is deleted, for example if the operation restored it from
+/// An empty result means that the record is deleted, for example if the operation restored it from
 /// \p tombstone.
-std::optional<EntryFields> stateWithout(const Operation &canceled, const std::optional<ServerState> &server,
-                                        const std::optional<ServerState> &tombstone = {});
+std::optional<Fields> stateWithout(const Operation &canceled, const std::optional<ServerState> &server,
+                                   const std::optional<ServerState> &tombstone = {});
 
-/// Returns true if \p mutation may supersede the entry's first operation.
+/// Returns true if \p mutation may supersede the record's first operation.
 ///
-/// This requires a conflict, or a rejection of an operation that cannot have been executed. An undo may also
-/// supersede an operation whose attempts certainly did not reach the server.
+/// This requires a conflict, or an operation that cannot have been executed and that the server rejected or
+/// does not support yet. An undo may also supersede an operation whose attempts certainly did not reach the
+/// server.
 bool canSupersedeHead(const Mutation &mutation, const PendingOperations &pending);
 
 /// Returns true if \p mutation overwrites the server's side of a conflict. This applies to an explicit

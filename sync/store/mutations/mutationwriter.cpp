@@ -1,5 +1,6 @@
 #include "sync/store/mutations/mutationwriter.h"
 
+#include "sync/protocol/fieldcodec.h"
 #include "sync/queue/payload.h"
 #include "sync/sql/sqlerror.h"
 #include "sync/sql/transaction.h"
@@ -11,23 +12,33 @@
 
 namespace daybook {
 
-std::optional<qint64> serverVersion(const Entry &entry)
+Result<void> checkDescribed(const Collection &collection, const Fields &fields, const Fields &source)
 {
-    return entry.server ? std::optional(entry.server->version) : std::nullopt;
+    for (const auto &[name, value] : fields)
+        if (!collection.field(name) && value != source.value(name))
+            return Error{
+                ErrorKind::InvalidArgument,
+                QStringLiteral("the collection \"%1\" has no field \"%2\"").arg(collection.name, name)};
+    return {};
+}
+
+std::optional<qint64> serverVersion(const Record &record)
+{
+    return record.server ? std::optional(record.server->version) : std::nullopt;
 }
 
 namespace {
 
 /// Returns the \p fields whose local value equals the server's value and was therefore not written by a
 /// pending local change.
-QList<EntryField> remotelyWrittenFields(const QList<EntryField> &fields, const Entry &entry)
+QStringList remotelyWrittenFields(const QStringList &fields, const Record &record)
 {
-    if (!existsOnServer(entry.server))
+    if (!existsOnServer(record.server))
         return {};
-    const QList<EntryField> localChanges = differingFields(entry.fields, entry.server->fields);
-    QList<EntryField> remoteFields;
+    const QStringList localChanges = differingFields(record.fields, record.server->fields);
+    QStringList remoteFields;
     std::copy_if(fields.begin(), fields.end(), std::back_inserter(remoteFields),
-                 [&](EntryField field) { return !localChanges.contains(field); });
+                 [&](const QString &field) { return !localChanges.contains(field); });
     return remoteFields;
 }
 
@@ -35,16 +46,16 @@ QList<EntryField> remotelyWrittenFields(const QList<EntryField> &fields, const E
 
 // --- Mutations -------------------------------------------------------------------------------------------
 
-Result<void> MutationWriter::add(Transaction &transaction, const ClientEntryId &id, const EntryFields &fields,
-                                 bool mayExistOnServer)
+Result<void> MutationWriter::add(Transaction &transaction, const Collection &collection, const RecordId &id,
+                                 const Fields &fields, bool mayExistOnServer)
 {
     const bool localOnly = m_context.account.isLocalOnly();
-    Operation operation = makeOperation(OperationType::CreateEntry, id, &fields, std::nullopt, std::nullopt,
-                                        m_context.random, m_context.clock.now());
+    Operation operation = makeOperation(collection, OperationType::Create, id, fields, std::nullopt,
+                                        std::nullopt, m_context.random, m_context.clock.now());
     operation.mayExistOnServer = mayExistOnServer;
     const auto operations = localOnly ? std::span<const Operation>() : std::span(&operation, 1);
-    const Entry entry{id, fields, false, {}, deriveSyncStatus(operations, localOnly)};
-    TRY(m_context.entries.insert(transaction, entry));
+    const Record record{collection, id, fields, false, {}, deriveSyncStatus(operations, localOnly)};
+    TRY(m_context.records.insert(transaction, record));
     if (localOnly)
         return {};
     failpoint(Failpoint::EntryInserted);
@@ -53,77 +64,99 @@ Result<void> MutationWriter::add(Transaction &transaction, const ClientEntryId &
     return appended;
 }
 
-Result<MutationWriter::UndoableChange> MutationWriter::edit(Transaction &transaction, const EntryEdit &edit)
+Result<MutationWriter::UndoableChange> MutationWriter::edit(Transaction &transaction, const RecordEdit &edit)
 {
-    TRY_ASSIGN(const auto before, visibleEntry(edit.id));
+    TRY_ASSIGN(const auto before, visibleRecord(edit.id));
     TRY_ASSIGN(const auto pending, pendingOperations(edit.id));
-    // The entry may have changed while the editor was open. Fields that the user did not touch keep their
+    const Collection &collection = before.collection;
+    TRY(checkDescribed(collection, edit.fields, edit.base));
+    const Fields initial = collection.withUnknownFields(edit.base, before.fields);
+    TRY_ASSIGN(const Fields edited,
+               prepareFields(collection, collection.withUnknownFields(edit.fields, before.fields)));
+
+    // The record may have changed while the editor was open. Fields that the user did not touch keep their
     // current values.
-    const MergeResult merged = mergeFields(edit.base, edit.fields, before.fields);
+    const MergeResult merged = mergeFields(collection, initial, edited, before.fields);
+    if (merged.fields != edited)
+        TRY(prepareFields(collection, merged.fields));
     // Saving unchanged values resends a rejected operation. It does not resolve a conflict, because the
     // editor does not show the server's side.
     const bool isUnchanged = merged.fields == before.fields;
     const bool shouldResend =
         isUnchanged && pending.isRejected() && edit.baseVersion == serverVersion(before);
-    if ((isUnchanged || edit.fields == edit.base) && !shouldResend)
+    if ((isUnchanged || edited == initial) && !shouldResend)
         return UndoableChange();
     // For fields that both sides changed, the base is the editor's initial value. For all others, it is the
     // current value.
-    const EntryFields base =
-        merged.isConflictFree() ? before.fields : mergeFields(edit.fields, edit.base, before.fields).fields;
+    const Fields base = merged.isConflictFree()
+                            ? before.fields
+                            : mergeFields(collection, edited, initial, before.fields).fields;
     Mutation mutation{merged.fields, base, edit.baseVersion};
     mutation.unseenFields = remotelyWrittenFields(merged.conflicts, before);
     TRY(write(transaction, before, mutation, pending));
-    return isUnchanged || pending.hasConflict() ? UndoableChange()
-                                                : EntryChange{edit.id, before.fields, merged.fields};
+    return isUnchanged || pending.hasConflict()
+               ? UndoableChange()
+               : RecordChange{edit.id, before.fields, merged.fields, collection.name};
 }
 
-Result<MutationWriter::UndoableChange> MutationWriter::remove(Transaction &transaction,
-                                                              const ClientEntryId &id)
+Result<MutationWriter::UndoableChange> MutationWriter::remove(Transaction &transaction, const RecordId &id)
 {
-    TRY_ASSIGN(const auto before, visibleEntry(id));
+    TRY_ASSIGN(const auto before, visibleRecord(id));
     TRY_ASSIGN(const auto pending, pendingOperations(id));
     const Mutation mutation{std::nullopt, before.fields, serverVersion(before)};
     TRY(write(transaction, before, mutation, pending));
-    return pending.hasConflict() ? UndoableChange() : EntryChange{id, before.fields, std::nullopt};
+    return pending.hasConflict() ? UndoableChange()
+                                 : RecordChange{id, before.fields, std::nullopt, before.collection.name};
 }
 
 Result<void> MutationWriter::resolveConflict(Transaction &transaction, const ConflictResolution &resolution,
-                                             const ClientEntryId &copyId)
+                                             const RecordId &copyId)
 {
-    TRY_ASSIGN(const auto stored, m_context.entries.find(resolution.id));
+    TRY_ASSIGN(const auto stored, m_context.records.find(resolution.id));
     TRY_ASSIGN(const auto pending, pendingOperations(resolution.id));
     if (!stored || !pending.hasConflict())
-        return staleError(QStringLiteral("the entry is no longer in conflict"));
-    const Entry &before = *stored;
+        return staleError(QStringLiteral("the record is no longer in conflict"));
+    const Record &before = *stored;
     if (serverVersion(before) != resolution.serverVersion)
-        return staleError(QStringLiteral("the entry has changed on the server since it was displayed"));
-    const EntryFields base = existsOnServer(before.server) ? before.server->fields : before.fields;
-    if (resolution.duplicate)
-        TRY(add(transaction, copyId, *resolution.duplicate));
-    return write(transaction, before, {resolution.fields, base, resolution.serverVersion, false, true},
-                 pending);
+        return staleError(QStringLiteral("the record has changed on the server since it was displayed"));
+    const Fields base = existsOnServer(before.server) ? before.server->fields : before.fields;
+    const auto prepare = [&before](const Fields &chosen) -> Result<Fields> {
+        return prepareFields(before.collection, before.collection.withUnknownFields(chosen, before.fields));
+    };
+    if (resolution.duplicate) {
+        TRY_ASSIGN(const Fields copy, prepare(*resolution.duplicate));
+        TRY(add(transaction, before.collection, copyId, copy));
+    }
+    std::optional<Fields> fields;
+    if (resolution.fields) {
+        TRY_ASSIGN(fields, prepare(*resolution.fields));
+    }
+    return write(transaction, before, {fields, base, resolution.serverVersion, false, true}, pending);
 }
 
 // --- Writing ---------------------------------------------------------------------------------------------
 
-Result<Entry> MutationWriter::visibleEntry(const ClientEntryId &id) const
+Result<Record> MutationWriter::visibleRecord(const RecordId &id) const
 {
-    TRY_ASSIGN(const auto stored, m_context.entries.find(id));
+    TRY_ASSIGN(const auto stored, m_context.records.find(id));
     if (!stored || stored->deleted)
-        return Error{ErrorKind::NotFound, QStringLiteral("the entry no longer exists")};
+        return Error{ErrorKind::NotFound, QStringLiteral("the record no longer exists")};
     return *stored;
 }
 
-Result<void> MutationWriter::write(Transaction &transaction, const Entry &before, const Mutation &mutation,
+Result<void> MutationWriter::write(Transaction &transaction, const Record &before, Mutation mutation,
                                    const PendingOperations &pending)
 {
+    // The user cannot see undescribed fields, so overriding the server's side must not change them.
+    if (mutation.fields && existsOnServer(before.server) && overridesConflict(mutation, pending))
+        mutation.fields = before.collection.withUnknownFields(*mutation.fields, before.server->fields);
+
     TRY(saveRevisions(transaction, before, mutation, pending));
     const bool localOnly = m_context.account.isLocalOnly();
     if (localOnly && mutation.isDeletion())
-        return m_context.entries.remove(transaction, before.id);
-    const EntryFields &fields = mutation.fields ? *mutation.fields : before.fields;
-    TRY(m_context.entries.updateLocalState(transaction, before.id, fields, mutation.isDeletion()));
+        return m_context.records.remove(transaction, before.id);
+    const Fields &fields = mutation.fields ? *mutation.fields : before.fields;
+    TRY(m_context.records.updateLocalState(transaction, before.id, fields, mutation.isDeletion()));
     if (localOnly)
         return {};
     failpoint(Failpoint::EntryInserted);
@@ -134,13 +167,13 @@ Result<void> MutationWriter::write(Transaction &transaction, const Entry &before
 
 /// Saves the overwritten local state. If the mutation resolves a conflict, also saves the server's side, so
 /// that the user can restore either.
-Result<void> MutationWriter::saveRevisions(Transaction &transaction, const Entry &before,
+Result<void> MutationWriter::saveRevisions(Transaction &transaction, const Record &before,
                                            const Mutation &mutation, const PendingOperations &pending)
 {
     const Instant now = m_context.clock.now();
     const bool isResolution = overridesConflict(mutation, pending);
     if (isResolution && existsOnServer(before.server) && before.server->fields != mutation.fields) {
-        const Entry remote{before.id, before.server->fields, false, before.server, {}};
+        const Record remote{before.collection, before.id, before.server->fields, false, before.server, {}};
         TRY(m_context.revisions.append(transaction, remote, RevisionReason::ConflictResolved, now));
     }
     if (before.deleted || mutation.fields == before.fields)
@@ -151,26 +184,25 @@ Result<void> MutationWriter::saveRevisions(Transaction &transaction, const Entry
     return m_context.revisions.append(transaction, before, reason, now);
 }
 
-Result<void> MutationWriter::enqueue(Transaction &transaction, const Entry &before, const Mutation &mutation,
+Result<void> MutationWriter::enqueue(Transaction &transaction, const Record &before, const Mutation &mutation,
                                      const PendingOperations &pending)
 {
     const CoalescingPlan plan = coalesce(mutation, before.server, pending);
     const Instant now = m_context.clock.now();
     std::optional<Operation> operation;
     if (plan.operationType)
-        operation =
-            makeOperation(*plan.operationType, before.id, mutation.fields ? &*mutation.fields : nullptr,
-                          plan.baseVersion, plan.base, m_context.random, now);
-    if (operation && operation->type == OperationType::CreateEntry && pending.head() != nullptr)
+        operation = makeOperation(before.collection, *plan.operationType, before.id, mutation.fields,
+                                  plan.baseVersion, plan.base, m_context.random, now);
+    if (operation && operation->type == OperationType::Create && pending.head() != nullptr)
         operation->mayExistOnServer = pending.head()->mayExistOnServer;
     if (plan.supersedes == CoalescingPlan::Supersedes::AllOperations)
         return m_context.replaceOperations(transaction, before.id, operation ? &*operation : nullptr);
-    if (operation && pending.isRejected())
+    if (operation && (pending.isRejected() || pending.isServerTooOld()))
         TRY(requestCancel(transaction, *pending.head()));
     if (plan.supersedes == CoalescingPlan::Supersedes::LastOperation) {
         const OperationId successorId = operation ? operation->id : OperationId();
-        TRY_ASSIGN(const auto superseded, m_context.queue.supersedeUnsent(
-                                              transaction, pending.operations.last().id, successorId, now));
+        TRY_ASSIGN(const auto superseded,
+                   m_context.queue.supersedeUnsent(transaction, pending.operations.last(), successorId, now));
         if (!superseded)
             return staleError(QStringLiteral("the operation has already been sent"));
         failpoint(Failpoint::OperationsSuperseded);
@@ -187,12 +219,12 @@ Result<void> MutationWriter::requeue(Transaction &transaction, const Operation &
         requeued.lastErrorDetail.clear();
     }
     TRY_ASSIGN(const auto moved, m_context.queue.transition(transaction, operation, requeued));
-    return moved ? Result<void>() : staleError(QStringLiteral("the entry has no change to retry"));
+    return moved ? Result<void>() : staleError(QStringLiteral("the record has no change to retry"));
 }
 
 Result<void> MutationWriter::requestCancel(Transaction &transaction, const Operation &head)
 {
-    TRY(m_context.queue.setCancelRequested(transaction, head.id));
+    TRY(m_context.queue.setCancelRequested(transaction, head));
     if (head.state != OperationState::PermanentFailed && head.state != OperationState::RetryWaiting)
         return {};
     Operation canceled = head;
@@ -201,13 +233,13 @@ Result<void> MutationWriter::requestCancel(Transaction &transaction, const Opera
 }
 
 /// Only the first operation can have been sent, so only its attempts are examined.
-Result<PendingOperations> MutationWriter::pendingOperations(const ClientEntryId &id) const
+Result<PendingOperations> MutationWriter::pendingOperations(const RecordId &id) const
 {
     TRY_ASSIGN(auto operations, m_context.queue.unfinishedOperations(id));
     PendingOperations pending{std::move(operations), false};
     if (pending.head() == nullptr || pending.head()->attemptCount == 0 || pending.hasConflict())
         return pending;
-    TRY_ASSIGN(const auto delivery, m_context.attempts.deliveryStatus(pending.head()->id));
+    TRY_ASSIGN(const auto delivery, m_context.attempts.deliveryStatus(*pending.head()));
     pending.mayHaveArrived = delivery.mayHaveArrived;
     return pending;
 }

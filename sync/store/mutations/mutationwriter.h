@@ -7,10 +7,14 @@
 
 namespace daybook {
 
-/// Returns the version of the entry's server state, or an empty value if there is none.
-std::optional<qint64> serverVersion(const Entry &entry);
+/// Returns the version of the record's server state, or an empty value if there is none.
+std::optional<qint64> serverVersion(const Record &record);
 
-/// Writes a mutation to the entry, its revisions and its operation queue. The local-only account has no
+/// Fails with InvalidArgument if \p fields has a field that \p collection does not describe, unless it comes
+/// from \p source.
+Result<void> checkDescribed(const Collection &collection, const Fields &fields, const Fields &source = {});
+
+/// Writes a mutation to the record, its revisions and its operation queue. The local-only account has no
 /// operations.
 ///
 /// Use it only in the thread that owns its StoreContext.
@@ -19,24 +23,24 @@ class MutationWriter
 public:
     explicit MutationWriter(StoreContext &context) : m_context(context) {}
 
-    /// The change to record for undo. It is empty if nothing changed, or if the entry was in conflict,
+    /// The change to record for undo. It is empty if nothing changed, or if the record was in conflict,
     /// because undo could then overwrite the server's side.
-    using UndoableChange = std::optional<EntryChange>;
-    /// Inserts a new entry and queues its create. See Operation::mayExistOnServer for \p mayExistOnServer.
-    Result<void> add(Transaction &transaction, const ClientEntryId &id, const EntryFields &fields,
-                     bool mayExistOnServer = false);
-    Result<UndoableChange> edit(Transaction &transaction, const EntryEdit &edit);
-    Result<UndoableChange> remove(Transaction &transaction, const ClientEntryId &id);
-    /// Applies \p resolution. If it keeps both versions, the copy is added as entry \p copyId.
+    using UndoableChange = std::optional<RecordChange>;
+    /// Inserts a new record and queues its create. See Operation::mayExistOnServer for \p mayExistOnServer.
+    Result<void> add(Transaction &transaction, const Collection &collection, const RecordId &id,
+                     const Fields &fields, bool mayExistOnServer = false);
+    Result<UndoableChange> edit(Transaction &transaction, const RecordEdit &edit);
+    Result<UndoableChange> remove(Transaction &transaction, const RecordId &id);
+    /// Applies \p resolution. If it keeps both versions, the copy is added as record \p copyId.
     ///
     /// Fails with Stale if the conflict no longer exists or the server version has changed.
     Result<void> resolveConflict(Transaction &transaction, const ConflictResolution &resolution,
-                                 const ClientEntryId &copyId);
+                                 const RecordId &copyId);
 
-    Result<PendingOperations> pendingOperations(const ClientEntryId &id) const;
-    /// Applies \p mutation to the entry \p before, which may be locally deleted, and queues the resulting
+    Result<PendingOperations> pendingOperations(const RecordId &id) const;
+    /// Applies \p mutation to the record \p before, which may be locally deleted, and queues the resulting
     /// operation.
-    Result<void> write(Transaction &transaction, const Entry &before, const Mutation &mutation,
+    Result<void> write(Transaction &transaction, const Record &before, Mutation mutation,
                        const PendingOperations &pending);
     /// Makes \p operation pending again. It keeps its id, because the server replays executed operations and
     /// does not store rejections.
@@ -46,10 +50,10 @@ public:
     Result<void> requestCancel(Transaction &transaction, const Operation &head);
 
 private:
-    Result<Entry> visibleEntry(const ClientEntryId &id) const;
-    Result<void> saveRevisions(Transaction &transaction, const Entry &before, const Mutation &mutation,
+    Result<Record> visibleRecord(const RecordId &id) const;
+    Result<void> saveRevisions(Transaction &transaction, const Record &before, const Mutation &mutation,
                                const PendingOperations &pending);
-    Result<void> enqueue(Transaction &transaction, const Entry &before, const Mutation &mutation,
+    Result<void> enqueue(Transaction &transaction, const Record &before, const Mutation &mutation,
                          const PendingOperations &pending);
 
     StoreContext &m_context;

@@ -1,5 +1,6 @@
 #include "sync/store/mutations/reconciler.h"
 
+#include "sync/protocol/fieldcodec.h"
 #include "sync/queue/lease.h"
 #include "sync/queue/payload.h"
 #include "sync/record/merge.h"
@@ -30,17 +31,17 @@ OperationState nextStateTowardDone(OperationState state)
 /// Returns true if the server executed an operation that the user no longer wants and that has not been
 /// compensated yet. If the operation has been purged, this is assumed whenever the acknowledged version is
 /// new.
-bool needsCompensation(const std::optional<Operation> &operation, const std::optional<Entry> &entry,
+bool needsCompensation(const std::optional<Operation> &operation, const std::optional<Record> &record,
                        const ServerState &server)
 {
     if (operation)
         return operation->state == OperationState::Superseded ||
                operation->state == OperationState::Discarded ||
                (operation->cancelRequested && operation->state != OperationState::Done);
-    return !entry || !entry->server || entry->server->version < server.version;
+    return !record || !record->server || record->server->version < server.version;
 }
 
-/// The server acknowledges the deletion of an unknown entry with version 0, which is not a state to store.
+/// The server acknowledges the deletion of an unknown record with version 0, which is not a state to store.
 std::optional<ServerState> versionedState(const ServerState &server)
 {
     return server.deleted && server.version == 0 ? std::nullopt : std::optional(server);
@@ -49,22 +50,27 @@ std::optional<ServerState> versionedState(const ServerState &server)
 bool matchesPayload(const Acknowledgment &acknowledgment)
 {
     const auto &[lease, outcome, server] = acknowledgment;
-    if (lease.operation.type == OperationType::DeleteEntry || server.deleted)
-        return false;
-    const auto sent = payloadFields(lease.operation);
-    return sent && *sent == server.fields;
+    return !server.deleted && lease.operation.fields == server.fields;
 }
 
 /// Returns true if the server already has the state that the create or deletion \p operation requests.
 /// Returns false for an update, which merge() handles.
-Result<bool> isSatisfiedBy(const Operation &operation, const std::optional<ServerState> &server)
+bool isSatisfiedBy(const Operation &operation, const std::optional<ServerState> &server)
 {
-    if (operation.type == OperationType::DeleteEntry)
+    if (operation.type == OperationType::Delete)
         return !existsOnServer(server);
-    if (operation.type == OperationType::UpdateEntry || !existsOnServer(server))
-        return false;
-    TRY_ASSIGN(const auto local, payloadFields(operation));
-    return local == server->fields;
+    return operation.type == OperationType::Create && existsOnServer(server) &&
+           operation.fields == server->fields;
+}
+
+/// Returns \p fields plus the nested fields of \p server that \p operation did not send. A request of the
+/// flat schema version leaves them unchanged, so its compensation must keep them too.
+Fields withUnsentFields(Fields fields, const Operation &operation, const ServerState &server)
+{
+    for (const auto &[name, value] : operation.collection.nestedFields(server.fields))
+        if (operation.fields && !operation.fields->contains(name) && !fields.contains(name))
+            fields.set(name, value);
+    return fields;
 }
 
 } // namespace
@@ -73,30 +79,30 @@ Result<void> Reconciler::acknowledge(Transaction &transaction, const QList<Ackno
 {
     TRY_ASSIGN(const auto syncedIds, acknowledgeUnchanged(transaction, acknowledgments));
     for (const Acknowledgment &acknowledgment : acknowledgments)
-        if (!syncedIds.contains(acknowledgment.lease.operation.entryId))
+        if (!syncedIds.contains(acknowledgment.lease.operation.recordId))
             TRY(acknowledge(transaction, acknowledgment));
     return {};
 }
 
 /// Handles the common case in bulk: the operation is still leased, and the server stored exactly its payload.
 /// The number of statements does not depend on the batch size.
-/// \returns the ids of the entries that were handled.
-Result<QSet<ClientEntryId>> Reconciler::acknowledgeUnchanged(Transaction &transaction,
-                                                             const QList<Acknowledgment> &acknowledgments)
+/// \returns the ids of the records that were handled.
+Result<QSet<RecordId>> Reconciler::acknowledgeUnchanged(Transaction &transaction,
+                                                        const QList<Acknowledgment> &acknowledgments)
 {
     QList<Acknowledgment> candidates;
     std::copy_if(acknowledgments.begin(), acknowledgments.end(), std::back_inserter(candidates),
                  matchesPayload);
     if (candidates.isEmpty())
-        return QSet<ClientEntryId>();
-    TRY_ASSIGN(const auto syncedIds, m_context.entries.markSynced(transaction, candidates));
+        return QSet<RecordId>();
+    TRY_ASSIGN(const auto syncedIds, m_context.records.markSynced(transaction, candidates));
     if (syncedIds.isEmpty())
         return syncedIds;
     failpoint(Failpoint::ReconcileHalfDone);
     QList<Acknowledgment> applied;
     QList<Operation> operations;
     for (const Acknowledgment &acknowledgment : candidates) {
-        if (!syncedIds.contains(acknowledgment.lease.operation.entryId))
+        if (!syncedIds.contains(acknowledgment.lease.operation.recordId))
             continue;
         applied.append(acknowledgment);
         operations.append(acknowledgment.lease.operation);
@@ -111,14 +117,14 @@ Result<void> Reconciler::acknowledge(Transaction &transaction, const Acknowledgm
 {
     const auto &[lease, outcome, server] = acknowledgment;
     Operation operation = lease.operation;
-    const ClientEntryId id = operation.entryId;
-    TRY(m_context.attempts.finish(transaction, operation.id, lease.attemptNumber, outcome,
+    const RecordId id = operation.recordId;
+    TRY(m_context.attempts.finish(transaction, operation, lease.attemptNumber, outcome,
                                   m_context.clock.now()));
     TRY_ASSIGN(const auto finished, operation.cancelRequested
                                         ? Result<bool>(false)
                                         : transition(transaction, operation, OperationState::Done));
     if (!finished) {
-        TRY_ASSIGN(const auto stored, m_context.queue.find(operation.id));
+        TRY_ASSIGN(const auto stored, m_context.queue.reload(operation));
         return acknowledgeLate(transaction, acknowledgment, stored);
     }
     TRY(updateServerState(transaction, id, versionedState(server)));
@@ -131,22 +137,29 @@ Result<void> Reconciler::acknowledgeLate(Transaction &transaction, const Acknowl
                                          const std::optional<Operation> &operation)
 {
     const auto &[lease, outcome, server] = acknowledgment;
-    const ClientEntryId id = lease.operation.entryId;
-    TRY_ASSIGN(const auto stored, m_context.entries.find(id));
-    // Status 200 instead of 201 means that the create found an existing entry, so there is nothing to revert.
+    const RecordId id = lease.operation.recordId;
+    TRY_ASSIGN(const auto stored, m_context.records.find(id));
+    // Status 200 instead of 201 means that the create found an existing record, so there is nothing to
+    // revert.
     const bool existedBefore =
         lease.operation.mayExistOnServer && outcome.receiptStatus.value_or(outcome.httpStatus) == 200;
     const bool shouldCompensate = !existedBefore && needsCompensation(operation, stored, server);
     // If the row has been removed locally, insert it as deleted, so that a compensating deletion can be
     // queued.
-    const Entry local = stored.value_or(Entry{id, server.fields, true, {}, {}});
+    Record local = stored.value_or(Record{lease.operation.collection, id, server.fields, true});
     if (!stored && shouldCompensate && !server.deleted)
-        TRY(m_context.entries.insert(transaction, local));
+        TRY(m_context.records.insert(transaction, local));
     TRY(updateServerState(transaction, id, versionedState(server)));
     if (operation)
         TRY(markDone(transaction, *operation, server.version));
-    if (shouldCompensate)
+    if (shouldCompensate) {
+        if (const Fields completed = withUnsentFields(local.fields, lease.operation, server);
+            completed != local.fields) {
+            local.fields = completed;
+            TRY(m_context.records.updateLocalState(transaction, id, completed, local.deleted));
+        }
         TRY(compensate(transaction, local, server));
+    }
     return m_context.updateSyncStatus(transaction, id, RevisionReason::ChangedRemotely);
 }
 
@@ -156,34 +169,33 @@ Result<void> Reconciler::handleConflict(Transaction &transaction, const Operatio
 {
     // A fresh response with a version below the base version comes from a restored server.
     if (server && !outcome.replayed && server->version < operation.baseVersion)
-        TRY(m_context.entries.clearServerState(transaction, operation.entryId));
+        TRY(m_context.records.clearServerState(transaction, operation.recordId));
     // A replayed 404 may be stale, so keep the cached server state.
     if (server || !outcome.replayed)
-        TRY(updateServerState(transaction, operation.entryId, server));
-    TRY_ASSIGN(const auto entry, m_context.entries.find(operation.entryId));
-    if (!entry)
-        return corruptRowError(QStringLiteral("an operation refers to a missing entry"));
-    const std::optional<ServerState> &remote = entry->server;
-    TRY_ASSIGN(const auto satisfied, isSatisfiedBy(operation, remote));
-    if (satisfied) {
+        TRY(updateServerState(transaction, operation.recordId, server));
+    TRY_ASSIGN(const auto record, m_context.records.find(operation.recordId));
+    if (!record)
+        return corruptRowError(QStringLiteral("an operation refers to a missing record"));
+    const std::optional<ServerState> &remote = record->server;
+    if (isSatisfiedBy(operation, remote)) {
         const qint64 version = remote ? remote->version : 0;
         TRY(markDone(transaction, operation, version));
-        return m_context.updateSyncStatus(transaction, operation.entryId, RevisionReason::ChangedRemotely);
+        return m_context.updateSyncStatus(transaction, operation.recordId, RevisionReason::ChangedRemotely);
     }
     Operation conflicting = withState(operation, OperationState::Conflict);
     conflicting.lastErrorCode = outcome.errorCode;
     conflicting.lastErrorDetail = outcome.errorDetail;
     TRY(m_context.queue.transition(transaction, operation, conflicting));
-    TRY(merge(transaction, conflicting, *entry));
-    return m_context.updateSyncStatus(transaction, operation.entryId, RevisionReason::Merged);
+    TRY(merge(transaction, conflicting, *record));
+    return m_context.updateSyncStatus(transaction, operation.recordId, RevisionReason::Merged);
 }
 
-Result<void> Reconciler::updateServerState(Transaction &transaction, const ClientEntryId &id,
+Result<void> Reconciler::updateServerState(Transaction &transaction, const RecordId &id,
                                            const std::optional<ServerState> &server)
 {
     if (!server)
-        return m_context.entries.clearServerState(transaction, id);
-    const auto updated = m_context.entries.updateServerState(transaction, id, *server);
+        return m_context.records.clearServerState(transaction, id);
+    const auto updated = m_context.records.updateServerState(transaction, id, *server);
     failpoint(Failpoint::ReconcileHalfDone);
     if (!updated)
         return updated.error();
@@ -213,25 +225,25 @@ Result<void> Reconciler::markDone(Transaction &transaction, Operation operation,
             return Error{ErrorKind::Internal,
                          QStringLiteral("an operation changed while the write lock was held")};
     }
-    return m_context.queue.setBaseVersion(transaction, operation.entryId, version);
+    return m_context.queue.setBaseVersion(transaction, operation.recordId, version);
 }
 
 /// Queues an operation that changes the \p acknowledged server state into the \p local state. If another
-/// device changes the entry first, that operation results in a conflict.
-Result<void> Reconciler::compensate(Transaction &transaction, const Entry &local,
+/// device changes the record first, that operation results in a conflict.
+Result<void> Reconciler::compensate(Transaction &transaction, const Record &local,
                                     const ServerState &acknowledged)
 {
     TRY_ASSIGN(const auto unfinished, m_context.queue.unfinishedOperations(local.id));
-    TRY_ASSIGN(const auto entry, m_context.entries.find(local.id));
-    if (!entry || !entry->server)
+    TRY_ASSIGN(const auto record, m_context.records.find(local.id));
+    if (!record || !record->server)
         return {};
     const Operation *head = unfinished.isEmpty() ? nullptr : &unfinished.first();
     const bool wasSent = head != nullptr && head->firstAttemptAt;
-    // A sent operation cannot be replaced, and its own response will reconcile the entry. This does not hold
+    // A sent operation cannot be replaced, and its own response will reconcile the record. This does not hold
     // if the last operation is canceled.
     if (wasSent && !unfinished.last().cancelRequested)
         return {};
-    if (matchesServerState({local.id, local.fields, local.deleted, entry->server, {}}))
+    if (matchesServerState({local.collection, local.id, local.fields, local.deleted, record->server, {}}))
         return wasSent ? Result<void>() : m_context.replaceOperations(transaction, local.id, nullptr);
     // Keep an unsent operation only if it is based on the acknowledged state. With another base, a later
     // merge would restore the unwanted values.
@@ -240,66 +252,69 @@ Result<void> Reconciler::compensate(Transaction &transaction, const Entry &local
         (acknowledged.deleted || !head->base || *head->base == acknowledged.fields);
     if (isBasedOnResponse && !wasSent)
         return {};
-    Operation operation = makeOperation({local.id, local.fields, local.deleted, acknowledged, {}},
-                                        m_context.random, m_context.clock.now());
+    Operation operation =
+        makeOperation({local.collection, local.id, local.fields, local.deleted, acknowledged, {}},
+                      m_context.random, m_context.clock.now());
     if (!wasSent)
         return m_context.replaceOperations(transaction, local.id, &operation);
     operation.baseVersion.reset(); // Set from the response to the sent operation.
     return m_context.queue.append(transaction, operation);
 }
 
-/// Supersedes the conflicting update with a merged update if the two sides changed different fields.
+/// Supersedes the conflicting update with a merged update if the two sides changed different fields and the
+/// result is valid.
 ///
 /// Otherwise the conflict remains for the user. It also remains if a restored server has lost the merge base,
 /// because the difference is then not a remote edit.
-Result<void> Reconciler::merge(Transaction &transaction, const Operation &conflicting, const Entry &entry)
+Result<void> Reconciler::merge(Transaction &transaction, const Operation &conflicting, const Record &record)
 {
-    if (matchesServerState(entry))
-        return m_context.replaceOperations(transaction, entry.id, nullptr);
-    if (conflicting.type != OperationType::UpdateEntry || entry.deleted || !entry.server || !conflicting.base)
+    if (matchesServerState(record))
+        return m_context.replaceOperations(transaction, record.id, nullptr);
+    if (conflicting.type != OperationType::Update || record.deleted || !record.server || !conflicting.base)
         return {};
-    if (entry.server->deleted)
-        return restoreDeleted(transaction, conflicting, entry);
-    const EntryFields &remote = entry.server->fields;
-    const bool isBaseLost = entry.server->version < conflicting.baseVersion && remote != conflicting.base;
+    if (record.server->deleted)
+        return restoreDeleted(transaction, conflicting, record);
+    const Fields &remote = record.server->fields;
+    const bool isBaseLost = record.server->version < conflicting.baseVersion && remote != conflicting.base;
     if (isBaseLost)
         return {};
-    TRY_ASSIGN(const auto operations, m_context.queue.unfinishedOperations(entry.id));
+    TRY_ASSIGN(const auto operations, m_context.queue.unfinishedOperations(record.id));
     // If a later operation changes the merge base, combine all operations into one update with that base.
     // noVersion makes the server report the conflict again.
     if (const auto base = mergeBase(operations); base != conflicting.base) {
-        const Operation combined = makeOperation(OperationType::UpdateEntry, entry.id, &entry.fields,
-                                                 noVersion, base, m_context.random, m_context.clock.now());
-        return m_context.replaceOperations(transaction, entry.id, &combined);
+        const Operation combined =
+            makeOperation(record.collection, OperationType::Update, record.id, record.fields, noVersion, base,
+                          m_context.random, m_context.clock.now());
+        return m_context.replaceOperations(transaction, record.id, &combined);
     }
-    const MergeResult mergeResult = mergeFields(*conflicting.base, entry.fields, remote);
-    if (!mergeResult.isConflictFree())
+    const MergeResult mergeResult = mergeFields(record.collection, *conflicting.base, record.fields, remote);
+    if (!mergeResult.isConflictFree() || !prepareFields(record.collection, mergeResult.fields))
         return {};
     if (mergeResult.fields == remote)
-        return m_context.replaceOperations(transaction, entry.id, nullptr);
-    if (mergeResult.fields != entry.fields) {
-        TRY(m_context.revisions.append(transaction, entry, RevisionReason::Merged, m_context.clock.now()));
-        TRY(m_context.entries.updateLocalState(transaction, entry.id, mergeResult.fields, false));
+        return m_context.replaceOperations(transaction, record.id, nullptr);
+    if (mergeResult.fields != record.fields) {
+        TRY(m_context.revisions.append(transaction, record, RevisionReason::Merged, m_context.clock.now()));
+        TRY(m_context.records.updateLocalState(transaction, record.id, mergeResult.fields, false));
     }
     const Operation merged =
-        makeOperation(OperationType::UpdateEntry, entry.id, &mergeResult.fields, entry.server->version,
-                      remote, m_context.random, m_context.clock.now());
-    return m_context.replaceOperations(transaction, entry.id, &merged);
+        makeOperation(record.collection, OperationType::Update, record.id, mergeResult.fields,
+                      record.server->version, remote, m_context.random, m_context.clock.now());
+    return m_context.replaceOperations(transaction, record.id, &merged);
 }
 
 /// Resends an update that undoes this device's own deletion if the tombstone has an unexpected version. This
 /// can happen after a server restore.
 Result<void> Reconciler::restoreDeleted(Transaction &transaction, const Operation &conflicting,
-                                        const Entry &entry)
+                                        const Record &record)
 {
-    TRY_ASSIGN(const auto operations, m_context.queue.operationsOf(entry.id));
+    TRY_ASSIGN(const auto operations, m_context.queue.operationsOf(record.id));
     const auto tombstone = tombstoneOf(operations);
     if (!tombstone || conflicting.baseVersion != tombstone->version)
         return {};
     const Operation operation =
-        makeOperation(OperationType::UpdateEntry, entry.id, &entry.fields, entry.server->version,
-                      conflicting.base, m_context.random, m_context.clock.now());
-    return m_context.replaceOperations(transaction, entry.id, &operation);
+        makeOperation(record.collection, OperationType::Update, record.id, record.fields,
+                      record.server->version, conflicting.base, m_context.random, m_context.clock.now());
+    return m_context.replaceOperations(transaction, record.id, &operation);
 }
 
 } // namespace daybook

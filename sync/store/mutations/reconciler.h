@@ -8,7 +8,7 @@ namespace daybook {
 
 struct Acknowledgment;
 
-/// Applies the server's responses to the entries and the operation queue. Use it only in the thread that owns
+/// Applies the server's responses to the records and the operation queue. Use it only in the thread that owns
 /// its StoreContext.
 class Reconciler
 {
@@ -16,13 +16,13 @@ public:
     explicit Reconciler(StoreContext &context) : m_context(context) {}
 
     /// Marks operations as done, regardless of their current state. Each operation must belong to a different
-    /// entry.
+    /// record.
     ///
     /// If an operation has been superseded, discarded or canceled, a compensating operation is queued, so
     /// that the server converges on the local state.
     Result<void> acknowledge(Transaction &transaction, const QList<Acknowledgment> &acknowledgments);
     /// Handles a conflict response to the leased \p operation. \p server is the current server state, or
-    /// empty if the entry does not exist there.
+    /// empty if the record does not exist there.
     ///
     /// The operation is superseded by a merge, stays in conflict, or is done if the server already has the
     /// desired state.
@@ -30,18 +30,18 @@ public:
                                 const AttemptOutcome &outcome, const std::optional<ServerState> &server);
 
 private:
-    Result<QSet<ClientEntryId>> acknowledgeUnchanged(Transaction &transaction,
-                                                     const QList<Acknowledgment> &acknowledgments);
+    Result<QSet<RecordId>> acknowledgeUnchanged(Transaction &transaction,
+                                                const QList<Acknowledgment> &acknowledgments);
     Result<void> acknowledge(Transaction &transaction, const Acknowledgment &acknowledgment);
     Result<void> acknowledgeLate(Transaction &transaction, const Acknowledgment &acknowledgment,
                                  const std::optional<Operation> &operation);
-    Result<void> updateServerState(Transaction &transaction, const ClientEntryId &id,
+    Result<void> updateServerState(Transaction &transaction, const RecordId &id,
                                    const std::optional<ServerState> &server);
     Result<bool> transition(Transaction &transaction, Operation &operation, OperationState state);
     Result<void> markDone(Transaction &transaction, Operation operation, qint64 version);
-    Result<void> compensate(Transaction &transaction, const Entry &local, const ServerState &acknowledged);
-    Result<void> merge(Transaction &transaction, const Operation &conflicting, const Entry &entry);
-    Result<void> restoreDeleted(Transaction &transaction, const Operation &conflicting, const Entry &entry);
+    Result<void> compensate(Transaction &transaction, const Record &local, const ServerState &acknowledged);
+    Result<void> merge(Transaction &transaction, const Operation &conflicting, const Record &record);
+    Result<void> restoreDeleted(Transaction &transaction, const Operation &conflicting, const Record &record);
 
     StoreContext &m_context;
 };

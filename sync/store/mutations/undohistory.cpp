@@ -2,7 +2,7 @@
 
 namespace daybook {
 
-void UndoHistory::record(MutationKind kind, const QList<EntryChange> &changes)
+void UndoHistory::record(MutationKind kind, const QList<RecordChange> &changes)
 {
     m_undo.append({kind, changes});
     m_redo.clear();
@@ -19,14 +19,14 @@ void UndoHistory::append(const UndoHistory &later)
     updateState();
 }
 
-QList<EntryChange> UndoHistory::next(Direction direction) const
+QList<RecordChange> UndoHistory::next(Direction direction) const
 {
     const MutationStack &mutations = direction == Direction::Undo ? m_undo : m_redo;
-    return mutations.isEmpty() ? QList<EntryChange>() : mutations.last().changes;
+    return mutations.isEmpty() ? QList<RecordChange>() : mutations.last().changes;
 }
 
-void UndoHistory::markReverted(Direction direction, const QList<EntryChange> &inverse,
-                               const QList<EntryChange> &remaining)
+void UndoHistory::markReverted(Direction direction, const QList<RecordChange> &inverse,
+                               const QList<RecordChange> &remaining)
 {
     MutationStack &from = stack(direction);
     const MutationKind kind = from.last().kind;
@@ -39,11 +39,11 @@ void UndoHistory::markReverted(Direction direction, const QList<EntryChange> &in
     updateState();
 }
 
-void UndoHistory::rename(const ClientEntryId &from, const ClientEntryId &to)
+void UndoHistory::rename(const RecordId &from, const RecordId &to)
 {
     for (MutationStack *mutations : {&m_undo, &m_redo})
         for (RecordedMutation &mutation : *mutations)
-            for (EntryChange &change : mutation.changes)
+            for (RecordChange &change : mutation.changes)
                 if (change.id == from)
                     change.id = to;
 }

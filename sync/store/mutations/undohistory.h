@@ -6,7 +6,7 @@
 
 namespace daybook {
 
-/// Holds the undo and redo stacks of an EntryStore in memory.
+/// Holds the undo and redo stacks of a RecordStore in memory.
 ///
 /// The redo stack stores the inverse changes that undo made, so redo is the same operation as undo.
 class UndoHistory
@@ -21,25 +21,25 @@ public:
     const UndoState &state() const { return m_state; }
 
     /// Pushes a new mutation and clears the redo stack.
-    void record(MutationKind kind, const QList<EntryChange> &changes);
+    void record(MutationKind kind, const QList<RecordChange> &changes);
 
     /// Appends the mutations of \p later, which were made after all mutations in this history.
     void append(const UndoHistory &later);
 
     /// Returns the changes to revert next, or an empty list if the stack is empty.
-    QList<EntryChange> next(Direction direction) const;
+    QList<RecordChange> next(Direction direction) const;
     /// Records that next() was reverted by \p inverse, which is pushed on the opposite stack. The
     /// \p remaining changes stay on the original stack.
-    void markReverted(Direction direction, const QList<EntryChange> &inverse,
-                      const QList<EntryChange> &remaining);
-    /// Replaces the id of an entry that was restored under a new id.
-    void rename(const ClientEntryId &from, const ClientEntryId &to);
+    void markReverted(Direction direction, const QList<RecordChange> &inverse,
+                      const QList<RecordChange> &remaining);
+    /// Replaces the id of a record that was restored under a new id.
+    void rename(const RecordId &from, const RecordId &to);
 
 private:
     struct RecordedMutation
     {
         MutationKind kind;
-        QList<EntryChange> changes;
+        QList<RecordChange> changes;
     };
     using MutationStack = QList<RecordedMutation>;
 

@@ -18,18 +18,19 @@ bool mayDeletionHaveArrived(const Mutation &mutation, const PendingOperations &p
            !canSupersedeHead(mutation, pending);
 }
 
-Mutation undoMutation(const std::optional<EntryFields> &fields, const Entry &entry)
+Mutation undoMutation(const std::optional<Fields> &fields, const Record &record)
 {
-    return {fields, entry.fields, serverVersion(entry), true};
+    return {fields, record.fields, serverVersion(record), true};
 }
 
 /// Returns an undo mutation for fields that another device has changed since. It is based on the state before
 /// the remote change, so the server responds with a conflict.
-Mutation conflictingUndoMutation(const std::optional<EntryFields> &fields, const EntryChange &change,
-                                 const Entry &entry)
+Mutation conflictingUndoMutation(const std::optional<Fields> &fields, const RecordChange &change,
+                                 const Record &record)
 {
-    const EntryFields base =
-        fields ? mergeFields(*change.before, *change.after, entry.fields).fields : *change.after;
+    const Fields base =
+        fields ? mergeFields(record.collection, *change.before, *change.after, record.fields).fields
+               : *change.after;
     return {fields, base, std::nullopt, true};
 }
 
@@ -45,129 +46,134 @@ void UndoResult::operator+=(const UndoResult &other)
 Result<void> UndoResult::toResult(qsizetype requestedCount) const
 {
     if (changes.isEmpty() && hasConflict)
-        return Error{ErrorKind::Stale, QStringLiteral("the entry is in conflict; resolve the conflict first"),
+        return Error{ErrorKind::Stale,
+                     QStringLiteral("the record is in conflict; resolve the conflict first"),
                      QStringLiteral("IN_CONFLICT")};
     if (changes.isEmpty())
-        return Error{ErrorKind::Stale, QStringLiteral("the entry has been changed in the meantime"),
+        return Error{ErrorKind::Stale, QStringLiteral("the record has been changed in the meantime"),
                      QStringLiteral("CHANGED_SINCE")};
     if (changes.size() < requestedCount)
         return Error{ErrorKind::Stale,
-                     QStringLiteral("some of the entries have been changed in the meantime"),
+                     QStringLiteral("some of the records have been changed in the meantime"),
                      QStringLiteral("SOME_CHANGED_SINCE")};
     return {};
 }
 
-Result<UndoResult> UndoWriter::revert(Transaction &transaction, const QList<EntryChange> &changes)
+Result<UndoResult> UndoWriter::revert(Transaction &transaction, const QList<RecordChange> &changes)
 {
     UndoResult result;
-    for (const EntryChange &change : changes)
+    for (const RecordChange &change : changes)
         TRY(revert(transaction, change, result));
     return result;
 }
 
-Result<UndoResult> UndoWriter::undoDeletion(Transaction &transaction, const ClientEntryId &id)
+Result<UndoResult> UndoWriter::undoDeletion(Transaction &transaction, const RecordId &id)
 {
-    TRY_ASSIGN(const auto entry, m_context.entries.find(id));
+    TRY_ASSIGN(const auto record, m_context.records.find(id));
     TRY_ASSIGN(const auto operations, m_context.queue.unfinishedOperations(id));
-    if (!entry || operations.isEmpty() || !isPendingDeletion(operations.last()))
-        return staleError(QStringLiteral("the entry has no pending deletion"));
-    return revert(transaction, {EntryChange{id, entry->fields, std::nullopt}});
+    if (!record || operations.isEmpty() || !isPendingDeletion(operations.last()))
+        return staleError(QStringLiteral("the record has no pending deletion"));
+    return revert(transaction, {RecordChange{id, record->fields, std::nullopt, record->collection.name}});
 }
 
-Result<void> UndoWriter::revert(Transaction &transaction, const EntryChange &change, UndoResult &result)
+Result<void> UndoWriter::revert(Transaction &transaction, const RecordChange &change, UndoResult &result)
 {
-    TRY_ASSIGN(const auto stored, m_context.entries.find(change.id));
+    TRY_ASSIGN(const auto stored, m_context.records.find(change.id));
     if (!change.after)
         return stored ? restoreDeleted(transaction, change, *stored, result)
                       : recreate(transaction, change, result);
     if (!stored || stored->deleted)
         return {};
-    const Entry &entry = *stored;
+    const Record &record = *stored;
     // Later changes to other fields are kept. Later changes to the same fields conflict with the undo.
     const MergeResult merged =
-        mergeFields(*change.after, change.before.value_or(*change.after), entry.fields);
-    const std::optional<EntryFields> restored = change.before ? std::optional(merged.fields) : std::nullopt;
-    const bool isChangedSince = !merged.isConflictFree() || (!restored && entry.fields != change.after);
+        mergeFields(record.collection, *change.after, change.before.value_or(*change.after), record.fields);
+    const std::optional<Fields> restored = change.before ? std::optional(merged.fields) : std::nullopt;
+    const bool isChangedSince = !merged.isConflictFree() || (!restored && record.fields != change.after);
     TRY_ASSIGN(const auto pending, m_writer.pendingOperations(change.id));
-    const bool isSynced = entry.server && pending.operations.isEmpty();
-    if (restored == entry.fields || (isChangedSince && !isSynced))
+    const bool isSynced = record.server && pending.operations.isEmpty();
+    if (restored == record.fields || (restored && !record.collection.check(*restored)) ||
+        (isChangedSince && !isSynced))
         return {};
     const Mutation mutation =
-        isChangedSince ? conflictingUndoMutation(restored, change, entry) : undoMutation(restored, entry);
-    if (pending.hasConflict() && !cancelsLastOperation(mutation, entry.server, pending))
-        return acceptServerState(transaction, change, entry, pending, result);
-    TRY(m_writer.write(transaction, entry, mutation, pending));
-    result.changes.append({change.id, entry.fields, restored});
+        isChangedSince ? conflictingUndoMutation(restored, change, record) : undoMutation(restored, record);
+    if (pending.hasConflict() && !cancelsLastOperation(mutation, record.server, pending))
+        return acceptServerState(transaction, change, record, pending, result);
+    TRY(m_writer.write(transaction, record, mutation, pending));
+    result.changes.append({change.id, record.fields, restored, change.collection});
     return {};
 }
 
-/// Reverts a conflicting change by accepting the server state. If the entry has further local changes or is
+/// Reverts a conflicting change by accepting the server state. If the record has further local changes or is
 /// deleted on the server, the user must resolve the conflict instead.
-Result<void> UndoWriter::acceptServerState(Transaction &transaction, const EntryChange &change,
-                                           const Entry &entry, const PendingOperations &pending,
+Result<void> UndoWriter::acceptServerState(Transaction &transaction, const RecordChange &change,
+                                           const Record &record, const PendingOperations &pending,
                                            UndoResult &result)
 {
-    result.hasConflict = !existsOnServer(entry.server) || pending.operations.size() > 1 ||
+    result.hasConflict = !existsOnServer(record.server) || pending.operations.size() > 1 ||
                          change.before != pending.head()->base;
     if (result.hasConflict)
         return {};
     TRY(m_context.replaceOperations(transaction, change.id, nullptr));
-    result.changes.append({change.id, change.after, change.before});
+    result.changes.append({change.id, change.after, change.before, change.collection});
     return m_context.updateSyncStatus(transaction, change.id, RevisionReason::Edited);
 }
 
-/// Restores an entry whose deletion has not been acknowledged yet.
-Result<void> UndoWriter::restoreDeleted(Transaction &transaction, const EntryChange &deletion,
-                                        const Entry &entry, UndoResult &result)
+/// Restores a record whose deletion has not been acknowledged yet.
+Result<void> UndoWriter::restoreDeleted(Transaction &transaction, const RecordChange &deletion,
+                                        const Record &record, UndoResult &result)
 {
     TRY_ASSIGN(const auto pending, m_writer.pendingOperations(deletion.id));
-    if (!entry.deleted || entry.fields != *deletion.before || pending.operations.isEmpty())
+    if (!record.deleted || record.fields != *deletion.before || pending.operations.isEmpty())
         return {};
-    const Mutation mutation = undoMutation(deletion.before, entry);
-    if (!cancelsLastOperation(mutation, entry.server, pending)) {
+    const Mutation mutation = undoMutation(deletion.before, record);
+    if (!cancelsLastOperation(mutation, record.server, pending)) {
         if (pending.hasConflict())
-            return acceptServerState(transaction, deletion, entry, pending, result);
+            return acceptServerState(transaction, deletion, record, pending, result);
         // If the first operation is rejected, MutationWriter::write() requests its cancellation.
         if (mayDeletionHaveArrived(mutation, pending) && !pending.isRejected())
             TRY(m_writer.requestCancel(transaction, pending.operations.last()));
     }
-    TRY(m_writer.write(transaction, entry, mutation, pending));
-    result.changes.append({deletion.id, std::nullopt, deletion.before});
+    TRY(m_writer.write(transaction, record, mutation, pending));
+    result.changes.append({deletion.id, std::nullopt, deletion.before, deletion.collection});
     return {};
 }
 
-/// Restores an entry whose row has been removed. If the server has a tombstone, restoring the id requires the
-/// tombstone's version. If that version is unknown, the entry gets a new id.
-Result<void> UndoWriter::recreate(Transaction &transaction, const EntryChange &deletion, UndoResult &result)
+/// Restores a record whose row has been removed. If the server has a tombstone, restoring the id requires the
+/// tombstone's version. If that version is unknown, the record gets a new id.
+Result<void> UndoWriter::recreate(Transaction &transaction, const RecordChange &deletion, UndoResult &result)
 {
+    const Collection *collection = m_context.schema.find(deletion.collection);
+    if (!collection)
+        return {};
     TRY_ASSIGN(const auto operations, m_context.queue.operationsOf(deletion.id));
     if (const auto tombstone = tombstoneOf(operations)) {
-        const Entry deleted{deletion.id, *deletion.before, true, tombstone, {}};
-        TRY(m_context.entries.insert(transaction, deleted));
-        result.changes.append({deletion.id, std::nullopt, deletion.before});
+        const Record deleted{*collection, deletion.id, *deletion.before, true, tombstone, {}};
+        TRY(m_context.records.insert(transaction, deleted));
+        result.changes.append({deletion.id, std::nullopt, deletion.before, deletion.collection});
         return m_writer.write(transaction, deleted, undoMutation(deletion.before, deleted), {});
     }
     TRY_ASSIGN(const auto needsNewId, mayBeKnownToServer(deletion.id));
-    const ClientEntryId id = needsNewId ? ClientEntryId::random(m_context.random) : deletion.id;
-    TRY(m_writer.add(transaction, id, *deletion.before));
-    result.changes.append({id, std::nullopt, deletion.before});
+    const RecordId id = needsNewId ? m_context.newRecordId() : deletion.id;
+    TRY(m_writer.add(transaction, *collection, id, *deletion.before));
+    result.changes.append({id, std::nullopt, deletion.before, deletion.collection});
     if (id != deletion.id)
         result.renamed.append({deletion.id, id});
     return {};
 }
 
-Result<bool> UndoWriter::mayBeKnownToServer(const ClientEntryId &id) const
+Result<bool> UndoWriter::mayBeKnownToServer(const RecordId &id) const
 {
     if (m_context.account.isLocalOnly())
         return false;
     TRY_ASSIGN(const auto operations, m_context.queue.operationsOf(id));
     for (const Operation &operation : operations) {
-        TRY_ASSIGN(const auto delivery, m_context.attempts.deliveryStatus(operation.id));
+        TRY_ASSIGN(const auto delivery, m_context.attempts.deliveryStatus(operation));
         if (delivery.hasFinalResponse || delivery.mayHaveArrived)
             return true;
     }
     // If the create has been purged, the server may have acknowledged it.
-    return operations.isEmpty() || operations.first().type != OperationType::CreateEntry;
+    return operations.isEmpty() || operations.first().type != OperationType::Create;
 }
 
 } // namespace daybook

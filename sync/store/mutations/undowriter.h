@@ -7,11 +7,11 @@
 
 namespace daybook {
 
-/// The result of reverting changes. A change is skipped if its entry has been modified since.
+/// The result of reverting changes. A change is skipped if its record has been modified since.
 struct UndoResult
 {
-    QList<EntryChange> changes;                             ///< the inverse changes that were applied
-    QList<std::pair<ClientEntryId, ClientEntryId>> renamed; ///< old and new ids of recreated entries
+    QList<RecordChange> changes;                  ///< the inverse changes that were applied
+    QList<std::pair<RecordId, RecordId>> renamed; ///< old and new ids of recreated records
     bool hasConflict = false; ///< a change was skipped because a conflict must be resolved first
 
     void operator+=(const UndoResult &other);
@@ -28,18 +28,18 @@ public:
     UndoWriter(StoreContext &context, MutationWriter &writer) : m_context(context), m_writer(writer) {}
 
     /// Reverts each of the \p changes that can still be reverted, and skips the others.
-    Result<UndoResult> revert(Transaction &transaction, const QList<EntryChange> &changes);
-    /// Undoes the pending deletion of entry \p id. Fails with Stale if there is none.
-    Result<UndoResult> undoDeletion(Transaction &transaction, const ClientEntryId &id);
+    Result<UndoResult> revert(Transaction &transaction, const QList<RecordChange> &changes);
+    /// Undoes the pending deletion of record \p id. Fails with Stale if there is none.
+    Result<UndoResult> undoDeletion(Transaction &transaction, const RecordId &id);
 
 private:
-    Result<void> revert(Transaction &transaction, const EntryChange &change, UndoResult &result);
-    Result<void> acceptServerState(Transaction &transaction, const EntryChange &change, const Entry &entry,
+    Result<void> revert(Transaction &transaction, const RecordChange &change, UndoResult &result);
+    Result<void> acceptServerState(Transaction &transaction, const RecordChange &change, const Record &record,
                                    const PendingOperations &pending, UndoResult &result);
-    Result<void> restoreDeleted(Transaction &transaction, const EntryChange &deletion, const Entry &entry,
+    Result<void> restoreDeleted(Transaction &transaction, const RecordChange &deletion, const Record &record,
                                 UndoResult &result);
-    Result<void> recreate(Transaction &transaction, const EntryChange &deletion, UndoResult &result);
-    Result<bool> mayBeKnownToServer(const ClientEntryId &id) const;
+    Result<void> recreate(Transaction &transaction, const RecordChange &deletion, UndoResult &result);
+    Result<bool> mayBeKnownToServer(const RecordId &id) const;
 
     StoreContext &m_context;
     MutationWriter &m_writer;

@@ -3,9 +3,11 @@
 #include "app/io/exporter.h"
 #include "app/profile/accountregistry.h"
 #include "app/profile/profilepaths.h"
+#include "models/store/daybookschema.h"
 #include "models/store/entrycursor.h"
 #include "models/store/entrystore.h"
 #include "sync/core/random.h"
+#include "sync/store/database.h"
 #include "sync/store/integrity/integritycheck.h"
 #include "sync/store/secureerase.h"
 #include "tests/support/entrygenerators.h"
@@ -41,6 +43,10 @@ private Q_SLOTS:
     void resumesAfterKill();
     void exportRoundTrips();
     void jsonPreservesEntryIds();
+    void importsLabel_data();
+    void importsLabel();
+    void exportsLabelOnlyIfUsed();
+    void jsonPreservesUnknownFields();
     void restoresChangesExportedAtSignOut_data();
     void restoresChangesExportedAtSignOut();
     void keepsServerStateOfExportedConflict();
@@ -76,9 +82,9 @@ private:
         const auto cursor = *EntryCursor::open(folder.databasePath(), accountOf(folder));
         QList<EntryFields> fields;
         for (;;) {
-            const QList<Entry> page = *cursor->next();
-            for (const Entry &entry : page)
-                fields.append(entry.fields);
+            const QList<Record> page = *cursor->next();
+            for (const Record &entry : page)
+                fields.append(EntryFields::from(entry.fields));
             if (page.isEmpty())
                 return fields;
         }
@@ -100,9 +106,9 @@ void TestImporter::cleanup()
     for (const char *name : {"data", "other"}) {
         if (!QFile::exists(paths(name).databasePath()))
             continue;
-        const auto connection = Connection::open(paths(name).databasePath());
+        const auto connection = openDatabase(paths(name).databasePath(), daybookSchema());
         QVERIFY(connection);
-        QVERIFY(checkIntegrity(**connection)->isClean());
+        QVERIFY(checkIntegrity(**connection, daybookSchema())->isClean());
     }
 }
 
@@ -189,8 +195,10 @@ void TestImporter::exportRoundTrips()
         SystemClock clock;
         SystemRandom random;
         const auto store = *EntryStore::open(from.databasePath(), accountOf(from), clock, random);
-        for (const EntryFields &fields : entries)
+        for (EntryFields fields : entries) {
+            fields.label = (*arbitraryFields()).category;
             RC_ASSERT(store->addEntry(fields).has_value());
+        }
         for (const char *suffix : {".csv", ".json"}) {
             const QString file = from.path() + QLatin1String(suffix);
             const auto exportedCount = exportAll(from, file);
@@ -214,10 +222,10 @@ void TestImporter::jsonPreservesEntryIds()
     QCOMPARE(runImport(paths("other"), file).added, 3);
     QCOMPARE(runImport(paths("other"), file).duplicates, 3);
     const auto ids = [](const ProfilePaths &folder) {
-        QSet<ClientEntryId> entryIds;
+        QSet<RecordId> entryIds;
         const auto cursor = *EntryCursor::open(folder.databasePath(), accountOf(folder));
-        const QList<Entry> entries = *cursor->next();
-        for (const Entry &entry : entries)
+        const QList<Record> entries = *cursor->next();
+        for (const Record &entry : entries)
             entryIds.insert(entry.id);
         return entryIds;
     };
@@ -225,6 +233,63 @@ void TestImporter::jsonPreservesEntryIds()
     QCOMPARE(ids(paths("other")), ids(paths()));
     const auto overwriteResult = exportAll(paths(), file);
     QCOMPARE(overwriteResult.error().kind, ErrorKind::InvalidArgument);
+}
+
+void TestImporter::importsLabel_data()
+{
+    QTest::addColumn<QByteArray>("text");
+    QTest::addColumn<QStringList>("noteAndLabel");
+    const auto row = [](const char *name, const QByteArray &text, const char *note, const char *label) {
+        QTest::newRow(name) << text << QStringList{QString::fromUtf8(note), QString::fromUtf8(label)};
+    };
+    const QByteArray longText(65, 'x');
+    const QByteArray json = R"([{"value":1,"recordedAt":"2026-04-03T10:00:00Z",)";
+    row("named column", "Date,Amount,Label\n2026-04-03,1, a \n", "", "a");
+    row("numeric label", "Date,Weight,Label\n2026-04-03,1,2\n", "", "2");
+    row("unnamed column", "2026-04-03,1,a,b,c\n", "b", "");
+    row("long text becomes the note", "Date,Amount,Label\n2026-04-03,1," + longText, longText.constData(),
+        "");
+    row("nested JSON member", json + R"("fields":{"label":"a"}}])", "", "a");
+    row("top-level JSON member", json + R"("label":"a","syncState":"synced"}])", "", "a");
+}
+
+void TestImporter::importsLabel()
+{
+    QFETCH(QByteArray, text);
+    QCOMPARE(runImport(paths(), write(text)).added, 1);
+    const EntryFields stored = storedFields(paths()).first();
+    QTEST((QStringList{stored.note, stored.label}), "noteAndLabel");
+    QCOMPARE(runImport(paths(), write(text)).duplicates, 1);
+}
+
+void TestImporter::exportsLabelOnlyIfUsed()
+{
+    const QByteArray plain = "recordedAt,value,category,note\r\n2026-04-03T10:00:00Z,1,a,b\r\n";
+    QCOMPARE(runImport(paths(), write(plain)).added, 1);
+    unwrap(exportAll(paths(), path("plain.csv")));
+    unwrap(exportAll(paths(), path("plain.json")));
+    QCOMPARE(read("plain.csv"), plain);
+    QVERIFY(read("plain.json")
+                .endsWith(R"("category":"a","note":"b"})"
+                          "\n]}\n"));
+
+    const QByteArray labeled = "recordedAt,value,category,note,label\r\n2026-04-03T10:00:00Z,1,a,b,'=c\r\n";
+    QCOMPARE(runImport(paths("other"), write(labeled)).added, 1);
+    QCOMPARE(storedFields(paths("other")).first().label, QStringLiteral("=c"));
+    unwrap(exportAll(paths("other"), path("labeled.csv")));
+    QCOMPARE(read("labeled.csv"), labeled);
+    // A file without the column matches entries with any label.
+    QCOMPARE(runImport(paths("other"), write(plain)).duplicates, 1);
+}
+
+void TestImporter::jsonPreservesUnknownFields()
+{
+    const QByteArray nested = R"("fields":{"label":"a","newerA":{"at":[1.5,null]},"newerB":4})";
+    QCOMPARE(runImport(paths(), write(R"([{"value":1,"recordedAt":"2026-04-03T10:00:00Z",)" + nested + "}]"))
+                 .added,
+             1);
+    unwrap(exportAll(paths(), path("all.json")));
+    QVERIFY2(read("all.json").contains(nested), read("all.json"));
 }
 
 void TestImporter::restoresChangesExportedAtSignOut_data()
@@ -240,11 +305,11 @@ void TestImporter::restoresChangesExportedAtSignOut()
     QFETCH(QString, name);
     const QString file = m_folder->filePath(name);
     StoreFixture fixture(paths().databasePath());
-    const ClientEntryId id = fixture.addSynced(120);
+    const RecordId id = fixture.addSynced(120);
     unwrap(fixture.edit(id, fieldsWith(130)));
-    const auto erase =
-        unwrap(SecureErase::open(fixture.path, fixture.account.id, fixture.clock, fixture.random));
-    const QList<Entry> unsyncedEntries = unwrap(erase->unsyncedEntries());
+    const auto erase = unwrap(
+        SecureErase::open(fixture.path, daybookSchema(), fixture.account.id, fixture.clock, fixture.random));
+    const QList<Record> unsyncedEntries = unwrap(erase->unsyncedRecords());
     unwrap(writeEntries(file, unsyncedEntries, ExistingFile::Fail));
     QCOMPARE(unwrap(erase->discard(unsyncedEntries)), 1);
     QCOMPARE(storedFields(paths()), QList{fieldsWith(120)});
@@ -258,15 +323,15 @@ void TestImporter::restoresChangesExportedAtSignOut()
 void TestImporter::keepsServerStateOfExportedConflict()
 {
     StoreFixture fixture(paths().databasePath());
-    const ClientEntryId id = fixture.addSynced(1);
+    const RecordId id = fixture.addSynced(1);
     unwrap(fixture.edit(id, fieldsWith(2)));
     const EntryFields serverFields = fieldsWith(5, QStringLiteral("theirs"));
     const AttemptOutcome conflict =
         attemptOutcome(AttemptResult::Conflict, QStringLiteral("VERSION_CONFLICT"));
     unwrap(fixture.syncStore->recordConflict(fixture.lease(), conflict, makeServerState(2, serverFields)));
-    const auto erase =
-        unwrap(SecureErase::open(fixture.path, fixture.account.id, fixture.clock, fixture.random));
-    const QList<Entry> unsyncedEntries = unwrap(erase->unsyncedEntries());
+    const auto erase = unwrap(
+        SecureErase::open(fixture.path, daybookSchema(), fixture.account.id, fixture.clock, fixture.random));
+    const QList<Record> unsyncedEntries = unwrap(erase->unsyncedRecords());
     const QString file = m_folder->filePath(QStringLiteral("left.json"));
     unwrap(writeEntries(file, unsyncedEntries, ExistingFile::Fail));
     unwrap(erase->discard(unsyncedEntries));
@@ -291,6 +356,10 @@ void TestImporter::reportsBadRows_data()
     row("unterminated quote", "2026-04-03,1,a\n2026-04-04,2,\"b\n2026-04-05,3,c\n", 1, {2});
     row("deleted entry", "[{\"change\":\"deleted\"," + validRow.mid(1) + "]", 0, {1});
     row("note too long", "2026-04-03,1,a\n2026-04-04,2," + QByteArray(2001, 'x') + "\n", 1, {2});
+    row("label too long", "recordedAt,value,label\n2026-04-03,1,a\n2026-04-04,2," + QByteArray(65, 'x'), 1,
+        {3});
+    row("label of another type", R"([{"fields":{"label":1},)" + validRow.mid(1) + "]", 0, {1});
+    row("fields is not an object", R"([{"fields":[],)" + validRow.mid(1) + "]", 0, {1});
     row("empty", "", 0, {});
 }
 
@@ -325,7 +394,7 @@ void TestImporter::diskFullLosesNoData()
     const QString file = write(csvWithRows(500));
     write("earlier", "all.csv");
     const AccountId account = accountOf(paths());
-    const auto connection = *Connection::open(paths().databasePath());
+    const auto connection = *openDatabase(paths().databasePath(), daybookSchema());
     {
         const FullDisk fullDisk;
         const ImportReport report = importFile(paths(), account, {file, {}, true, true}, alwaysContinue);

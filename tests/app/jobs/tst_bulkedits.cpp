@@ -1,7 +1,8 @@
 #include "app/application.h"
 
-#include "sync/sql/connection.h"
+#include "models/store/daybookschema.h"
 #include "sync/sql/transaction.h"
+#include "sync/store/database.h"
 #include "sync/store/integrity/integritycheck.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/app/windowdriver.h"
@@ -52,7 +53,7 @@ private:
     ImportDialog *dialog() const { return window().findChild<ImportDialog *>(); }
     QMessageBox *messageBox() const { return window().findChild<QMessageBox *>(); }
     EntryStore &store() const { return m_application->sessions().session()->store(); }
-    qint64 entryCount() const { return store().countRange({}, {}, 1'000'000)->count; }
+    qint64 entryCount() const { return store().entryIds()->size(); }
     /// Returns the text of the action, or an empty string if the action is disabled.
     QString menuText(const char *actionName) const;
 
@@ -72,8 +73,9 @@ void TestBulkEdits::init()
 void TestBulkEdits::cleanup()
 {
     m_application.reset();
-    const auto store = Connection::open(m_folder->filePath(QStringLiteral("data/daybook.sqlite")));
-    QVERIFY(store && checkIntegrity(**store).value().isClean());
+    const auto store =
+        openDatabase(m_folder->filePath(QStringLiteral("data/daybook.sqlite")), daybookSchema());
+    QVERIFY(store && checkIntegrity(**store, daybookSchema()).value().isClean());
 }
 
 /// Writes a file with \p count rows, waits for the preview and starts the import.
@@ -168,13 +170,13 @@ void TestBulkEdits::undoesLatestQueuedDeletionFirst()
 {
     const int count = testSize(420, 1'000);
     importAndWait(count);
-    QList<ClientEntryId> ids;
-    for (const Entry &entry : *store().entriesAfter({}, {}, count))
+    QList<RecordId> ids;
+    for (const Entry &entry : *store().entries({}, {}, count))
         ids.append(entry.id);
     {
         // The write lock keeps the first deletion pending, so the rows do not move before the second one.
         const auto otherConnection =
-            Connection::open(m_folder->filePath(QStringLiteral("data/daybook.sqlite")));
+            openDatabase(m_folder->filePath(QStringLiteral("data/daybook.sqlite")), daybookSchema());
         QVERIFY(otherConnection);
         const auto lock = Transaction::begin(**otherConnection);
         QVERIFY(lock);

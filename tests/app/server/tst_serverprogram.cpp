@@ -1,3 +1,4 @@
+#include "sync/server/storage/database.h"
 #include "tests/support/childprocess.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
@@ -7,8 +8,6 @@
 #include <QFile>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QSqlDatabase>
-#include <QSqlQuery>
 #include <QTcpServer>
 #include <QTcpSocket>
 #include <QTemporaryDir>
@@ -110,12 +109,10 @@ ScopeGuard limitFileSize(pid_t process, qint64 size)
 /// Holds the write lock of the SQLite file at \p path.
 ScopeGuard lockDatabase(const QString &path)
 {
-    const QString name = QStringLiteral("lock");
-    auto database = QSqlDatabase::addDatabase(QStringLiteral("QSQLITE"), name);
-    database.setDatabaseName(path);
-    if (!database.open() || !QSqlQuery(database).exec(QStringLiteral("BEGIN IMMEDIATE")))
+    auto database = Database::open(path).value();
+    if (!database->run("BEGIN IMMEDIATE"))
         qFatal("Cannot lock the database.");
-    return {nullptr, [name](void *) { QSqlDatabase::removeDatabase(name); }};
+    return database;
 }
 
 } // namespace
@@ -150,6 +147,8 @@ private Q_SLOTS:
                 QStringLiteral("check --database postgresql://ann:my") + QLatin1Char(separator) +
                     QStringLiteral("secret@127.0.0.1:1/d"),
                 2, "%2F");
+        row("invalid escape in password",
+            QStringLiteral("check --database postgresql://ann:secret%zz@127.0.0.1:1/d"), 1, "URL is invalid");
         row("invalid port", QStringLiteral("check --database postgresql://ann@127.0.0.1:five/d"), 1,
             "\"five\" for connection option");
         row("no certificate",

@@ -113,7 +113,7 @@ bool HttpSystem::runUntilSynced()
     return runUntil([this] { return client.summary().unfinished() == 0; });
 }
 
-QList<QByteArray> HttpSystem::transmissions(const ClientEntryId &id) const
+QList<QByteArray> HttpSystem::transmissions(const RecordId &id) const
 {
     const QByteArray key = client.operation(id).id.toString().toLatin1();
     QList<QByteArray> matching;

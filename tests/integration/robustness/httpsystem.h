@@ -26,7 +26,7 @@ public:
     bool runUntilSynced();
 
     /// Returns each transmission of the entry's last operation, without the access token.
-    QList<QByteArray> transmissions(const ClientEntryId &id) const;
+    QList<QByteArray> transmissions(const RecordId &id) const;
     /// Returns InProcessSystem::violations(), and also checks that all transmissions of an operation are
     /// identical.
     QStringList violations() const;

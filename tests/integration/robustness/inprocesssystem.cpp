@@ -1,6 +1,7 @@
 #include "tests/integration/robustness/inprocesssystem.h"
 
 #include "sync/server/common/response.h"
+#include "tests/support/storefixture.h"
 
 namespace daybook {
 
@@ -28,8 +29,20 @@ SeededServer SeededServer::create()
     return {server.databaseBytes(), user};
 }
 
-InProcessSystem::InProcessSystem(const SeededServer &seed, const QString &serverOrigin)
-    : client(serverOrigin),
+QString queryEntries(const server::ServiceFixture &server, const QString &sql)
+{
+    return server.querySql(
+        QStringLiteral(
+            "WITH entries AS (SELECT lower(format('%s-%s-%s-%s-%s', substr(hex, 1, 8), substr(hex, 9, 4), "
+            "substr(hex, 13, 4), substr(hex, 17, 4), substr(hex, 21))) AS id, version, deleted, "
+            "CAST(round(1000 * ifnull(fields ->> 'value', 0)) AS INTEGER) AS value, "
+            "fields ->> 'recordedAt' AS recorded_at, ifnull(fields ->> 'note', '') AS note "
+            "FROM (SELECT hex(record_id) AS hex, * FROM records WHERE collection = 'entries')) ") +
+        sql);
+}
+
+InProcessSystem::InProcessSystem(const SeededServer &seed, const QString &serverOrigin, const Schema &schema)
+    : client(serverOrigin, schema),
       server(seed.database)
 {
     client.tokens->tokens = {QString::fromLatin1(seed.user.accessToken),
@@ -175,9 +188,9 @@ QStringList InProcessSystem::violations() const
         violations += QStringLiteral("The client's database fails its integrity check");
     // Each operation creates one version, so a duplicate execution would create an extra version.
     const QString executedCount =
-        server.querySql(QStringLiteral("SELECT count(DISTINCT client_entry_id || ' ' || resource_version) "
+        server.querySql(QStringLiteral("SELECT count(DISTINCT hex(record_id) || ' ' || record_version) "
                                        "FROM idempotency_records WHERE response_status < 300"));
-    const QString versions = server.querySql(QStringLiteral("SELECT ifnull(sum(version), 0) FROM entries"));
+    const QString versions = server.querySql(QStringLiteral("SELECT ifnull(sum(version), 0) FROM records"));
     if (executedCount != versions)
         violations += QStringLiteral("%1 operations created %2 versions").arg(executedCount, versions);
     return violations;
@@ -188,6 +201,8 @@ QStringList InProcessSystem::requestViolations() const
     QStringList violations;
     QHash<QByteArray, const TransportRequest *> first;
     for (const Exchange &exchange : m_exchanges) {
+        if (exchange.request.url.path() == QLatin1StringView(path::receipts))
+            continue; // A cancellation has the key of its operation, but is not a retry.
         const TransportRequest *&firstRequest = first[exchange.key()];
         if (!firstRequest)
             firstRequest = &exchange.request;
@@ -201,7 +216,7 @@ QStringList InProcessSystem::requestViolations() const
 QStringList InProcessSystem::entryViolations() const
 {
     QStringList syncedRows;
-    const QList<Entry> entries = client.store->entriesAfter({}, {}, 1'000'000).value();
+    const QList<Entry> entries = allEntries(*client.store);
     for (const Entry &entry : entries) {
         if (entry.sync.state == SyncState::Synced)
             syncedRows += QStringLiteral("%1 %2 %3")
@@ -210,9 +225,7 @@ QStringList InProcessSystem::entryViolations() const
                               .arg(entry.fields.value.thousandths());
     }
     const QStringList serverRows =
-        server
-            .querySql(QStringLiteral("SELECT client_entry_id, version, value FROM entries "
-                                     "WHERE NOT deleted"))
+        queryEntries(server, QStringLiteral("SELECT id, version, value FROM entries WHERE NOT deleted"))
             .split(QStringLiteral("; "));
     QStringList violations;
     const QSet<QString> serverState(serverRows.begin(), serverRows.end());

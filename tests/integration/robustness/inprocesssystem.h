@@ -18,6 +18,10 @@ struct SeededServer
     static SeededServer create();
 };
 
+/// Runs \p sql on the database of \p server, in which it can use a table `entries` with the columns `id`,
+/// `version`, `deleted`, `value` (in thousandths), `recorded_at` and `note`. See ServiceFixture::querySql().
+QString queryEntries(const server::ServiceFixture &server, const QString &sql);
+
 /// Runs a client and the server's handlers and storage in one process, connected by a scripted network.
 ///
 /// Both clocks advance only in run() and sleep().
@@ -40,7 +44,8 @@ public:
     };
 
     explicit InProcessSystem(const SeededServer &seed,
-                             const QString &serverOrigin = QStringLiteral("https://sync.example"));
+                             const QString &serverOrigin = QStringLiteral("https://sync.example"),
+                             const Schema &schema = daybookSchema());
     Q_DISABLE_COPY_MOVE(InProcessSystem)
 
     /// Passes \p request to the server and returns its response.

@@ -55,7 +55,7 @@ private Q_SLOTS:
             system.run(20s);
         };
         // Discarding a rejected change shows the cached server state, which the fault must not have altered.
-        const auto verifyConvergence = [&](const ClientEntryId &id) {
+        const auto verifyConvergence = [&](const RecordId &id) {
             sync({injected});
             if (system.client.summary().unfinished() > 0) {
                 QVERIFY(store.discardChange(id));
@@ -65,27 +65,26 @@ private Q_SLOTS:
             const auto entry = store.entry(id);
             const QString local =
                 entry && !entry->deleted ? QString::number(entry->fields.value.thousandths()) : QString();
-            const QString query =
-                QStringLiteral("SELECT value FROM entries WHERE NOT deleted AND client_entry_id = '%1'");
-            QCOMPARE(local, system.server.querySql(query.arg(id.toString())));
+            const QString query = QStringLiteral("SELECT value FROM entries WHERE NOT deleted AND id = '%1'");
+            QCOMPARE(local, queryEntries(system.server, query.arg(id.toString())));
             QVERIFY(system.client.passesIntegrityCheck());
         };
-        const QList<ClientEntryId> ids = system.client.addEntries(2);
+        const QList<RecordId> ids = system.client.addEntries(2);
         sync({});
 
-        QVERIFY(store.deleteEntries({ids[0]}));
+        QVERIFY(store.remove({ids[0]}));
         verifyConvergence(ids[0]);
 
         const Entry original = store.entry(ids[1]).value();
         EntryFields edited = original.fields;
         edited.value = Decimal::fromThousandths(71'000).value();
-        QVERIFY(store.editEntry({ids[1], original.fields, original.server->version, edited}));
+        QVERIFY(store.update({ids[1], original.fields, original.server->version, edited}));
         verifyConvergence(ids[1]);
 
         verifyConvergence(system.client.addEntries(1).first());
 
         // Discarding a create whose response was lost requests its receipt and then deletes the entry.
-        const ClientEntryId canceled = system.client.addEntries(1).first();
+        const RecordId canceled = system.client.addEntries(1).first();
         lab.injector.setFaults({parseFault("lose-reply")});
         system.start();
         system.run(0ms);

@@ -1,7 +1,8 @@
 #include "app/recoveryflow.h"
-#include "sync/sql/connection.h"
+#include "models/store/daybookschema.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
+#include "sync/store/database.h"
 #include "sync/store/integrity/integritycheck.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/app/windowdriver.h"
@@ -141,8 +142,8 @@ void TestRobustnessApplication::cleanup()
 {
     m_application.reset();
     m_server.reset();
-    if (const auto store = Connection::open(paths().databasePath()))
-        QVERIFY(checkIntegrity(**store).value().isClean());
+    if (const auto store = openDatabase(paths().databasePath(), daybookSchema()))
+        QVERIFY(checkIntegrity(**store, daybookSchema()).value().isClean());
 }
 
 /// The disk fills up while the user saves one entry and the server acknowledges another.
@@ -152,7 +153,7 @@ void TestRobustnessApplication::r24_diskFullLosesNoData()
     m_server->suspend();
     add(QStringLiteral("on its way"));
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().sending, 1, syncTimeoutMs);
-    const Entry entry = store().entriesAfter({}, {}, 1).value().first();
+    const Entry entry = store().entry(store().entryIds().value().first()).value();
     auto *value = window().findChild<QLineEdit *>(QStringLiteral("quickEntryValue"));
     value->setText(QStringLiteral("72.4"));
     {
@@ -236,7 +237,7 @@ void TestRobustnessApplication::explainsUnusableDatabase()
     const bool isNewer = scenario == QLatin1String("newer");
     const QString path = paths().databasePath();
     if (isNewer)
-        QVERIFY(execute(**Connection::open(path), QStringLiteral("PRAGMA user_version = 99")));
+        QVERIFY(execute(**openDatabase(path, daybookSchema()), QStringLiteral("PRAGMA user_version = 99")));
     m_application.reset();
     const auto before = QFileInfo(path).lastModified();
     QVERIFY(QFile::setPermissions(m_folder->path(), traversable | QFile::WriteOwner));
@@ -246,7 +247,7 @@ void TestRobustnessApplication::explainsUnusableDatabase()
         std::optional<UnprivilegedScope> unprivilegedScope;
         if (!isNewer)
             unprivilegedScope.emplace();
-        const auto openResult = Connection::open(path);
+        const auto openResult = openDatabase(path, daybookSchema());
         QVERIFY(!openResult);
         const MessageBoxResponder messageBoxes({isNewer ? QMessageBox::RejectRole : QMessageBox::AcceptRole});
         QCOMPARE(handleDatabaseError(openResult.error(), paths()), !isNewer);
@@ -273,7 +274,7 @@ void TestRobustnessApplication::quitNeverHangs()
     m_server->suspend();
     add(QStringLiteral("on its way"));
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().sending, 1, syncTimeoutMs);
-    const auto connection = Connection::open(paths().databasePath());
+    const auto connection = openDatabase(paths().databasePath(), daybookSchema());
     std::optional<Transaction> lock;
     if (activity == QLatin1String("lock"))
         lock.emplace(Transaction::begin(**connection).value());
@@ -292,7 +293,7 @@ void TestRobustnessApplication::quitNeverHangs()
     }
     m_application.reset(); // Must return although the server is suspended and the lock is held.
     if (activity == QLatin1String("import"))
-        QVERIFY(checkIntegrity(**connection).value().entries < importRows);
+        QVERIFY(checkIntegrity(**connection, daybookSchema()).value().records < importRows);
     else
         QCOMPARE(countAbortedAttempts(**connection), lock ? 0 : 1);
 }

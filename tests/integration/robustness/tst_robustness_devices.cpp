@@ -1,6 +1,9 @@
+#include "models/store/daybookschema.h"
+#include "sync/store/database.h"
 #include "tests/integration/robustness/inprocesssystem.h"
 
 #include "models/items/datetimeformat.h"
+#include "tests/support/storefixture.h"
 #include "tests/support/testing.h"
 
 #include <ctime>
@@ -70,11 +73,11 @@ private:
     /// Saves \p fields like an editor that was opened on the state \p base.
     static void save(const SyncFixture &device, const Entry &base, const EntryFields &fields)
     {
-        QVERIFY(device.store->editEntry({base.id, base.fields,
-                                         base.server ? std::optional(base.server->version) : std::nullopt,
-                                         fields}));
+        QVERIFY(
+            device.store->update({base.id, base.fields,
+                                  base.server ? std::optional(base.server->version) : std::nullopt, fields}));
     }
-    static void setValue(const SyncFixture &device, const ClientEntryId &id, int value)
+    static void setValue(const SyncFixture &device, const RecordId &id, int value)
     {
         const Entry base = device.store->entry(id).value();
         EntryFields fields = base.fields;
@@ -86,7 +89,7 @@ private:
     static QStringList valuesOn(const SyncFixture &device)
     {
         QStringList values;
-        const QList<Entry> entries = device.store->entriesAfter({}, {}, 100).value();
+        const QList<Entry> entries = allEntries(*device.store);
         for (const Entry &entry : entries)
             values.append(entry.fields.value.toString());
         return values;
@@ -95,9 +98,10 @@ private:
     /// Returns true if any stored revision has \p value.
     static bool isInHistory(const SyncFixture &device, int value)
     {
-        const auto count = selectFirst(*Connection::open(device.path()).value(),
-                                       QStringLiteral("SELECT count(*) FROM entry_history WHERE value = ?"),
-                                       readNumber, 1000 * value);
+        const auto count =
+            selectFirst(*openDatabase(device.path(), daybookSchema()).value(),
+                        QStringLiteral("SELECT count(*) FROM record_history WHERE fields ->> 'value' = ?"),
+                        readNumber, value);
         return count.value().value() > 0;
     }
 
@@ -112,7 +116,7 @@ void TestRobustnessDevices::r12_recordedTimesDoNotMove()
 {
     const Instant summer = fromEpochMilliseconds(1'781'510'400'000); // 15 June 2026, 08:00 UTC
     const Instant winter = fromEpochMilliseconds(1'768'467'600'000); // 15 January 2026, 09:00 UTC
-    const ClientEntryId january = m_system->client.store->addEntry(fieldsOf(1, winter)).value();
+    const RecordId january = m_system->client.store->addEntry(fieldsOf(1, winter)).value();
     m_system->client.clock.setNow(summer);
     QVERIFY(m_system->client.store->addEntry(fieldsOf(2, summer)));
     const Entry base = m_system->client.store->entry(january).value();
@@ -127,7 +131,7 @@ void TestRobustnessDevices::r12_recordedTimesDoNotMove()
         syncLaptop();
         QCOMPARE(m_system->exchanges().size(), 2U); // Nothing was sent again.
         for (const SyncFixture *device : {&m_system->client, m_laptop.get()}) {
-            const QList<Entry> entries = device->store->entriesAfter({}, {}, 10).value();
+            const QList<Entry> entries = allEntries(*device->store);
             QCOMPARE(entries.size(), 2);
             QCOMPARE(entries[0].fields.recordedAt.instant, summer);
             QCOMPARE(entries[1].fields.recordedAt.instant, winter);
@@ -158,8 +162,7 @@ void TestRobustnessDevices::r20_concurrentEditsConflict()
 {
     QFETCH(const bool, isEditorOpen);
     QFETCH(const bool, keepsLocal);
-    const ClientEntryId id =
-        m_system->client.store->addEntry(fieldsOf(70, m_system->client.clock.now())).value();
+    const RecordId id = m_system->client.store->addEntry(fieldsOf(70, m_system->client.clock.now())).value();
     syncDesktop();
     syncLaptop();
     QCOMPARE(valuesOn(*m_laptop), QStringList{QStringLiteral("70")});
@@ -176,7 +179,7 @@ void TestRobustnessDevices::r20_concurrentEditsConflict()
     QCOMPARE(m_laptop->syncState(id), SyncState::Conflict);
     const Entry conflicting = m_laptop->store->entry(id).value();
     QCOMPARE(conflicting.fields.value.toString(), QStringLiteral("72"));
-    QCOMPARE(conflicting.server->fields.value.toString(), QStringLiteral("71"));
+    QCOMPARE(EntryFields::from(conflicting.server->fields).value.toString(), QStringLiteral("71"));
 
     QVERIFY(keepsLocal ? m_laptop->store->sendAsNew(id) : m_laptop->store->discardChange(id));
     syncLaptop();
@@ -189,8 +192,7 @@ void TestRobustnessDevices::r20_concurrentEditsConflict()
 
 void TestRobustnessDevices::r20_mergesEditsOfDifferentFields()
 {
-    const ClientEntryId id =
-        m_system->client.store->addEntry(fieldsOf(70, m_system->client.clock.now())).value();
+    const RecordId id = m_system->client.store->addEntry(fieldsOf(70, m_system->client.clock.now())).value();
     syncDesktop();
     syncLaptop();
     setValue(m_system->client, id, 71);

@@ -62,9 +62,9 @@ private Q_SLOTS:
 private:
     int serverCount() const
     {
-        return m_system->server.querySql(QStringLiteral("SELECT count(*) FROM entries")).toInt();
+        return queryEntries(m_system->server, QStringLiteral("SELECT count(*) FROM entries")).toInt();
     }
-    bool isFor(const QByteArray &request, const ClientEntryId &id) const
+    bool isFor(const QByteArray &request, const RecordId &id) const
     {
         return request.contains(m_system->client.operation(id).id.toString().toLatin1());
     }
@@ -94,7 +94,7 @@ void TestRobustnessHttp::r01_lostResponseCreatesNoDuplicate()
 {
     QFETCH(const QByteArray, cutAfter);
     const auto ids = m_system->client.addEntries(5);
-    const ClientEntryId third = ids[2];
+    const RecordId third = ids[2];
     m_system->handler = [&](const QByteArray &request) {
         ResponseStep step = m_system->forward(request);
         if (isFor(request, third) && m_system->client.operation(third).attemptCount == 1) {
@@ -106,10 +106,10 @@ void TestRobustnessHttp::r01_lostResponseCreatesNoDuplicate()
     m_system->start();
     QVERIFY(m_system->runUntilSynced());
     QCOMPARE(serverCount(), 5);
-    QCOMPARE(m_system->client.store->entriesAfter({}, {}, 10).value().size(), 5);
+    QCOMPARE(m_system->client.store->entryIds().value().size(), 5);
     QVERIFY(m_system->transmissions(third).size() >= 2);
     QVERIFY(m_system->client.attempts(third).last().replayed);
-    for (const ClientEntryId &id : ids) {
+    for (const RecordId &id : ids) {
         if (id != third)
             QCOMPARE(m_system->transmissions(id).size(), 1);
     }
@@ -126,7 +126,7 @@ void TestRobustnessHttp::r02_recognizesRetryAfterKeyExpiry_data()
 void TestRobustnessHttp::r02_recognizesRetryAfterKeyExpiry()
 {
     QFETCH(const bool, isEditedRemotely);
-    const ClientEntryId id = m_system->client.addEntries(1).first();
+    const RecordId id = m_system->client.addEntries(1).first();
     m_system->handler = [this](const QByteArray &request) {
         m_system->forward(request);
         return ResponseStep{.closeConnection = true};
@@ -146,13 +146,13 @@ void TestRobustnessHttp::r02_recognizesRetryAfterKeyExpiry()
     QCOMPARE(m_system->client.store->operations(id).value().size(), 1);
 
     const EntryFields current = m_system->client.store->entry(id).value().fields;
-    EntryEdit edit{id, current, 1, current};
-    edit.fields.note = QStringLiteral("edited after the retry");
-    QVERIFY(m_system->client.store->editEntry(edit));
+    EntryFields edited = current;
+    edited.note = QStringLiteral("edited after the retry");
+    QVERIFY(m_system->client.store->update({id, current, 1, edited}));
     m_system->client.worker->wake(AttemptTrigger::NewOperation);
     QVERIFY(m_system->runUntilSynced());
-    QCOMPARE(m_system->server.querySql(QStringLiteral("SELECT value, version, note FROM entries")),
-             (isEditedRemotely ? QStringLiteral("72000 3 ") : QStringLiteral("1000 2 ")) + edit.fields.note);
+    QCOMPARE(queryEntries(m_system->server, QStringLiteral("SELECT value, version, note FROM entries")),
+             (isEditedRemotely ? QStringLiteral("72000 3 ") : QStringLiteral("1000 2 ")) + edited.note);
 }
 
 void TestRobustnessHttp::r06_failingEntryDoesNotBlockOthers_data()
@@ -250,7 +250,7 @@ void TestRobustnessHttp::r07_ignoresSurplusResponse()
     const auto ids = m_system->client.addEntries(20);
     m_system->start();
     QVERIFY(m_system->runUntilSynced());
-    QVERIFY(m_system->client.store->deleteEntries(ids));
+    QVERIFY(m_system->client.store->remove(ids));
     m_system->handler = [&](const QByteArray &request) {
         ResponseStep step = m_system->forward(request);
         step.bytes = before + step.bytes + (twice ? step.bytes : QByteArray());
@@ -258,7 +258,7 @@ void TestRobustnessHttp::r07_ignoresSurplusResponse()
     };
     m_system->start();
     QVERIFY(m_system->runUntilSynced());
-    QCOMPARE(m_system->server.querySql(QStringLiteral("SELECT count(*) FROM entries WHERE NOT deleted")),
+    QCOMPARE(queryEntries(m_system->server, QStringLiteral("SELECT count(*) FROM entries WHERE NOT deleted")),
              QStringLiteral("0"));
 }
 
@@ -278,7 +278,7 @@ void TestRobustnessHttp::r08_redirectsAreNotFollowed()
     QFETCH(QString, to);
     const ScriptedServer otherServer({silentListener});
     to.replace(QStringLiteral("%1"), QString::number(otherServer.url().port()));
-    const ClientEntryId id = m_system->client.addEntries(1).first();
+    const RecordId id = m_system->client.addEntries(1).first();
     m_system->handler = [&](const QByteArray &) { return redirect(status, QUrl(to)); };
     m_system->start();
     QVERIFY(run(1min));

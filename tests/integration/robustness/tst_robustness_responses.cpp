@@ -105,14 +105,14 @@ private:
     void addMalformedResponseRows();
     void addDeferralRows();
     void addRejectionRows();
-    void applyRemoteChange(const QByteArray &action, const ClientEntryId &id) const;
-    void applyLocalChange(OperationType type, const ClientEntryId &id, const QString &note) const;
+    void applyRemoteChange(const QByteArray &action, const RecordId &id) const;
+    void applyLocalChange(OperationType type, const RecordId &id, const QString &note) const;
     /// Returns the server's row as `version value deleted`, or an empty string.
-    QString serverState(const ClientEntryId &id) const
+    QString serverState(const RecordId &id) const
     {
-        return m_system->server.querySql(
-            QStringLiteral("SELECT version, value, deleted FROM entries WHERE client_entry_id = '%1'")
-                .arg(id.toString()));
+        return queryEntries(
+            m_system->server,
+            QStringLiteral("SELECT version, value, deleted FROM entries WHERE id = '%1'").arg(id.toString()));
     }
 
     SeededServer m_seed;
@@ -180,7 +180,7 @@ void TestRobustnessResponses::addMalformedResponseRows()
     addRow("cut in gzip", cut(head + "Content-Encoding: gzip\r\n\r\n\x1f\x8b\x08"), unexpected);
     addRow("not HTTP", cut("SSH-2.0-server\r\n\r\n"), unknown);
     addRow("without a status", cut("HTTP/1.1  \r\n\r\n{}"), unknown);
-    addRow("over 1 MiB", serverReply(200, QByteArray(1024 * 1024 + 1, ' ')), unexpected);
+    addRow("oversized", serverReply(200, QByteArray(maximumReplyBytes + 1, ' ')), unexpected);
     addRow("no response", ResponseStep(), unknown);
     addRow("endless headers", ResponseStep{.bytes = head, .repeatedBytes = "X-More: x\r\n"}, unknown);
     addRow("slow body", ResponseStep{.bytes = head + "Content-Length: 9999\r\n\r\n", .repeatedBytes = " "},
@@ -261,7 +261,7 @@ void TestRobustnessResponses::classifiesResponseAndRecovers()
     m_system->handler = [&step](const QByteArray &) { return step; };
     if (!step.closeConnection && (step.bytes.isEmpty() || !step.repeatedBytes.isEmpty()))
         m_system->deadline = 1s; // Long enough to send the request.
-    const ClientEntryId id = m_system->client.addEntries(1).first();
+    const RecordId id = m_system->client.addEntries(1).first();
     const auto attempt = [&](int number) { return m_system->client.attempts(id).value(number - 1); };
     m_system->start();
     QVERIFY(m_system->runUntil([&] { return attempt(1).finishedAt.has_value(); }));
@@ -306,22 +306,19 @@ void TestRobustnessResponses::handlesConcurrentRemoteChange_data()
                             << QString::fromLatin1(server);
     };
     const QString note = QStringLiteral("mine");
-    row("create, identical remote create", CreateEntry, "creates the same", 200, SyncState::Synced,
-        "1 1000 0");
-    row("create, different remote create", CreateEntry, "creates", 409, SyncState::Conflict, "1 72000 0");
-    row("create, remote create and delete", CreateEntry, "creates and deletes", 410, SyncState::Conflict,
-        "2 0 1");
-    row("edit, remote edit of another field", UpdateEntry, "edits", 412, SyncState::Synced, "3 72000 0",
-        note);
-    row("edit, remote edit of the same field", UpdateEntry, "edits", 412, SyncState::Conflict, "2 72000 0");
-    row("edit, remote delete", UpdateEntry, "deletes", 410, SyncState::Conflict, "2 0 1");
-    row("edit, lost on the server", UpdateEntry, "lost", 404, SyncState::Conflict, "");
-    row("delete, remote edit", DeleteEntry, "edits", 412, SyncState::Conflict, "2 72000 0");
-    row("delete, remote delete", DeleteEntry, "deletes", 410, std::nullopt, "2 0 1");
-    row("delete, lost on the server", DeleteEntry, "lost", 404, std::nullopt, "");
+    row("create, identical remote create", Create, "creates the same", 200, SyncState::Synced, "1 1000 0");
+    row("create, different remote create", Create, "creates", 409, SyncState::Conflict, "1 72000 0");
+    row("create, remote create and delete", Create, "creates and deletes", 410, SyncState::Conflict, "2 0 1");
+    row("edit, remote edit of another field", Update, "edits", 412, SyncState::Synced, "3 72000 0", note);
+    row("edit, remote edit of the same field", Update, "edits", 412, SyncState::Conflict, "2 72000 0");
+    row("edit, remote delete", Update, "deletes", 410, SyncState::Conflict, "2 0 1");
+    row("edit, lost on the server", Update, "lost", 404, SyncState::Conflict, "");
+    row("delete, remote edit", Delete, "edits", 412, SyncState::Conflict, "2 72000 0");
+    row("delete, remote delete", Delete, "deletes", 410, std::nullopt, "2 0 1");
+    row("delete, lost on the server", Delete, "lost", 404, std::nullopt, "");
 }
 
-void TestRobustnessResponses::applyRemoteChange(const QByteArray &action, const ClientEntryId &id) const
+void TestRobustnessResponses::applyRemoteChange(const QByteArray &action, const RecordId &id) const
 {
     const QByteArray entry = id.toString().toLatin1();
     const auto sendToServer = [this](const server::Step &step) {
@@ -337,24 +334,24 @@ void TestRobustnessResponses::applyRemoteChange(const QByteArray &action, const 
     if (action.endsWith("deletes"))
         sendToServer(server::remove("deleted-" + entry, "\"1\"", entry));
     if (action == "lost") { // Simulates restoring an older server backup.
-        for (const char *table : {"idempotency_records", "entries"})
-            m_system->server.executeSql(QStringLiteral("DELETE FROM %1 WHERE client_entry_id = '%2'")
-                                            .arg(QLatin1StringView(table), id.toString()));
+        for (const char *table : {"idempotency_records", "records"})
+            m_system->server.executeSql(QStringLiteral("DELETE FROM %1 WHERE record_id = x'%2'")
+                                            .arg(QLatin1StringView(table), id.uuid().toString(QUuid::Id128)));
     }
 }
 
-void TestRobustnessResponses::applyLocalChange(OperationType type, const ClientEntryId &id,
+void TestRobustnessResponses::applyLocalChange(OperationType type, const RecordId &id,
                                                const QString &note) const
 {
     const Entry current = m_system->client.store->entry(id).value();
-    EntryEdit edit{id, current.fields, current.server->version, current.fields};
-    edit.fields.note = note;
+    EntryFields fields = current.fields;
+    fields.note = note;
     if (note.isEmpty())
-        edit.fields.value = Decimal::fromThousandths(71'000).value();
-    if (type == OperationType::UpdateEntry)
-        QVERIFY(m_system->client.store->editEntry(edit));
+        fields.value = Decimal::fromThousandths(71'000).value();
+    if (type == OperationType::Update)
+        QVERIFY(m_system->client.store->update({id, current.fields, current.server->version, fields}));
     else
-        QVERIFY(m_system->client.store->deleteEntries({id}));
+        QVERIFY(m_system->client.store->remove({id}));
 }
 
 /// Covers the server's own 404, 409, 410 and 412 responses.
@@ -364,17 +361,17 @@ void TestRobustnessResponses::handlesConcurrentRemoteChange()
     QFETCH(const QByteArray, remoteChange);
     QFETCH(const QString, note);
     const auto isQueueIdle = [this] { return m_system->client.summary().queued() == 0; };
-    const ClientEntryId id = m_system->client.addEntries(1).first();
-    if (localChange != OperationType::CreateEntry) {
+    const RecordId id = m_system->client.addEntries(1).first();
+    if (localChange != OperationType::Create) {
         m_system->start();
         QVERIFY(m_system->runUntil(isQueueIdle));
         applyLocalChange(localChange, id, note);
     }
     applyRemoteChange(remoteChange, id);
-    const OperationId sentOperationId = m_system->client.operation(id).id;
+    const Operation sentOperation = m_system->client.operation(id);
     m_system->start();
     QVERIFY(m_system->runUntil(isQueueIdle));
-    QTEST(m_system->client.store->attempts(sentOperationId).value().first().httpStatus, "status");
+    QTEST(m_system->client.store->attempts(sentOperation).value().first().httpStatus, "status");
     QTEST(serverState(id), "server");
     const auto entry = m_system->client.store->entry(id);
     QTEST(entry ? std::optional(entry->sync.state) : std::nullopt, "badge");

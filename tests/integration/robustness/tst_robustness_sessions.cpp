@@ -37,17 +37,18 @@ private:
     QHash<QString, int> executionCounts() const
     {
         QHash<QString, int> counts;
-        for (const QString &key : m_system->server
-                                      .querySql(QStringLiteral("SELECT operation_id FROM idempotency_records "
-                                                               "WHERE response_status < 300"))
-                                      .split(QStringLiteral("; "), Qt::SkipEmptyParts))
-            ++counts[key];
+        for (const QString &key :
+             m_system->server
+                 .querySql(QStringLiteral("SELECT hex(operation_id) FROM idempotency_records "
+                                          "WHERE response_status < 300"))
+                 .split(QStringLiteral("; "), Qt::SkipEmptyParts))
+            ++counts[QUuid::fromRfc4122(QByteArray::fromHex(key.toLatin1())).toString(QUuid::WithoutBraces)];
         return counts;
     }
-    QHash<QString, int> onceEach(const QList<ClientEntryId> &ids) const
+    QHash<QString, int> onceEach(const QList<RecordId> &ids) const
     {
         QHash<QString, int> counts;
-        for (const ClientEntryId &id : ids)
+        for (const RecordId &id : ids)
             counts.insert(m_system->client.operation(id).id.toString(), 1);
         return counts;
     }

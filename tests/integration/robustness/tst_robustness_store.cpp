@@ -1,3 +1,5 @@
+#include "models/store/daybookschema.h"
+#include "sync/store/database.h"
 #include "sync/store/integrity/recovery.h"
 #include "tests/support/files.h"
 #include "tests/support/fulldisk.h"
@@ -37,9 +39,9 @@ private:
     /// Returns the number of unsent entries whose fields, operations and attempts are unchanged.
     qsizetype intactUnsentCount(const StoreFixture &fixture) const
     {
-        return std::count_if(m_unsent.begin(), m_unsent.end(), [&](const EntryDetails &before) {
-            const auto after = fixture.store->details(before.entry.id);
-            return after && after->entry.fields == before.entry.fields &&
+        return std::count_if(m_unsent.begin(), m_unsent.end(), [&](const RecordDetails &before) {
+            const auto after = fixture.store->details(before.record.id);
+            return after && after->record.fields == before.record.fields &&
                    after->operations == before.operations;
         });
     }
@@ -47,7 +49,7 @@ private:
     static constexpr int syncedCount = 60;
     static constexpr int unsentCount = 5;
     QTemporaryDir m_crashedFolder;
-    QList<EntryDetails> m_unsent;
+    QList<RecordDetails> m_unsent;
     SystemClock m_clock;
     SeededRandom m_random{26};
 };
@@ -65,11 +67,11 @@ void TestRobustnessStore::initTestCase()
     for (int i = 0; i < syncedCount; ++i)
         fixture.addSynced(i);
     unwrap(selectFirst(*fixture.connection, QStringLiteral("PRAGMA wal_checkpoint(TRUNCATE)"), readNumber));
-    QList<ClientEntryId> ids;
+    QList<RecordId> ids;
     for (int i = 0; i < unsentCount; ++i)
         ids += unwrap(fixture.store->addEntry(fieldsWith(i, QStringLiteral("unsent"))));
     unwrap(fixture.syncStore->recordRetry(fixture.lease(), attemptOutcome(AttemptResult::Unknown), 1h));
-    for (const ClientEntryId &id : ids)
+    for (const RecordId &id : ids)
         m_unsent += unwrap(fixture.store->details(id));
     for (const QString &suffix : {QString(), QStringLiteral("-wal"), QStringLiteral("-shm")})
         QVERIFY(
@@ -83,7 +85,7 @@ QByteArray TestRobustnessStore::checkpointedFile(QHash<QString, int> &rootPages)
     const QTemporaryDir folder;
     const QString path = copyCrashedDatabase(folder);
     {
-        const auto connection = unwrap(Connection::open(path));
+        const auto connection = unwrap(openDatabase(path, daybookSchema()));
         const auto read = [](const Statement &row) -> Result<std::pair<QString, int>> {
             return std::pair(row.text(0), static_cast<int>(row.number(1)));
         };
@@ -115,8 +117,7 @@ void TestRobustnessStore::r26_recoversCorruptFile_data()
     };
     QTest::newRow("first page corrupt")
         << withCorruptPage(1) << false << true << syncedCount + unsentCount << true;
-    for (const char *name :
-         {"accounts", "entries", "offline_operations", "entries_by_id", "operations_pending"})
+    for (const char *name : {"accounts", "entries", "offline_operations", "entries:id", "operations_pending"})
         QTest::addRow("root page of %s corrupt", name)
             << withCorruptPage(rootPages.value(QString::fromLatin1(name))) << false << false
             << syncedCount + unsentCount << true;
@@ -138,11 +139,11 @@ void TestRobustnessStore::r26_recoversCorruptFile()
     QVERIFY(overwriteFile(path, file));
     if (!hasWal)
         QVERIFY(QFile::remove(path + QStringLiteral("-wal")));
-    if (const auto opened = Connection::open(path); failsOnOpen) {
+    if (const auto opened = openDatabase(path, daybookSchema()); failsOnOpen) {
         QVERIFY(!opened);
         QVERIFY2(opened.error().kind == ErrorKind::StoreCorrupt, qPrintable(opened.error().detail));
     }
-    const RecoveryReport report = unwrap(recoverDatabase(path, m_clock, m_random));
+    const RecoveryReport report = unwrap(recoverDatabase(path, daybookSchema(), m_clock, m_random));
     if (!hasWal) // SQLite would checkpoint a WAL into the file.
         QCOMPARE(fileContents(report.damagedFilePath).mid(pageSize), file.mid(pageSize));
     const StoreFixture after(path);
@@ -150,7 +151,7 @@ void TestRobustnessStore::r26_recoversCorruptFile()
     QCOMPARE(after.queryNumber(QStringLiteral("SELECT count(*) FROM entries WHERE note = 'unsent'")),
              expectedEntries == syncedCount ? 0 : unsentCount);
     if (expectedEntries >= 0)
-        QCOMPARE(report.entryCount, expectedEntries);
+        QCOMPARE(report.recordCount, expectedEntries);
     if (keepsOperations)
         QCOMPARE(intactUnsentCount(after), unsentCount);
 }
@@ -166,9 +167,9 @@ void TestRobustnessStore::r26_reportsLostEntries()
         const QString path = copyCrashedDatabase(folder);
         QVERIFY(overwriteFile(path, checkpointedBytes.first(pages * pageSize)) &&
                 QFile::remove(path + QStringLiteral("-wal")));
-        const RecoveryReport report = unwrap(recoverDatabase(path, m_clock, m_random));
+        const RecoveryReport report = unwrap(recoverDatabase(path, daybookSchema(), m_clock, m_random));
         if (report.lostCount)
-            QCOMPARE(*report.lostCount, syncedCount + unsentCount - report.entryCount);
+            QCOMPARE(*report.lostCount, syncedCount + unsentCount - report.recordCount);
     }
 }
 
@@ -182,21 +183,22 @@ void TestRobustnessStore::r26_keepsOriginalIfDiskIsFull()
     QVERIFY(overwriteFile(path, file) && QFile::remove(path + QStringLiteral("-wal")));
     {
         const FullDisk fullDisk(file.size() - pageSize); // Enough space for an empty database.
-        const auto report = recoverDatabase(path, m_clock, m_random);
+        const auto report = recoverDatabase(path, daybookSchema(), m_clock, m_random);
         QVERIFY(!report);
         QCOMPARE(report.error().kind, ErrorKind::DiskFull);
     }
     QCOMPARE(fileContents(path), file);
-    QCOMPARE(unwrap(recoverDatabase(path, m_clock, m_random)).entryCount, syncedCount + unsentCount);
+    QCOMPARE(unwrap(recoverDatabase(path, daybookSchema(), m_clock, m_random)).recordCount,
+             syncedCount + unsentCount);
 }
 
 void TestRobustnessStore::r26_eachRecoveryKeepsBackup()
 {
     const QTemporaryDir folder;
     const QString path = copyCrashedDatabase(folder);
-    const QString first = unwrap(recoverDatabase(path, m_clock, m_random)).damagedFilePath;
+    const QString first = unwrap(recoverDatabase(path, daybookSchema(), m_clock, m_random)).damagedFilePath;
     // Within the same second.
-    const QString second = unwrap(recoverDatabase(path, m_clock, m_random)).damagedFilePath;
+    const QString second = unwrap(recoverDatabase(path, daybookSchema(), m_clock, m_random)).damagedFilePath;
     QCOMPARE(QDir(folder.path()).entryInfoList(QDir::AllEntries | QDir::NoDotAndDotDot, QDir::Name),
              QList<QFileInfo>({QFileInfo(first), QFileInfo(second), QFileInfo(path)}));
 }
@@ -205,20 +207,20 @@ void TestRobustnessStore::r26_resyncsAfterRecovery()
 {
     const QTemporaryDir folder;
     const QString path = copyCrashedDatabase(folder);
-    unwrap(recoverDatabase(path, m_clock, m_random));
+    unwrap(recoverDatabase(path, daybookSchema(), m_clock, m_random));
     const StoreFixture after(path);
-    QList<RemoteEntry> remoteEntries;
-    for (const Entry &entry : unwrap(after.store->entriesAfter({}, {}, syncedCount + unsentCount)))
+    QList<RemoteRecord> remoteEntries;
+    for (const Entry &entry : allEntries(*after.store))
         if (entry.server)
-            remoteEntries.append({entry.id, *entry.server});
+            remoteEntries.append(remoteEntry(entry.id, *entry.server));
     QCOMPARE(remoteEntries.size(), syncedCount);
-    const ClientEntryId lostEntryId = remoteEntries.takeLast().id; // The server has lost this entry.
+    const RecordId lostEntryId = remoteEntries.takeLast().id; // The server has lost this entry.
     const QString cursor = QStringLiteral("next");
     while (!unwrap(after.syncStore->applyChanges(unwrap(after.syncStore->pullCheckpoint()), remoteEntries,
                                                  cursor, true))
                 .isUpToDate) {
     }
-    QCOMPARE(unwrap(after.store->entryCounts()).needAttention, 1);
+    QCOMPARE(unwrap(after.store->recordCounts()).needAttention, 1);
     QCOMPARE(unwrap(after.store->entry(lostEntryId)).sync.errorCode, QString(clientcode::lostByServer));
 }
 

@@ -101,29 +101,30 @@ private:
         m_system->network = [this](const TransportRequest &request) { return m_system->forward(request); };
     }
     /// Returns the server's row as `version value`, or an empty string.
-    QString serverState(const ClientEntryId &id) const
+    QString serverState(const RecordId &id) const
     {
-        return m_system->server.querySql(
-            QStringLiteral("SELECT version, value FROM entries WHERE client_entry_id = '%1'")
-                .arg(id.toString()));
+        return queryEntries(
+            m_system->server,
+            QStringLiteral("SELECT version, value FROM entries WHERE id = '%1'").arg(id.toString()));
     }
     qint64 serverCount() const
     {
-        return m_system->server.querySql(QStringLiteral("SELECT count(*) FROM entries WHERE NOT deleted"))
+        return queryEntries(m_system->server,
+                            QStringLiteral("SELECT count(*) FROM entries WHERE NOT deleted"))
             .toLongLong();
     }
-    QByteArray keyOf(const ClientEntryId &id) const
+    QByteArray keyOf(const RecordId &id) const
     {
         return m_system->client.operation(id).id.toString().toLatin1();
     }
-    void edit(const ClientEntryId &id, qint64 thousandths)
+    void edit(const RecordId &id, qint64 thousandths)
     {
         const Entry current = m_system->client.store->entry(id).value();
-        EntryEdit edit{id, current.fields, {}, current.fields};
+        RecordEdit edit{id, current.fields, {}, current.fields};
         if (current.server)
             edit.baseVersion = current.server->version;
-        edit.fields.value = Decimal::fromThousandths(thousandths).value();
-        QVERIFY(m_system->client.store->editEntry(edit));
+        edit.fields.set(QStringLiteral("value"), Decimal::fromThousandths(thousandths).value());
+        QVERIFY(m_system->client.store->update(edit));
         m_system->client.worker->wake(AttemptTrigger::NewOperation);
     }
 
@@ -166,7 +167,7 @@ void TestRobustnessTime::r03_syncPassesDoNotOverlap()
     m_system->run(1min);
     QCOMPARE(m_system->client.summary().unfinished(), 0);
     QCOMPARE(serverCount(), 30);
-    for (const ClientEntryId &id : ids)
+    for (const RecordId &id : ids)
         QCOMPARE(m_system->sentCount(keyOf(id)), 1);
 }
 
@@ -184,7 +185,7 @@ void TestRobustnessTime::r03_restartsDoNotDuplicateOperations()
     m_system->start();
     m_system->run(1s);
     QCOMPARE(serverCount(), 10);
-    for (const ClientEntryId &id : ids)
+    for (const RecordId &id : ids)
         QCOMPARE(m_system->client.store->operations(id).value().size(), 1);
 }
 
@@ -345,7 +346,7 @@ void TestRobustnessTime::r11_syncsDespiteClockSkew()
     const Instant correctTime = m_system->server.clock.now();
     m_system->client.clock.setNow(correctTime + skew);
     const EntryFields breakfast = fieldsAt(70'000, correctTime - 30min);
-    const ClientEntryId id = m_system->client.store->addEntry(breakfast).value();
+    const RecordId id = m_system->client.store->addEntry(breakfast).value();
     m_system->start();
     m_system->run(1s);
     QCOMPARE(m_system->client.syncState(id), SyncState::Synced);
@@ -370,10 +371,8 @@ void TestRobustnessTime::r11_syncsDespiteClockSkew()
     QCOMPARE(m_system->client.status.connection, ConnectionState::Online);
     QCOMPARE(m_system->client.tokens->storeCount, 1); // Exactly one token refresh.
 
-    const QString time = QString::number(toEpochMilliseconds(breakfast.recordedAt.instant));
-    QCOMPARE(
-        m_system->server.querySql(QStringLiteral("SELECT value, recorded_at, recorded_offset FROM entries")),
-        QStringLiteral("73000 ") + time + QStringLiteral(" 540"));
+    QCOMPARE(queryEntries(m_system->server, QStringLiteral("SELECT value, recorded_at FROM entries")),
+             QStringLiteral("73000 ") + breakfast.recordedAt.toRfc3339());
     QCOMPARE(m_system->client.store->entry(id).value().fields.recordedAt, breakfast.recordedAt);
 }
 
@@ -398,7 +397,7 @@ void TestRobustnessTime::r22_editWhileInFlightIsSent()
         return isFirst && isResponseLost ? failedReply(End::NoReply) : reply;
     };
     m_system->delay = 6s;
-    const ClientEntryId id =
+    const RecordId id =
         m_system->client.store->addEntry(fieldsAt(70'000, m_system->client.clock.now())).value();
     m_system->start();
     m_system->run(1s);
@@ -431,15 +430,15 @@ void TestRobustnessTime::r25_continuousEditingWhileSyncing()
         return ++requests % 10 == 0 ? failedReply(End::NoReply) : reply;
     };
     m_system->start();
-    QList<ClientEntryId> ids;
-    std::map<ClientEntryId, qint64> savedValues;
+    QList<RecordId> ids;
+    std::map<RecordId, qint64> savedValues;
     for (int save = 0; save < testSize(1, 10) * 1min / 300ms; ++save) {
         if (save % 20 == 0) {
             ids += m_system->client.store->addEntry(fieldsAt(save, m_system->client.clock.now())).value();
             m_system->client.worker->wake(AttemptTrigger::NewOperation);
             savedValues[ids.last()] = save;
         } else {
-            const ClientEntryId &id = ids[save * 7 % ids.size()];
+            const RecordId &id = ids[save * 7 % ids.size()];
             edit(id, save);
             savedValues[id] = save;
         }

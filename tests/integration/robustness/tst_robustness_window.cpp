@@ -46,13 +46,13 @@ private:
         EntryStore *store = m_fixture->store.get();
         m_model = std::make_unique<EntryTableModel>(*store, m_fixture->clock);
         m_window = std::make_unique<MainWindow>(m_fixture->clock);
-        QObject::connect(store, &EntryStore::entriesChanged, m_model.get(), &EntryTableModel::entriesChanged);
+        QObject::connect(store, &EntryStore::recordsChanged, m_model.get(), &EntryTableModel::recordsChanged);
         QObject::connect(
             m_window.get(), &MainWindow::addEntryRequested, store,
             [=, this](const EntryFields &fields) { m_window->entryAdded(unwrap(store->addEntry(fields))); });
         QObject::connect(m_window.get(), &MainWindow::editEntryRequested, store,
-                         [=, this](const EntryEdit &edit) {
-                             unwrap(store->editEntry(edit));
+                         [=, this](const RecordEdit &edit) {
+                             unwrap(store->update(edit));
                              m_window->entryEdited(edit.id);
                          });
         m_window->setEntryModel(m_model.get());
@@ -85,11 +85,11 @@ private:
                                                   QItemSelectionModel::ClearAndSelect |
                                                       QItemSelectionModel::Rows);
     }
-    QList<ClientEntryId> order() const
+    QList<RecordId> order() const
     {
-        QList<ClientEntryId> ids;
+        QList<RecordId> ids;
         for (int row = 0; row < table().model()->rowCount(); ++row)
-            ids += table().model()->index(row, 0).data(EntryTableModel::IdRole).value<ClientEntryId>();
+            ids += table().model()->index(row, 0).data(EntryTableModel::IdRole).value<RecordId>();
         return ids;
     }
 
@@ -131,7 +131,7 @@ void TestRobustnessWindow::r13_acceptsDecimalComma()
     QTest::keyClick(&value, Qt::Key_Return);
 
     for (const char *note : {"", "after a run"}) { // Save unchanged, then with an edited note.
-        const Entry storedEntry = unwrap(m_fixture->store->entriesAfter({}, {}, 2)).value(0);
+        const Entry storedEntry = allEntries(*m_fixture->store).value(0);
         QCOMPARE(storedEntry.fields.value.thousandths(), 93'500);
         QCOMPARE(m_model->index(0, EntryTableModel::Value).data().toString(), QStringLiteral("93,5"));
         table().setFocus();
@@ -145,7 +145,7 @@ void TestRobustnessWindow::r13_acceptsDecimalComma()
         WAIT_VERIFY(!m_window->findChild<QDialog *>());
         activate();
     }
-    const Entry finalEntry = unwrap(m_fixture->store->entriesAfter({}, {}, 2)).value(0);
+    const Entry finalEntry = allEntries(*m_fixture->store).value(0);
     QCOMPARE(finalEntry.fields.value.thousandths(), 93'500);
     QCOMPARE(finalEntry.fields.note, QStringLiteral("after a run"));
     QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
@@ -157,7 +157,7 @@ void TestRobustnessWindow::r23_syncPreservesFocusAndSelection()
     for (int i = 0; i < 50; ++i)
         m_fixture->add(i);
     open();
-    const QList<ClientEntryId> before = order();
+    const QList<RecordId> before = order();
     QCOMPARE(before.size(), 50);
     // Clicking the header must not change the order.
     QTest::mouseClick(table().horizontalHeader()->viewport(), Qt::LeftButton);
@@ -174,9 +174,9 @@ void TestRobustnessWindow::r23_syncPreservesFocusAndSelection()
         typedText += text;
         m_fixture->clock.advance(1s);
         const Lease lease = m_fixture->lease();
-        const Entry sentEntry = unwrap(m_fixture->store->entry(lease.operation.entryId));
+        const Entry sentEntry = unwrap(m_fixture->store->entry(lease.operation.recordId));
         m_fixture->acknowledge(lease, makeServerState(1, sentEntry.fields));
-        m_model->entriesChanged({sentEntry.id});
+        m_model->recordsChanged({sentEntry.id});
         QCoreApplication::processEvents();
         QVERIFY(note.hasFocus());
         QCOMPARE(note.text(), typedText);
@@ -186,7 +186,7 @@ void TestRobustnessWindow::r23_syncPreservesFocusAndSelection()
         QCOMPARE(table().verticalScrollBar()->value(), scrollPosition);
         QCOMPARE(order(), before);
     }
-    QCOMPARE(unwrap(m_fixture->store->entryCounts()).notSynced, 0);
+    QCOMPARE(unwrap(m_fixture->store->recordCounts()).notSynced, 0);
     open();
     QCOMPARE(order(), before);
 }

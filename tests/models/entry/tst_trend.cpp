@@ -1,4 +1,5 @@
 #include "models/entry/trend.h"
+#include "tests/support/syntheticentrysource.h"
 #include "tests/support/testing.h"
 
 namespace daybook::tst_trend {
@@ -34,16 +35,18 @@ private Q_SLOTS:
         QVERIFY(trend.points.contains(point(77'777, -5)));
         QCOMPARE(trend.points.first(), point(0, 1000));
         QCOMPARE(trend.points.last(), point(count - 1, 1000 + (count - 1) % 10));
-        QVERIFY(std::is_sorted(
-            trend.points.begin(), trend.points.end(),
-            [](const TrendPoint &a, const TrendPoint &b) { return a.key.position < b.key.position; }));
+        QVERIFY(std::is_sorted(trend.points.begin(), trend.points.end(),
+                               [](const TrendPoint &a, const TrendPoint &b) {
+                                   return a.recordedAt.instant < b.recordedAt.instant;
+                               }));
     }
 
     void equalTimestampsShareOneBucket()
     {
         M4Downsampler downsampler(at(0), at(0));
         for (int i = 0; i < 5000; ++i)
-            downsampler.add({{i}, {at(0), {}}, *Decimal::fromThousandths(i == 20 ? 90 : 50)});
+            downsampler.add(
+                {SyntheticEntrySource::idAt(i), {at(0), {}}, *Decimal::fromThousandths(i == 20 ? 90 : 50)});
         const Trend trend = downsampler.finish();
         QCOMPARE(trend.count, 5000);
         QCOMPARE(trend.points.size(), 3);
@@ -54,7 +57,7 @@ private:
     static Instant at(int minute) { return fromEpochMilliseconds(minute * 60'000LL); }
     static TrendPoint point(int minute, qint64 thousandths)
     {
-        return {{minute}, {at(minute), {}}, *Decimal::fromThousandths(thousandths)};
+        return {SyntheticEntrySource::idAt(minute), {at(minute), {}}, *Decimal::fromThousandths(thousandths)};
     }
 };
 

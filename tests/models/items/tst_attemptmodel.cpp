@@ -12,8 +12,8 @@ using namespace std::chrono_literals;
 
 namespace {
 
-const ClientEntryId someEntry(QUuid(1, 0, 0x4000, 0x80, 0, 0, 0, 0, 0, 0, 0));
-const ClientEntryId otherEntry(QUuid(2, 0, 0x4000, 0x80, 0, 0, 0, 0, 0, 0, 0));
+const RecordId someEntry(QUuid(1, 0, 0x4000, 0x80, 0, 0, 0, 0, 0, 0, 0));
+const RecordId otherEntry(QUuid(2, 0, 0x4000, 0x80, 0, 0, 0, 0, 0, 0, 0));
 
 Attempt attempt(int number)
 {
@@ -23,11 +23,11 @@ Attempt attempt(int number)
     return result;
 }
 
-OperationDetails operation(qint64 sequence, int attempts, const ClientEntryId &entry = someEntry)
+OperationDetails operation(qint64 sequence, int attempts, const RecordId &entry = someEntry)
 {
     OperationDetails result;
     result.operation.sequence = sequence;
-    result.operation.entryId = entry;
+    result.operation.recordId = entry;
     for (int number = 1; number <= attempts; ++number)
         result.attempts.append(attempt(number));
     return result;

@@ -7,7 +7,9 @@
 
 #include <QAbstractItemModelTester>
 #include <QRandomGenerator>
+#include <QSemaphore>
 #include <QSignalSpy>
+#include <QThread>
 
 namespace daybook::tst_entrytablemodel {
 
@@ -15,58 +17,58 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr int million = 1'000'000;
-constexpr int longTimeoutMs = 60'000; // Counting a million rows is slow under a sanitizer.
+constexpr int pageSize = EntryTableModel::pageSize;
 
-/// An EntryTableModel with its source and signal spies.
-///
-/// Only short lists use QAbstractItemModelTester, because it reads every row on every signal.
+/// A loaded EntryTableModel with its source and signal spies.
 struct TableFixture
 {
     explicit TableFixture(int entries) : source(entries), model(source, clock)
     {
-        if (entries < million)
-            tester.emplace(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
-        idAt(0); // The first access starts the count.
+        waitUntilLoaded();
+        inserted.clear();
+        updated.clear();
     }
 
-    int rows() const { return model.rowCount(); }
-    ClientEntryId idAt(int row) const
+    void waitUntilLoaded() const { WAIT_VERIFY(!model.isLoading()); }
+    /// Makes the following scans wait until they are canceled or until \p gate is released.
+    void blockScans()
     {
-        return model.index(row, 0).data(EntryTableModel::IdRole).value<ClientEntryId>();
+        source.onScan = [this](const std::function<bool()> &isCanceled) {
+            startedScans.release();
+            while (!isCanceled() && gate.available() == 0)
+                QThread::msleep(1);
+        };
+    }
+    int rows() const { return model.rowCount(); }
+    RecordId idAt(int row) const
+    {
+        return model.index(row, 0).data(EntryTableModel::IdRole).value<RecordId>();
     }
     QString textAt(int row, int column) const { return model.index(row, column).data().toString(); }
     void putEntry(const Entry &entry)
     {
         source.put(entry);
-        model.entriesChanged({entry.id});
+        model.recordsChanged({entry.id});
     }
-    void removeEntry(const ClientEntryId &id)
+    void removeEntry(const RecordId &id)
     {
         source.remove(id);
-        model.entriesChanged({id});
+        model.recordsChanged({id});
     }
-    /// Processes events until exactly \p chunks chunks have been counted.
-    void waitForChunks(int chunks) const
+    bool matchesSource() const
     {
-        while (source.countCalls < chunks)
-            QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
-    }
-    /// Returns true if \p count rows from \p first equal those of the source.
-    bool matchesSource(int first, int count) const
-    {
-        const auto expected = source.entriesAfter({}, {}, count, first);
-        for (int i = 0; i < count; ++i) {
-            if (model.entry(first + i) != expected->at(i))
-                return false;
-        }
-        return true;
+        QList<Entry> shown;
+        for (int row = 0; row < rows(); ++row)
+            shown += model.entry(row).value_or(Entry());
+        return shown == *source.entries(model.filter(), model.order());
     }
 
+    QSemaphore startedScans;
+    QSemaphore gate;
     FakeClock clock;
     SyntheticEntrySource source;
     EntryTableModel model;
-    std::optional<QAbstractItemModelTester> tester;
+    QAbstractItemModelTester tester{&model, QAbstractItemModelTester::FailureReportingMode::QtTest};
     QSignalSpy inserted{&model, &QAbstractItemModel::rowsInserted};
     QSignalSpy removed{&model, &QAbstractItemModel::rowsRemoved};
     QSignalSpy moved{&model, &QAbstractItemModel::rowsMoved};
@@ -77,18 +79,18 @@ struct TableFixture
 Entry newEntry(int minutesAfterNewest)
 {
     Entry entry = SyntheticEntrySource::entry(0);
-    entry.id = ClientEntryId(QUuid::createUuid());
+    entry.id = RecordId(QUuid::createUuid());
     entry.fields.recordedAt.instant += std::chrono::minutes(minutesAfterNewest);
     return entry;
 }
 
 /// Adds or removes an entry, or changes its time or sync status.
-ClientEntryId applyRandomChange(SyntheticEntrySource &source, int entries, QRandomGenerator &random)
+RecordId applyRandomChange(SyntheticEntrySource &source, int entries, QRandomGenerator &random)
 {
     Entry entry = SyntheticEntrySource::entry(random.bounded(entries));
     switch (random.bounded(4)) {
     case 0: source.remove(entry.id); return entry.id;
-    case 1: entry.id = ClientEntryId(QUuid::createUuid()); break;
+    case 1: entry.id = RecordId(QUuid::createUuid()); break;
     case 2: entry.fields.recordedAt.instant -= std::chrono::seconds(random.bounded(60 * entries)); break;
     default: entry.sync.state = SyncState::Synced; break;
     }
@@ -112,7 +114,7 @@ private Q_SLOTS:
         QLocale::setDefault(QLocale::c());
     }
 
-    void loadsShortListWithoutCounting()
+    void loadsShortListWithoutScan()
     {
         TableFixture table(3);
         QCOMPARE(table.rows(), 3);
@@ -123,254 +125,109 @@ private Q_SLOTS:
         QCOMPARE(table.textAt(1, EntryTableModel::Time), QStringLiteral("07:59"));
         const auto status = table.model.index(1, 0).data(EntryTableModel::SyncStatusRole).value<SyncStatus>();
         QCOMPARE(status.state, SyncState::Pending);
-        const auto key = table.model.index(1, 0).data(EntryTableModel::KeyRole).value<EntryKey>();
-        QVERIFY(key == keyOf(SyntheticEntrySource::entry(1)));
-        QCOMPARE(table.source.countCalls, 0);
+        QCOMPARE(table.source.scanCount, 0);
     }
 
-    /// Inserts one entry among cached rows and one among uncached rows. Without the pin, the selected page
-    /// would have been evicted.
-    void pinnedEntryKeepsRowBeforeRecount()
+    void showsFirstPageBeforeScan()
     {
-        constexpr int entryCount = 10'000;
-        TableFixture table(entryCount);
-        WAIT_COMPARE(table.rows(), entryCount);
-        const ClientEntryId pinned = table.idAt(5000);
-        table.model.pin(pinned);
-        for (int row = 0; row < entryCount; row += EntryPageCache::pageSize)
-            table.idAt(row);
-        const Entry newest = newEntry(1);
-        const Entry older = newEntry(-4000);
-        table.source.put(newest);
-        table.source.put(older);
-        const int countCalls = table.source.countCalls;
-        table.model.entriesChanged({newest.id, older.id});
-        QCOMPARE(table.source.countCalls, countCalls);
-        QCOMPARE(table.idAt(5001), pinned);
-        table.model.finishCounting();
-        QCOMPARE(table.idAt(5002), pinned);
-        QCOMPARE(table.rows(), entryCount + 2);
-    }
-
-    void showsFirstPageBeforeCounting()
-    {
-        const SyntheticEntrySource source(million);
+        const SyntheticEntrySource source(5000);
         const FakeClock clock;
-        EntryTableModel model(source, clock);
-        QCOMPARE(model.rowCount(), EntryPageCache::pageSize);
-        QCoreApplication::processEvents();
-        QCOMPARE(source.countCalls, 0); // No row has been accessed yet.
-        QVERIFY(model.index(0, 0).data(EntryTableModel::IdRole).isValid());
-        QCOMPARE(source.countCalls, 0);
-        WAIT_VERIFY(source.countCalls > 0);
-    }
-
-    void countsInChunks()
-    {
-        TableFixture table(million);
-        table.waitForChunks(3);
-        QCOMPARE(table.rows(), EntryPageCache::pageSize + RowCounter::chunkSize);
-        QTRY_COMPARE_WITH_TIMEOUT(table.rows(), million, longTimeoutMs);
-        // Three extra queries: above the first page, the first page, and the partial last chunk.
-        QCOMPARE(table.source.countCalls, million / RowCounter::chunkSize + 3);
-        QVERIFY(table.inserted.size() < 30);
-        int rows = EntryPageCache::pageSize;
-        for (const QList<QVariant> &insertion : table.inserted) { // Rows are only appended.
-            QCOMPARE(insertion.at(1).toInt(), rows);
-            rows = insertion.at(2).toInt() + 1;
-        }
-        QCOMPARE(table.removed.size() + table.moved.size() + table.reset.size() + table.updated.size(), 0);
-        for (int row = million - 1; row > 0; row -= 77'777)
-            QCOMPARE(table.idAt(row), SyntheticEntrySource::idAt(row));
-        QVERIFY(table.source.maxScanLength <= RowCounter::chunkSize + EntryPageCache::pageSize);
-    }
-
-    void seeksStayBoundedDuringChanges()
-    {
-        TableFixture table(million);
-        QTRY_COMPARE_WITH_TIMEOUT(table.rows(), million, longTimeoutMs);
-        const int countCalls = table.source.countCalls;
-        QRandomGenerator random(7);
-        for (int i = 0; i < testSize(30, 120); ++i) {
-            const int row = random.bounded(table.rows());
-            const ClientEntryId id = table.idAt(row);
-            if (i % 3 == 0) {
-                table.removeEntry(id);
-            } else {
-                table.idAt(std::max(0, row - EntryPageCache::pageSize)); // Cache the preceding rows.
-                Entry added = *table.model.entry(row);
-                added.id = ClientEntryId(QUuid::createUuid());
-                added.fields.recordedAt.instant += 30s;
-                table.putEntry(added);
-                QCOMPARE(table.idAt(row), added.id);
-            }
-        }
-        QCOMPARE(table.source.countCalls, countCalls); // No recount was needed.
-        QVERIFY(table.source.maxScanLength <= RowCounter::chunkSize + EntryPageCache::pageSize + 200);
-        QCOMPARE(table.rows(), table.source.count());
-        for (int row = 0; row < table.rows() - 100; row += testSize(500'000, 50'000))
-            QVERIFY(table.matchesSource(row, 100));
-        QCOMPARE(table.reset.size(), 0);
+        const EntryTableModel model(source, clock);
+        QCOMPARE(model.rowCount(), pageSize);
+        QCOMPARE(model.entry(0), SyntheticEntrySource::entry(0));
+        QCOMPARE(source.scanCount, 0);
+        const QSignalSpy inserted(&model, &QAbstractItemModel::rowsInserted);
+        WAIT_COMPARE(model.rowCount(), 5000);
+        QCOMPARE(inserted.size(), 1);
+        QCOMPARE(source.fetchedCount, pageSize);
     }
 
     void cacheStaysBoundedWhileScrolling()
     {
-        TableFixture table(million);
-        QTRY_COMPARE_WITH_TIMEOUT(table.rows(), million, longTimeoutMs);
-        constexpr int capacity = EntryPageCache::pageSize * EntryPageCache::maxPages;
-        const int scrolled = testSize(2 * capacity, 50'000);
-        for (int row = 0; row < scrolled; ++row) {
+        constexpr int count = 4 * EntryTableModel::maxCachedRows;
+        TableFixture table(count);
+        for (int row = 0; row < count; ++row)
             QCOMPARE(table.idAt(row), SyntheticEntrySource::idAt(row));
-            QVERIFY(table.model.cachedRowCount() <= capacity);
-        }
-        QCOMPARE(table.source.skipCount, 0); // Each page continues from the last key of the previous page.
-        QVERIFY(table.source.fetchedCount <= scrolled + 2 * EntryPageCache::pageSize);
-
-        for (const int row : {million - 1, million / 2, 0, million / 3})
-            QCOMPARE(table.idAt(row), SyntheticEntrySource::idAt(row));
-        QVERIFY(table.model.cachedRowCount() <= capacity);
-        QVERIFY(table.source.fetchedCount <= scrolled + 6 * EntryPageCache::pageSize);
+        QVERIFY(table.source.fetchedCount <= count + 4 * pageSize);
+        table.source.fetchedCount = 0;
+        table.idAt(count - 1);
+        QCOMPARE(table.source.fetchedCount, 0);
+        table.idAt(count - EntryTableModel::maxCachedRows - 1);
+        QCOMPARE(table.source.fetchedCount, pageSize);
     }
 
-    void insertsNewEntryAtTop()
+    void insertsNewEntryImmediately_data()
     {
-        TableFixture table(million);
-        QTRY_COMPARE_WITH_TIMEOUT(table.rows(), million, longTimeoutMs);
-        table.inserted.clear();
-        const QPersistentModelIndex persistent = table.model.index(700'000, 0);
-        const Entry added = newEntry(5);
+        QTest::addColumn<int>("column");
+        QTest::addColumn<Qt::SortOrder>("direction");
+        QTest::addColumn<int>("expectedRow");
+        QTest::newRow("newest first") << int(EntryTableModel::Time) << Qt::DescendingOrder << 700;
+        QTest::newRow("oldest first") << int(EntryTableModel::Day) << Qt::AscendingOrder << 300;
+        QTest::newRow("value") << int(EntryTableModel::Value) << Qt::DescendingOrder << 1000;
+        QTest::newRow("note") << int(EntryTableModel::Note) << Qt::AscendingOrder << 1;
+        QTest::newRow("equal categories") << int(EntryTableModel::Category) << Qt::AscendingOrder << 700;
+        QTest::newRow("equal sync states") << int(EntryTableModel::Badge) << Qt::DescendingOrder << 700;
+    }
+
+    void insertsNewEntryImmediately()
+    {
+        QFETCH(int, column);
+        QFETCH(Qt::SortOrder, direction);
+        TableFixture table(1000);
+        const QPersistentModelIndex selected = table.model.index(900, 0);
+        table.model.sort(column, direction);
+        table.waitUntilLoaded();
+        const Entry added = newEntry(-700);
         table.putEntry(added);
-        QCOMPARE(table.rows(), million + 1);
-        QCOMPARE(table.idAt(0), added.id);
-        QCOMPARE(persistent.row(), 700'001);
+        QTEST(table.model.rowOf(added.id), "expectedRow");
         QCOMPARE(table.inserted.size(), 1);
-        QCOMPARE(table.reset.size(), 0);
-        QVERIFY(table.matchesSource(690'000, 300));
+        QCOMPARE(table.idAt(selected.row()), SyntheticEntrySource::idAt(900));
+        QVERIFY(table.matchesSource());
     }
 
     void syncStatusChangeOnlyUpdatesRows()
     {
         TableFixture table(1000);
-        WAIT_COMPARE(table.rows(), 1000);
-        table.inserted.clear();
-        QList<ClientEntryId> ids;
-        for (const int number : {0, 5, 6, 900}) { // Row 900 is not cached.
+        QList<RecordId> ids;
+        for (const int number : {0, 5, 6, 700}) { // Row 700 is not cached.
             Entry entry = SyntheticEntrySource::entry(number);
             entry.sync.state = SyncState::Synced;
             table.source.put(entry);
             ids << entry.id;
         }
-        const int countCalls = table.source.countCalls;
-        table.model.entriesChanged(ids);
-        QCOMPARE(table.updated.size(), 3);
-        WAIT_VERIFY(table.source.countCalls > countCalls);
-        QCOMPARE(table.inserted.size() + table.removed.size() + table.moved.size() + table.reset.size(), 0);
-        QVERIFY(table.matchesSource(880, 60));
+        table.model.recordsChanged(ids);
+        QCOMPARE(table.updated.first().at(0).toModelIndex().row(), 0);
+        QCOMPARE(table.updated.first().at(1).toModelIndex().row(), 0);
+        QVERIFY(table.matchesSource());
+        table.waitUntilLoaded();
+        QCOMPARE(table.inserted.size() + table.removed.size() + table.moved.size(), 0);
     }
 
     void timeEditMovesRow_data()
     {
-        QTest::addColumn<int>("number");
         QTest::addColumn<int>("minutesNewer");
         QTest::addColumn<int>("expectedRow");
-        QTest::newRow("up to the top") << 40 << 100 << 0;
-        QTest::newRow("up a little") << 40 << 2 << 38;
-        QTest::newRow("down a little") << 40 << -20 << 59;
-        QTest::newRow("unchanged") << 40 << 0 << 40;
-        QTest::newRow("down into uncached rows") << 40 << -5000 << 5039;
-        QTest::newRow("down to the end") << 40 << -20'000 << 5999;
+        QTest::newRow("up to the top") << 100 << 0;
+        QTest::newRow("up a little") << 2 << 38;
+        QTest::newRow("down a little") << -20 << 59;
+        QTest::newRow("unchanged") << 0 << 40;
+        QTest::newRow("down into uncached rows") << -700 << 739;
+        QTest::newRow("down to the end") << -20'000 << 999;
     }
 
     void timeEditMovesRow()
     {
-        QFETCH(int, number);
         QFETCH(int, minutesNewer);
         QFETCH(int, expectedRow);
-        TableFixture table(6000);
-        WAIT_COMPARE(table.rows(), 6000);
-        const QPersistentModelIndex selected = table.model.index(number, 0);
-        Entry entry = SyntheticEntrySource::entry(number);
+        TableFixture table(1000);
+        const QPersistentModelIndex selected = table.model.index(40, 0);
+        Entry entry = SyntheticEntrySource::entry(40);
         entry.fields.recordedAt.instant += std::chrono::minutes(minutesNewer) + (minutesNewer ? 30s : 0s);
         table.putEntry(entry);
         QCOMPARE(selected.row(), expectedRow);
-        QCOMPARE(table.idAt(expectedRow), entry.id);
-        QCOMPARE(table.moved.size(), expectedRow == number ? 0 : 1);
-        QCOMPARE(table.removed.size() + table.reset.size(), 0);
-        QVERIFY(table.matchesSource(0, 6000));
-    }
-
-    void batchedMovesSurvivePageEviction()
-    {
-        TableFixture table(10'000);
-        WAIT_COMPARE(table.rows(), 10'000);
-        for (int page = 0; page < EntryPageCache::maxPages; ++page)
-            table.idAt(page * EntryPageCache::pageSize);
-        QList<ClientEntryId> ids;
-        for (const auto &[number, minutes] : {std::pair(2000, -4000), std::pair(200, -7000)}) {
-            Entry entry = SyntheticEntrySource::entry(number);
-            entry.fields.recordedAt.instant += std::chrono::minutes(minutes) + 30s;
-            table.source.put(entry);
-            ids << entry.id;
-        }
-        table.tester.reset(); // The tester reads rows, which changes the cache.
-        const int countCalls = table.source.countCalls;
-        table.model.entriesChanged(ids);
-        QCOMPARE(table.idAt(0), SyntheticEntrySource::idAt(0));
-        WAIT_VERIFY(table.source.countCalls > countCalls);
-        WAIT_VERIFY(table.matchesSource(0, 10'000));
-        QCOMPARE(table.rows(), 10'000);
-        QCOMPARE(table.reset.size(), 0);
-    }
-
-    void slotMayReadRowsDuringUpdate()
-    {
-        TableFixture table(10'000);
-        WAIT_COMPARE(table.rows(), 10'000);
-        for (int page = 0; page < EntryPageCache::maxPages; ++page)
-            table.idAt(page * EntryPageCache::pageSize);
-        connect(&table.model, &QAbstractItemModel::dataChanged, this, [&table] { table.idAt(9000); });
-        QList<ClientEntryId> ids;
-        for (const int number : {1, 130, 4000}) { // Loading row 9000 evicts the page of row 130.
-            Entry entry = SyntheticEntrySource::entry(number);
-            entry.sync.state = SyncState::Synced;
-            table.source.put(entry);
-            ids << entry.id;
-        }
-        table.model.entriesChanged(ids);
-        QVERIFY(table.matchesSource(0, 5000));
-    }
-
-    /// Reads rows after the source has changed but before the model is notified.
-    void neverShowsEntryTwice_data()
-    {
-        QTest::addColumn<int>("minutes");
-        QTest::newRow("moved down") << -5000;
-        QTest::newRow("moved up") << 5000;
-    }
-    void neverShowsEntryTwice()
-    {
-        QFETCH(int, minutes);
-        TableFixture table(12'000);
-        WAIT_COMPARE(table.rows(), 12'000);
-        table.tester.reset(); // The tester reads rows, which changes the cache.
-        const int from = 6000;
-        QCOMPARE(table.idAt(from), SyntheticEntrySource::idAt(from));
-        Entry entry = SyntheticEntrySource::entry(from);
-        entry.fields.recordedAt.instant += std::chrono::minutes(minutes) + 30s;
-        table.source.put(entry);
-        const int to = from - minutes;
-        const auto timesShown = [&] {
-            int times = 0;
-            for (const int center : {from, to}) {
-                for (int row = center - 2; row <= center + 2; ++row)
-                    times += table.idAt(row) == entry.id ? 1 : 0;
-            }
-            return times;
-        };
-        QCOMPARE(timesShown(), 1);
-        table.model.entriesChanged({entry.id});
-        QCOMPARE(timesShown(), 1);
-        WAIT_VERIFY(table.matchesSource(0, 12'000));
+        QCOMPARE(table.moved.size(), expectedRow == 40 ? 0 : 1);
+        QCOMPARE(table.removed.size(), 0);
+        QVERIFY(table.matchesSource());
     }
 
     /// An import and the sync service can report the same entry at the same time.
@@ -379,170 +236,117 @@ private Q_SLOTS:
         TableFixture table(100);
         const Entry added = newEntry(5);
         table.source.put(added);
-        table.model.entriesChanged({added.id, added.id});
+        table.model.recordsChanged({added.id, added.id});
         QCOMPARE(table.rows(), 101);
-        QVERIFY(table.matchesSource(0, 101));
+        QVERIFY(table.matchesSource());
     }
 
-    void slotMayReadInsertedRow()
+    void leavesLargeChangesToWorker()
     {
         TableFixture table(2000);
-        WAIT_COMPARE(table.rows(), 2000);
-        table.tester.reset();
-        connect(&table.model, &QAbstractItemModel::dataChanged, this, [&table] { table.idAt(129); });
-        Entry added = newEntry(-128);
-        added.fields.recordedAt.instant -= 30s; // The first row of an uncached page.
-        Entry edited = SyntheticEntrySource::entry(1);
-        edited.sync.state = SyncState::Synced;
-        table.source.put(added);
-        table.source.put(edited);
-        table.model.entriesChanged({edited.id, added.id});
-        WAIT_COMPARE(table.rows(), 2001);
-        WAIT_VERIFY(table.matchesSource(0, 2001));
-    }
-
-    void removesContiguousRowsTogether()
-    {
-        TableFixture table(200);
-        WAIT_COMPARE(table.rows(), 200);
-        QCOMPARE(table.idAt(128), SyntheticEntrySource::idAt(128)); // Caches the second page.
-        QList<ClientEntryId> ids;
-        for (const int number : {10, 11, 12, 50, 127, 128}) {
-            table.source.remove(SyntheticEntrySource::idAt(number));
-            ids << SyntheticEntrySource::idAt(number);
-        }
-        table.model.entriesChanged(ids);
-        QCOMPARE(table.rows(), 194);
-        QCOMPARE(table.removed.size(), 3);
-        QVERIFY(table.matchesSource(0, 194));
-    }
-
-    void recountsChangesInUncachedRows()
-    {
-        constexpr int entryCount = 200'000;
-        TableFixture table(entryCount);
-        table.tester.reset();
-        QTRY_COMPARE_WITH_TIMEOUT(table.rows(), entryCount, longTimeoutMs);
-        QCOMPARE(table.idAt(120'000), SyntheticEntrySource::idAt(120'000));
-        const QPersistentModelIndex cached = table.model.index(120'000, 0);
-        const QPersistentModelIndex uncached = table.model.index(60'000, 0);
-        table.removeEntry(SyntheticEntrySource::idAt(60'010));
-        table.putEntry(newEntry(-180'000));
-        table.removeEntry(SyntheticEntrySource::idAt(40'000));
-        table.removeEntry(SyntheticEntrySource::idAt(199'999));
-        table.removeEntry(SyntheticEntrySource::idAt(199'998));
-        QTRY_COMPARE_WITH_TIMEOUT(table.rows(), entryCount - 3, longTimeoutMs);
-        QCOMPARE(table.idAt(cached.row()), SyntheticEntrySource::idAt(120'000));
-        QVERIFY(!uncached.isValid() || table.idAt(uncached.row()) == SyntheticEntrySource::idAt(60'000));
-        QVERIFY(table.matchesSource(0, 100));
-        QVERIFY(table.matchesSource(59'900, 300));
-        QVERIFY(table.matchesSource(119'900, 300));
-        QVERIFY(table.matchesSource(entryCount - 103, 100));
-        QCOMPARE(table.reset.size(), 0);
-    }
-
-    void batchesLargeInsertions()
-    {
-        const int count = testSize(4300, 6000); // More than the cache capacity.
-        TableFixture table(0);
-        QCOMPARE(table.rows(), 0);
-        QList<ClientEntryId> ids;
-        for (int i = 0; i < count; ++i) {
-            const Entry entry = newEntry(i);
+        const QPersistentModelIndex selected = table.model.index(20, 0);
+        QList<RecordId> ids;
+        for (int number = 0; number < 2000; ++number) {
+            Entry entry = SyntheticEntrySource::entry(number);
+            entry.sync.state = SyncState::Synced;
+            const Entry added = newEntry(-number);
             table.source.put(entry);
-            ids << entry.id;
+            table.source.put(added);
+            ids << entry.id << added.id;
         }
-        table.model.entriesChanged(ids);
-        QVERIFY(table.rows() < 300); // The remaining rows are read in later iterations.
-        WAIT_COMPARE(table.rows(), count);
-        QVERIFY(table.inserted.size() < 30);
-        QVERIFY(table.model.cachedRowCount() <= 2 * EntryPageCache::pageSize * EntryPageCache::maxPages);
-        QVERIFY(table.matchesSource(0, count));
+        table.source.fetchedCount = 0;
+        table.model.recordsChanged(ids);
+        QVERIFY(table.source.fetchedCount <= EntryTableModel::maxCachedRows);
+        QCOMPARE(table.model.entry(20)->sync.state, SyncState::Synced);
+        table.waitUntilLoaded();
+        QCOMPARE(table.inserted.size(), 1);
+        QCOMPARE(selected.row(), 41);
+        QVERIFY(table.matchesSource());
     }
 
     void orderIsStableForEqualTimes()
     {
         TableFixture table(10);
-        for (int i = 0; i < 20; ++i) {
-            Entry entry = newEntry(0);
-            table.putEntry(entry);
-        }
-        QVERIFY(table.matchesSource(0, 30));
+        for (int i = 0; i < 20; ++i)
+            table.putEntry(newEntry(0));
+        table.putEntry(*table.model.entry(10));
+        QVERIFY(table.matchesSource());
     }
 
     void refreshFindsUnreportedChanges()
     {
         TableFixture table(500);
-        WAIT_COMPARE(table.rows(), 500);
-        const QPersistentModelIndex selected = table.model.index(20, 0);
+        const QPersistentModelIndex kept = table.model.index(20, 0);
+        const QPersistentModelIndex deleted = table.model.index(4, 0);
+        Entry edited = *table.model.entry(20);
+        edited.fields.note.clear();
+        table.source.put(edited);
         table.source.put(newEntry(3));
         table.source.remove(SyntheticEntrySource::idAt(4));
         table.source.put(newEntry(-400));
-        table.updated.clear();
-        const qint64 fetched = table.source.fetchedCount;
+        table.source.scanCount = 0;
         for (int i = 0; i < 5; ++i)
             table.model.refresh();
-        QCOMPARE(table.source.fetchedCount, fetched); // The calls are coalesced and deferred.
-        QCOMPARE(table.idAt(selected.row()), SyntheticEntrySource::idAt(20));
-        WAIT_VERIFY(table.rows() == 501 && table.matchesSource(0, 501));
-        for (const QList<QVariant> &update : table.updated) // No cached row was replaced by another entry.
-            QCOMPARE(update.at(2).value<QList<int>>(), {EntryTableModel::DayStartRole});
-        QCOMPARE(table.reset.size(), 0);
+        table.waitUntilLoaded();
+        QCOMPARE(table.source.scanCount, 1);
+        QCOMPARE(table.model.entry(kept.row()), edited);
+        QVERIFY(!deleted.isValid());
+        QVERIFY(table.matchesSource());
     }
 
-    void detectsUnreportedChangeWhileScrolling()
+    void detectsUnreportedDeletionWhileScrolling()
     {
         TableFixture table(1000);
-        WAIT_COMPARE(table.rows(), 1000);
-        for (int number = 990; number < 1000; ++number)
-            table.source.remove(SyntheticEntrySource::idAt(number));
-        const QPersistentModelIndex selected = table.model.index(20, 0);
-        QVERIFY(!table.model.entry(999));
-        WAIT_COMPARE(table.rows(), 990);
-        QCOMPARE(table.idAt(selected.row()), SyntheticEntrySource::idAt(20));
-        WAIT_VERIFY(table.matchesSource(0, 990)); // Succeeds after the recount.
-        QCOMPARE(table.reset.size(), 0);
+        table.source.remove(SyntheticEntrySource::idAt(700));
+        QVERIFY(!table.model.entry(700));
+        WAIT_COMPARE(table.rows(), 999);
+        QVERIFY(table.matchesSource());
     }
 
-    void changingFilterCancelsRowCounting()
+    void changingFilterCancelsScan()
     {
-        TableFixture table(million);
-        table.waitForChunks(5);
-        EntryFilter filter;
-        for (const char *typed : {"n", "no", "not", "note"}) {
-            filter.search = QString::fromLatin1(typed);
-            table.model.setFilter(filter);
-            QCOMPARE(table.rows(), EntryPageCache::pageSize);
-            QVERIFY(table.source.lastCountFilter == EntryFilter());
+        TableFixture table(300);
+        table.blockScans();
+        for (const char *typed : {"1", "12", "123"}) {
+            table.model.setFilter({.search = QString::fromLatin1(typed)});
+            // The next scan starts only after the previous one was canceled.
+            WAIT_VERIFY(table.startedScans.available() > 0);
+            table.startedScans.acquire();
+            QCOMPARE(table.rows(), 300);
         }
-        QCOMPARE(table.reset.size(), 4);
-        QCOMPARE(table.source.fetchedCount, 5 * EntryPageCache::pageSize); // One page per filter.
-        const int countCalls = table.source.countCalls;
-        QCoreApplication::processEvents();
-        QCOMPARE(table.source.countCalls, countCalls);
-        QCOMPARE(table.idAt(0), SyntheticEntrySource::idAt(0));
-        QTRY_COMPARE_WITH_TIMEOUT(table.rows(), million, longTimeoutMs);
-        QVERIFY(table.source.lastCountFilter == filter);
-        QCOMPARE(table.source.countCalls, countCalls + million / RowCounter::chunkSize + 3);
-        table.model.setFilter(filter);
-        QCOMPARE(table.reset.size(), 4);
+        table.gate.release();
+        table.waitUntilLoaded();
+        QCOMPARE(table.rows(), 1);
     }
 
-    void reportsAndRetriesFailedCount()
+    void destructorCancelsScan()
     {
-        TableFixture table(million);
-        QSignalSpy failed(&table.model, &EntryTableModel::readFailed);
-        table.waitForChunks(5);
-        table.source.shouldFail = true;
-        WAIT_COMPARE(failed.size(), 1);
-        const int rows = table.rows();
-        QCOMPARE(rows, EntryPageCache::pageSize + 3 * RowCounter::chunkSize);
-        QCOMPARE(table.idAt(0), SyntheticEntrySource::idAt(0));
-        table.source.shouldFail = false;
-        QTRY_COMPARE_WITH_TIMEOUT(table.rows(), million, longTimeoutMs);
-        QCOMPARE(failed.size(), 1);
-        QCOMPARE(table.removed.size() + table.reset.size(), 0);
-        WAIT_VERIFY(table.matchesSource(rows - 100, 200));
+        auto table = std::make_unique<TableFixture>(300);
+        std::atomic<bool> wasCanceled = false;
+        table->source.onScan = [&](const std::function<bool()> &isCanceled) {
+            table->startedScans.release();
+            for (const QDeadlineTimer deadline(testTimeoutMs); !isCanceled() && !deadline.hasExpired();)
+                QThread::msleep(1);
+            wasCanceled = isCanceled();
+        };
+        table->model.sort(EntryTableModel::Value);
+        table->startedScans.acquire();
+        table.reset();
+        QVERIFY(wasCanceled);
+    }
+
+    void olderScanDoesNotRemoveNewEntry()
+    {
+        TableFixture table(300);
+        table.blockScans();
+        table.model.refresh();
+        WAIT_VERIFY(table.startedScans.available() > 0);
+        table.putEntry(newEntry(1));
+        const QPersistentModelIndex added = table.model.index(0, 0);
+        table.gate.release();
+        table.waitUntilLoaded();
+        QCOMPARE(added.row(), 0);
+        QVERIFY(table.matchesSource());
     }
 
     void retriesFailedInitialLoad()
@@ -557,30 +361,38 @@ private Q_SLOTS:
         QVERIFY(model.entry(500));
     }
 
+    void reportsAndRetriesFailedScan()
+    {
+        TableFixture table(300);
+        const QSignalSpy failed(&table.model, &EntryTableModel::readFailed);
+        table.source.shouldFail = true;
+        table.model.setFilter({.search = QStringLiteral("123")});
+        table.source.shouldFail = false;
+        WAIT_COMPARE(table.rows(), 1);
+        QCOMPARE(failed.size(), 1);
+    }
+
     void recoversFromReadError()
     {
         TableFixture table(1000);
-        WAIT_COMPARE(table.rows(), 1000);
-        QSignalSpy failed(&table.model, &EntryTableModel::readFailed);
+        const QSignalSpy failed(&table.model, &EntryTableModel::readFailed);
         table.source.shouldFail = true;
-        QVERIFY(!table.model.entry(900));
-        WAIT_VERIFY(!failed.isEmpty());
-        QCOMPARE(failed.first().first().value<Error>().kind, ErrorKind::StoreUnavailable);
-        QTest::qWait(0);
+        QVERIFY(!table.model.entry(700));
+        QVERIFY(!table.model.entry(701));
         table.source.shouldFail = false;
-        table.putEntry(newEntry(1));
-        WAIT_VERIFY(table.model.entry(900));
-        QCOMPARE(table.rows(), 1001);
+        WAIT_VERIFY(table.model.entry(700));
+        QCOMPARE(failed.size(), 1);
+        QCOMPARE(failed.first().first().value<Error>().kind, ErrorKind::StoreUnavailable);
     }
 
-    /// Applies reported and unreported changes during scrolling and counting. The model must converge to the
-    /// source, and persistent indexes must keep their entries.
+    /// Applies reported and unreported changes, filters and orders during scrolling and scanning. The model
+    /// must converge to the source, and persistent indexes must keep their entries.
     void matchesSourceAfterRandomChanges_data()
     {
         QTest::addColumn<int>("entries");
         QTest::addColumn<uint>("seed");
-        for (const int entries : {40, 1500, testSize(18'000, 60'000)}) {
-            for (uint seed = 1; seed <= uint(testSize(1, 2)); ++seed)
+        for (const int entries : {40, testSize(150, 700)}) {
+            for (uint seed = 1; seed <= uint(testSize(1, 4)); ++seed)
                 QTest::addRow("%d entries, seed %u", entries, seed) << entries << seed;
         }
     }
@@ -590,33 +402,29 @@ private Q_SLOTS:
         QFETCH(int, entries);
         QFETCH(uint, seed);
         TableFixture table(entries);
-        if (entries > 1000)
-            table.tester.reset(); // The tester is too slow for long lists.
         QRandomGenerator random(seed);
-        QHash<ClientEntryId, QPersistentModelIndex> selected;
+        QHash<RecordId, QPersistentModelIndex> selected;
         for (int step = 0; step < testSize(100, 300); ++step) {
-            QList<ClientEntryId> changed;
+            QList<RecordId> changed;
             for (int i = 0; i <= random.bounded(4); ++i)
                 changed << applyRandomChange(table.source, entries, random);
-            if (step % 10 == 0) {
+            if (step % 10 == 0)
                 table.model.refresh();
-            } else {
-                table.model.entriesChanged(changed);
-            }
+            else
+                table.model.recordsChanged(changed);
+            if (step % 13 == 0)
+                table.model.sort(random.bounded(table.model.columnCount()), Qt::SortOrder(random.bounded(2)));
+            if (step % 17 == 0)
+                table.model.setFilter({.search = QString::number(random.bounded(20)).chopped(1)});
             const int row = random.bounded(std::max(1, table.rows()));
-            if (const auto entry = table.model.entry(row); entry && step % 20 == 5)
+            if (const auto entry = table.model.entry(row))
                 selected.insert(entry->id, table.model.index(row, 0));
-            if (step % 7 == 0)
-                QCoreApplication::processEvents();
-            QVERIFY(table.model.cachedRowCount() <= 2 * EntryPageCache::pageSize * EntryPageCache::maxPages);
+            QTest::qWait(step % 3);
+            for (const auto &[id, index] : selected.asKeyValueRange())
+                QVERIFY(!index.isValid() || index.row() == table.model.rowOf(id));
         }
-        table.model.refresh();
-        const int rows = static_cast<int>(table.source.count());
-        WAIT_VERIFY(table.rows() == rows && table.matchesSource(0, rows));
-        for (auto it = selected.cbegin(); it != selected.cend(); ++it) {
-            if (entries <= 1500 && it->isValid()) // All rows are cached.
-                QCOMPARE(table.idAt(it->row()), it.key());
-        }
+        table.waitUntilLoaded();
+        QVERIFY(table.matchesSource());
         QCOMPARE(table.reset.size(), 0);
     }
 
@@ -631,14 +439,13 @@ private Q_SLOTS:
             }
             return rows;
         };
-        WAIT_COMPARE(table.rows(), 24 * 60);
         QCOMPARE(starts(), (QList{0, 481}));
         QCOMPARE(table.textAt(480, EntryTableModel::Day), todayText());
         QCOMPARE(table.textAt(481, EntryTableModel::Day), yesterdayText());
 
         const auto isDayStartUpdated = [&table](int row) {
             const auto matches = [row](const QList<QVariant> &update) {
-                return update.at(0).toModelIndex().row() == row &&
+                return update.at(0).toModelIndex().row() <= row && update.at(1).toModelIndex().row() >= row &&
                        update.at(2).value<QList<int>>().contains(EntryTableModel::DayStartRole);
             };
             return std::any_of(table.updated.begin(), table.updated.end(), matches);
@@ -666,6 +473,9 @@ private Q_SLOTS:
         table.putEntry(newEntry(5));
         QVERIFY(isDayStartUpdated(1));
         QCOMPARE(starts(), (QList{0, 480}));
+        table.model.sort(EntryTableModel::Value);
+        table.waitUntilLoaded();
+        QCOMPARE(starts(), QList<int>());
     }
 
     void updatesDayLabelsAtMidnight()

@@ -1,12 +1,13 @@
+#include "models/store/daybookschema.h"
+#include "sync/store/database.h"
 #include "tests/support/storefixture.h"
 
 #include "models/store/entryquery.h"
 #include "models/store/importwriter.h"
 #include "models/store/trendquery.h"
-#include "sync/store/ftsquery.h"
 #include "tests/support/testing.h"
 
-#include <QSet>
+#include <QThread>
 
 namespace daybook::tst_entryquery {
 
@@ -21,16 +22,18 @@ private Q_SLOTS:
         m_query = std::make_unique<EntryQuery>(*m_fixture->connection, m_fixture->account.id);
     }
 
-    void pagesCoverAllEntries_data();
-    void pagesCoverAllEntries();
+    void sortsEntries_data();
+    void sortsEntries();
+    void rejectsUnknownSortField();
+    void filtersByRecordedDate_data();
+    void filtersByRecordedDate();
     void filtersEntries_data();
     void filtersEntries();
     void matchesSearchText_data();
     void matchesSearchText();
-    void matchesPrefixesOfAnyLength();
-    void truncatesLongSearch();
-    void searchIndexFollowsLocalState();
-    void combinesSearchWithLargeSyncFilter();
+    void searchFollowsLocalState();
+    void scanRunsInAnotherThread();
+    void scanCanBeCanceled();
     void readsById();
     void listsUsedCategories();
     void listsRecentOfManyCategories();
@@ -38,11 +41,11 @@ private Q_SLOTS:
     void readsTrend_data();
     void readsTrend();
     void idLookupUsesIndex();
-    void pagingUsesIndex_data();
-    void pagingUsesIndex();
+    void listingUsesIndex_data();
+    void listingUsesIndex();
 
 private:
-    ClientEntryId add(qint64 value, const char *category, const char *note, int minutes)
+    RecordId add(qint64 value, const char *category, const char *note, int minutes)
     {
         return unwrap(m_fixture->store->addEntry(fieldsWith(
             value, QString::fromUtf8(note), QString::fromUtf8(category), std::chrono::minutes(minutes))));
@@ -55,51 +58,94 @@ private:
         return result;
     }
 
+    /// Returns the plans of the statements that \p connection has prepared in addition to \p before.
+    static QString newQueryPlans(Connection &connection, const QStringList &before)
+    {
+        QStringList steps;
+        for (const QString &sql : connection.preparedStatements()) {
+            if (!before.contains(sql))
+                steps += queryPlan(connection, sql);
+        }
+        return steps.join(u'\n');
+    }
+
     std::unique_ptr<StoreFixture> m_fixture;
     std::unique_ptr<EntryQuery> m_query;
 };
 
-void TestEntryQuery::pagesCoverAllEntries_data()
+void TestEntryQuery::sortsEntries_data()
 {
-    QTest::addColumn<int>("differentTimes");
-    QTest::addColumn<int>("pageSize");
-    QTest::newRow("identical timestamps") << 1 << 4;
-    QTest::newRow("some identical timestamps") << 5 << 4;
-    QTest::newRow("distinct timestamps") << 23 << 4;
-    QTest::newRow("one entry per page") << 5 << 1;
-    QTest::newRow("one page") << 5 << 23;
+    QTest::addColumn<EntryOrder>("order");
+    QTest::addColumn<QList<qint64>>("expected");
+    const auto row = [](const char *field, Qt::SortOrder direction, const QList<qint64> &expected) {
+        QTest::addRow("%s %s", field, direction == Qt::AscendingOrder ? "ascending" : "descending")
+            << EntryOrder{QLatin1String(field), direction} << expected;
+    };
+    row("recordedAt", Qt::DescendingOrder, {-3, 20, 1, 100, 5});
+    row("recordedAt", Qt::AscendingOrder, {5, 100, 1, 20, -3});
+    row("value", Qt::AscendingOrder, {-3, 1, 5, 20, 100});
+    row("value", Qt::DescendingOrder, {100, 20, 5, 1, -3});
+    row("category", Qt::AscendingOrder, {1, 20, -3, 100, 5});
+    row("category", Qt::DescendingOrder, {5, -3, 100, 20, 1});
+    row("note", Qt::DescendingOrder, {100, -3, 20, 1, 5});
+    row("label", Qt::AscendingOrder, {-3, 20, 1, 100, 5});
+    row("sync", Qt::AscendingOrder, {5, -3, 20, 1, 100});
 }
-void TestEntryQuery::pagesCoverAllEntries()
+void TestEntryQuery::sortsEntries()
 {
-    QFETCH(int, differentTimes);
-    QFETCH(int, pageSize);
-    constexpr int entries = 23;
-    for (int i = 0; i < entries; ++i)
-        add(i, "", "", i % differentTimes);
-    const QList<Entry> allEntries = unwrap(m_query->entriesAfter({}, {}, 100));
-    QCOMPARE(allEntries.size(), entries);
-    QVERIFY(std::is_sorted(allEntries.begin(), allEntries.end(), [](const Entry &a, const Entry &b) {
-        return a.fields.recordedAt.instant > b.fields.recordedAt.instant;
-    }));
+    QFETCH(EntryOrder, order);
+    QFETCH(QList<qint64>, expected);
+    const RecordId synced = add(5, "Zinc", "", 1);
+    m_fixture->acknowledge(m_fixture->lease(),
+                           makeServerState(1, unwrap(m_fixture->store->entry(synced)).fields));
+    add(-3, "\u00c9nergie", "", 4);
+    add(100, "energie", "x", 2);
+    add(1, "", "", 3);
+    add(20, "apples", "", 3);
 
-    QList<Entry> pagedEntries;
-    std::optional<EntryKey> after;
-    for (;;) {
-        const QList<Entry> page = unwrap(m_query->entriesAfter({}, after, pageSize));
-        if (page.isEmpty())
-            break;
-        if (after) {
-            const EntryRange above{pagedEntries.size(), after};
-            QCOMPARE(unwrap(m_query->countRange({}, {}, pagedEntries.size())), above);
-            QCOMPARE(unwrap(m_query->countRange({}, {}, entries, after)), above);
-        }
-        QCOMPARE(unwrap(m_query->entriesAfter({}, {}, pageSize, pagedEntries.size())), page);
-        pagedEntries += page;
-        after = keyOf(page.last());
+    const QList<Entry> entries = unwrap(m_fixture->store->entries({}, order));
+    QCOMPARE(values(entries), expected);
+    QCOMPARE(values(unwrap(m_fixture->store->entries({}, order, 2))), expected.first(2));
+    QVERIFY(std::is_sorted(entries.begin(), entries.end(),
+                           [&order](const Entry &a, const Entry &b) { return order.precedes(a, b); }));
+}
+
+void TestEntryQuery::rejectsUnknownSortField()
+{
+    QCOMPARE(m_fixture->store->entryIds({}, {QStringLiteral("version")}).error().kind,
+             ErrorKind::InvalidArgument);
+}
+
+void TestEntryQuery::filtersByRecordedDate_data()
+{
+    QTest::addColumn<QString>("time");
+    QTest::addColumn<int>("position"); // -1 before, 0 within, 1 after May 1 and 2
+    const auto row = [](const char *time, int position) {
+        QTest::newRow(time) << QString::fromLatin1(time) << position;
+    };
+    row("2026-04-30T23:59:59.999Z", -1);
+    row("2026-04-30T23:00:00-12:00", -1);
+    row("2026-05-01T00:00:00Z", 0);
+    row("2026-05-01T00:00:00+23:59", 0);
+    row("2026-05-02T23:59:59.999-23:59", 0);
+    row("2026-05-03T00:00:00Z", 1);
+    row("2026-05-03T00:00:00+14:00", 1);
+}
+void TestEntryQuery::filtersByRecordedDate()
+{
+    QFETCH(QString, time);
+    QFETCH(int, position);
+    EntryFields fields = fieldsWith(1);
+    fields.recordedAt = unwrap(OffsetDateTime::fromRfc3339(time.toStdString()));
+    const Entry entry = unwrap(m_fixture->store->entry(unwrap(m_fixture->store->addEntry(fields))));
+    const QDate from(2026, 5, 1);
+    const QDate to(2026, 5, 2);
+    for (const auto &[filter, matches] : {std::pair(EntryFilter{.from = from}, position >= 0),
+                                          std::pair(EntryFilter{.to = to}, position <= 0),
+                                          std::pair(EntryFilter{.from = from, .to = to}, position == 0)}) {
+        QCOMPARE(unwrap(m_fixture->store->entryIds(filter)).size(), matches ? 1 : 0);
+        QCOMPARE(filter.matches(entry), matches);
     }
-    QCOMPARE(pagedEntries, allEntries);
-    QCOMPARE(unwrap(m_query->countRange({}, {}, 100)).count, entries);
-    QCOMPARE(unwrap(m_query->countRange({}, after, 100)), EntryRange());
 }
 
 void TestEntryQuery::filtersEntries_data()
@@ -126,6 +172,8 @@ void TestEntryQuery::filtersEntries_data()
     row("unused error code", {Sync::NeedsAttention, {}, {}, QString()}, {});
     row("search the note", text("run"), {1});
     row("search the category, other case", text("glu"), {2});
+    row("search the middle of a word", text("cose"), {2});
+    row("search across fields", text("weightafter"), {});
     row("search both", text("wei run"), {1});
     row("search with sync filter", {Sync::NotSynced, QStringLiteral("w"), {}}, {4, 3});
     row("search with sync filter, deleted", {Sync::NeedsAttention, QStringLiteral("w"), {}}, {4, 3});
@@ -135,7 +183,8 @@ void TestEntryQuery::filtersEntries_data()
     row("search with all filters",
         {Sync::NeedsAttention, QStringLiteral("w"), QStringLiteral("Weight"), QStringLiteral("FORBIDDEN")},
         {4});
-    row("only punctuation", text("%&* \\"), {5, 3, 2, 1});
+    row("only punctuation", text("% \\"), {5});
+    row("only spaces", text("  "), {5, 3, 2, 1});
     row("no match", text("absent"), {});
 }
 void TestEntryQuery::filtersEntries()
@@ -148,12 +197,12 @@ void TestEntryQuery::filtersEntries()
     };
     // Entry 1 is synced, 2 in conflict, 3 rejected, 4 has a rejected deletion, and 5 is pending.
     const auto addSynced = [&](qint64 value, const char *category, const char *note, int minutes) {
-        const ClientEntryId id = add(value, category, note, minutes);
+        const RecordId id = add(value, category, note, minutes);
         fixture.acknowledge(fixture.lease(), makeServerState(1, unwrap(fixture.store->entry(id)).fields));
         return id;
     };
     addSynced(1, "Weight", "after a run", 1);
-    const ClientEntryId conflicting = addSynced(9, "Glucose", "an 🍎", 2);
+    const RecordId conflicting = addSynced(9, "Glucose", "an 🍎", 2);
     EntryFields local = unwrap(fixture.store->entry(conflicting)).fields;
     const EntryFields remote = fieldsWith(8, local.note, local.category, std::chrono::minutes(2));
     local.value = fieldsWith(2).value;
@@ -162,28 +211,21 @@ void TestEntryQuery::filtersEntries()
                                              makeServerState(2, remote)));
     add(3, "Weight", "", 3);
     unwrap(fixture.syncStore->recordRejected(fixture.lease(), rejection("VALIDATION_FAILED")));
-    const ClientEntryId deletedEntryId = addSynced(4, "Weight", "", 4);
-    unwrap(fixture.store->deleteEntries({deletedEntryId}));
+    const RecordId deletedEntryId = addSynced(4, "Weight", "", 4);
+    unwrap(fixture.store->remove({deletedEntryId}));
     unwrap(fixture.syncStore->recordRejected(fixture.lease(), rejection("FORBIDDEN")));
     add(5, "", "100% a_b c\\d", 5);
 
-    QCOMPARE(values(unwrap(m_query->entriesAfter(filter, {}, 100))), expected);
-    QCOMPARE(values(unwrap(m_query->entriesAfter(filter, EntryKey{std::numeric_limits<qint64>::max()}, 100))),
-             expected);
-    QCOMPARE(unwrap(m_query->countRange(filter, {}, 100)).count, expected.size());
-    QList<ClientEntryId> allEntryIds;
-    for (const EntryFilter::Sync sync : {EntryFilter::Sync::All, EntryFilter::Sync::NeedsAttention})
-        for (const Entry &entry : unwrap(m_query->entriesAfter({sync, {}, {}}, {}, 100)))
-            if (!allEntryIds.contains(entry.id))
-                allEntryIds.append(entry.id);
-    QList<qint64> actual = values(unwrap(m_query->entriesById(filter, allEntryIds)));
-    std::sort(actual.begin(), actual.end(), std::greater<>());
-    QCOMPARE(actual, expected);
+    QCOMPARE(values(unwrap(fixture.store->entries(filter))), expected);
+    for (const Record &record : unwrap(fixture.store->records(entryCollection().name))) {
+        const Entry entry = Entry::from(record);
+        QCOMPARE(filter.matches(entry), expected.contains(values({entry}).first()));
+    }
 
-    QCOMPARE(unwrap(m_query->counts()), (EntryCounts{4, 2, 1}));
+    QCOMPARE(unwrap(fixture.store->recordCounts()), (RecordCounts{4, 2, 1}));
     const QList<FailureGroup> causes = {{QStringLiteral("FORBIDDEN"), 1},
                                         {QStringLiteral("VALIDATION_FAILED"), 1}};
-    QCOMPARE(unwrap(m_query->failureGroups()), causes);
+    QCOMPARE(unwrap(fixture.store->failureGroups()), causes);
 }
 
 void TestEntryQuery::matchesSearchText_data()
@@ -196,44 +238,40 @@ void TestEntryQuery::matchesSearchText_data()
             << QString::fromUtf8(note) << QString::fromUtf8(search) << found;
     };
     row("measured at home", "m", true);
-    row("measured at home", "measured", true);
     row("measured at home", "measuredx", false);
-    row("measured at home", "easured", false);
     row("measured at home", "home MEASURED", true);
     row("measured at home", "measured away", false);
     row("measured at home", "m m me", true);
-    row("otorhinolaryngologist", "otorhinolaryngologi", true);
-    row("otorhinolaryngologist", "otorhinolaryngologe", false);
+    row("Supermarket", "market", true);
     row("5.6 mmol/l", "5.6", true);
     row("5.6 mmol/l", "mmol/l", true);
-    row("100% a_b c\\d", "100%", true);
-    row("100% a_b c\\d", "a_b", true);
-    row("100% a_b c\\d", "c\\d", true);
-    row("don't", "\"don't\"", true);
-    row("plain", "\"", true);
-    row("plain", "plain\" OR \"x", false);
-    row("plain or x", "plain\" OR \"x", true);
-    row("plain", "plain NOT", false);
-    row("plain", "NOT plain", false);
-    row("plain near and", "NEAR(plain AND", true);
-    row("plain", "(plain", true);
-    row("plain", "words:plain", false);
-    row("plain", "^plain*", true);
-    row("plain", "-plain +plain", true);
+    row("100% a_b c\\d", "100% a_b c\\d", true);
+    row("plain", "%", false);
+    row("plain", "pl_in", false);
     row("plain", "'; DROP TABLE entries; --", false);
-    row("after the r\u00e9sum\u00e9", "resume", true);
+    row("Café", "cafe", true);
+    row("cafe", "CAFÉ", true);
     row("after the resume", "re\u0301sume\u0301", true);
     row("re\u0301sume\u0301", "r\u00e9sum\u00e9", true);
-    row("\u00c4RGER", "\u00e4rger", true);
-    row("\u0301 mark", "\u0301", true);
-    row("\uc544\uce68 \ud608\ub2f9", "\ud608", true);
-    row("\uc544\uce68 \ud608\ub2f9", "\uce68", false);
-    row("\u0939\u093f\u0928\u094d\u0926\u0940", "\u0939\u093f", true);
-    row("\u0939\u093f\u0928\u094d\u0926\u0940", "\u0928", false);
+    row("ÄRGER", "ärger", true);
+    row("Straße", "STRASSE", true);
+    row("Strasse", "STRAẞE", true);
+    row("Łódź Tromsø İzmir", "lodz tromso izmir", true);
+    row("Phở đậu", "pho dau", true);
+    row("ΟΔΟΣ", "οδός", true);
+    row("공복혈당", "혈당", true);
+    row("한", "하", false);
+    row("\u1112\u1161\u11ab", "하", false);
+    row("\u1112\u1161\u11ab", "한", true);
+    row("がき", "か", false);
+    row("か\u3099き", "か", false);
+    row("かき", "が", false);
+    row("ｶﾞｽ ＡＢＣ", "ガス abc", true);
+    row("हिन्दी", "हि", true);
+    row("हुन", "हन", false);
+    row("שָׁלוֹם", "שלום", true);
     row("an \U0001f34e a day", "\U0001f34e", true);
     row("an \U0001f34e a day", "\U0001f34f", false);
-    row("account", "\ue000", true); // A search without words matches everything.
-    row("account", "\ue0002", false);
     row("pasted", "\ufeffpasted", true);
     row("\u20ba20", "\u20ba20", true);
 }
@@ -242,116 +280,67 @@ void TestEntryQuery::matchesSearchText()
     QFETCH(QString, note);
     QFETCH(QString, search);
     QFETCH(bool, found);
-    EntryFields fields = fieldsWith(1);
-    fields.note = note;
-    unwrap(m_fixture->store->addEntry(fields));
-    fields.note.clear();
-    fields.category = note;
-    unwrap(m_fixture->store->addEntry(fields));
-    EntryFilter filter;
-    filter.search = search;
-    QCOMPARE(unwrap(m_query->entriesAfter(filter, {}, 10)).size(), found ? 2 : 0);
-    filter.category = note;
-    QCOMPARE(unwrap(m_query->entriesAfter(filter, {}, 10)).size(), found ? 1 : 0);
-}
-
-/// Covers indexed and unindexed prefix lengths, and prefixes with too many terms to expand.
-void TestEntryQuery::matchesPrefixesOfAnyLength()
-{
-    for (const int half : {0, 1}) {
-        QString words;
-        for (int i = 0; i < 125; ++i)
-            words += QStringLiteral("abcdefgh%1 ").arg(125 * half + i);
-        unwrap(m_fixture->store->addEntry(fieldsWith(1 + half, words)));
+    const EntryFilter filter{.search = search};
+    for (QString EntryFields::*field : {&EntryFields::category, &EntryFields::note, &EntryFields::label}) {
+        EntryFields fields = fieldsWith(1, {}, {});
+        fields.*field = note;
+        const RecordId id = unwrap(m_fixture->store->addEntry(fields));
+        QCOMPARE(unwrap(m_fixture->store->entryIds(filter)).contains(id), found);
+        QCOMPARE(filter.matches(unwrap(m_fixture->store->entry(id))), found);
     }
-    add(3, "", "abcdefgh7 a", 3);
-    add(4, "", "\u00e1\U0001f34ecdefgh", 4);
-    const auto matches = [this](const char *search) {
-        QList<qint64> values = this->values(
-            unwrap(m_query->entriesAfter({EntryFilter::Sync::All, QString::fromUtf8(search), {}}, {}, 9)));
-        std::sort(values.begin(), values.end());
-        return values;
-    };
-    const QList<qint64> allMatches{1, 2, 3};
-    QCOMPARE(matches("a"), (QList<qint64>{1, 2, 3, 4}));
-    for (const char *prefix : {"ab", "abc", "ABCD", "abcde", "abcdef", "abcdefg", "abcdefgh"})
-        QCOMPARE(matches(prefix), allMatches);
-    QCOMPARE(matches("abcdefgh20"), (QList<qint64>{1, 2}));
-    QCOMPARE(matches("abcdefgh7 abc"), (QList<qint64>{1, 3}));
-    QCOMPARE(matches("abcdefgh250"), QList<qint64>());
-    for (const char *prefix : {"a\U0001f34e", "A\U0001f34ec", "a\U0001f34ecdef"})
-        QCOMPARE(matches(prefix), QList<qint64>{4});
 }
 
-void TestEntryQuery::truncatesLongSearch()
-{
-    QString words;
-    for (int i = 0; i < 100; ++i)
-        words += QStringLiteral("w%1 ").arg(i);
-    unwrap(m_fixture->store->addEntry(fieldsWith(1, words)));
-    EntryFilter filter;
-    filter.search = words;
-    QCOMPARE(unwrap(m_query->entriesAfter(filter, {}, 10)).size(), 1);
-}
-
-void TestEntryQuery::searchIndexFollowsLocalState()
+void TestEntryQuery::searchFollowsLocalState()
 {
     const auto matchCount = [this](const char *search) {
-        return unwrap(m_query->countRange({EntryFilter::Sync::All, QLatin1String(search), {}}, {}, 10)).count;
+        return unwrap(m_fixture->store->entryIds({.search = QLatin1String(search)})).size();
     };
-    const ClientEntryId id = add(1, "Weight", "before", 1);
+    const RecordId id = add(1, "Weight", "before", 1);
     QCOMPARE(matchCount("before"), 1);
     unwrap(m_fixture->edit(id, fieldsWith(1, QStringLiteral("after"), QStringLiteral("Weight"))));
     QCOMPARE(matchCount("before"), 0);
     QCOMPARE(matchCount("after weight"), 1);
-    unwrap(m_fixture->store->deleteEntries({id}));
+    unwrap(m_fixture->store->remove({id}));
     QCOMPARE(matchCount("after"), 0);
     const Account otherAccount = m_fixture->signIn(QStringLiteral("a-2"));
     const auto otherStore =
         unwrap(EntryStore::open(m_fixture->path, otherAccount.id, m_fixture->clock, m_fixture->random));
-    unwrap(otherStore->addEntry(fieldsWith(1, QStringLiteral("theirs"))));
+    const RecordId theirs = unwrap(otherStore->addEntry(fieldsWith(1, QStringLiteral("theirs"))));
     QCOMPARE(matchCount("theirs"), 0);
-    QVERIFY(unwrap(checkIntegrity(*m_fixture->connection)).isClean());
+    QVERIFY(unwrap(m_fixture->store->entriesById({theirs})).isEmpty());
 }
 
-/// With many unsynced entries, the query scans the search index instead of the entries. Both plans must give
-/// the same result.
-void TestEntryQuery::combinesSearchWithLargeSyncFilter()
+void TestEntryQuery::scanRunsInAnotherThread()
 {
-    constexpr int entries = 264;
-    for (int i = 0; i < entries; ++i)
-        add(i, i % 2 == 0 ? "even" : "odd", i % 3 == 0 ? "third" : "", i);
-    const EntryFilter waiting{EntryFilter::Sync::NotSynced, QStringLiteral("thi"), QStringLiteral("even")};
-    const EntryRange range = unwrap(m_query->countRange(waiting, {}, entries));
-    QCOMPARE(range.count, entries / 6);
-    const QList<Entry> page = unwrap(m_query->entriesAfter(waiting, {}, entries));
-    QCOMPARE(page.size(), entries / 6);
-    QCOMPARE(range.last, keyOf(page.last()));
-    QCOMPARE(unwrap(m_query->entriesAfter(waiting, keyOf(page[9]), 5)), page.mid(10, 5));
-    QCOMPARE(unwrap(m_query->entriesAfter(waiting, keyOf(page[9]), 5, 7)), page.mid(17, 5));
-    QCOMPARE(unwrap(m_query->countRange(waiting, keyOf(page[9]), entries, keyOf(page[19]))),
-             (EntryRange{10, keyOf(page[19])}));
-    for (int i = 0; i < 40; ++i)
-        m_fixture->acknowledge(m_fixture->lease(), makeServerState(1, fieldsWith(i)));
-    QCOMPARE(unwrap(m_query->counts()).notSynced, entries - 40);
-    EntryFilter anySyncStateFilter = waiting;
-    anySyncStateFilter.sync = EntryFilter::Sync::All;
-    QList<Entry> expected = unwrap(m_query->entriesAfter(anySyncStateFilter, {}, entries));
-    expected.removeIf([](const Entry &entry) { return entry.sync.state == SyncState::Synced; });
-    QVERIFY(!expected.isEmpty());
-    QCOMPARE(unwrap(m_query->entriesAfter(waiting, {}, entries)), expected);
+    const QList<RecordId> expected{add(1, "Weight", "", 1), add(3, "Weight", "", 2)};
+    add(2, "Glucose", "", 3);
+    const EntrySource::IdScan scan = m_fixture->store->idScan({.search = QStringLiteral("eight")},
+                                                              {QStringLiteral("value"), Qt::AscendingOrder});
+    Result<QList<RecordId>> ids = Error();
+    const std::unique_ptr<QThread> thread(QThread::create([&] { ids = scan([] { return false; }); }));
+    thread->start();
+    QVERIFY(thread->wait());
+    QCOMPARE(unwrap(ids), expected);
+}
+
+/// A search without matches must also stop early.
+void TestEntryQuery::scanCanBeCanceled()
+{
+    for (int i = 0; i < 5; ++i)
+        add(i, "", "", i);
+    int checks = 0;
+    const auto ids =
+        m_fixture->store->idScan({.search = QStringLiteral("absent")}, {})([&] { return ++checks == 3; });
+    QCOMPARE(ids.error().kind, ErrorKind::Stale);
 }
 
 void TestEntryQuery::readsById()
 {
-    const QList<ClientEntryId> ids = {add(1, "Weight", "", 1), add(2, "Glucose", "", 2),
-                                      add(3, "Weight", "", 3)};
-    unwrap(m_fixture->store->deleteEntries({ids[2]}));
-    EntryFilter weight;
-    weight.category = QStringLiteral("Weight");
-    QCOMPARE(values(unwrap(m_query->entriesById(weight, ids))), QList<qint64>{1});
-    QCOMPARE(unwrap(m_query->entriesById({}, ids)).size(), 2);
-    QVERIFY(unwrap(m_query->entriesById({}, {})).isEmpty());
+    const QList<RecordId> ids = {add(1, "Weight", "", 1), add(2, "Glucose", "", 2), add(3, "Weight", "", 3)};
+    const RecordId unknown = RecordId::random(m_fixture->random);
+    QCOMPARE(values(unwrap(m_query->entriesById({ids[1], unknown, ids[2], ids[0]}))),
+             (QList<qint64>{2, 3, 1}));
+    QVERIFY(unwrap(m_query->entriesById({})).isEmpty());
 }
 
 void TestEntryQuery::listsUsedCategories()
@@ -363,7 +352,7 @@ void TestEntryQuery::listsUsedCategories()
     add(3, "Weight", "", 3);
     add(4, "", "", 4);
     add(5, "Meter", "", 0);
-    unwrap(m_fixture->store->deleteEntries({add(6, "Gone", "", 6)}));
+    unwrap(m_fixture->store->remove({add(6, "Gone", "", 6)}));
     add(7, "Planned", "", 7);
     add(8, "Glucose", "", 8);
     const QStringList expectedCategories{QStringLiteral("Weight"), QStringLiteral("Glucose"),
@@ -423,10 +412,10 @@ void TestEntryQuery::readsTrend()
     QFETCH(QList<qint64>, expected);
     add(4, "Weight", "", 5);
     add(3, "Weight", "", 1);
-    const ClientEntryId middle = add(1, "Weight", "", 2);
+    const RecordId middle = add(1, "Weight", "", 2);
     add(2, "Glucose", "", 2);
     add(7, "", "", 3);
-    unwrap(m_fixture->store->deleteEntries({add(9, "Weight", "", 4)}));
+    unwrap(m_fixture->store->remove({add(9, "Weight", "", 4)}));
     const Instant start = fieldsWith(0).recordedAt.instant;
     TrendRange range{category};
     if (fromMinute >= 0)
@@ -441,7 +430,7 @@ void TestEntryQuery::readsTrend()
     for (const TrendPoint &point : trend.points) {
         values.append(point.value.thousandths() / 1000);
         if (values.last() == 1)
-            QCOMPARE(point.key, keyOf(unwrap(m_fixture->store->entry(middle))));
+            QCOMPARE(point.id, middle);
         QCOMPARE(point.recordedAt.utcOffset, std::chrono::hours(9));
     }
     QCOMPARE(values, expected);
@@ -451,81 +440,52 @@ void TestEntryQuery::readsTrend()
             continue;
         const QStringList plan = queryPlan(*m_fixture->connection, sql);
         QCOMPARE(plan.size(), 1);
-        QVERIFY2(plan.first().contains(QLatin1String(
-                     "entries_by_category (account_id=? AND category=? AND rowid>? AND rowid<?)")),
+        QVERIFY2(plan.first().contains(
+                     QLatin1String("(account_id=? AND category=? AND recorded_at>? AND recorded_at<?)")),
                  qPrintable(plan.first()));
     }
 }
 
-/// The UI reloads entries by id after every change, so the lookup must use the index with every filter.
 void TestEntryQuery::idLookupUsesIndex()
 {
-    const QList<ClientEntryId> ids(50, ClientEntryId::random(m_fixture->random));
-    const auto connection = unwrap(Connection::open(m_fixture->path));
-    const EntryQuery query(*connection, m_fixture->account.id);
+    const auto connection = unwrap(openDatabase(m_fixture->path, daybookSchema()));
     const QStringList before = connection->preparedStatements();
-    using Sync = EntryFilter::Sync;
-    for (const Sync sync : {Sync::All, Sync::NotSynced, Sync::NeedsAttention, Sync::Conflicts})
-        for (const QString &text : {QString(), QStringLiteral("x")})
-            for (const auto &category : {std::optional<QString>(), std::optional(QStringLiteral("Weight"))})
-                unwrap(query.entriesById({sync, text, category}, ids));
-    unwrap(query.entriesById({Sync::NeedsAttention, {}, {}, QStringLiteral("FORBIDDEN")}, ids));
-    int lookups = 0;
-    for (const QString &sql : connection->preparedStatements()) {
-        if (before.contains(sql) || !sql.contains(QLatin1String("local_id IN")))
-            continue;
-        ++lookups;
-        const QString plan = queryPlan(*connection, sql).join(QLatin1Char('\n'));
-        QVERIFY2(plan.contains(QLatin1String("entries_by_id (account_id=? AND local_id=?)")),
-                 qPrintable(plan));
-    }
-    QCOMPARE(lookups, 17);
+    unwrap(EntryQuery(*connection, m_fixture->account.id).entriesById({RecordId::random(m_fixture->random)}));
+    const QString plan = newQueryPlans(*connection, before);
+    QVERIFY2(plan.contains(QLatin1String("(account_id=? AND local_id=?)")), qPrintable(plan));
 }
 
-void TestEntryQuery::pagingUsesIndex_data()
+void TestEntryQuery::listingUsesIndex_data()
 {
     using Sync = EntryFilter::Sync;
     QTest::addColumn<EntryFilter>("filter");
     QTest::addColumn<QString>("index");
     const QString category = QStringLiteral("Weight");
-    QTest::newRow("all") << EntryFilter{} << "entries_shown";
-    QTest::newRow("search") << EntryFilter{Sync::All, QStringLiteral("x"), {}} << "rowid=?)";
-    QTest::newRow("search and category")
-        << EntryFilter{Sync::All, QStringLiteral("x"), category} << "rowid=?)";
-    QTest::newRow("search and sync filter")
-        << EntryFilter{Sync::NotSynced, QStringLiteral("x"), category} << "entries_not_synced";
+    const QDate date(2026, 5, 1);
+    QTest::newRow("all") << EntryFilter{} << "entries:by:recordedAt";
+    QTest::newRow("search") << EntryFilter{.search = category} << "entries:by:recordedAt";
+    QTest::newRow("dates") << EntryFilter{.from = date, .to = date} << "recorded_at>? AND recorded_at<?";
+    QTest::newRow("category") << EntryFilter{.category = category} << "entries:by:category:recordedAt";
+    QTest::newRow("category and dates")
+        << EntryFilter{.category = category, .from = date} << "category=? AND recorded_at>?";
     QTest::newRow("sync filter and category")
-        << EntryFilter{Sync::NotSynced, {}, category} << "entries_not_synced";
-    QTest::newRow("error code") << EntryFilter{Sync::NeedsAttention, {}, {}, category} << "entries_by_cause";
-    QTest::newRow("category") << EntryFilter{Sync::All, {}, category} << "entries_by_category";
-    QTest::newRow("not synced") << EntryFilter{Sync::NotSynced, {}, {}} << "entries_not_synced";
-    QTest::newRow("attention") << EntryFilter{Sync::NeedsAttention, {}, {}} << "entries_needing_attention";
-    QTest::newRow("conflicts") << EntryFilter{Sync::Conflicts, {}, {}} << "entries_in_conflict";
+        << EntryFilter{Sync::NotSynced, {}, category} << "entries:unsynced";
+    QTest::newRow("error code") << EntryFilter{Sync::NeedsAttention, {}, {}, category} << "entries:unsynced";
+    QTest::newRow("not synced") << EntryFilter{Sync::NotSynced} << "entries:unsynced";
+    QTest::newRow("attention") << EntryFilter{Sync::NeedsAttention} << "entries:unsynced";
+    QTest::newRow("conflicts") << EntryFilter{Sync::Conflicts} << "entries:unsynced";
 }
-void TestEntryQuery::pagingUsesIndex()
+void TestEntryQuery::listingUsesIndex()
 {
     QFETCH(EntryFilter, filter);
     QFETCH(QString, index);
-    const auto connection = unwrap(Connection::open(m_fixture->path));
-    const EntryQuery query(*connection, m_fixture->account.id);
+    const auto connection = unwrap(openDatabase(m_fixture->path, daybookSchema()));
     const QStringList before = connection->preparedStatements();
-    unwrap(query.entriesAfter(filter, EntryKey{toEpochMilliseconds(m_fixture->clock.now()) * 32768}, 50));
-    unwrap(query.entriesAfter(filter, {}, 50));
-    unwrap(query.countRange(filter, {}, 50));
-    for (const QString &sql : connection->preparedStatements()) {
-        if (before.contains(sql) || sql.contains(QLatin1String("temp."))) // tokenizes the search
-            continue;
-        const QStringList plan = queryPlan(*connection, sql);
-        // A UNION ALL sorts the results of its two scans, which are one page each. No other sorting is
-        // allowed.
-        const bool hasTwoScans = sql.contains(QLatin1String("UNION ALL"));
-        QCOMPARE(plan.filter(QStringLiteral("TEMP B-TREE")).size(), hasTwoScans ? 2 : 0);
-        const QStringList reads = plan.filter(QLatin1String(" entries "));
-        QVERIFY(!reads.isEmpty());
-        for (const QString &step : reads)
-            QVERIFY2(step.startsWith(QLatin1String("SEARCH")) && step.contains(index),
-                     qPrintable(sql + QLatin1Char('\n') + step));
-    }
+    unwrap(EntryQuery(*connection, m_fixture->account.id).entryIds(filter, {}, 50));
+    const QString plan = newQueryPlans(*connection, before);
+    QVERIFY2(plan.startsWith(QLatin1String("SEARCH")) && plan.contains(index), qPrintable(plan));
+    // Only unsynced entries are sorted by SQLite, so the first page does not depend on the number of entries.
+    QCOMPARE(plan.contains(QLatin1String("TEMP B-TREE")), filter.sync != EntryFilter::Sync::All);
 }
 
 DAYBOOK_TEST(TestEntryQuery)

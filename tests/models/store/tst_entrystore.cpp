@@ -41,7 +41,7 @@ private:
 void TestEntryStore::addsEntryAndOperationAtomically()
 {
     const EntryFields fields = fieldsWith(120, QStringLiteral("after lunch"), QStringLiteral("Glucose"));
-    const ClientEntryId id = unwrap(fixture().store->addEntry(fields));
+    const RecordId id = unwrap(fixture().store->addEntry(fields));
 
     const Entry entry = unwrap(fixture().store->entry(id));
     QVERIFY(entry.fields == fields);
@@ -51,12 +51,14 @@ void TestEntryStore::addsEntryAndOperationAtomically()
     const QList<Operation> operations = unwrap(fixture().store->operations(id));
     QCOMPARE(operations.size(), 1);
     const Operation &operation = operations.first();
-    QCOMPARE(operation.type, OperationType::CreateEntry);
+    QCOMPARE(operation.type, OperationType::Create);
     QCOMPARE(operation.state, OperationState::Pending);
-    QCOMPARE(operation.entryId, id);
-    QCOMPARE(operation.payload, encodeCreateEntry(id, fields));
-    QCOMPARE(operation.fingerprint, fingerprint(OperationType::CreateEntry, id, &fields));
-    QCOMPARE(operation.payloadVersion, currentPayloadVersion);
+    QCOMPARE(operation.recordId, id);
+    const RecordRequest request{OperationType::Create, id, fields, flatSchemaVersion};
+    QCOMPARE(operation.payload, encodeRecordRequest(entryCollection(), request));
+    QCOMPARE(operation.fingerprint, fingerprint(entryCollection(), request));
+    QCOMPARE(operation.payloadVersion, flatSchemaVersion);
+    QCOMPARE(operation.fields.value(), fields);
     QCOMPARE(operation.createdAt, fixture().clock.now());
     QVERIFY(!operation.baseVersion && !operation.base && !operation.firstAttemptAt);
 }
@@ -83,15 +85,15 @@ void TestEntryStore::storesFieldsLosslessly()
     QFETCH(QString, time);
     QFETCH(QString, text);
     const EntryFields fields{unwrap(Decimal::fromThousandths(thousandths)),
-                             unwrap(OffsetDateTime::fromRfc3339(time.toStdString())), text, text};
-    const ClientEntryId id = unwrap(fixture().store->addEntry(fields));
+                             unwrap(OffsetDateTime::fromRfc3339(time.toStdString())), text, text, text};
+    const RecordId id = unwrap(fixture().store->addEntry(fields));
     QVERIFY(unwrap(fixture().store->entry(id)).fields == fields);
     fixture().acknowledge(fixture().lease(), makeServerState(1, fields));
     QVERIFY(unwrap(fixture().store->entry(id)).server == makeServerState(1, fields));
     EntryFields editedFields = fields;
     editedFields.note += QLatin1Char('!');
     unwrap(fixture().edit(id, editedFields));
-    QVERIFY(fixture().lastOperation(id).base == fields);
+    QVERIFY(fixture().lastOperation(id).base.value() == fields);
 }
 
 void TestEntryStore::rejectsInvalidText()
@@ -99,15 +101,15 @@ void TestEntryStore::rejectsInvalidText()
     EntryFields fields = fieldsWith(1);
     fields.note = QString(QChar(0));
     QCOMPARE(fixture().store->addEntry(fields).error().kind, ErrorKind::InvalidText);
-    const ClientEntryId id = fixture().add(1);
+    const RecordId id = fixture().add(1);
     QCOMPARE(fixture().edit(id, fields).error().kind, ErrorKind::InvalidText);
-    QCOMPARE(unwrap(fixture().store->countRange({}, {}, 1000)).count, 1);
+    QCOMPARE(unwrap(fixture().store->entryIds()).size(), 1);
     QCOMPARE(fixture().operations(id), QStringLiteral("C:pending"));
 }
 
 void TestEntryStore::detailsIncludeOperationsAndAttempts()
 {
-    const ClientEntryId id = fixture().addSynced(70);
+    const RecordId id = fixture().addSynced(70);
     unwrap(fixture().edit(id, fieldsWith(71)));
     unwrap(fixture().syncStore->recordRetry(fixture().lease(), attemptOutcome(AttemptResult::Deferred),
                                             std::chrono::seconds(60)));
@@ -115,28 +117,26 @@ void TestEntryStore::detailsIncludeOperationsAndAttempts()
     unwrap(fixture().syncStore->recordRejected(fixture().lease(), attemptOutcome(AttemptResult::Rejected)));
     fixture().addSynced(1); // an unrelated entry
 
-    const EntryDetails details = unwrap(fixture().store->details(id));
-    QCOMPARE(details.entry, unwrap(fixture().store->entry(id)));
+    const RecordDetails details = unwrap(fixture().store->details(id));
+    QCOMPARE(details.record, unwrap(fixture().store->record(id)));
     const QList<Operation> operations = unwrap(fixture().store->operations(id));
     QCOMPARE(details.operations.size(), 2);
     for (int i = 0; i < 2; ++i) {
         QCOMPARE(details.operations[i].operation, operations[i]);
-        QCOMPARE(details.operations[i].attempts, unwrap(fixture().store->attempts(operations[i].id)));
+        QCOMPARE(details.operations[i].attempts, unwrap(fixture().store->attempts(operations[i])));
     }
     QCOMPARE(details.operations[1].attempts.size(), 2);
-    QCOMPARE(fixture().store->details(ClientEntryId::random(fixture().random)).error().kind,
-             ErrorKind::NotFound);
+    QCOMPARE(fixture().store->details(RecordId::random(fixture().random)).error().kind, ErrorKind::NotFound);
     unwrap(fixture().store->addEntry(fieldsWith(2))); // Fails if details() left a transaction open.
 }
 
 void TestEntryStore::reportsNotFoundForDeletedEntry()
 {
-    const ClientEntryId id = fixture().addSynced(70);
-    unwrap(fixture().store->deleteEntries({id}));
+    const RecordId id = fixture().addSynced(70);
+    unwrap(fixture().store->remove({id}));
     QCOMPARE(fixture().edit(id, fieldsWith(71)).error().kind, ErrorKind::NotFound);
-    QCOMPARE(fixture().store->deleteEntries({id}).error().kind, ErrorKind::NotFound);
-    QCOMPARE(fixture().store->deleteEntries({ClientEntryId::random(fixture().random)}).error().kind,
-             ErrorKind::NotFound);
+    QCOMPARE(fixture().store->remove({id}).error().kind, ErrorKind::NotFound);
+    QCOMPARE(fixture().store->remove({RecordId::random(fixture().random)}).error().kind, ErrorKind::NotFound);
 }
 
 void TestEntryStore::localOnlyAccountQueuesNoOperations()
@@ -144,12 +144,12 @@ void TestEntryStore::localOnlyAccountQueuesNoOperations()
     const Account local = unwrap(AccountRepository(*fixture().connection).localOnly());
     const auto store = unwrap(EntryStore::open(fixture().path, local.id, fixture().clock, fixture().random));
     QSignalSpy queuedSpy(store.get(), &EntryStore::operationQueued);
-    QSignalSpy changedSpy(store.get(), &EntryStore::entriesChanged);
-    const ClientEntryId id = unwrap(store->addEntry(fieldsWith(1)));
-    unwrap(store->editEntry({id, fieldsWith(1), {}, fieldsWith(2)}));
+    QSignalSpy changedSpy(store.get(), &EntryStore::recordsChanged);
+    const RecordId id = unwrap(store->addEntry(fieldsWith(1)));
+    unwrap(store->update({id, fieldsWith(1), {}, fieldsWith(2)}));
     QCOMPARE(unwrap(store->entry(id)).sync.state, SyncState::LocalOnly);
     QVERIFY(unwrap(store->operations(id)).isEmpty());
-    unwrap(store->deleteEntries({id}));
+    unwrap(store->remove({id}));
     QCOMPARE(store->entry(id).error().kind, ErrorKind::NotFound);
     QCOMPARE(historyOf(*fixture().connection, local.id, id).size(), 2);
     QCOMPARE(store->discardChange(id).error().kind, ErrorKind::Stale);
@@ -159,18 +159,18 @@ void TestEntryStore::localOnlyAccountQueuesNoOperations()
 
 void TestEntryStore::accountsAreIsolated()
 {
-    const ClientEntryId id = fixture().add(70);
+    const RecordId id = fixture().add(70);
     const Account otherAccount = fixture().signIn(QStringLiteral("b-2"));
     const auto store =
         unwrap(EntryStore::open(fixture().path, otherAccount.id, fixture().clock, fixture().random));
-    QCOMPARE(unwrap(store->countRange({}, {}, 1000)).count, 0);
+    QCOMPARE(unwrap(store->entryIds()).size(), 0);
     QCOMPARE(store->entry(id).error().kind, ErrorKind::NotFound);
-    QCOMPARE(store->deleteEntries({id}).error().kind, ErrorKind::NotFound);
+    QCOMPARE(store->remove({id}).error().kind, ErrorKind::NotFound);
     QCOMPARE(store->retryChange(id).error().kind, ErrorKind::Stale);
     QVERIFY(unwrap(store->operations(id)).isEmpty());
     QCOMPARE(unwrap(store->queueSummary()), QueueSummary());
-    const auto syncStore = unwrap(SyncStore::open(fixture().path, otherAccount.id, QStringLiteral("x"),
-                                                  fixture().clock, fixture().random));
+    const auto syncStore = unwrap(SyncStore::open(fixture().path, daybookSchema(), otherAccount.id,
+                                                  QStringLiteral("x"), fixture().clock, fixture().random));
     QVERIFY(unwrap(syncStore->lease(6, AttemptTrigger::Start)).leases.isEmpty());
 }
 
@@ -186,7 +186,7 @@ void TestEntryStore::failedSaveIsRolledBack()
     unwrap(execute(*fixture().connection, QStringLiteral("CREATE TRIGGER fail_write %1 BEGIN "
                                                          "SELECT raise(ABORT, 'no'); END")
                                               .arg(trigger)));
-    QSignalSpy changedSpy(fixture().store.get(), &EntryStore::entriesChanged);
+    QSignalSpy changedSpy(fixture().store.get(), &EntryStore::recordsChanged);
     QVERIFY(!fixture().store->addEntry(fieldsWith(1)).has_value());
     QVERIFY(changedSpy.isEmpty());
     QCOMPARE(fixture().queryNumber(QStringLiteral("SELECT count(*) FROM entries")), 0);
@@ -203,49 +203,49 @@ void TestEntryStore::openFailsForUnknownAccount()
 
 void TestEntryStore::emitsSignalsAfterSave()
 {
-    QSignalSpy changedSpy(fixture().store.get(), &EntryStore::entriesChanged);
+    QSignalSpy changedSpy(fixture().store.get(), &EntryStore::recordsChanged);
     QSignalSpy queuedSpy(fixture().store.get(), &EntryStore::operationQueued);
-    const ClientEntryId id = fixture().add(1);
+    const RecordId id = fixture().add(1);
     QCOMPARE(changedSpy.size(), 1);
-    QCOMPARE(changedSpy.first().first().value<QList<ClientEntryId>>(), QList<ClientEntryId>{id});
+    QCOMPARE(changedSpy.first().first().value<QList<RecordId>>(), QList<RecordId>{id});
     QCOMPARE(queuedSpy.size(), 1);
 }
 
 void TestEntryStore::deletesMultipleEntries()
 {
-    QList<ClientEntryId> ids;
+    QList<RecordId> ids;
     for (int i = 0; i < 120; ++i) // more than one batch
         ids.append(fixture().add(i));
-    const ClientEntryId keptEntryId = fixture().add(1);
-    unwrap(fixture().store->deleteEntries({ids[7]}));
-    QSignalSpy changedSpy(fixture().store.get(), &EntryStore::entriesChanged);
+    const RecordId keptEntryId = fixture().add(1);
+    unwrap(fixture().store->remove({ids[7]}));
+    QSignalSpy changedSpy(fixture().store.get(), &EntryStore::recordsChanged);
     QSignalSpy queuedSpy(fixture().store.get(), &EntryStore::operationQueued);
-    unwrap(fixture().store->deleteEntries(ids)); // One entry is already deleted.
-    QCOMPARE(unwrap(fixture().store->countRange({}, {}, 1000)).count, 1);
+    unwrap(fixture().store->remove(ids)); // One entry is already deleted.
+    QCOMPARE(unwrap(fixture().store->entryIds()).size(), 1);
     QVERIFY(fixture().store->entry(keptEntryId).has_value());
     QCOMPARE(changedSpy.size(), 1);
-    QCOMPARE(changedSpy.first().first().value<QList<ClientEntryId>>(), ids);
+    QCOMPARE(changedSpy.first().first().value<QList<RecordId>>(), ids);
     QCOMPARE(queuedSpy.size(), 1);
-    unwrap(fixture().store->deleteEntries({}));
+    unwrap(fixture().store->remove({}));
     QCOMPARE(changedSpy.size(), 1);
 }
 
 void TestEntryStore::keepsCommittedBatchesAfterError()
 {
-    QList<ClientEntryId> ids;
+    QList<RecordId> ids;
     for (int i = 0; i < 60; ++i)
         ids.append(fixture().add(i));
-    unwrap(
-        execute(*fixture().connection,
-                QStringLiteral("CREATE TRIGGER fail_write BEFORE INSERT ON entry_history WHEN new.local_id = "
-                               "x'%1' BEGIN SELECT raise(ABORT, 'no'); END")
-                    .arg(QString::fromLatin1(ids.last().uuid().toRfc4122().toHex()))));
-    QSignalSpy changedSpy(fixture().store.get(), &EntryStore::entriesChanged);
-    QVERIFY(!fixture().store->deleteEntries(ids).has_value());
+    unwrap(execute(
+        *fixture().connection,
+        QStringLiteral("CREATE TRIGGER fail_write BEFORE INSERT ON record_history WHEN new.local_id = "
+                       "x'%1' BEGIN SELECT raise(ABORT, 'no'); END")
+            .arg(QString::fromLatin1(ids.last().uuid().toRfc4122().toHex()))));
+    QSignalSpy changedSpy(fixture().store.get(), &EntryStore::recordsChanged);
+    QVERIFY(!fixture().store->remove(ids).has_value());
     QCOMPARE(changedSpy.size(), 1);
-    const auto deletedEntryIds = changedSpy.first().first().value<QList<ClientEntryId>>();
+    const auto deletedEntryIds = changedSpy.first().first().value<QList<RecordId>>();
     QVERIFY(!deletedEntryIds.isEmpty());
-    QCOMPARE(unwrap(fixture().store->countRange({}, {}, 1000)).count,
+    QCOMPARE(unwrap(fixture().store->entryIds()).size(),
              ids.size() - deletedEntryIds.size()); // Each batch is atomic.
 }
 

@@ -27,12 +27,12 @@ private Q_SLOTS:
     void restoresLocallyDeletedEntry()
     {
         QFETCH(QString, steps);
-        const ClientEntryId id = fixture().add(100);
+        const RecordId id = fixture().add(100);
         play(fixture(), id, steps);
         unwrap(writer(fixture().account)->add({{fieldsWith(100), id}}));
         QTEST(fixture().operations(id), "operations");
         QTEST(describeEntry(fixture(), id), "localState");
-        QVERIFY(unwrap(fixture().store->entriesAfter({}, {}, 10)).size() <= 1);
+        QVERIFY(unwrap(fixture().store->entries({}, {}, 10)).size() <= 1);
     }
 
     void changeOfImportedEntryReachesServer_data()
@@ -50,7 +50,7 @@ private Q_SLOTS:
     void changeOfImportedEntryReachesServer()
     {
         QFETCH(QString, steps);
-        const ClientEntryId id = importEntry();
+        const RecordId id = importEntry();
         // Checked early because the lease step aborts the test program if the queue is empty.
         if (steps.startsWith("delete"_L1)) {
             play(fixture(), id, u"delete"_s);
@@ -72,7 +72,7 @@ private Q_SLOTS:
     void discardDeletesOnlyEntryCreatedByImport()
     {
         QFETCH(int, status);
-        const ClientEntryId id = importEntry();
+        const RecordId id = importEntry();
         play(fixture(), id, u"lease timeout discard"_s);
         AttemptOutcome end = attemptOutcome(AttemptResult::Acknowledged);
         end.httpStatus = 200;
@@ -84,8 +84,8 @@ private Q_SLOTS:
 
     void keepsIdsOfEntriesWithEqualContent()
     {
-        const ClientEntryId present = fixture().addSynced(1);
-        const auto missing = ClientEntryId::random(fixture().random);
+        const RecordId present = fixture().addSynced(1);
+        const auto missing = RecordId::random(fixture().random);
         const QList<ImportedEntry> file = {
             {fieldsWith(1), missing}, {fieldsWith(1), present}, {fieldsWith(1), present}};
         QCOMPARE(unwrap(writer(fixture().account)->count(file)), 1);
@@ -95,29 +95,28 @@ private Q_SLOTS:
 
     void copyInAnotherAccountIsIndependent()
     {
-        const ClientEntryId id = fixture().addSynced(1);
+        const RecordId id = fixture().addSynced(1);
         const Account other = fixture().signIn(u"a-2"_s);
         unwrap(writer(other)->add({{fieldsWith(1), id}}));
         const auto store =
             unwrap(EntryStore::open(fixture().path, other.id, fixture().clock, fixture().random));
-        QVERIFY(store->deleteEntries({id}).has_value());
+        QVERIFY(store->remove({id}).has_value());
         QCOMPARE(describeEntry(fixture(), id), u"1 synced"_s);
     }
 
     void undoExcludesEntriesThatServerMayHave()
     {
         const auto importer = writer(fixture().account);
-        QCOMPARE(unwrap(importer->add(
-                     {{fieldsWith(1), ClientEntryId::random(fixture().random)}, {fieldsWith(2)}})),
-                 2);
+        QCOMPARE(
+            unwrap(importer->add({{fieldsWith(1), RecordId::random(fixture().random)}, {fieldsWith(2)}})), 2);
         QCOMPARE(importer->undoableChanges().size(), 1);
         QVERIFY(importer->undoableChanges().first().after == fieldsWith(2));
     }
 
 private:
-    ClientEntryId importEntry()
+    RecordId importEntry()
     {
-        const auto id = ClientEntryId::random(fixture().random);
+        const auto id = RecordId::random(fixture().random);
         unwrap(writer(fixture().account)->add({{fieldsWith(100), id}}));
         return id;
     }

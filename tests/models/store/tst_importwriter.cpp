@@ -1,5 +1,6 @@
 #include "models/store/importwriter.h"
 
+#include "models/store/daybookschema.h"
 #include "sync/store/secureerase.h"
 #include "tests/support/storescenario.h"
 #include "tests/support/testing.h"
@@ -17,7 +18,7 @@ private Q_SLOTS:
     void queuesCreateForEachEntry()
     {
         QCOMPARE(unwrap(writer()->add({{fieldsWith(1, QStringLiteral("early bird"))}, {fieldsWith(2)}})), 2);
-        const QList<Entry> entries = unwrap(m_fixture->store->entriesAfter({}, {}, 10));
+        const QList<Entry> entries = unwrap(m_fixture->store->entries({}, {}, 10));
         QCOMPARE(entries.size(), 2);
         QCOMPARE(entries.last().fields, fieldsWith(1, QStringLiteral("early bird")));
         for (const Entry &entry : entries)
@@ -67,11 +68,11 @@ private Q_SLOTS:
 
     void recognizesExistingIds()
     {
-        const ClientEntryId deleted = m_fixture->addSynced(2);
-        unwrap(m_fixture->store->deleteEntries({deleted}));
-        const ClientEntryId edited = m_fixture->add(1);
+        const RecordId deleted = m_fixture->addSynced(2);
+        unwrap(m_fixture->store->remove({deleted}));
+        const RecordId edited = m_fixture->add(1);
         unwrap(m_fixture->edit(edited, fieldsWith(5)));
-        const ClientEntryId foreign = ClientEntryId::random(m_fixture->random);
+        const RecordId foreign = RecordId::random(m_fixture->random);
         const QList<ImportedEntry> file = {
             {fieldsWith(1), edited}, {fieldsWith(2), deleted}, {fieldsWith(3), foreign}};
         QCOMPARE(unwrap(writer()->add(file)), 2);
@@ -84,8 +85,8 @@ private Q_SLOTS:
     /// entry.
     void reappliesExportedEdit()
     {
-        const ClientEntryId same = m_fixture->addSynced(1);
-        const ClientEntryId changed = m_fixture->addSynced(2);
+        const RecordId same = m_fixture->addSynced(1);
+        const RecordId changed = m_fixture->addSynced(2);
         unwrap(m_fixture->edit(changed, fieldsWith(5)));
         m_fixture->acknowledge(m_fixture->lease(), makeServerState(2, fieldsWith(5)));
         const QList<ImportedEntry> file = {{fieldsWith(7), same, 1}, {fieldsWith(8), changed, 1}};
@@ -104,7 +105,7 @@ private Q_SLOTS:
 
     void addsEqualRowAfterExportedEdit()
     {
-        const ClientEntryId changed = m_fixture->addSynced(1);
+        const RecordId changed = m_fixture->addSynced(1);
         const QList<ImportedEntry> file = {{fieldsWith(7), changed, 1}, {fieldsWith(7)}};
         QCOMPARE(unwrap(writer()->count(file)), 2);
         QCOMPARE(unwrap(writer()->add(file)), 2);
@@ -115,13 +116,13 @@ private Q_SLOTS:
     /// The server executed the discarded edit, and a compensating operation reverted it.
     void discardedChangeIsNotDuplicate()
     {
-        const ClientEntryId id = m_fixture->addSynced(1);
+        const RecordId id = m_fixture->addSynced(1);
         unwrap(m_fixture->edit(id, fieldsWith(7)));
         const auto noReply = attemptOutcome(AttemptResult::Unknown, clientcode::noReply);
         unwrap(m_fixture->syncStore->recordRetry(m_fixture->lease(), noReply, std::chrono::seconds(10)));
-        const auto erase = unwrap(
-            SecureErase::open(m_fixture->path, m_fixture->account.id, m_fixture->clock, m_fixture->random));
-        unwrap(erase->discard(unwrap(erase->unsyncedEntries())));
+        const auto erase = unwrap(SecureErase::open(m_fixture->path, daybookSchema(), m_fixture->account.id,
+                                                    m_fixture->clock, m_fixture->random));
+        unwrap(erase->discard(unwrap(erase->unsyncedRecords())));
         m_fixture->acknowledge(m_fixture->lease(), makeServerState(2, fieldsWith(7)));
         m_fixture->acknowledge(m_fixture->lease(), makeServerState(3, fieldsWith(1)));
         const QList<ImportedEntry> file = {{fieldsWith(7), id, 1}};
@@ -133,7 +134,7 @@ private Q_SLOTS:
     {
         const QList<ImportedEntry> file = {{fieldsWith(1)}, {fieldsWith(1)}, {fieldsWith(2)}};
         QCOMPARE(unwrap(writer()->add(file)), 3);
-        for (const Entry &entry : unwrap(m_fixture->store->entriesAfter({}, {}, 10)))
+        for (const Entry &entry : unwrap(m_fixture->store->entries({}, {}, 10)))
             for (const char *note : {"once", "and again"})
                 unwrap(m_fixture->edit(entry.id, fieldsWith(entry.fields.value == fieldsWith(1).value ? 1 : 2,
                                                             QString::fromLatin1(note))));
@@ -144,15 +145,15 @@ private Q_SLOTS:
     void restoresDeletedOfTwoEqualEntries()
     {
         for (const bool isFirst : {true, false}) {
-            const ClientEntryId kept = m_fixture->add(1);
-            const ClientEntryId deleted = m_fixture->add(1);
-            unwrap(m_fixture->store->deleteEntries({deleted}));
+            const RecordId kept = m_fixture->add(1);
+            const RecordId deleted = m_fixture->add(1);
+            unwrap(m_fixture->store->remove({deleted}));
             const QList<ImportedEntry> file = {{fieldsWith(1), isFirst ? deleted : kept},
                                                {fieldsWith(1), isFirst ? kept : deleted}};
             QCOMPARE(unwrap(writer()->add(file)), 1);
             QCOMPARE(unwrap(writer()->add(file)), 0);
-            for (const Entry &entry : unwrap(m_fixture->store->entriesAfter({}, {}, 10)))
-                unwrap(m_fixture->store->deleteEntries({entry.id}));
+            for (const Entry &entry : unwrap(m_fixture->store->entries({}, {}, 10)))
+                unwrap(m_fixture->store->remove({entry.id}));
         }
     }
 
@@ -165,21 +166,33 @@ private Q_SLOTS:
         QCOMPARE(unwrap(otherWriter->add({{fieldsWith(1)}})), 1);
     }
 
-    void findsDuplicatesInOverflowedMillisecond()
+    void comparesLabelUnlessIgnored()
     {
-        constexpr qint64 count = 40'000; // exceeds the positions of one millisecond
-        unwrap(execute(
-            *m_fixture->connection,
-            QStringLiteral("WITH RECURSIVE number (n) AS (SELECT 0 UNION ALL SELECT n + 1 FROM number "
-                           "WHERE n < @count - 1) INSERT INTO entries (position, recorded_at, account_id, "
-                           "local_id, value, recorded_offset, category, note, deleted, sync_state, "
-                           "sync_error) SELECT @at * 32768 + n, @at, @account, randomblob(16), "
-                           "(n + 1) * 1000, 0, '', '', 0, 7, '' FROM number"),
-            count, fieldsWith(1).recordedAt.instant, localOnly()));
-        const auto local = unwrap(
-            ImportWriter::open(m_fixture->path, localOnly(), true, m_fixture->clock, m_fixture->random));
-        QCOMPARE(unwrap(local->count({{fieldsWith(1)}, {fieldsWith(count)}, {fieldsWith(count + 1)}})), 1);
-        unwrap(execute(*m_fixture->connection, QStringLiteral("DELETE FROM entries")));
+        EntryFields labeled = fieldsWith(1);
+        labeled.label = QStringLiteral("fasting");
+        const RecordId id = unwrap(m_fixture->store->addEntry(labeled));
+        const auto countWithoutLabel = [this] {
+            const auto importer = writer();
+            importer->ignoreField(QStringLiteral("label"));
+            return unwrap(importer->count({{fieldsWith(1)}}));
+        };
+        for (const bool isEdited : {false, true}) {
+            if (isEdited)
+                unwrap(m_fixture->edit(id, fieldsWith(2)));
+            QCOMPARE(unwrap(writer()->count({{labeled}})), 0);
+            QCOMPARE(unwrap(writer()->count({{fieldsWith(1)}})), 1);
+            QCOMPARE(countWithoutLabel(), 0);
+        }
+    }
+
+    void ignoresUtcOffsetOfDuplicate()
+    {
+        const RecordId id = m_fixture->add(1);
+        EntryFields shifted = fieldsWith(1);
+        shifted.recordedAt.utcOffset += std::chrono::minutes(60);
+        QCOMPARE(unwrap(writer()->count({{shifted}})), 0);
+        unwrap(m_fixture->edit(id, fieldsWith(2)));
+        QCOMPARE(unwrap(writer()->count({{shifted}})), 0);
     }
 
 private:
@@ -188,8 +201,7 @@ private:
         return unwrap(ImportWriter::open(m_fixture->path, m_fixture->account.id, skipDuplicates,
                                          m_fixture->clock, m_fixture->random));
     }
-    qsizetype visibleCount() const { return unwrap(m_fixture->store->entriesAfter({}, {}, 100)).size(); }
-    AccountId localOnly() const { return unwrap(AccountRepository(*m_fixture->connection).localOnly()).id; }
+    qsizetype visibleCount() const { return unwrap(m_fixture->store->entries({}, {}, 100)).size(); }
 
     std::unique_ptr<StoreFixture> m_fixture;
 };

@@ -1,6 +1,8 @@
+#include "models/store/daybookschema.h"
 #include "sync/client/idlepurge.h"
 
 #include "sync/queue/retention.h"
+#include "sync/store/database.h"
 #include "tests/support/syncfixture.h"
 #include "tests/support/testing.h"
 
@@ -17,7 +19,7 @@ private Q_SLOTS:
     void init()
     {
         m_fixture = std::make_unique<SyncFixture>();
-        m_connection = Connection::open(m_fixture->path()).value();
+        m_connection = openDatabase(m_fixture->path(), daybookSchema()).value();
     }
     void cleanup()
     {

@@ -35,7 +35,7 @@ private Q_SLOTS:
     {
         addRemoteEntries(5);
         fixture().start();
-        QSignalSpy changed(fixture().worker.get(), &SyncWorker::entriesChanged);
+        QSignalSpy changed(fixture().worker.get(), &SyncWorker::recordsChanged);
         fixture().serve();
         QCOMPARE(localEntryCount(), 5);
         QCOMPARE(changed.count(), 3);
@@ -52,6 +52,39 @@ private Q_SLOTS:
         QVERIFY(SyncFixture::isLongPoll(fixture().pullTransport->lastRequest()));
     }
 
+    void setsInvalidChangeAside_data()
+    {
+        QTest::addColumn<QByteArray>("before");
+        QTest::addColumn<QByteArray>("after");
+        QTest::newRow("wrong type") << QByteArray("\"value\":0") << QByteArray("\"value\":\"zero\"");
+        QTest::newRow("nested field too long")
+            << QByteArray("\"value\":0")
+            << "\"value\":0,\"fields\":{\"label\":\"" + QByteArray(65, 'x') + "\"}";
+        QTest::newRow("unknown collection")
+            << QByteArray("\"value\":0") << QByteArray("\"value\":0,\"collection\":\"x\"");
+        QTest::newRow("no id") << QByteArray("clientEntryId") << QByteArray("other");
+    }
+
+    void setsInvalidChangeAside()
+    {
+        QFETCH(const QByteArray, before);
+        QFETCH(const QByteArray, after);
+        addRemoteEntries(5);
+        const QByteArray valid = encodeChange(m_changes[2]);
+        m_respond = [&](const TransportRequest &request) {
+            TransportReply reply = changePage(request);
+            reply.body.replace(valid, QByteArray(valid).replace(before, after));
+            return reply;
+        };
+        fixture().start();
+        fixture().serve();
+        QCOMPARE(localEntryCount(), 4);
+        QVERIFY(!fixture().store->record(m_changes[2].record.id));
+        QCOMPARE(fixture().store->invalidRecords().value().size(), 1);
+        QVERIFY(fixture().status.isPullComplete);
+        QCOMPARE(fixture().status.connection, ConnectionState::Online);
+    }
+
     /// A page is stale if another process or a push response has changed the checkpoint.
     void delaysRefetchOfStalePage()
     {
@@ -60,8 +93,8 @@ private Q_SLOTS:
         m_respond = [&](const TransportRequest &request) {
             if (++requestCount <= 2) {
                 const auto other =
-                    SyncStore::open(fixture().path(), fixture().store->account().id, QStringLiteral("other"),
-                                    fixture().clock, m_fixture->random)
+                    SyncStore::open(fixture().path(), daybookSchema(), fixture().store->account().id,
+                                    QStringLiteral("other"), fixture().clock, m_fixture->random)
                         .value();
                 if (!other->applyChanges(other->pullCheckpoint().value(), {}, QStringLiteral("one.0"), false))
                     qFatal("cannot advance the pull checkpoint");
@@ -283,7 +316,7 @@ private Q_SLOTS:
     void editSucceedsAfterServerRestore()
     {
         addRemoteEntries(1);
-        EntryResource &entry = m_changes[0].entry;
+        RecordResource &entry = m_changes[0].record;
         entry.version = 5;
         fixture().start();
         fixture().serve();
@@ -295,25 +328,28 @@ private Q_SLOTS:
         int rejectionCount = 0;
         fixture().entryHandler = [&](const TransportRequest &request) {
             if (headerValue(request, "If-Match") == "\"3\"") {
-                entry.fields = std::get<EntryRequest>(decodeUpdateEntry(request.body)).fields;
+                entry.fields =
+                    std::get<RecordRequest>(
+                        decodeRecordRequest(entryCollection(), OperationType::Update, request.body))
+                        .fields;
                 ++entry.version;
-                return serverReply(200, encodeEntry(entry),
+                return serverReply(200, encodeRecord(entryCollection(), entry),
                                    {{"ETag", "\"4\""}, {header::idempotentReplayed, "false"}});
             }
             Problem problem{ProblemCode::VersionConflict};
-            problem.current =
-                CurrentEntry{entry.entryId, entry.clientEntryId, entry.version, false, entry.fields};
+            problem.current = CurrentRecord{
+                entry.serverId, entry.id, entry.version, false, entry.fields, {}, {}, entryCollection()};
             return ++rejectionCount < 100 ? serverReply(412, encodeProblem(problem))
                                           : failedReply(Completion::NotConnected);
         };
-        const Entry localEntry = fixture().store->entry(entry.clientEntryId).value();
+        const Entry localEntry = fixture().store->entry(entry.id).value();
         EntryFields corrected = localEntry.fields;
         corrected.note = QStringLiteral("corrected");
-        QVERIFY(fixture().store->editEntry({localEntry.id, localEntry.fields, 5, corrected}));
+        QVERIFY(fixture().store->update({localEntry.id, localEntry.fields, 5, corrected}));
         fixture().worker->wake(AttemptTrigger::NewOperation);
         fixture().serve();
         QCOMPARE(rejectionCount, 1);
-        QCOMPARE(entry.fields.note, QStringLiteral("corrected"));
+        QCOMPARE(EntryFields::from(entry.fields).note, QStringLiteral("corrected"));
         QCOMPARE(fixture().syncState(localEntry.id), SyncState::Synced);
         QCOMPARE(fixture().pullTransport->inFlightCount(), size_t(1));
     }
@@ -325,12 +361,12 @@ private:
     void addRemoteEntries(int count)
     {
         for (; count > 0; --count) {
-            EntryResource entry;
-            entry.entryId = QStringLiteral("there");
-            entry.clientEntryId = ClientEntryId::random(fixture().random);
+            RecordResource entry;
+            entry.serverId = QStringLiteral("there");
+            entry.id = RecordId::random(fixture().random);
             entry.version = 1;
-            entry.fields.recordedAt.instant = fixture().clock.now();
-            m_changes.append({entry, false});
+            entry.fields = EntryFields{{}, {fixture().clock.now(), {}}, {}, {}};
+            m_changes.append({entryCollection(), entry});
         }
     }
 
@@ -351,7 +387,7 @@ private:
                                              from + changes.size() < m_changes.size()}));
     }
 
-    qsizetype localEntryCount() const { return m_fixture->store->entriesAfter({}, {}, 100).value().size(); }
+    qsizetype localEntryCount() const { return m_fixture->store->entryIds().value().size(); }
     const SyncFixture &fixture() const { return *m_fixture; }
 
     std::unique_ptr<SyncFixture> m_fixture;

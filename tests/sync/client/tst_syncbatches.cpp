@@ -39,7 +39,7 @@ private Q_SLOTS:
         fixture().addEntries(201);
         start();
         fixture().serve();
-        QCOMPARE(m_requestSizes, (QList<qsizetype>{1, 50, 50, 50, 50}));
+        QCOMPARE(m_requestSizes, (QList<qsizetype>{1, 100, 100}));
         QCOMPARE(fixture().server.executedCount(), 201);
         QCOMPARE(fixture().summary().unfinished(), 0);
     }
@@ -55,7 +55,7 @@ private Q_SLOTS:
 
     void classifiesEachOperationSeparately()
     {
-        const QList<ClientEntryId> ids = fixture().addEntries(21);
+        const QList<RecordId> ids = fixture().addEntries(21);
         const auto isRejected = [&](const TransportRequest &request) {
             return request.body.contains(ids[7].toString().toLatin1());
         };
@@ -122,7 +122,7 @@ private Q_SLOTS:
     {
         QFETCH(int, status);
         QFETCH(QByteArray, code);
-        const QList<ClientEntryId> ids = fixture().addEntries(61);
+        const QList<RecordId> ids = fixture().addEntries(61);
         const auto containsInvalidEntry = [&](const TransportRequest &request) {
             return request.body.contains(ids[30].toString().toLatin1());
         };
@@ -139,12 +139,12 @@ private Q_SLOTS:
         QCOMPARE(fixture().syncState(ids[30]), SyncState::NeedsAttention);
         QCOMPARE(fixture().summary().unfinished(), 1);
         QCOMPARE(fixture().server.executedCount(), 60);
-        QCOMPARE(m_requestSizes.mid(0, 3), (QList<qsizetype>{1, 50, 10}));
+        QCOMPARE(m_requestSizes.mid(0, 3), (QList<qsizetype>{1, 60, 30}));
     }
 
     void expiredTokenDoesNotCountTowardBackoff()
     {
-        const QList<ClientEntryId> ids = fixture().addEntries(30);
+        const QList<RecordId> ids = fixture().addEntries(30);
         int batches = 0;
         m_respondToBatch = [&](const TransportRequest &batch) {
             if (++batches == 1)
@@ -195,11 +195,11 @@ private Q_SLOTS:
 
     void cancelsOperationsIndividually()
     {
-        const QList<ClientEntryId> ids = fixture().addEntries(30);
+        const QList<RecordId> ids = fixture().addEntries(30);
         m_respondToBatch = [](const TransportRequest &) { return TransportReply(); };
         start();
         fixture().serve();
-        for (const ClientEntryId &id : ids.mid(1, 10))
+        for (const RecordId &id : ids.mid(1, 10))
             QVERIFY(fixture().store->discardChange(id).has_value());
         int receipts = 0;
         m_respondToOperation = [&](const TransportRequest &request) {
@@ -222,20 +222,55 @@ private Q_SLOTS:
         EntryFields largest;
         largest.value = Decimal::fromThousandths(-999'999'999'999'999).value();
         largest.recordedAt.instant = fixture().clock.now();
-        largest.category = QString(64, QChar(1));
+        largest.category = largest.label = QString(64, QChar(1));
         largest.note = QString(2000, QChar(1));
-        for (int i = 0; i < 60; ++i)
+        for (int i = 0; i <= maximumBatchOperations; ++i)
             QVERIFY(fixture().store->addEntry(largest).has_value());
         m_respondToBatch = [this](const TransportRequest &batch) {
             const TransportReply reply = batchReply(batch, m_respondToOperation);
-            if (batch.body.size() > maximumBatchBytes || reply.body.size() > maximumBatchBytes)
+            if (batch.body.size() > maximumBatchBytes || reply.body.size() > maximumReplyBytes)
                 qFatal("%lld and %lld bytes", batch.body.size(), reply.body.size());
             return reply;
         };
         start();
         fixture().serve();
-        QVERIFY(m_requestSizes.contains(50));
+        QCOMPARE(m_requestSizes.size(), 3); // The probe, and one batch in two parts.
         QCOMPARE(fixture().summary().unfinished(), 0);
+    }
+
+    /// A lease can expire in flight while the system is suspended.
+    void resendingAbortsEarlierBatch()
+    {
+        fixture().addEntries(21);
+        start();
+        fixture().transport->respondToLast(m_respondToOperation(fixture().transport->lastRequest()));
+        QVERIFY(isBatch(fixture().transport->request(1)));
+        fixture().clock.advance(leaseDuration + std::chrono::seconds(1));
+        fixture().worker->wake(AttemptTrigger::Reconnected);
+        QVERIFY(!fixture().transport->isInFlight(1));
+        QCOMPARE(fixture().transport->inFlightCount(), size_t(1));
+        fixture().serve();
+        QCOMPARE(fixture().summary().unfinished(), 0);
+    }
+
+    void unsupportedOperationDoesNotBlockBatch()
+    {
+        fixture().addEntries(10);
+        const RecordId labeled =
+            fixture()
+                .store->addEntry({{}, {fixture().clock.now(), {}}, {}, {}, QStringLiteral("fasting")})
+                .value();
+        fixture().addEntries(10);
+        m_respondToOperation = [this](const TransportRequest &request) {
+            return request.body.contains("fasting") ? problemReply(422, "SCHEMA_VERSION_UNSUPPORTED")
+                                                    : fixture().server.handleCreate(request);
+        };
+        start();
+        fixture().serve();
+        QCOMPARE(m_requestSizes, (QList<qsizetype>{1, 20}));
+        QCOMPARE(fixture().summary().unfinished(), 1);
+        QCOMPARE(fixture().syncState(labeled), SyncState::RetryWaiting);
+        QCOMPARE(fixture().status.lastErrorCode, clientcode::serverTooOld);
     }
 
     /// A fault must affect exactly one operation.
@@ -243,23 +278,24 @@ private Q_SLOTS:
     {
         auto transport = std::make_unique<FakeTransport>();
         transport->isBatchingEnabled = true;
-        FaultInjectingTransport network(std::move(transport), {Fault{Fault::Kind::LoseReply}},
-                                        fixture().clock, [](const FaultHit &, const QList<Fault> &) {});
-        QVERIFY(!network.supportsBatches());
-        network.setFaults({});
-        QVERIFY(network.supportsBatches());
+        FaultInjector injector(fixture().clock);
+        const auto network = injector.decorator()(std::move(transport));
+        injector.setFaults({Fault{Fault::Kind::LoseReply}});
+        QVERIFY(!network->supportsBatches());
+        injector.setFaults({});
+        QVERIFY(network->supportsBatches());
     }
 
     void stopsBatchingWhileQueueDrains()
     {
-        fixture().addEntries(311);
+        fixture().addEntries(611);
         start();
         m_respondToBatch = [this](const TransportRequest &batch) {
             fixture().transport->isBatchingEnabled = false;
             return batchReply(batch, m_respondToOperation);
         };
         fixture().serve();
-        const QList<qsizetype> inFlightBatches(6, 50); // Already in flight when batching stops.
+        const QList<qsizetype> inFlightBatches(6, 100); // Already in flight when batching stops.
         QCOMPARE(m_requestSizes, QList<qsizetype>{1} + inFlightBatches + QList<qsizetype>(10, 1));
         QCOMPARE(fixture().summary().unfinished(), 0);
     }

@@ -1,9 +1,10 @@
 #include "sync/client/syncservice.h"
 
 #include "models/store/entrystore.h"
-#include "sync/sql/connection.h"
+#include "sync/client/network/faultinjection.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/accountrepository.h"
+#include "sync/store/database.h"
 #include "tests/support/memorytokenstore.h"
 #include "tests/support/scriptedserver.h"
 #include "tests/support/testing.h"
@@ -42,11 +43,11 @@ private Q_SLOTS:
     void emitsSignalsInOwnerThread()
     {
         ScriptedServer server({captivePortal});
-        const ClientEntryId id = addEntry(server);
+        const RecordId id = addEntry(server);
         SyncService service(configuration());
         QSignalSpy idle(&service, &SyncService::idle);
-        QList<ClientEntryId> changed;
-        connect(&service, &SyncService::entriesChanged, this, [&](const QList<ClientEntryId> &ids) {
+        QList<RecordId> changed;
+        connect(&service, &SyncService::recordsChanged, this, [&](const QList<RecordId> &ids) {
             QCOMPARE(QThread::currentThread(), thread());
             changed += ids;
         });
@@ -64,7 +65,7 @@ private Q_SLOTS:
     void closedPortIsNotReachable()
     {
         ScriptedServer server({noResponse});
-        const ClientEntryId id = addEntry(server);
+        const RecordId id = addEntry(server);
         server.stopListening();
         SyncService service(configuration());
         QSignalSpy idle(&service, &SyncService::idle);
@@ -79,7 +80,7 @@ private Q_SLOTS:
     void stopDoesNotWaitForNetwork()
     {
         ScriptedServer server({noResponse});
-        const ClientEntryId id = addEntry(server);
+        const RecordId id = addEntry(server);
         SyncService service(configuration());
         QSignalSpy stopped(&service, &SyncService::stopped);
         service.start();
@@ -95,7 +96,7 @@ private Q_SLOTS:
     void destructorStopsService()
     {
         ScriptedServer server({noResponse});
-        const ClientEntryId id = addEntry(server);
+        const RecordId id = addEntry(server);
         {
             SyncService service(configuration());
             service.start();
@@ -156,8 +157,10 @@ private Q_SLOTS:
     {
         ScriptedServer server({captivePortal});
         addEntry(server);
+        FaultInjector injector(m_clock);
         SyncService::Configuration faulty = configuration();
-        faulty.faults = {Fault::fromText(QStringLiteral("status=422")).value()};
+        faulty.pushDecorator = injector.decorator();
+        injector.setFaults({Fault::fromText(QStringLiteral("status=422")).value()});
         SyncService service(faulty);
         QSignalSpy idle(&service, &SyncService::idle);
         service.start();
@@ -169,8 +172,8 @@ private Q_SLOTS:
             });
         };
         QVERIFY(!isSent());
-        service.setFaults({});
-        QVERIFY(m_store->retryChange(onlyOperation().entryId));
+        injector.setFaults({});
+        QVERIFY(m_store->retryChange(onlyOperation().recordId));
         service.wake(AttemptTrigger::Manual);
         WAIT_VERIFY(isSent());
     }
@@ -179,25 +182,24 @@ private Q_SLOTS:
     {
         ScriptedServer server({captivePortal});
         addEntry(server);
+        FaultInjector injector(m_clock);
         SyncService::Configuration faulty = configuration();
+        faulty.pushDecorator = injector.decorator();
         const Fault fault = Fault::fromText(QStringLiteral("status=422,times=2")).value();
-        faulty.faults = {fault};
+        injector.setFaults({fault});
         SyncService service(faulty);
         QList<FaultHit> hits;
-        QList<Fault> remainingFaults;
-        connect(&service, &SyncService::faultHit, this,
-                [&](const FaultHit &hit, const QList<Fault> &remaining) {
-                    QCOMPARE(QThread::currentThread(), thread());
-                    hits.append(hit);
-                    remainingFaults = remaining;
-                });
+        connect(&injector, &FaultInjector::faultHit, this, [&](const FaultHit &hit) {
+            QCOMPARE(QThread::currentThread(), thread());
+            hits.append(hit);
+        });
         service.start();
         WAIT_COMPARE(hits.size(), 1);
         QCOMPARE(hits[0].fault, QStringLiteral("status=422"));
         QCOMPARE(hits[0].request, QStringLiteral("POST /v1/entries"));
         QCOMPARE(hits[0].operationId, onlyOperation().id.toString());
         QVERIFY(qAbs((m_clock.now() - hits[0].at).count()) < 60'000);
-        QCOMPARE(remainingFaults, QList{Fault::fromText(QStringLiteral("status=422,times=1")).value()});
+        QCOMPARE(injector.faults(), QList{Fault::fromText(QStringLiteral("status=422,times=1")).value()});
     }
 
     /// A hit that was queued before setFaults() must not report the old faults as active.
@@ -205,19 +207,21 @@ private Q_SLOTS:
     {
         ScriptedServer server({captivePortal});
         addEntry(server);
+        FaultInjector injector(m_clock);
         SyncService::Configuration faulty = configuration();
-        faulty.faults = {Fault::fromText(QStringLiteral("status=422")).value()};
+        faulty.pushDecorator = injector.decorator();
+        injector.setFaults({Fault::fromText(QStringLiteral("status=422")).value()});
         SyncService service(faulty);
-        QSignalSpy hits(&service, &SyncService::faultHit);
+        QSignalSpy hits(&injector, &FaultInjector::faultHit);
         service.start();
         // Wait without processing events, so that the faultHit signal stays queued.
         const QDeadlineTimer timeout(testTimeoutMs);
         while (m_store->queueSummary().value().permanentFailed == 0 && !timeout.hasExpired())
             QThread::msleep(1);
         QCOMPARE(hits.count(), 0);
-        service.setFaults({});
+        injector.setFaults({});
         WAIT_COMPARE(hits.count(), 1);
-        QVERIFY(hits[0][1].value<QList<Fault>>().isEmpty());
+        QVERIFY(injector.faults().isEmpty());
     }
 
     void reportsDatabaseOpenFailure()
@@ -260,9 +264,9 @@ private Q_SLOTS:
 private:
     QString path() const { return m_folder->filePath(QStringLiteral("daybook.sqlite")); }
 
-    ClientEntryId addEntry(const ScriptedServer &server)
+    RecordId addEntry(const ScriptedServer &server)
     {
-        const auto connection = Connection::open(path()).value();
+        const auto connection = openDatabase(path(), daybookSchema()).value();
         auto transaction = Transaction::begin(*connection).value();
         Account ann;
         ann.serverOrigin = server.url(QString()).toString();
@@ -282,12 +286,13 @@ private:
     {
         const auto storage = std::make_shared<MemoryTokenStore::Storage>();
         storage->tokens = {QStringLiteral("access"), QStringLiteral("refresh")};
-        return {path(), m_account, [storage] { return std::make_unique<MemoryTokenStore>(storage); }, {}};
+        return {path(), daybookSchema(), m_account,
+                [storage] { return std::make_unique<MemoryTokenStore>(storage); }};
     }
 
     Operation onlyOperation() const
     {
-        return m_store->operations(m_store->entriesAfter({}, {}, 1).value().first().id).value().last();
+        return m_store->operations(m_store->entryIds().value().first()).value().last();
     }
 
     SystemClock m_clock;

@@ -47,17 +47,17 @@ private Q_SLOTS:
     {
         SyncStateMachine machine(m_random);
         machine.handleEvent(SyncEvent::Leased);
-        const ClientEntryId same = newId();
+        const RecordId same = newId();
         for (int i = 0; i < 20; ++i)
-            machine.handleEntryFailure(same, m_now);
+            machine.handleRecordFailure(same, m_now);
         for (int i = 0; i < 3; ++i)
-            machine.handleEntryFailure(newId(), m_now);
+            machine.handleRecordFailure(newId(), m_now);
         QCOMPARE(machine.phase(), SyncPhase::Sending);
         machine.handleSuccess();
         for (int i = 0; i < 4; ++i)
-            machine.handleEntryFailure(newId(), m_now);
+            machine.handleRecordFailure(newId(), m_now);
         QCOMPARE(machine.phase(), SyncPhase::Sending);
-        machine.handleEntryFailure(newId(), m_now);
+        machine.handleRecordFailure(newId(), m_now);
         QCOMPARE(machine.phase(), SyncPhase::Unreachable);
     }
 
@@ -66,7 +66,7 @@ private Q_SLOTS:
         SyncStateMachine machine(m_random);
         machine.handleUnreachable(m_now);
         machine.handleEvent(SyncEvent::BackoffElapsed);
-        machine.handleEntryFailure(newId(), m_now);
+        machine.handleRecordFailure(newId(), m_now);
         QCOMPARE(machine.phase(), SyncPhase::Unreachable);
         QCOMPARE(machine.backoffState().probeStep, 2);
     }
@@ -151,7 +151,7 @@ private Q_SLOTS:
     }
 
 private:
-    ClientEntryId newId() { return ClientEntryId::random(m_random); }
+    RecordId newId() { return RecordId::random(m_random); }
 
     SeededRandom m_random{1};
     Instant m_now = fromEpochMilliseconds(1'768'291'200'000);

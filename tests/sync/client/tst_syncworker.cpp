@@ -1,5 +1,7 @@
+#include "models/store/daybookschema.h"
 #include "sync/client/syncworker.h"
 
+#include "sync/store/database.h"
 #include "tests/support/syncfixture.h"
 #include "tests/support/testing.h"
 
@@ -31,14 +33,14 @@ private Q_SLOTS:
     {
         const auto ids = m_fixture->addEntries(3);
         m_fixture->start();
-        QSignalSpy changes(m_fixture->worker.get(), &SyncWorker::entriesChanged);
+        QSignalSpy changes(m_fixture->worker.get(), &SyncWorker::recordsChanged);
         QVERIFY(m_fixture->status.isBusy);
         m_fixture->serve();
-        for (const ClientEntryId &id : ids) {
+        for (const RecordId &id : ids) {
             QCOMPARE(m_fixture->syncState(id), SyncState::Synced);
             QCOMPARE(m_fixture->sentCount(id), 1);
             QVERIFY(std::any_of(changes.begin(), changes.end(), [&id](const auto &signal) {
-                return signal.first().template value<QList<ClientEntryId>>().contains(id);
+                return signal.first().template value<QList<RecordId>>().contains(id);
             }));
         }
         QCOMPARE(m_fixture->status.connection, ConnectionState::Online);
@@ -94,7 +96,7 @@ private Q_SLOTS:
         };
         m_fixture->start();
         m_fixture->serve();
-        for (const ClientEntryId &id : ids) {
+        for (const RecordId &id : ids) {
             QCOMPARE(m_fixture->syncState(id),
                      id == ids[lostIndex] ? SyncState::AwaitingReply : SyncState::Synced);
         }
@@ -147,7 +149,7 @@ private Q_SLOTS:
         m_fixture->runFor(5min);
         QVERIFY(m_fixture->transport->requestCount() < 20);
         QCOMPARE(m_fixture->status.connection, ConnectionState::NotResponding);
-        for (const ClientEntryId &id : ids)
+        for (const RecordId &id : ids)
             QVERIFY(isUnsynced(m_fixture->syncState(id)));
 
         m_fixture->entryHandler = [&](const TransportRequest &request) {
@@ -155,7 +157,7 @@ private Q_SLOTS:
         };
         m_fixture->runFor(10min);
         QCOMPARE(m_fixture->server.executedCount(), 8);
-        for (const ClientEntryId &id : ids)
+        for (const RecordId &id : ids)
             QCOMPARE(m_fixture->syncState(id), SyncState::Synced);
         QCOMPARE(m_fixture->status.connection, ConnectionState::Online);
     }
@@ -174,7 +176,7 @@ private Q_SLOTS:
         m_fixture->serve();
         QCOMPARE(m_fixture->server.refreshCount(), 1);
         QCOMPARE(m_fixture->server.executedCount(), 20);
-        for (const ClientEntryId &id : ids) {
+        for (const RecordId &id : ids) {
             QCOMPARE(m_fixture->syncState(id), SyncState::Synced);
             for (const Attempt &attempt : m_fixture->attempts(id))
                 QVERIFY(attempt.countsTowardBackoff == (*attempt.result == AttemptResult::Acknowledged));
@@ -227,9 +229,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->status.connection, ConnectionState::SignInNeeded);
         WAIT_COMPARE(m_fixture->idleCount, 1);
         QCOMPARE(m_fixture->transport->requestCount(), size_t(0));
-        QCOMPARE(
-            m_fixture->operation(m_fixture->store->entriesAfter({}, {}, 1).value().first().id).attemptCount,
-            0);
+        QCOMPARE(m_fixture->operation(m_fixture->store->entryIds().value().first()).attemptCount, 0);
     }
 
     void accountMismatchPausesSync()
@@ -254,7 +254,7 @@ private Q_SLOTS:
         const Entry localEntry = m_fixture->store->entry(ids[0]).value();
         EntryFields corrected = localEntry.fields;
         corrected.note = QStringLiteral("corrected");
-        QVERIFY(m_fixture->store->editEntry({ids[0], localEntry.fields, {}, corrected}));
+        QVERIFY(m_fixture->store->update({ids[0], localEntry.fields, {}, corrected}));
         m_fixture->transport->respond(0, problemReply(410, "OPERATION_RESULT_EXPIRED"));
         QCOMPARE(m_fixture->transport->requestCount(), size_t(2));
         QCOMPARE(m_fixture->transport->lastRequest().url.path(), QStringLiteral("/v1/receipts"));
@@ -263,7 +263,7 @@ private Q_SLOTS:
 
         const Instant completedAt = m_fixture->clock.now();
         m_fixture->transport->respondToLast(serverReply(
-            200, encodeReceipt({201, OperationType::CreateEntry, ids[0], 1, completedAt, completedAt})));
+            200, encodeReceipt({201, OperationType::Create, ids[0], 1, completedAt, completedAt})));
         QCOMPARE(m_fixture->summary().unfinished(), 1);
         QCOMPARE(headerValue(m_fixture->transport->lastRequest(), "If-Match"), QByteArray("\"1\""));
     }
@@ -349,7 +349,7 @@ private Q_SLOTS:
         const auto ids = m_fixture->addEntries(1);
         m_fixture->start();
         QSignalSpy failures(m_fixture->worker.get(), &SyncWorker::storeFailed);
-        const auto otherConnection = Connection::open(m_fixture->path()).value();
+        const auto otherConnection = openDatabase(m_fixture->path(), daybookSchema()).value();
         const auto rename = [&otherConnection](const char *from, const char *to) {
             QSqlQuery query(otherConnection->database());
             QVERIFY(query.exec(

@@ -158,9 +158,8 @@ private Q_SLOTS:
         m_fixture->worker->syncNow();
         m_fixture->serve();
         QCOMPARE(m_fixture->server.executedCount(), 3);
-        QCOMPARE(
-            m_fixture->attempts(m_fixture->store->entriesAfter({}, {}, 1).value().first().id).last().trigger,
-            AttemptTrigger::Manual);
+        QCOMPARE(m_fixture->attempts(m_fixture->store->entryIds().value().first()).last().trigger,
+                 AttemptTrigger::Manual);
     }
 
     /// One failing entry must not stop the queue, but a failing server must cause a backoff.
@@ -259,7 +258,7 @@ private Q_SLOTS:
         m_fixture->runFor(1min);
         serveNormally();
         m_fixture->runFor(5min);
-        for (const ClientEntryId &id : ids)
+        for (const RecordId &id : ids)
             QCOMPARE(m_fixture->syncState(id), SyncState::Synced);
         QCOMPARE(m_fixture->server.executedCount(), 2);
     }
@@ -274,7 +273,7 @@ private Q_SLOTS:
             return problemReply(429, "RATE_LIMITED", {{"Retry-After", "3600"}});
         };
         m_fixture->start();
-        const auto other = SyncStore::open(m_fixture->path(), m_fixture->store->account().id,
+        const auto other = SyncStore::open(m_fixture->path(), daybookSchema(), m_fixture->store->account().id,
                                            QStringLiteral("other"), m_fixture->clock, m_fixture->random)
                                .value();
         QVERIFY(other->setBackoffState({}, {{}, {}, 1}).value());

@@ -67,8 +67,8 @@ void leasedByDeadProcess(SyncFixture &fixture)
     fixture.start();
     const auto account = fixture.store->account().id;
     fixture.worker.reset();
-    const auto deadProcessStore =
-        SyncStore::open(fixture.path(), account, QStringLiteral("dead"), fixture.clock, fixture.random);
+    const auto deadProcessStore = SyncStore::open(fixture.path(), daybookSchema(), account,
+                                                  QStringLiteral("dead"), fixture.clock, fixture.random);
     QCOMPARE(deadProcessStore.value()->lease(entryCount, AttemptTrigger::Start).value().leases.size(),
              entryCount);
 }
@@ -126,7 +126,7 @@ private Q_SLOTS:
             fixture.start();
         const int before = fixture.timer->timeoutCount();
         fixture.runFor(1min);
-        for (const ClientEntryId &id : ids)
+        for (const RecordId &id : ids)
             QCOMPARE(fixture.syncState(id), SyncState::Synced);
         QCOMPARE(fixture.server.executedCount(), entryCount);
         QVERIFY2(fixture.timer->timeoutCount() - before <= 2,

@@ -15,6 +15,7 @@ private Q_SLOTS:
     void parsesIds_data();
     void parsesIds();
     void idsAreVersion4AndRepeatable();
+    void timeOrderedIdsAreVersion7();
 };
 
 void TestText::validatesText_data()
@@ -75,7 +76,7 @@ void TestText::parsesIds()
 {
     QFETCH(QString, text);
     QFETCH(bool, isValid);
-    const auto id = ClientEntryId::fromString(text);
+    const auto id = RecordId::fromString(text);
     QCOMPARE(id.has_value(), isValid);
     if (isValid)
         QCOMPARE(id->toString(), text.toLower());
@@ -93,6 +94,22 @@ void TestText::idsAreVersion4AndRepeatable()
     for (int i = 0; i < 1000; ++i) {
         const double sample = first.nextDouble();
         QVERIFY(sample >= 0.0 && sample < 1.0);
+    }
+}
+
+void TestText::timeOrderedIdsAreVersion7()
+{
+    SeededRandom random(7);
+    const Instant start = fromEpochMilliseconds(0x019B'B4B0'1FC0);
+    RecordId previous = RecordId::timeOrdered(random, start);
+    QVERIFY2(previous.toString().startsWith(u"019bb4b0-1fc0-7"), qPrintable(previous.toString()));
+    QCOMPARE(previous.uuid().variant(), QUuid::DCE);
+    QCOMPARE(RecordId::fromString(previous.toString()), std::optional(previous));
+    QVERIFY(RecordId::timeOrdered(random, start) != previous);
+    for (int elapsed = 1; elapsed < 300; ++elapsed) {
+        const RecordId id = RecordId::timeOrdered(random, start + Milliseconds(elapsed));
+        QVERIFY(previous < id);
+        previous = id;
     }
 }
 

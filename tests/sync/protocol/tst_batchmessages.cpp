@@ -1,5 +1,6 @@
 #include "sync/protocol/batchmessages.h"
 #include "sync/protocol/changemessages.h"
+#include "tests/support/testcollections.h"
 #include "tests/support/testing.h"
 
 namespace daybook::tst_batchmessages {
@@ -11,7 +12,8 @@ class TestBatchMessages : public QObject
 
 private Q_SLOTS:
     void batchRoundTrips();
-    void extractsEntryIdFromInvalidBody();
+    void extractsRecordIdFromInvalidBody_data();
+    void extractsRecordIdFromInvalidBody();
     void resultsRoundTrip();
     void changePageRoundTrips();
 };
@@ -25,7 +27,7 @@ void TestBatchMessages::batchRoundTrips()
          {},
          R"({"value":0.10000000000000000001,"note":"\u0007\"ä"})"},
         {QStringLiteral("k2"), "DELETE", "/v1/entries/1", "\"3\"", {}}};
-    const auto decodedBatch = decodeBatch(encodeBatch(sentOperations));
+    const auto decodedBatch = decodeBatch(entryAndTaskSchema(), encodeBatch(sentOperations));
     const auto *elements = std::get_if<std::vector<BatchElement>>(&decodedBatch);
     QVERIFY(elements);
     QCOMPARE(elements->size(), sentOperations.size());
@@ -35,14 +37,24 @@ void TestBatchMessages::batchRoundTrips()
     }
 }
 
-void TestBatchMessages::extractsEntryIdFromInvalidBody()
+void TestBatchMessages::extractsRecordIdFromInvalidBody_data()
 {
+    QTest::addColumn<QByteArray>("path");
+    QTest::addColumn<QByteArray>("idMember");
+    QTest::newRow("entry") << QByteArray("/v1/entries") << QByteArray("clientEntryId");
+    QTest::newRow("task") << QByteArray("/v1/collections/tasks/records") << QByteArray("id");
+}
+
+void TestBatchMessages::extractsRecordIdFromInvalidBody()
+{
+    QFETCH(const QByteArray, path);
+    QFETCH(const QByteArray, idMember);
     const QByteArray body =
-        R"({"clientEntryId":"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12","nonsense":[null,true]})";
+        "{\"" + idMember + R"(":"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12","nonsense":[null,true]})";
     const auto decodedBatch =
-        decodeBatch(encodeBatch({{QStringLiteral("k"), "POST", "/v1/entries", {}, body}}));
+        decodeBatch(entryAndTaskSchema(), encodeBatch({{QStringLiteral("k"), "POST", path, {}, body}}));
     const BatchElement &element = std::get<std::vector<BatchElement>>(decodedBatch).front();
-    QCOMPARE(element.entryId.toString(), QStringLiteral("4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12"));
+    QCOMPARE(element.recordId.toString(), QStringLiteral("4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12"));
     QCOMPARE(element.operation.body, body);
 }
 
@@ -62,18 +74,18 @@ void TestBatchMessages::resultsRoundTrip()
 
 void TestBatchMessages::changePageRoundTrips()
 {
-    const auto id = ClientEntryId::fromString(u"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12").value();
+    const auto id = RecordId::fromString(u"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12").value();
     const Instant now = fromEpochMilliseconds(1'768'291'200'000);
     const EntryFields fields{{}, {now, std::chrono::hours(9)}, {}, QStringLiteral("a note")};
-    const ChangePage sentPage{
-        {{{QStringLiteral("e1"), id, 3, fields, now, now}, false}, {{{}, id, 4, {}, {}, {}}, true}},
-        QStringLiteral("a.b.4"),
-        true};
+    const ChangePage sentPage{{{entryCollection(), {QStringLiteral("e1"), id, 3, fields, now, now}, false},
+                               {entryCollection(), {{}, id, 4, {}, {}, {}}, true}},
+                              QStringLiteral("a.b.4"),
+                              true};
     const QByteArray body = encodeChangePage(sentPage);
-    QVERIFY(decodeChangePage(body) == sentPage);
+    QVERIFY(decodeChangePage(entryAndTaskSchema(), body) == sentPage);
     QVERIFY(body.contains(
         R"({"clientEntryId":"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12","version":4,"deleted":true})"));
-    QVERIFY(!decodeChangePage(QByteArray(body).replace("\"version\":4", "\"version\":0")));
+    QVERIFY(!decodeChangePage(entryAndTaskSchema(), QByteArray(body).replace("hasMore", "more")));
 }
 
 DAYBOOK_TEST(TestBatchMessages)

@@ -1,3 +1,4 @@
+#include "models/entry/entry.h"
 #include "sync/protocol/messages.h"
 #include "tests/support/testing.h"
 
@@ -10,7 +11,7 @@ namespace {
 
 constexpr auto id = "4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12";
 
-ClientEntryId entryId() { return *ClientEntryId::fromString(QString::fromLatin1(id)); }
+RecordId entryId() { return *RecordId::fromString(QString::fromLatin1(id)); }
 Instant instant(std::string_view text) { return OffsetDateTime::fromRfc3339(text)->instant; }
 
 EntryFields sampleFields()
@@ -19,7 +20,7 @@ EntryFields sampleFields()
             u"weight"_s, u"line\n\"two\" 😀"_s};
 }
 
-EntryResource sampleEntry()
+RecordResource sampleEntry()
 {
     return {u"7"_s,
             entryId(),
@@ -27,6 +28,22 @@ EntryResource sampleEntry()
             sampleFields(),
             instant("2026-01-13T00:10:01Z"),
             instant("2026-01-13T00:10:02.007Z")};
+}
+
+Decoded<RecordRequest> decodeCreate(const QByteArray &body)
+{
+    return decodeRecordRequest(entryCollection(), OperationType::Create, body);
+}
+
+Decoded<RecordRequest> decodeUpdate(const QByteArray &body)
+{
+    return decodeRecordRequest(entryCollection(), OperationType::Update, body);
+}
+
+QByteArray encodeSample(OperationType type)
+{
+    return encodeRecordRequest(entryCollection(),
+                               makeRecordRequest(entryCollection(), type, entryId(), sampleFields()));
 }
 
 /// Returns a request body with schemaVersion 1 and the comma-separated \p members.
@@ -58,6 +75,7 @@ std::optional<ProblemCode> problemCode(const Decoded<T> &decoded)
 
 } // namespace
 
+/// Tests the messages of schema version 1. See also tst_nestedmessages.cpp.
 class TestMessages : public QObject
 {
     Q_OBJECT
@@ -98,29 +116,30 @@ void TestMessages::encodesEntryRequests()
     const QByteArray createStart =
         R"({"schemaVersion":1,"clientEntryId":"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12",)";
     const QByteArray updateStart = R"({"schemaVersion":1,)";
-    QCOMPARE(encodeCreateEntry(entryId(), sampleFields()), createStart + fields);
-    QCOMPARE(encodeUpdateEntry(sampleFields()), updateStart + fields);
+    QCOMPARE(encodeSample(OperationType::Create), createStart + fields);
+    QCOMPARE(encodeSample(OperationType::Update), updateStart + fields);
 }
 
 void TestMessages::entryRequestsRoundTrip()
 {
-    const auto create = decodeCreateEntry(encodeCreateEntry(entryId(), sampleFields()));
-    QVERIFY(std::holds_alternative<EntryRequest>(create));
-    QCOMPARE(std::get<EntryRequest>(create), (EntryRequest{entryId(), sampleFields()}));
-    const auto update = decodeUpdateEntry(encodeUpdateEntry(sampleFields()));
-    QVERIFY(std::holds_alternative<EntryRequest>(update));
-    QCOMPARE(std::get<EntryRequest>(update), (EntryRequest{{}, sampleFields()}));
+    const auto create = decodeCreate(encodeSample(OperationType::Create));
+    QVERIFY(std::holds_alternative<RecordRequest>(create));
+    QCOMPARE(std::get<RecordRequest>(create),
+             (RecordRequest{OperationType::Create, entryId(), sampleFields(), flatSchemaVersion}));
+    const auto update = decodeUpdate(encodeSample(OperationType::Update));
+    QVERIFY(std::holds_alternative<RecordRequest>(update));
+    QCOMPARE(std::get<RecordRequest>(update),
+             (RecordRequest{OperationType::Update, {}, sampleFields(), flatSchemaVersion}));
 }
 
 void TestMessages::absentAndNullStringsAreEmpty()
 {
     for (const char *texts : {"", R"(,"category":null,"note":null)", R"(,"category":"","note":"")"}) {
-        const auto decodedRequest = decodeCreateEntry(createBody(sampleMembers() + texts));
-        const auto *request = std::get_if<EntryRequest>(&decodedRequest);
+        const auto decodedRequest = decodeCreate(createBody(sampleMembers() + texts));
+        const auto *request = std::get_if<RecordRequest>(&decodedRequest);
         QVERIFY(request);
-        QCOMPARE(request->fields.category, QString());
-        QCOMPARE(request->fields.note, QString());
-        QCOMPARE(request->fields.value.thousandths(), 120'000);
+        QCOMPARE(request->fields.names(), QStringList({u"recordedAt"_s, u"value"_s}));
+        QCOMPARE(EntryFields::from(request->fields).value.thousandths(), 120'000);
     }
 }
 
@@ -128,16 +147,16 @@ void TestMessages::acceptsValuesAtLimits()
 {
     for (const char *value : {"999999999999.999", "-999999999999.9990000", "999999999999999e-3", "1e11",
                               "0.001", "1000000000000000e-4", "0e9999", "-0"})
-        QVERIFY2(!problemCode(decodeCreateEntry(createBody(sampleMembers(value)))), value);
+        QVERIFY2(!problemCode(decodeCreate(createBody(sampleMembers(value)))), value);
     for (const char *time :
          {"0001-01-01T00:00:00Z", "9999-12-31T23:59:59.999999999Z", "2024-02-29T12:00:00-23:59"})
-        QVERIFY2(!problemCode(decodeCreateEntry(createBody(sampleMembers("1", time)))), time);
+        QVERIFY2(!problemCode(decodeCreate(createBody(sampleMembers("1", time)))), time);
     // Lengths are in code points, not bytes or UTF-16 units.
     const QByteArray texts = ",\"category\":\"" + QByteArray("😀").repeated(64) + "\",\"note\":\"" +
                              QByteArray("日").repeated(2000) + '"';
-    QVERIFY(!problemCode(decodeCreateEntry(createBody(sampleMembers() + texts))));
+    QVERIFY(!problemCode(decodeCreate(createBody(sampleMembers() + texts))));
     const QByteArray decimalSchemaVersion = R"({"schemaVersion":1.0,)" + sampleMembers() + '}';
-    QVERIFY(!problemCode(decodeCreateEntry(decimalSchemaVersion)));
+    QVERIFY(!problemCode(decodeCreate(decimalSchemaVersion)));
 }
 
 void TestMessages::rejectsInvalidEntryRequests_data()
@@ -162,12 +181,12 @@ void TestMessages::rejectsInvalidEntryRequests_data()
     QTest::newRow("duplicate member")
         << createBody(sampleMembers() + R"(,"value":120)") << ProblemCode::MalformedJson << QStringList();
     otherSchema("0");
-    otherSchema("2");
+    otherSchema("3");
     otherSchema("1.5");
     otherSchema("-1");
     otherSchema("1e300");
     QTest::newRow("newer schema with unknown members")
-        << QByteArray(R"({"schemaVersion":2,"amount":1})") << ProblemCode::SchemaVersionUnsupported
+        << QByteArray(R"({"schemaVersion":3,"amount":1})") << ProblemCode::SchemaVersionUnsupported
         << QStringList(u"/schemaVersion"_s);
 
     for (const char *json : {"[]", "null", "1", "\"x\"", "true"})
@@ -225,6 +244,8 @@ void TestMessages::rejectsInvalidEntryRequests_data()
     row("member in another case", createBody(sampleMembers() + R"(,"Note":"")"), {u"/Note"_s});
     row("name needs JSON Pointer escaping", createBody(sampleMembers() + R"(,"a/b~c":1)"), {u"/a~1b~0c"_s});
     row("empty name", createBody(sampleMembers() + R"(,"":1)"), {u"/"_s});
+    row("fields in version 1", createBody(sampleMembers() + R"(,"fields":{"label":"a"})"), {u"/fields"_s});
+    row("nested field at the top level", createBody(sampleMembers() + R"(,"label":"a")"), {u"/label"_s});
     row("server-assigned version", createBody(sampleMembers() + R"(,"version":1)"), {u"/version"_s});
 }
 
@@ -233,7 +254,7 @@ void TestMessages::rejectsInvalidEntryRequests()
     QFETCH(QByteArray, body);
     QFETCH(ProblemCode, code);
     QFETCH(QStringList, pointers);
-    const auto decodeResult = decodeCreateEntry(body);
+    const auto decodeResult = decodeCreate(body);
     QCOMPARE(problemCode(decodeResult), std::optional(code));
     QCOMPARE(errorPointers(decodeResult), pointers);
 }
@@ -241,7 +262,7 @@ void TestMessages::rejectsInvalidEntryRequests()
 void TestMessages::reportsAllValidationErrors()
 {
     const auto decodeResult =
-        decodeCreateEntry(R"({"schemaVersion":1,"value":"x","recordedAt":1,"note":2,"more":3})");
+        decodeCreate(R"({"schemaVersion":1,"value":"x","recordedAt":1,"note":2,"more":3})");
     QCOMPARE(errorPointers(decodeResult),
              QStringList({u"/clientEntryId"_s, u"/value"_s, u"/recordedAt"_s, u"/note"_s, u"/more"_s}));
 }
@@ -251,12 +272,12 @@ void TestMessages::limitsValidationErrorCount()
     QByteArray members = sampleMembers();
     for (int i = 0; i < 50; ++i)
         members += ",\"m" + QByteArray::number(i) + "\":0";
-    QCOMPARE(errorPointers(decodeCreateEntry(createBody(members))).size(), 32);
+    QCOMPARE(errorPointers(decodeCreate(createBody(members))).size(), 32);
 }
 
 void TestMessages::updateRejectsClientEntryId()
 {
-    QCOMPARE(errorPointers(decodeUpdateEntry(createBody(sampleMembers()))), QStringList(u"/clientEntryId"_s));
+    QCOMPARE(errorPointers(decodeUpdate(createBody(sampleMembers()))), QStringList(u"/clientEntryId"_s));
 }
 
 void TestMessages::encodesEntries()
@@ -266,12 +287,13 @@ void TestMessages::encodesEntries()
         R"("value":-0.25,"recordedAt":"2026-01-13T09:10:00.500+09:00","category":"weight",)"
         R"("note":"line\n\"two\" 😀","createdAt":"2026-01-13T00:10:01Z",)"
         R"("updatedAt":"2026-01-13T00:10:02.007Z"})";
-    QCOMPARE(encodeEntry(sampleEntry()), expected);
+    QCOMPARE(encodeRecord(entryCollection(), sampleEntry()), expected);
 }
 
 void TestMessages::entriesRoundTrip()
 {
-    QCOMPARE(decodeEntry(encodeEntry(sampleEntry())), std::optional(sampleEntry()));
+    QCOMPARE(decodeRecord(entryCollection(), encodeRecord(entryCollection(), sampleEntry())),
+             std::optional(sampleEntry()));
 }
 
 void TestMessages::rejectsInvalidEntryResponses_data()
@@ -305,22 +327,21 @@ void TestMessages::rejectsInvalidEntryResponses()
 {
     QFETCH(QByteArray, from);
     QFETCH(QByteArray, to);
-    QByteArray body = encodeEntry(sampleEntry());
+    QByteArray body = encodeRecord(entryCollection(), sampleEntry());
     QVERIFY(body.contains(from));
     body.replace(from, to);
-    QCOMPARE(decodeEntry(body), std::nullopt);
+    QCOMPARE(decodeRecord(entryCollection(), body), std::nullopt);
 }
 
 void TestMessages::receiptsRoundTrip()
 {
-    for (const auto type :
-         {OperationType::CreateEntry, OperationType::UpdateEntry, OperationType::DeleteEntry}) {
+    for (const auto type : {OperationType::Create, OperationType::Update, OperationType::Delete}) {
         const Receipt receipt{
             201, type, entryId(), 1, instant("2026-01-13T00:10:01Z"), instant("2026-02-12T00:10:01Z")};
         QCOMPARE(decodeReceipt(encodeReceipt(receipt)), std::optional(receipt));
     }
     // The receipt of a rejected operation has version 0.
-    const Receipt rejectionReceipt{404, OperationType::DeleteEntry,      entryId(),
+    const Receipt rejectionReceipt{404, OperationType::Delete,           entryId(),
                                    0,   instant("2026-01-13T00:10:01Z"), Instant()};
     QCOMPARE(decodeReceipt(encodeReceipt(rejectionReceipt)), std::optional(rejectionReceipt));
     const QByteArray expected =
@@ -350,7 +371,7 @@ void TestMessages::rejectsInvalidReceipts()
 {
     QFETCH(QByteArray, from);
     QFETCH(QByteArray, to);
-    QByteArray body = encodeReceipt({201, OperationType::CreateEntry, entryId(), 1,
+    QByteArray body = encodeReceipt({201, OperationType::Create, entryId(), 1,
                                      instant("2026-01-13T00:10:01Z"), instant("2026-02-12T00:10:01Z")});
     QVERIFY(body.contains(from));
     body.replace(from, to);
@@ -460,9 +481,12 @@ void TestMessages::rejectsInvalidSessions()
 
 void TestMessages::configRoundTrips()
 {
-    const ServerConfig config{720h, 9600h, 65536, 64, 2000, {1, 2}, instant("2026-01-13T00:10:01Z"),
-                              true, 100};
+    ServerConfig config{
+        720h, 9600h, 65536, {{u"category"_s, 64}, {u"note"_s, 2000}}, {1, 2}, instant("2026-01-13T00:10:01Z"),
+        true, 100,   32};
     const QByteArray body = encodeConfig(config);
+    QVERIFY(body.contains("\"maximumCategoryCodePoints\":64,\"maximumNoteCodePoints\":2000"));
+    config.maximumCodePoints.clear(); // Clients take these limits from their descriptors.
     QCOMPARE(decodeConfig(body), std::optional(config));
     QVERIFY(!decodeConfig(QByteArray(body).replace("[1,2]", "[1,\"2\"]")));
     QVERIFY(!decodeConfig(QByteArray(body).replace("[1,2]", "[1,99999999999]")));
@@ -475,12 +499,13 @@ void TestMessages::responsesMayContainUnknownMembers()
     const auto withUnknownMember = [](QByteArray body) {
         return body.replace(0, 1, R"({"new":[{"x":1.23456789}],)");
     };
-    QVERIFY(decodeEntry(withUnknownMember(encodeEntry(sampleEntry()))));
+    QVERIFY(
+        decodeRecord(entryCollection(), withUnknownMember(encodeRecord(entryCollection(), sampleEntry()))));
     QVERIFY(decodeAccount(withUnknownMember(encodeAccount({u"1"_s, u"a"_s, {}}))));
     QVERIFY(decodeSession(withUnknownMember(encodeSession({u"a"_s, 1s, u"b"_s, {u"1"_s, u"a"_s, {}}}))));
     QVERIFY(decodeConfig(withUnknownMember(encodeConfig({}))));
-    QVERIFY(decodeReceipt(withUnknownMember(
-        encodeReceipt({200, OperationType::UpdateEntry, entryId(), 2, Instant(), Instant()}))));
+    QVERIFY(decodeReceipt(
+        withUnknownMember(encodeReceipt({200, OperationType::Update, entryId(), 2, Instant(), Instant()}))));
 }
 
 DAYBOOK_TEST(TestMessages)

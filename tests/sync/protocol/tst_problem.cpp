@@ -1,3 +1,4 @@
+#include "models/entry/entry.h"
 #include "sync/protocol/problem.h"
 #include "tests/support/testing.h"
 
@@ -50,6 +51,8 @@ constexpr Row rows[] = {
     {ProblemCode::UnsupportedMediaType, "UNSUPPORTED_MEDIA_TYPE", 415, false},
     {ProblemCode::HeadersTooLarge, "HEADERS_TOO_LARGE", 431, false},
     {ProblemCode::ValidationFailed, "VALIDATION_FAILED", 422, false},
+    {ProblemCode::InvalidCollection, "INVALID_COLLECTION", 400, false},
+    {ProblemCode::TooManyCollections, "TOO_MANY_COLLECTIONS", 422, false},
     {ProblemCode::SchemaVersionUnsupported, "SCHEMA_VERSION_UNSUPPORTED", 422, false},
     {ProblemCode::DependencyFailed, "DEPENDENCY_FAILED", 424, true},
     {ProblemCode::PreconditionRequired, "PRECONDITION_REQUIRED", 428, false},
@@ -58,16 +61,18 @@ constexpr Row rows[] = {
     {ProblemCode::StorageUnavailable, "STORAGE_UNAVAILABLE", 503, true},
 };
 
-CurrentEntry liveEntry()
+CurrentRecord liveEntry()
 {
     return {u"e-1"_s,
-            *ClientEntryId::fromString(u"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12"_s),
+            *RecordId::fromString(u"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12"_s),
             4,
             false,
-            {*Decimal::fromJsonNumber("120.5"), *OffsetDateTime::fromRfc3339("2026-01-13T09:10:00+09:00"),
-             u"weight"_s, u"\"morning\"\n"_s},
+            EntryFields{*Decimal::fromJsonNumber("120.5"),
+                        *OffsetDateTime::fromRfc3339("2026-01-13T09:10:00+09:00"), u"weight"_s,
+                        u"\"morning\"\n"_s},
             Instant(1'768'291'200s),
-            Instant(1'768'291'260s)};
+            Instant(1'768'291'260s),
+            entryCollection()};
 }
 
 } // namespace
@@ -144,7 +149,7 @@ void TestProblem::encodesProblemDetails()
 
 void TestProblem::encodesTombstoneWithoutContent()
 {
-    CurrentEntry current = liveEntry();
+    CurrentRecord current = liveEntry();
     current.deleted = true;
     const QByteArray body =
         encodeProblem({.code = ProblemCode::EntryDeleted, .detail = u"gone"_s, .current = current});
@@ -158,8 +163,9 @@ void TestProblem::roundTrips_data()
     QTest::newRow("members") << validationFailed(
         {{u"/value"_s, u"is required"_s}, {u"/a~1b"_s, u"is not known"_s}});
     QTest::newRow("current") << Problem{.code = ProblemCode::ClientEntryIdTaken, .current = liveEntry()};
-    QTest::newRow("tombstone") << Problem{.code = ProblemCode::EntryDeleted,
-                                          .current = CurrentEntry{.version = 5, .deleted = true}};
+    QTest::newRow("tombstone") << Problem{
+        .code = ProblemCode::EntryDeleted,
+        .current = CurrentRecord{.version = 5, .deleted = true, .collection = entryCollection()}};
     QTest::newRow("fields") << Problem{.code = ProblemCode::IdempotencyKeyReused,
                                        .differingFields = {u"value"_s, u"note"_s}};
     QTest::newRow("text") << Problem{.code = ProblemCode::InternalError,
@@ -169,7 +175,8 @@ void TestProblem::roundTrips_data()
 void TestProblem::roundTrips()
 {
     QFETCH(Problem, problem);
-    QCOMPARE(decodeProblem(encodeProblem(problem), problem.status()), std::optional(problem));
+    QCOMPARE(decodeProblem(encodeProblem(problem), problem.status(), entryCollection()),
+             std::optional(problem));
 }
 
 void TestProblem::ignoresUnknownMembers()
@@ -213,7 +220,7 @@ void TestProblem::rejectsMalformedProblem_data()
 void TestProblem::rejectsMalformedProblem()
 {
     QFETCH(QByteArray, body);
-    QCOMPARE(decodeProblem(body, 412), std::nullopt);
+    QCOMPARE(decodeProblem(body, 412, entryCollection()), std::nullopt);
 }
 
 DAYBOOK_TEST(TestProblem)

@@ -29,19 +29,50 @@ QByteArray alternativeEncoding(const EntryFields &fields, int exponent, int offs
            escapedJsonString(fields.category) + ",\"value\":" + digits + ",\"\\u0073chemaVersion\":1e0 }\r\n";
 }
 
+RecordRequest entryRequest(OperationType type, const RecordId &id, const Fields &fields)
+{
+    return makeRecordRequest(entryCollection(), type, id, type == OperationType::Delete ? Fields() : fields);
+}
+
+QByteArray encode(const RecordRequest &request) { return encodeRecordRequest(entryCollection(), request); }
+
+Decoded<RecordRequest> decodeUpdate(const QByteArray &body)
+{
+    return decodeRecordRequest(entryCollection(), OperationType::Update, body);
+}
+
+/// Generates entries of both schema versions.
+rc::Gen<EntryFields> withOptionalLabel(rc::Gen<EntryFields> entries, rc::Gen<QString> labels)
+{
+    return gen::apply(
+        [](EntryFields fields, const QString &label) {
+            fields.label = label;
+            return fields;
+        },
+        std::move(entries), gen::oneOf(gen::just(QString()), std::move(labels)));
+}
+
+rc::Gen<EntryFields> arbitraryEntries()
+{
+    return withOptionalLabel(arbitraryFields(), arbitraryText(maximumLabelCodePoints));
+}
+
 /// The inputs of a fingerprint.
 struct Request
 {
-    OperationType type = OperationType::CreateEntry;
-    ClientEntryId id;
+    OperationType type = OperationType::Create;
+    RecordId id;
     EntryFields fields;
 
-    const EntryFields *content() const { return type == OperationType::DeleteEntry ? nullptr : &fields; }
-    QByteArray canonicalBytes() const { return canonicalForm(type, id, content()); }
-    QByteArray digest() const { return fingerprint(type, id, content()); }
+    QByteArray canonicalBytes() const
+    {
+        return canonicalForm(entryCollection(), entryRequest(type, id, fields));
+    }
+    QByteArray digest() const { return fingerprint(entryCollection(), entryRequest(type, id, fields)); }
     bool isEquivalentTo(const Request &other) const
     {
-        return type == other.type && id == other.id && (!content() || isSameContent(fields, other.fields));
+        return type == other.type && id == other.id &&
+               (type == OperationType::Delete || isSameContent(fields, other.fields));
     }
 };
 
@@ -54,14 +85,14 @@ void showValue(const Request &request, std::ostream &out)
 rc::Gen<Request> requests()
 {
     const auto id = gen::map(gen::inRange(1, 3), [](int number) {
-        return ClientEntryId(QUuid(1, 2, 0x4000, 0x80, 0, 0, 0, 0, 0, 0, static_cast<uchar>(number)));
+        return RecordId(QUuid(1, 2, 0x4000, 0x80, 0, 0, 0, 0, 0, 0, static_cast<uchar>(number)));
     });
     return gen::apply(
-        [](OperationType type, const ClientEntryId &entry, const EntryFields &fields) {
+        [](OperationType type, const RecordId &entry, const EntryFields &fields) {
             return Request{type, entry, fields};
         },
-        gen::element(OperationType::CreateEntry, OperationType::UpdateEntry, OperationType::DeleteEntry), id,
-        similarFields());
+        gen::element(OperationType::Create, OperationType::Update, OperationType::Delete), id,
+        withOptionalLabel(similarFields(), gen::element(QStringLiteral("a"), QStringLiteral("b"))));
 }
 
 } // namespace
@@ -82,12 +113,12 @@ void TestProtocolProperties::requestsRoundTrip()
 {
     const bool holds = rc::check("a create request round-trips", [] {
         const auto id = *arbitraryEntryId();
-        const auto fields = *arbitraryFields();
-        const auto decodedRequest = decodeCreateEntry(encodeCreateEntry(id, fields));
-        RC_ASSERT(std::holds_alternative<EntryRequest>(decodedRequest));
-        RC_ASSERT((std::get<EntryRequest>(decodedRequest) == EntryRequest{id, fields}));
-        RC_ASSERT(encodeCreateEntry(id, std::get<EntryRequest>(decodedRequest).fields) ==
-                  encodeCreateEntry(id, fields));
+        const RecordRequest request = entryRequest(OperationType::Create, id, *arbitraryEntries());
+        const auto decodedRequest =
+            decodeRecordRequest(entryCollection(), OperationType::Create, encode(request));
+        RC_ASSERT(std::holds_alternative<RecordRequest>(decodedRequest));
+        RC_ASSERT(std::get<RecordRequest>(decodedRequest) == request);
+        RC_ASSERT(encode(std::get<RecordRequest>(decodedRequest)) == encode(request));
     });
     QVERIFY(holds);
 }
@@ -95,14 +126,14 @@ void TestProtocolProperties::requestsRoundTrip()
 void TestProtocolProperties::entriesRoundTrip()
 {
     const bool holds = rc::check("an entry response round-trips", [] {
-        EntryResource entry;
-        entry.entryId = QStringLiteral("e");
-        entry.clientEntryId = *arbitraryEntryId();
+        RecordResource entry;
+        entry.serverId = QStringLiteral("e");
+        entry.id = *arbitraryEntryId();
         entry.version = *gen::inRange<qint64>(1, 1'000'000'000'000);
-        entry.fields = *arbitraryFields();
+        entry.fields = *arbitraryEntries();
         entry.createdAt = (*arbitraryTime()).instant;
         entry.updatedAt = (*arbitraryTime()).instant;
-        RC_ASSERT(decodeEntry(encodeEntry(entry)) == entry);
+        RC_ASSERT(decodeRecord(entryCollection(), encodeRecord(entryCollection(), entry)) == entry);
     });
     QVERIFY(holds);
 }
@@ -127,13 +158,13 @@ void TestProtocolProperties::fingerprintIgnoresJsonFormatting()
         const auto id = *arbitraryEntryId();
         const auto fields = *arbitraryFields();
         const auto body = alternativeEncoding(fields, *gen::inRange(-9, 1), *gen::inRange(-1439, 1440));
-        const auto decodedRequest = decodeUpdateEntry(body);
+        const auto decodedRequest = decodeUpdate(body);
         RC_LOG() << body.toStdString();
-        RC_ASSERT(std::holds_alternative<EntryRequest>(decodedRequest));
-        const auto &decodedFields = std::get<EntryRequest>(decodedRequest).fields;
-        RC_ASSERT(isSameContent(decodedFields, fields));
-        RC_ASSERT(fingerprint(OperationType::UpdateEntry, id, &decodedFields) ==
-                  fingerprint(OperationType::UpdateEntry, id, &fields));
+        RC_ASSERT(std::holds_alternative<RecordRequest>(decodedRequest));
+        const auto &decodedFields = std::get<RecordRequest>(decodedRequest).fields;
+        RC_ASSERT(isSameContent(EntryFields::from(decodedFields), fields));
+        RC_ASSERT(fingerprint(entryCollection(), entryRequest(OperationType::Update, id, decodedFields)) ==
+                  fingerprint(entryCollection(), entryRequest(OperationType::Update, id, fields)));
     });
     QVERIFY(holds);
 }
@@ -141,15 +172,15 @@ void TestProtocolProperties::fingerprintIgnoresJsonFormatting()
 void TestProtocolProperties::corruptedBodyIsRejectedOrRoundTrips()
 {
     const bool holds = rc::check("a body with one changed byte is rejected or round-trips", [] {
-        QByteArray body = encodeUpdateEntry(*arbitraryFields());
+        QByteArray body = encode(entryRequest(OperationType::Update, {}, *arbitraryEntries()));
         body[*gen::inRange<qsizetype>(0, body.size())] = *gen::arbitrary<char>();
-        const auto decodeResult = decodeUpdateEntry(body);
+        const auto decodeResult = decodeUpdate(body);
         if (const auto *problem = std::get_if<Problem>(&decodeResult)) {
             RC_ASSERT(problem->status() == 400 || problem->status() == 422);
             return;
         }
-        const auto &request = std::get<EntryRequest>(decodeResult);
-        RC_ASSERT(std::get<EntryRequest>(decodeUpdateEntry(encodeUpdateEntry(request.fields))) == request);
+        const auto &request = std::get<RecordRequest>(decodeResult);
+        RC_ASSERT(std::get<RecordRequest>(decodeUpdate(encode(request))) == request);
     });
     QVERIFY(holds);
 }

@@ -5,6 +5,7 @@
 #include "sync/queue/payload.h"
 #include "sync/queue/queuemetrics.h"
 #include "sync/store/recordtable.h"
+#include "tests/support/testcollections.h"
 #include "tests/support/testing.h"
 
 #include <QFileInfo>
@@ -18,14 +19,15 @@ class TestOperationQueue : public QObject
 private Q_SLOTS:
     void init()
     {
-        m_fixture = std::make_unique<StoreFixture>();
-        m_queue = std::make_unique<OperationQueue>(*m_fixture->connection, m_fixture->account.id);
+        m_fixture = std::make_unique<StoreFixture>(entryAndTaskSchema());
+        m_queue = std::make_unique<OperationQueue>(*m_fixture->connection, m_fixture->schema,
+                                                   m_fixture->account.id);
     }
 
     void transitionRequiresExpectedState_data();
     void transitionRequiresExpectedState();
-    void closeAllFollowsStateTable_data();
-    void closeAllFollowsStateTable();
+    void finishAllFollowsStateTable_data();
+    void finishAllFollowsStateTable();
     void supersedesOnlyUnsentOperation();
     void headIsFirstUnfinishedOperation();
     void baseVersionIsSetOnce();
@@ -65,39 +67,39 @@ void TestOperationQueue::transitionRequiresExpectedState()
     const Operation leasedOperation = fixture().lease().operation;
     if (!assignment.isEmpty())
         unwrap(execute(*fixture().connection, QStringLiteral("UPDATE offline_operations SET ") + assignment));
-    const Operation before = unwrap(m_queue->find(leasedOperation.id)).value();
+    const Operation before = unwrap(m_queue->reload(leasedOperation)).value();
     auto transaction = begin();
     QCOMPARE(unwrap(m_queue->transition(transaction, leasedOperation,
                                         withState(leasedOperation, OperationState::Done))),
              succeeds);
-    const Operation after = unwrap(m_queue->find(leasedOperation.id)).value();
+    const Operation after = unwrap(m_queue->reload(leasedOperation)).value();
     QCOMPARE(after, succeeds ? withState(leasedOperation, OperationState::Done) : before);
 }
 
-void TestOperationQueue::closeAllFollowsStateTable_data()
+void TestOperationQueue::finishAllFollowsStateTable_data()
 {
     QTest::addColumn<OperationState>("from");
     for (const OperationState state : allOperationStates)
         QTest::newRow(name(state).data()) << state;
 }
-void TestOperationQueue::closeAllFollowsStateTable()
+void TestOperationQueue::finishAllFollowsStateTable()
 {
     QFETCH(OperationState, from);
-    const ClientEntryId id = fixture().add(1);
-    const OperationId operation = fixture().lastOperation(id).id;
+    const RecordId id = fixture().add(1);
+    const Operation operation = fixture().lastOperation(id);
     for (const OperationState to : {OperationState::Superseded, OperationState::Discarded}) {
         auto transaction = begin();
-        setState(operation, from);
+        setState(operation.id, from);
         unwrap(m_queue->finishAll(transaction, id, to, {}, fixture().clock.now()));
         const bool isAllowed = isUnfinished(from) && canTransition(from, to);
-        QCOMPARE(unwrap(m_queue->find(operation))->state, isAllowed ? to : from);
+        QCOMPARE(unwrap(m_queue->reload(operation))->state, isAllowed ? to : from);
     }
 }
 
 void TestOperationQueue::supersedesOnlyUnsentOperation()
 {
-    const ClientEntryId id = fixture().add(1);
-    const OperationId operation = fixture().lastOperation(id).id;
+    const RecordId id = fixture().add(1);
+    const Operation operation = fixture().lastOperation(id);
     const auto supersede = [&] {
         auto transaction = begin();
         return unwrap(m_queue->supersedeUnsent(transaction, operation, OperationId(), fixture().clock.now()));
@@ -111,7 +113,7 @@ void TestOperationQueue::supersedesOnlyUnsentOperation()
 
 void TestOperationQueue::headIsFirstUnfinishedOperation()
 {
-    const ClientEntryId id = fixture().addSynced(1);
+    const RecordId id = fixture().addSynced(1);
     QVERIFY(!unwrap(m_queue->head(id)));
     unwrap(fixture().edit(id, fieldsWith(2)));
     const Lease lease = fixture().lease();
@@ -122,7 +124,7 @@ void TestOperationQueue::headIsFirstUnfinishedOperation()
 
 void TestOperationQueue::baseVersionIsSetOnce()
 {
-    const ClientEntryId id = fixture().addSynced(1);
+    const RecordId id = fixture().addSynced(1);
     unwrap(fixture().edit(id, fieldsWith(2)));
     auto transaction = begin();
     unwrap(m_queue->setBaseVersion(transaction, id, 9));
@@ -155,19 +157,21 @@ void TestOperationQueue::ordersPendingBeforeRetries()
 /// Checks the query plan of every statement used for saving, leasing and reconciling.
 void TestOperationQueue::statementsUseIndexes()
 {
-    const auto connection = unwrap(Connection::open(fixture().path));
-    OperationQueue queue(*connection, fixture().account.id);
-    RecordTable entries(*connection, fixture().account.id);
+    const auto connection = unwrap(openDatabase(fixture().path, fixture().schema));
+    const QStringList setupStatements = connection->preparedStatements();
+    OperationQueue queue(*connection, fixture().schema, fixture().account.id);
+    RecordTable entries(*connection, fixture().schema, fixture().account.id);
     AttemptLog attempts(*connection, fixture().account.id);
     const Instant now = fixture().clock.now();
-    const ClientEntryId id = ClientEntryId::random(fixture().random);
-    const EntryFields fields = fieldsWith(1);
+    const RecordId id = RecordId::random(fixture().random);
+    const Fields fields = fieldsWith(1);
     {
         auto transaction = unwrap(Transaction::begin(*connection));
-        unwrap(entries.insert(transaction, {id, fields, false, makeServerState(1, fields), {}}));
-        const Operation operation =
-            makeOperation(OperationType::CreateEntry, id, &fields, {}, {}, fixture().random, now);
-        unwrap(queue.append(transaction, operation));
+        unwrap(entries.insert(transaction,
+                              {entryCollection(), id, fields, false, makeServerState(1, fields), {}}));
+        unwrap(queue.append(transaction, makeOperation(entryCollection(), OperationType::Create, id, fields,
+                                                       {}, {}, fixture().random, now)));
+        const Operation operation = unwrap(queue.head(id)).value();
         unwrap(queue.promoteHead(transaction, id));
         unwrap(queue.setBaseVersion(transaction, id, 1));
         QVERIFY(
@@ -179,11 +183,11 @@ void TestOperationQueue::statementsUseIndexes()
         unwrap(entries.markSynced(transaction, {acknowledgment}));
         unwrap(attempts.finish(transaction, {acknowledgment}, now));
         unwrap(queue.markDone(transaction, {operation}, now));
-        unwrap(attempts.finish(transaction, operation.id, 1, {}, now));
-        unwrap(attempts.backoffAttemptCount(operation.id));
-        unwrap(attempts.deliveryStatus(operation.id));
-        unwrap(attempts.attemptsOf(operation.id));
-        unwrap(queue.find(operation.id));
+        unwrap(attempts.finish(transaction, operation, 1, {}, now));
+        unwrap(attempts.backoffAttemptCount(operation));
+        unwrap(attempts.deliveryStatus(operation));
+        unwrap(attempts.attemptsOf(operation));
+        unwrap(queue.reload(operation));
         unwrap(queue.head(id));
         unwrap(queue.operationsOf(id));
         unwrap(queue.ready(now, 6));
@@ -191,7 +195,7 @@ void TestOperationQueue::statementsUseIndexes()
         unwrap(queue.leasedBy(QStringLiteral("x")));
         unwrap(queue.leaseOwnersExcept(QStringLiteral("x")));
         unwrap(queue.backingOff(now, 10));
-        unwrap(queue.supersedeUnsent(transaction, operation.id, {}, now));
+        unwrap(queue.supersedeUnsent(transaction, operation, {}, now));
         unwrap(queue.discardUnsent(transaction, id, now));
         unwrap(queue.finishAll(transaction, id, OperationState::Superseded, {}, now));
         unwrap(entries.find(id));
@@ -205,14 +209,16 @@ void TestOperationQueue::statementsUseIndexes()
     }
     QVERIFY(connection->preparedStatements().size() > 25);
     for (const QString &sql : connection->preparedStatements()) {
-        if (sql.startsWith(QLatin1String("PRAGMA")) || !sql.contains(QLatin1Char(' ')))
+        if (setupStatements.contains(sql) || sql.startsWith(QLatin1String("PRAGMA")) ||
+            !sql.contains(QLatin1Char(' ')))
             continue;
         const QString plan = queryPlan(*connection, sql).join(QLatin1Char('\n'));
         const bool scans =
             plan.contains(QLatin1String("SCAN offline")) || plan.contains(QLatin1String("SCAN entries")) ||
+            plan.contains(QLatin1String("SCAN tasks")) ||
             plan.contains(QLatin1String("SCAN operation_attempts")) ||
             plan.contains(QLatin1String("operations_pending (account_id=?)")) || // all pending operations
-            plan.contains(QLatin1String("operations_unfinished_of_entry (account_id=?)"));
+            plan.contains(QLatin1String("operations_unfinished_of_record (account_id=?)"));
         QVERIFY2(!scans, qPrintable(sql + QLatin1Char('\n') + plan));
     }
     // Each branch of the ready() query must use its own index.

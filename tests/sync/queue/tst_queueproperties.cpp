@@ -115,9 +115,9 @@ private:
             m_ids.append(fixture.add(++m_value));
             return;
         }
-        const ClientEntryId id = entry(target);
+        const RecordId id = entry(target);
         switch (variant) {
-        case 1: return expectSuccessOrStale(store.deleteEntries({id}));
+        case 1: return expectSuccessOrStale(store.remove({id}));
         case 2: return expectSuccessOrStale(store.retryChange(id));
         case 3: return expectSuccessOrStale(store.discardChange(id));
         case 4: return expectSuccessOrStale(store.sendAsNew(id));
@@ -129,7 +129,7 @@ private:
     }
 
     /// Picks one of the last four entries, so that each entry receives many actions.
-    ClientEntryId entry(size_t target) const
+    RecordId entry(size_t target) const
     {
         return m_ids[std::max(m_ids.size() - 1 - qsizetype(target % 4), qsizetype(0))];
     }
@@ -198,7 +198,7 @@ private:
     std::unique_ptr<SyncStore> m_other = fixture.openSyncStore("two");
     InMemoryServer m_server;
     bool m_isRejecting = false; ///< rejects operations that have not been executed
-    QList<ClientEntryId> m_ids;
+    QList<RecordId> m_ids;
     QList<Attempt> m_attempts; ///< unfinished, including attempts whose lease was lost
     qint64 m_value = 0;
 };

@@ -2,6 +2,7 @@
 
 #include "sync/queue/payload.h"
 #include "tests/support/storescenario.h"
+#include "tests/support/testcollections.h"
 #include "tests/support/testing.h"
 
 #include <QFileInfo>
@@ -26,7 +27,7 @@ class TestRetention : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void init() { m_fixture = std::make_unique<StoreFixture>(); }
+    void init() { m_fixture = std::make_unique<StoreFixture>(entryAndTaskSchema()); }
     void cleanup() { QCOMPARE(m_fixture->integrityViolations(), QString()); }
 
     void purgesFinishedOperationsAfterOneWeek_data();
@@ -40,6 +41,7 @@ private Q_SLOTS:
     void reconcilesLateAcknowledgmentOfPurgedOperation_data();
     void reconcilesLateAcknowledgmentOfPurgedOperation();
     void undoOfPurgedDeletionUsesNewId();
+    void countsAndPurgesEveryCollection();
     void ignoresOtherAccounts();
     void purgesInSmallSteps();
     void resumesAfterInterruption();
@@ -69,18 +71,19 @@ private:
 
 void TestRetention::fill(int count)
 {
-    RecordTable entries(*fixture().connection, fixture().account.id);
-    OperationQueue queue(*fixture().connection, fixture().account.id);
+    RecordTable entries(*fixture().connection, fixture().schema, fixture().account.id);
+    OperationQueue queue(*fixture().connection, fixture().schema, fixture().account.id);
     const qint64 lastSequenceNumber =
         fixture().queryNumber(QStringLiteral("SELECT ifnull(max(seq), 0) FROM offline_operations"));
     auto transaction = unwrap(Transaction::begin(*fixture().connection));
     for (int i = 0; i < count; ++i) {
-        const auto id = ClientEntryId::random(fixture().random);
+        const auto id = RecordId::random(fixture().random);
         const EntryFields fields = fieldsWith(i % 1000, QStringLiteral("note"), {}, Milliseconds(i));
-        unwrap(entries.insert(transaction,
-                              {id, fields, false, makeServerState(1, fields), {SyncState::Synced, {}, {}}}));
-        unwrap(queue.append(transaction, makeOperation(OperationType::CreateEntry, id, &fields, {}, {},
-                                                       fixture().random, fixture().clock.now())));
+        unwrap(entries.insert(
+            transaction,
+            {entryCollection(), id, fields, false, makeServerState(1, fields), {SyncState::Synced, {}, {}}}));
+        unwrap(queue.append(transaction, makeOperation(entryCollection(), OperationType::Create, id, fields,
+                                                       {}, {}, fixture().random, fixture().clock.now())));
     }
     unwrap(execute(*fixture().connection,
                    QStringLiteral("UPDATE offline_operations SET state = 6, completed_at = ? WHERE seq > ?"),
@@ -107,7 +110,7 @@ void TestRetention::purgesFinishedOperationsAfterOneWeek()
 {
     QFETCH(QString, steps);
     QFETCH(QString, operations);
-    const ClientEntryId id = fixture().add(1);
+    const RecordId id = fixture().add(1);
     const bool discards = steps.endsWith(QLatin1String(" discard"));
     play(fixture(), id, steps.chopped(discards ? 8 : 0));
     if (discards)
@@ -128,9 +131,9 @@ void TestRetention::purgesFinishedOperationsAfterOneWeek()
 
 void TestRetention::keepsLatestAcknowledgment()
 {
-    const ClientEntryId first = fixture().addSynced(1);
+    const RecordId first = fixture().addSynced(1);
     fixture().clock.advance(1h);
-    const ClientEntryId second = fixture().addSynced(2);
+    const RecordId second = fixture().addSynced(2);
     const std::optional<Instant> acknowledgedAt = fixture().clock.now();
     fixture().clock.advance(52 * week);
     purge();
@@ -143,7 +146,7 @@ void TestRetention::keepsLatestAcknowledgment()
 
 void TestRetention::limitsFinishedOperationsBySequence()
 {
-    const ClientEntryId waiting = fixture().add(1);
+    const RecordId waiting = fixture().add(1);
     unwrap(fixture().edit(waiting, fieldsWith(2)));
     fixture().clock.advance(100h); // The lowest sequence numbers get the latest completion times.
     fill(30);
@@ -183,7 +186,7 @@ void TestRetention::keepsOperationsOfUnsyncedEntry()
     fixture().clock.advance(1h);
     fixture().addSynced(3); // keeps the latest acknowledgment on another entry
     fixture().clock.advance(-1h);
-    const ClientEntryId id = fixture().add(1);
+    const RecordId id = fixture().add(1);
     const bool isUnknown = steps.endsWith(QLatin1String(" unknown"));
     play(fixture(), id, steps.chopped(isUnknown ? 8 : 0));
     if (isUnknown) {
@@ -204,7 +207,7 @@ void TestRetention::keepsOperationsOfUnsyncedEntry()
 /// before them.
 void TestRetention::purgesEntryOperationsInOrder()
 {
-    const ClientEntryId id = fixture().add(1);
+    const RecordId id = fixture().add(1);
     play(fixture(), id, QStringLiteral("lease timeout due reject"));
     fixture().clock.setNow(fixture().clock.now() + 3 * week);
     play(fixture(), id, QStringLiteral("edit lease not-executed"));
@@ -225,10 +228,10 @@ void TestRetention::purgesEntryOperationsInOrder()
 /// With the clock a year ahead, finished operations are purged early, but unfinished operations are kept.
 void TestRetention::clockJumpKeepsUnfinishedOperations()
 {
-    const ClientEntryId finishedEntryId = fixture().addSynced(1);
-    const ClientEntryId unfinishedEntryId = fixture().addSynced(2);
+    const RecordId finishedEntryId = fixture().addSynced(1);
+    const RecordId unfinishedEntryId = fixture().addSynced(2);
     play(fixture(), unfinishedEntryId, QStringLiteral("edit lease timeout"));
-    const ClientEntryId lastEntryId = fixture().addSynced(3);
+    const RecordId lastEntryId = fixture().addSynced(3);
     fixture().clock.setNow(fixture().clock.now() + 52 * week);
     purge();
     fixture().clock.setNow(fixture().clock.now() - 52 * week);
@@ -256,7 +259,7 @@ void TestRetention::reconcilesLateAcknowledgmentOfPurgedOperation()
 {
     QFETCH(qint64, version);
     QFETCH(QString, operations);
-    const ClientEntryId id = fixture().addSynced(1);
+    const RecordId id = fixture().addSynced(1);
     unwrap(fixture().edit(id, fieldsWith(2)));
     const Lease lostLease = fixture().openSyncStore("two")->lease(1, AttemptTrigger::Start)->leases.first();
     fixture().clock.advance(leaseDuration + 1s);
@@ -280,7 +283,7 @@ void TestRetention::reconcilesLateAcknowledgmentOfPurgedOperation()
 /// The server may have a tombstone for the old id, whose version is no longer known.
 void TestRetention::undoOfPurgedDeletionUsesNewId()
 {
-    const ClientEntryId id = fixture().add(1);
+    const RecordId id = fixture().add(1);
     play(fixture(), id, QStringLiteral("lease ack delete lease ack"));
     fixture().clock.advance(1h);
     fixture().addSynced(2); // keeps the latest acknowledgment on another entry
@@ -290,25 +293,51 @@ void TestRetention::undoOfPurgedDeletionUsesNewId()
     unwrap(fixture().store->undo()); // reverts the addition of the second entry
     unwrap(fixture().store->undo());
     QCOMPARE(describeEntry(fixture(), id), QStringLiteral("gone"));
-    QCOMPARE(unwrap(fixture().store->entriesAfter({}, {}, 10)).size(), 1);
+    QCOMPARE(liveEntryCount(*fixture().store), 1);
+}
+
+void TestRetention::countsAndPurgesEveryCollection()
+{
+    const RecordId entry = fixture().addSynced(1);
+    const RecordId task =
+        unwrap(fixture().store->create(taskCollection().name, taskFields(QStringLiteral("a"))));
+    unwrap(fixture().edit(task, taskFields(QStringLiteral("b"))));
+    fixture().clock.advance(1h);
+    fixture().acknowledge(fixture().lease(), {{}, 1, taskFields(QStringLiteral("b"))});
+    QCOMPARE(unwrap(fixture().store->metrics()).operations,
+             (QMap<OperationState, qint64>{{OperationState::Done, 2}, {OperationState::Superseded, 1}}));
+
+    // The task exists, so its revision and the latest acknowledgment never expire.
+    fixture().clock.advance(52 * week);
+    purge();
+    QCOMPARE(fixture().operations(entry), QString());
+    QCOMPARE(fixture().operations(task), QStringLiteral("C:done"));
+    QCOMPARE(fixture().history(task).size(), 1);
+
+    unwrap(fixture().store->remove({task}));
+    fixture().acknowledge(fixture().lease(), {{}, 2, {}, true});
+    fixture().clock.advance(deletedRecordRetention);
+    purge();
+    QCOMPARE(fixture().queryNumber(countOperations), 0);
+    QCOMPARE(fixture().history(task).size(), 0);
 }
 
 void TestRetention::ignoresOtherAccounts()
 {
-    const ClientEntryId first = fixture().addSynced(1);
-    const ClientEntryId latestEntryId = fixture().addSynced(2);
+    const RecordId first = fixture().addSynced(1);
+    const RecordId latestEntryId = fixture().addSynced(2);
     const Account firstAccount = fixture().account;
     fixture().account = fixture().signIn(QStringLiteral("a-2"));
-    fixture().store =
-        unwrap(EntryStore::open(fixture().path, fixture().account.id, fixture().clock, fixture().random));
+    fixture().store = unwrap(EntryStore::open(fixture().path, fixture().account.id, fixture().clock,
+                                              fixture().random, fixture().schema));
     fixture().syncStore = fixture().openSyncStore("theirs");
-    const ClientEntryId otherEntry = fixture().addSynced(3);
+    const RecordId otherEntry = fixture().addSynced(3);
     fixture().addSynced(4);
     fixture().clock.advance(week);
     purge();
     QCOMPARE(fixture().operations(otherEntry), QString());
-    const auto firstStore =
-        unwrap(EntryStore::open(fixture().path, firstAccount.id, fixture().clock, fixture().random));
+    const auto firstStore = unwrap(EntryStore::open(fixture().path, firstAccount.id, fixture().clock,
+                                                    fixture().random, fixture().schema));
     QCOMPARE(unwrap(firstStore->operations(first)).size(), 1);
     QCOMPARE(unwrap(firstStore->operations(latestEntryId)).size(), 1);
 }
@@ -317,7 +346,7 @@ void TestRetention::purgesInSmallSteps()
 {
     for (int i = 0; i < 20; ++i)
         fixture().addSynced(i);
-    const ClientEntryId retriedEntryId = fixture().add(1);
+    const RecordId retriedEntryId = fixture().add(1);
     play(fixture(), retriedEntryId,
          QStringLiteral("lease unreachable lease unreachable lease unreachable lease unreachable lease "
                         "unreachable lease ack"));
@@ -352,8 +381,8 @@ void TestRetention::statementsUseIndexes()
     fixture().addSynced(1);
     fixture().addSynced(2);
     fixture().clock.advance(week);
-    const auto context =
-        unwrap(StoreContext::open(fixture().path, fixture().account.id, fixture().clock, fixture().random));
+    const auto context = unwrap(StoreContext::open(fixture().path, fixture().schema, fixture().account.id,
+                                                   fixture().clock, fixture().random));
     Retention retention(*context);
     while (unwrap(retention.step(10))) {
     }

@@ -16,7 +16,7 @@ private Q_SLOTS:
 
     void purgesDeletedEntryAfterThirtyDays()
     {
-        const ClientEntryId id = fixture().add(100);
+        const RecordId id = fixture().add(100);
         StoreScenario steps(fixture(), id);
         steps.play(u"lease ack edit lease ack"_s);
         purgeAfter(std::chrono::days(100));
@@ -30,7 +30,7 @@ private Q_SLOTS:
 
     void keepsHistoryWhileDeletionIsPending()
     {
-        const ClientEntryId id = fixture().add(100);
+        const RecordId id = fixture().add(100);
         play(fixture(), id, u"lease ack delete"_s);
         purgeAfter(std::chrono::days(800));
         QCOMPARE(fixture().history(id).size(), 1);

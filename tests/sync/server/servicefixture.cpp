@@ -1,10 +1,9 @@
 #include "tests/sync/server/servicefixture.h"
 
-#include "sync/server/storage/database.h"
+#include "sync/server/storage/storedids.h"
 #include "tests/support/postgresqlserver.h"
 
 #include <QFile>
-#include <QSqlRecord>
 
 namespace daybook::server {
 namespace {
@@ -17,26 +16,30 @@ PostgresqlServer *postgresql()
     return server.get();
 }
 
+std::unique_ptr<Database> openConnection(const QString &location)
+{
+    auto database = Database::open(location);
+    if (!database)
+        qFatal("%s", qUtf8Printable(database.error().detail));
+    return std::move(database).value();
+}
+
 /// Runs \p sql on a separate connection.
 QString runSql(const QString &location, const QString &sql)
 {
-    const auto database = Database::open(location);
-    if (!database)
-        qFatal("%s", qUtf8Printable(database.error().detail));
-    if (!(*database)->hasConcurrentWriters())
-        (*database)->run("PRAGMA foreign_keys = OFF"); // Lets tests corrupt the data.
-    const QByteArray bytes = sql.toUtf8();
-    QSqlError error;
-    QSqlQuery *query = (*database)->prepared(bytes.constData(), error);
-    if (query == nullptr || !query->exec())
-        qFatal("%s", qUtf8Printable((query == nullptr ? error : query->lastError()).text()));
+    const auto database = openConnection(location);
+    if (!database->hasConcurrentWriters())
+        database->run("PRAGMA foreign_keys = OFF"); // Lets tests corrupt the data.
+    const auto rows = database->query(qUtf8Printable(sql), {});
     QStringList lines;
-    while (query->next()) {
+    while (rows->next()) {
         QStringList columns;
-        for (int column = 0; column < query->record().count(); ++column)
-            columns.append(query->value(column).toString());
+        for (int column = 0; column < rows->columnCount(); ++column)
+            columns.append(rows->text(column));
         lines.append(columns.join(QLatin1Char(' ')));
     }
+    if (rows->failure())
+        qFatal("Cannot execute %s", qUtf8Printable(sql));
     return lines.join(QStringLiteral("; "));
 }
 
@@ -45,6 +48,7 @@ QString runSql(const QString &location, const QString &sql)
 ServiceFixture::ServiceFixture(const QByteArray &database)
 {
     options.databaseLocation = databasePath();
+    options.schema = {{entryCollection()}};
     options.registrationOpen = true;
     if (postgresql() != nullptr) {
         options.databaseLocation = postgresql()->createDatabase(QString::fromLatin1(database));
@@ -87,6 +91,23 @@ std::future<ServerResponse> ServiceFixture::sendAsync(const ServerRequest &reque
 QString ServiceFixture::querySql(const QString &sql) const { return runSql(options.databaseLocation, sql); }
 
 void ServiceFixture::executeSql(const QString &sql) const { runSql(options.databaseLocation, sql); }
+
+std::vector<OwnedRecord> ServiceFixture::records() const
+{
+    const auto database = openConnection(options.databaseLocation);
+    Transaction transaction(*database, Transaction::Access::Read);
+    std::vector<OwnedRecord> records;
+    Rows rows = transaction.execute("SELECT username, actor_id, record_id FROM records"
+                                    " JOIN accounts USING (actor_id) ORDER BY username, record_id");
+    while (rows.next()) {
+        const RecordRepository repository(transaction, options.schema, rows.integer(1));
+        records.push_back(
+            {rows.text(0), rows.required(repository.find(rows.required(unpackRecordId(rows.bytes(2)))))});
+    }
+    if (transaction.hasFailed())
+        qFatal("Cannot read the records.");
+    return records;
+}
 
 std::future<ServerResponse> sendAsync(Service &service, const ServerRequest &request)
 {

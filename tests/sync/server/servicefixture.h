@@ -1,6 +1,7 @@
 #pragma once
 
-#include "sync/protocol/messages.h"
+#include "models/entry/entry.h"
+#include "sync/server/records/recordrepository.h"
 #include "sync/server/service.h"
 #include "tests/support/fakeclock.h"
 
@@ -10,9 +11,17 @@
 
 namespace daybook::server {
 
+/// A row of the table `records`, with the name of its account.
+struct OwnedRecord
+{
+    QString username;
+    StoredRecord record;
+};
+
 /// Runs a Service on a temporary database and sends it requests without sockets.
 ///
-/// Uses SQLite, or a private PostgreSQL server if DAYBOOK_TEST_POSTGRESQL is set.
+/// Uses SQLite, or a private PostgreSQL server if DAYBOOK_TEST_POSTGRESQL is set. The schema contains
+/// entryCollection(), as in daybook-server.
 class ServiceFixture
 {
 public:
@@ -33,6 +42,8 @@ public:
     /// Returns the result of \p sql as text, with spaces between columns and `; ` between rows.
     QString querySql(const QString &sql) const;
     void executeSql(const QString &sql) const;
+    /// Returns all records, including tombstones, ordered by username and ID.
+    std::vector<OwnedRecord> records() const;
 
     Service &service() { return *m_service; }
     QString databasePath() const { return m_folder.filePath(QStringLiteral("server.sqlite")); }

@@ -2,9 +2,6 @@
 #include "tests/support/testing.h"
 #include "tests/sync/server/twouserservice.h"
 
-#include <QSqlDatabase>
-#include <QSqlQuery>
-
 #include <sys/stat.h>
 
 namespace daybook::server::tst_service {
@@ -37,6 +34,7 @@ private Q_SLOTS:
     void rateLimitsRequestsPerAccount();
     void reportsLivenessAndReadiness();
     void reportsConfiguration();
+    void rejectsInvalidDescriptor();
     void routesByMethodAndPath_data();
     void routesByMethodAndPath();
     void databaseFilesAreOwnerOnly();
@@ -50,20 +48,16 @@ private:
 void TestService::lockedDatabaseReturns503WithoutRecord()
 {
     m_service->runSteps({read(entryTwo).expect(404, "ENTRY_NOT_FOUND")});
-    const QString name = QStringLiteral("locker");
     {
-        QSqlDatabase locker = QSqlDatabase::addDatabase(QStringLiteral("QSQLITE"), name);
-        locker.setDatabaseName(m_service->databasePath());
-        QVERIFY(locker.open());
-        QVERIFY(QSqlQuery(locker).exec(QStringLiteral("BEGIN IMMEDIATE")));
+        const auto locker = Database::open(m_service->databasePath()).value();
+        QVERIFY(locker->run("BEGIN IMMEDIATE"));
         const ServerResponse response = m_service->send(m_service->request(create("k1", "1.5")));
         QCOMPARE(response.status, 503);
         QCOMPARE(problemCode(response), QStringLiteral("STORAGE_UNAVAILABLE"));
         QVERIFY(headerValue(response, "Retry-After").toInt() > 0);
         QCOMPARE(m_service->send({"GET", "/readyz", {}, {}, {}}).status, 503);
-        QVERIFY(QSqlQuery(locker).exec(QStringLiteral("ROLLBACK")));
+        QVERIFY(locker->run("ROLLBACK"));
     }
-    QSqlDatabase::removeDatabase(name);
     QCOMPARE(m_service->send({"GET", "/readyz", {}, {}, {}}).status, 200);
     m_service->runSteps({create("k1", "1.5").expect(201, "\"1\"", "false")});
 }
@@ -217,9 +211,19 @@ void TestService::reportsConfiguration()
     QCOMPARE(config->tombstoneRetention, m_service->options.tombstoneRetention);
     QCOMPARE(config->maximumBodyBytes, 64 * 1024);
     QCOMPARE(config->maximumBatch, 100);
-    QCOMPARE(config->schemaVersions, QList<int>{1});
+    QCOMPARE(config->schemaVersions, QList<int>({1, 2}));
+    QCOMPARE(config->collectionLimit, 32);
     QCOMPARE(config->serverTime, m_service->clock.now());
     QVERIFY(config->registrationOpen);
+}
+
+void TestService::rejectsInvalidDescriptor()
+{
+    ServiceOptions options = m_service->options;
+    options.schema.collections.append({QStringLiteral("notes"), {{QStringLiteral("due date")}}});
+    const auto service = Service::open(options, m_service->clock);
+    QVERIFY(!service);
+    QVERIFY2(service.error().detail.contains(QStringLiteral("due date")), qPrintable(service.error().detail));
 }
 
 void TestService::routesByMethodAndPath_data()

@@ -30,6 +30,21 @@ Step Step::by(UserIndex otherUser) const
     return step;
 }
 
+Step Step::in(const QByteArray &name) const
+{
+    Step step = *this;
+    step.target =
+        "/v1/collections/" + name + "/records" + (method == "POST" ? QByteArray() : target.last(37));
+    return step;
+}
+
+Step Step::withFields(const QByteArray &fields) const
+{
+    Step step = *this;
+    step.body.replace("\"schemaVersion\":1", "\"schemaVersion\":2,\"fields\":" + fields);
+    return step;
+}
+
 Step Step::expect(int expectedStatus, const QByteArray &expectedTagOrCode,
                   const QByteArray &expectedReplayed) const
 {
@@ -65,6 +80,21 @@ Step remove(const QByteArray &key, const QByteArray &ifMatch, const QByteArray &
 }
 
 Step read(const QByteArray &id) { return {.method = "GET", .target = "/v1/entries/" + id}; }
+
+Step createNote(const QByteArray &key, const QByteArray &fields, const QByteArray &id)
+{
+    Step step = create(key, {}).in("notes");
+    step.body = "{\"schemaVersion\":2,\"id\":\"" + id + "\",\"fields\":" + fields + '}';
+    return step;
+}
+
+Step updateNote(const QByteArray &key, const QByteArray &ifMatch, const QByteArray &fields,
+                const QByteArray &id)
+{
+    Step step = update(key, ifMatch, {}, id).in("notes");
+    step.body = "{\"schemaVersion\":2,\"fields\":" + fields + '}';
+    return step;
+}
 
 Step receipt(const QByteArray &key) { return {.method = "GET", .target = "/v1/receipts", .key = key}; }
 
@@ -145,9 +175,14 @@ void TwoUserService::purgeAllRecords()
 
 QString TwoUserService::entries() const
 {
-    return querySql(QStringLiteral(
-        "SELECT username || ' ' || version || ' ' || value || CASE deleted WHEN 1 THEN ' deleted'"
-        " ELSE '' END FROM entries JOIN accounts USING (actor_id) ORDER BY username, client_entry_id"));
+    QStringList lines;
+    for (const auto &[username, record] : records())
+        lines.append(QStringLiteral("%1 %2 %3%4")
+                         .arg(username)
+                         .arg(record.resource.version)
+                         .arg(EntryFields::from(record.resource.fields).value.thousandths())
+                         .arg(QLatin1StringView(record.deleted ? " deleted" : "")));
+    return lines.join(QStringLiteral("; "));
 }
 
 void TwoUserServiceTest::cleanup()

@@ -24,6 +24,10 @@ struct Step
     QByteArray replayed = {};  ///< Idempotent-Replayed; empty if the response is not stored
 
     Step by(UserIndex otherUser) const;
+    /// Returns this step with the path of the collection \p name.
+    Step in(const QByteArray &name) const;
+    /// Returns this entry operation in schema version 2, with the JSON object \p fields.
+    Step withFields(const QByteArray &fields) const;
     Step expect(int expectedStatus, const QByteArray &expectedTagOrCode,
                 const QByteArray &expectedReplayed = {}) const;
 };
@@ -33,6 +37,10 @@ Step update(const QByteArray &key, const QByteArray &ifMatch, const QByteArray &
             const QByteArray &id = entryOne);
 Step remove(const QByteArray &key, const QByteArray &ifMatch, const QByteArray &id = entryOne);
 Step read(const QByteArray &id = entryOne);
+/// Like create() and update(), but for the collection `notes`. \p fields is a JSON object.
+Step createNote(const QByteArray &key, const QByteArray &fields, const QByteArray &id = entryOne);
+Step updateNote(const QByteArray &key, const QByteArray &ifMatch, const QByteArray &fields,
+                const QByteArray &id = entryOne);
 Step receipt(const QByteArray &key);
 Step withdraw(const QByteArray &key);
 

@@ -1,7 +1,8 @@
-#include "sync/sql/connection.h"
-#include "sync/sql/migrator.h"
+#include "models/store/daybookschema.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
+#include "sync/store/database.h"
+#include "sync/store/migrator.h"
 #include "tests/support/files.h"
 #include "tests/support/testing.h"
 
@@ -18,6 +19,11 @@ namespace daybook::tst_connection {
 namespace {
 
 constexpr auto ownerOnly = QFile::ReadOwner | QFile::WriteOwner | QFile::ReadUser | QFile::WriteUser;
+
+Result<std::unique_ptr<Connection>> openEntries(const QString &path)
+{
+    return openDatabase(path, daybookSchema());
+}
 
 QString pragma(Connection &connection, const char *name)
 {
@@ -40,21 +46,21 @@ private Q_SLOTS:
 
     void appliesPragmas()
     {
-        const auto connection = Connection::open(m_path);
+        const auto connection = openEntries(m_path);
         QVERIFY2(connection.has_value(),
                  qPrintable(connection.has_value() ? QString() : connection.error().detail));
         QCOMPARE(pragma(**connection, "journal_mode"), QStringLiteral("wal"));
         QCOMPARE(pragma(**connection, "synchronous"), QStringLiteral("2"));
         QCOMPARE(pragma(**connection, "foreign_keys"), QStringLiteral("1"));
         QCOMPARE((*connection)->busyTimeout(), std::chrono::seconds(5));
-        QCOMPARE(pragma(**connection, "user_version"), QString::number(latestSchemaVersion()));
+        QCOMPARE(pragma(**connection, "user_version"), QString::number(latestSchemaVersion));
         QCOMPARE(pragma(**connection, "application_id"), QString::number(storeApplicationId));
         QCOMPARE(pragma(**connection, "integrity_check"), QStringLiteral("ok"));
     }
 
     void restrictsPermissionsToOwner()
     {
-        const auto connection = Connection::open(m_path);
+        const auto connection = openEntries(m_path);
         QVERIFY(connection.has_value());
         QVERIFY(
             executeUpdate(**connection, QStringLiteral("INSERT INTO meta VALUES ('a', 'b')")).has_value());
@@ -68,9 +74,9 @@ private Q_SLOTS:
 
     void restrictsPermissionsOfExistingFile()
     {
-        QVERIFY(Connection::open(m_path).has_value());
+        QVERIFY(openEntries(m_path).has_value());
         QVERIFY(QFile::setPermissions(m_path, ownerOnly | QFile::ReadGroup | QFile::ReadOther));
-        QVERIFY(Connection::open(m_path).has_value());
+        QVERIFY(openEntries(m_path).has_value());
         QCOMPARE(QFile::permissions(m_path), ownerOnly);
     }
 
@@ -78,13 +84,13 @@ private Q_SLOTS:
     {
         const auto before = QFileInfo(m_folder->path()).permissions() | QFile::ExeOther | QFile::ReadOther;
         QVERIFY(QFile::setPermissions(m_folder->path(), before));
-        QVERIFY(Connection::open(m_folder->filePath(QStringLiteral("here.sqlite"))).has_value());
+        QVERIFY(openEntries(m_folder->filePath(QStringLiteral("here.sqlite"))).has_value());
         QCOMPARE(QFileInfo(m_folder->path()).permissions(), before);
     }
 
     void leavesNoTemporaryFiles()
     {
-        QVERIFY(Connection::open(m_path).has_value());
+        QVERIFY(openEntries(m_path).has_value());
         QCOMPARE(QDir(m_folder->filePath(QStringLiteral("data"))).entryList(QDir::Files),
                  QStringList(QStringLiteral("daybook.sqlite")));
     }
@@ -92,13 +98,13 @@ private Q_SLOTS:
     /// A process that is killed during creation or recovery leaves copies that contain user data.
     void removesStaleTemporaryFiles()
     {
-        QVERIFY(Connection::open(m_path).has_value());
+        QVERIFY(openEntries(m_path).has_value());
         const QDir data(m_folder->filePath(QStringLiteral("data")));
         QVERIFY(data.mkpath(QStringLiteral("daybook.sqlite.new-Ab12Cd")));
         for (const auto *leftover : {"daybook.sqlite.new-Ab12Cd/first", "daybook.sqlite.new-Ef34Gh",
                                      "daybook.sqlite.new-Ef34Gh-wal", "other.sqlite.new-Ij56Kl"})
             QVERIFY(overwriteFile(data.filePath(QLatin1String(leftover)), "entries"));
-        QVERIFY(Connection::open(m_path).has_value());
+        QVERIFY(openEntries(m_path).has_value());
         QCOMPARE(data.entryList(QDir::AllEntries | QDir::NoDotAndDotDot),
                  QStringList({QStringLiteral("daybook.sqlite"), QStringLiteral("other.sqlite.new-Ij56Kl")}));
     }
@@ -115,7 +121,7 @@ private Q_SLOTS:
         QFETCH(QByteArray, bytes);
         const QString path = m_folder->filePath(QStringLiteral("other.sqlite"));
         QVERIFY(overwriteFile(path, bytes));
-        const auto connection = Connection::open(path);
+        const auto connection = openEntries(path);
         QVERIFY(!connection.has_value());
         QCOMPARE(connection.error().kind, ErrorKind::StoreCorrupt);
         QCOMPARE(fileContents(path), bytes);
@@ -133,12 +139,12 @@ private Q_SLOTS:
         QFETCH(QString, pragma);
         QFETCH(ErrorKind, kind);
         {
-            const auto connection = Connection::open(m_path);
+            const auto connection = openEntries(m_path);
             QVERIFY(connection.has_value());
             QVERIFY(executeUpdate(**connection, QStringLiteral("PRAGMA ") + pragma).has_value());
         }
         const QByteArray before = fileContents(m_path);
-        const auto rejected = Connection::open(m_path);
+        const auto rejected = openEntries(m_path);
         QVERIFY(!rejected.has_value());
         QCOMPARE(rejected.error().kind, kind);
         QCOMPARE(fileContents(m_path), before);
@@ -148,17 +154,17 @@ private Q_SLOTS:
     {
         const QString file = m_folder->filePath(QStringLiteral("file"));
         QVERIFY(overwriteFile(file, "x"));
-        const auto below = Connection::open(file + QStringLiteral("/data/daybook.sqlite"));
+        const auto below = openEntries(file + QStringLiteral("/data/daybook.sqlite"));
         QVERIFY(!below.has_value());
         QCOMPARE(below.error().kind, ErrorKind::StoreUnavailable);
-        const auto folder = Connection::open(m_folder->path());
+        const auto folder = openEntries(m_folder->path());
         QVERIFY(!folder.has_value());
         QCOMPARE(folder.error().kind, ErrorKind::StoreUnavailable);
     }
 
     void rollsBackUncommittedTransaction()
     {
-        const auto connection = Connection::open(m_path);
+        const auto connection = openEntries(m_path);
         QVERIFY(connection.has_value());
         for (const bool commit : {false, true}) {
             auto transaction = Transaction::begin(**connection);
@@ -176,8 +182,8 @@ private Q_SLOTS:
 
     void secondWriterGetsStoreBusy()
     {
-        const auto first = Connection::open(m_path);
-        const auto second = Connection::open(m_path);
+        const auto first = openEntries(m_path);
+        const auto second = openEntries(m_path);
         QVERIFY(first.has_value() && second.has_value());
         (*second)->setBusyTimeout(std::chrono::milliseconds(20));
         const auto holder = Transaction::begin(**first);
@@ -191,7 +197,7 @@ private Q_SLOTS:
     /// transactions of a draining queue.
     void blockedWriterRetriesWithoutBackoff()
     {
-        const auto connection = Connection::open(m_path);
+        const auto connection = openEntries(m_path);
         QVERIFY(connection.has_value());
         QCOMPARE(pragma(**connection, "busy_timeout"), QStringLiteral("1"));
         (*connection)->setBusyTimeout(Milliseconds(testTimeoutMs));
@@ -200,7 +206,7 @@ private Q_SLOTS:
         std::future<bool> isLocked = locked.get_future();
         std::atomic<bool> isReleasing = false;
         const std::jthread holder([&] {
-            const auto other = Connection::open(m_path);
+            const auto other = openEntries(m_path);
             if (!other) {
                 locked.set_value(false);
                 return;
@@ -217,7 +223,7 @@ private Q_SLOTS:
 
     void reportsDiskFull()
     {
-        const auto connection = Connection::open(m_path);
+        const auto connection = openEntries(m_path);
         QVERIFY(connection.has_value());
         const qint64 pages = pragma(**connection, "page_count").toLongLong();
         QVERIFY(selectFirst(**connection, QStringLiteral("PRAGMA max_page_count = %1").arg(pages), readNumber)
@@ -230,7 +236,7 @@ private Q_SLOTS:
 
     void constraintViolationIsInternalError()
     {
-        const auto connection = Connection::open(m_path);
+        const auto connection = openEntries(m_path);
         QVERIFY(connection.has_value());
         const auto twice =
             executeUpdate(**connection, QStringLiteral("INSERT INTO meta VALUES ('install_id', '')"));
@@ -244,16 +250,16 @@ private Q_SLOTS:
         std::vector<std::thread> threads;
         for (auto &error : errors)
             threads.emplace_back([this, &error] {
-                if (const auto connection = Connection::open(m_path); !connection)
+                if (const auto connection = openEntries(m_path); !connection)
                     error = connection.error().kind;
             });
         for (std::thread &thread : threads)
             thread.join();
         for (const auto &error : errors)
             QVERIFY(!error);
-        const auto connection = Connection::open(m_path);
+        const auto connection = openEntries(m_path);
         QVERIFY(connection.has_value());
-        QCOMPARE(pragma(**connection, "user_version"), QString::number(latestSchemaVersion()));
+        QCOMPARE(pragma(**connection, "user_version"), QString::number(latestSchemaVersion));
     }
 
 private:

@@ -1,3 +1,5 @@
+#include "models/store/daybookschema.h"
+#include "sync/store/database.h"
 #include "tests/support/storefixture.h"
 #include "tests/support/testing.h"
 
@@ -11,7 +13,8 @@ private Q_SLOTS:
     void init()
     {
         m_folder = std::make_unique<QTemporaryDir>();
-        m_connection = unwrap(Connection::open(m_folder->filePath(QStringLiteral("daybook.sqlite"))));
+        m_connection =
+            unwrap(openDatabase(m_folder->filePath(QStringLiteral("daybook.sqlite")), daybookSchema()));
         m_accounts = std::make_unique<AccountRepository>(*m_connection);
     }
 
@@ -90,8 +93,8 @@ private Q_SLOTS:
         SeededRandom random{1};
         const QString path = m_folder->filePath(QStringLiteral("daybook.sqlite"));
         const auto store = unwrap(EntryStore::open(path, ada.id, clock, random));
-        const ClientEntryId id = unwrap(store->addEntry(fieldsWith(1)));
-        unwrap(store->editEntry({id, fieldsWith(1), {}, fieldsWith(2)}));
+        const RecordId id = unwrap(store->addEntry(fieldsWith(1)));
+        unwrap(store->update({id, fieldsWith(1), {}, fieldsWith(2)}));
         unwrap(store->addEntry(fieldsWith(3)));
         QVERIFY(unwrap(m_accounts->unsyncedSummaries()).isEmpty()); // The account is still signed in.
         signIn(account(QStringLiteral("b-2")));
@@ -123,7 +126,8 @@ private Q_SLOTS:
         const QString id = unwrap(m_accounts->installId());
         QCOMPARE(id.size(), 32);
         QCOMPARE(unwrap(m_accounts->installId()), id);
-        const auto other = unwrap(Connection::open(m_folder->filePath(QStringLiteral("other.sqlite"))));
+        const auto other =
+            unwrap(openDatabase(m_folder->filePath(QStringLiteral("other.sqlite")), daybookSchema()));
         QVERIFY(unwrap(AccountRepository(*other).installId()) != id);
     }
 

@@ -3,6 +3,7 @@
 #include "sync/store/recordtable.h"
 #include "sync/store/secureerase.h"
 #include "tests/support/storescenario.h"
+#include "tests/support/testcollections.h"
 #include "tests/support/testing.h"
 
 namespace daybook::tst_accounttransfer {
@@ -14,31 +15,61 @@ class TestAccountTransfer : public QObject
 private Q_SLOTS:
     void init()
     {
-        m_fixture = std::make_unique<StoreFixture>();
+        m_fixture = std::make_unique<StoreFixture>(entryAndTaskSchema());
         m_local = unwrap(EntryStore::open(m_fixture->path, unwrap(accounts().localOnly()).id,
-                                          m_fixture->clock, m_fixture->random));
-        m_transfer = unwrap(AccountTransfer::open(m_fixture->path, m_fixture->account.id, m_fixture->clock,
-                                                  m_fixture->random));
+                                          m_fixture->clock, m_fixture->random, m_fixture->schema));
+        m_transfer = unwrap(AccountTransfer::open(m_fixture->path, m_fixture->schema, m_fixture->account.id,
+                                                  m_fixture->clock, m_fixture->random));
     }
 
     void cleanup() { QCOMPARE(m_fixture->integrityViolations(), QString()); }
 
     void transfersLocalEntries()
     {
-        const ClientEntryId first = unwrap(m_local->addEntry(fieldsWith(1, QStringLiteral("early bird"))));
-        unwrap(m_local->editEntry({first, fieldsWith(1, QStringLiteral("early bird")), {}, fieldsWith(2)}));
-        const ClientEntryId second = unwrap(m_local->addEntry(fieldsWith(3)));
-        QCOMPARE(unwrap(accounts().transferableEntryCount()), 2);
+        const RecordId first = unwrap(m_local->addEntry(fieldsWith(1, QStringLiteral("early bird"))));
+        unwrap(m_local->update({first, fieldsWith(1, QStringLiteral("early bird")), {}, fieldsWith(2)}));
+        m_fixture->clock.advance(Milliseconds(1)); // Ids of the same millisecond have no defined order.
+        const RecordId second = unwrap(m_local->addEntry(fieldsWith(3)));
+        QCOMPARE(unwrap(accounts().transferableRecordCount(m_fixture->schema)), 2);
         QCOMPARE(unwrap(m_transfer->transferBatch()), 2);
         QCOMPARE(unwrap(m_transfer->transferBatch()), 0);
-        QCOMPARE(unwrap(accounts().transferableEntryCount()), 0);
+        QCOMPARE(unwrap(accounts().transferableRecordCount(m_fixture->schema)), 0);
         QCOMPARE(m_local->entry(first).error().kind, ErrorKind::NotFound);
         QCOMPARE(describeEntry(*m_fixture, first), QStringLiteral("2 waiting"));
         QCOMPARE(m_fixture->history(first).size(), 1);
-        for (const ClientEntryId &id : {first, second}) {
+        for (const RecordId &id : {first, second}) {
             QCOMPARE(m_fixture->operations(id), QStringLiteral("C:pending"));
             play(*m_fixture, id, QStringLiteral("lease ack"));
         }
+    }
+
+    void transfersEveryCollection()
+    {
+        const Fields fields = fullTaskFields(QStringLiteral("second"));
+        const RecordId task =
+            unwrap(m_local->create(taskCollection().name, taskFields(QStringLiteral("first"))));
+        unwrap(m_local->update({task, taskFields(QStringLiteral("first")), {}, fields}));
+        unwrap(m_local->addEntry(fieldsWith(1)));
+        QCOMPARE(unwrap(accounts().transferableRecordCount(m_fixture->schema)), 2);
+        while (unwrap(m_transfer->transferBatch()) > 0) {
+        }
+        QCOMPARE(unwrap(accounts().transferableRecordCount(m_fixture->schema)), 0);
+        QCOMPARE(unwrap(m_fixture->store->queueSummary()).pending, 2);
+        QCOMPARE(m_fixture->lastOperation(task).fields, fields);
+        QCOMPARE(m_fixture->history(task).size(), 1);
+    }
+
+    void recordGetsNewIdIfAnotherCollectionHasIt()
+    {
+        const RecordId id = unwrap(m_local->create(taskCollection().name, taskFields(QStringLiteral("a"))));
+        unwrap(m_fixture->syncStore->applyChanges(unwrap(m_fixture->syncStore->pullCheckpoint()),
+                                                  {remoteEntry(id, makeServerState(1, fieldsWith(7)))},
+                                                  QStringLiteral("next"), true));
+        QCOMPARE(unwrap(m_transfer->transferBatch()), 1);
+        QCOMPARE(describeEntry(*m_fixture, id), QStringLiteral("7 synced"));
+        const QList<Record> tasks = unwrap(m_fixture->store->records(taskCollection().name));
+        QCOMPARE(tasks.size(), 1);
+        QVERIFY(tasks.first().id != id);
     }
 
     void transfersInBatches()
@@ -49,17 +80,17 @@ private Q_SLOTS:
         qint64 moved = 0;
         while (const qint64 batchSize = unwrap(m_transfer->transferBatch())) {
             moved += batchSize;
-            QVERIFY(batchSize <= entriesPerTransaction);
-            QCOMPARE(unwrap(accounts().transferableEntryCount()),
+            QVERIFY(batchSize <= recordsPerTransaction);
+            QCOMPARE(unwrap(accounts().transferableRecordCount(m_fixture->schema)),
                      count - moved); // No entry is lost or duplicated.
-            QCOMPARE(unwrap(m_fixture->store->entryCounts()).notSynced, moved);
+            QCOMPARE(unwrap(m_fixture->store->recordCounts()).notSynced, moved);
         }
         QCOMPARE(moved, count);
     }
 
     void transfersNothingAfterSignOut()
     {
-        const ClientEntryId id = unwrap(m_local->addEntry(fieldsWith(1)));
+        const RecordId id = unwrap(m_local->addEntry(fieldsWith(1)));
         auto transaction = unwrap(Transaction::begin(*m_fixture->connection));
         unwrap(accounts().signOut(transaction, m_fixture->account.id));
         unwrap(transaction.commit());
@@ -70,29 +101,30 @@ private Q_SLOTS:
     /// A restored data folder can contain local entries that have already been transferred.
     void transferKeepsPendingChangeWithSameId()
     {
-        const ClientEntryId id = unwrap(m_local->addEntry(fieldsWith(1)));
+        const RecordId id = unwrap(m_local->addEntry(fieldsWith(1)));
         unwrap(m_transfer->transferBatch());
         auto transaction = unwrap(Transaction::begin(*m_fixture->connection));
         const AccountId local = unwrap(accounts().localOnly()).id;
-        unwrap(RecordTable(*m_fixture->connection, local)
-                   .insert(transaction, {id, fieldsWith(2), false, {}, {SyncState::LocalOnly, {}, {}}}));
+        unwrap(
+            RecordTable(*m_fixture->connection, m_fixture->schema, local)
+                .insert(transaction,
+                        {entryCollection(), id, fieldsWith(2), false, {}, {SyncState::LocalOnly, {}, {}}}));
         unwrap(transaction.commit());
         QCOMPARE(unwrap(m_transfer->transferBatch()), 1);
-        const QList<Entry> all = unwrap(m_fixture->store->entriesAfter({}, {}, 10));
-        QCOMPARE(all.size(), 1);
+        QCOMPARE(liveEntryCount(*m_fixture->store), 1);
         QCOMPARE(describeEntry(*m_fixture, id), QStringLiteral("1 waiting"));
         QCOMPARE(m_fixture->history(id).size(), 1);
-        QVERIFY(m_fixture->history(id).first().fields == fieldsWith(2));
+        QVERIFY(m_fixture->history(id).first().fields == Fields(fieldsWith(2)));
     }
 
     void transferConflictsWithSyncedEntryWithSameId()
     {
-        const ClientEntryId id = unwrap(m_local->addEntry(fieldsWith(1)));
-        unwrap(m_fixture->syncStore->applyChanges(unwrap(m_fixture->syncStore->pullCheckpoint()),
-                                                  {{id, makeServerState(5, fieldsWith(7))}},
-                                                  QStringLiteral("next"), true));
+        const RecordId id = unwrap(m_local->addEntry(fieldsWith(1)));
+        unwrap(m_fixture->syncStore->applyChanges(
+            unwrap(m_fixture->syncStore->pullCheckpoint()),
+            {{entryCollection(), id, makeServerState(5, fieldsWith(7))}}, QStringLiteral("next"), true));
         QCOMPARE(unwrap(m_transfer->transferBatch()), 1);
-        QCOMPARE(unwrap(m_fixture->store->entriesAfter({}, {}, 10)).size(), 1);
+        QCOMPARE(liveEntryCount(*m_fixture->store), 1);
         play(*m_fixture, id, QStringLiteral("lease conflict"));
         QCOMPARE(describeEntry(*m_fixture, id), QStringLiteral("1 conflict"));
         play(*m_fixture, id, QStringLiteral("theirs"));
@@ -101,7 +133,7 @@ private Q_SLOTS:
 
     void deletionOfTransferredEntryIsQueued()
     {
-        const ClientEntryId id = unwrap(m_local->addEntry(fieldsWith(1)));
+        const RecordId id = unwrap(m_local->addEntry(fieldsWith(1)));
         unwrap(m_transfer->transferBatch());
         play(*m_fixture, id, QStringLiteral("delete"));
         QCOMPARE(m_fixture->operations(id), QStringLiteral("C:pending D:pending"));
@@ -110,14 +142,14 @@ private Q_SLOTS:
     /// The data folder was restored, and the account's copy of the entry was pulled from the server.
     void repeatedTransferCreatesNoDuplicate()
     {
-        const ClientEntryId id = unwrap(m_local->addEntry(fieldsWith(2)));
-        unwrap(m_local->editEntry({id, fieldsWith(2), {}, fieldsWith(1)}));
-        unwrap(m_fixture->syncStore->applyChanges(unwrap(m_fixture->syncStore->pullCheckpoint()),
-                                                  {{id, makeServerState(1, fieldsWith(1))}},
-                                                  QStringLiteral("next"), true));
+        const RecordId id = unwrap(m_local->addEntry(fieldsWith(2)));
+        unwrap(m_local->update({id, fieldsWith(2), {}, fieldsWith(1)}));
+        unwrap(m_fixture->syncStore->applyChanges(
+            unwrap(m_fixture->syncStore->pullCheckpoint()),
+            {{entryCollection(), id, makeServerState(1, fieldsWith(1))}}, QStringLiteral("next"), true));
         QCOMPARE(unwrap(m_transfer->transferBatch()), 1);
-        QCOMPARE(unwrap(accounts().transferableEntryCount()), 0);
-        QCOMPARE(unwrap(m_fixture->store->entriesAfter({}, {}, 10)).size(), 1);
+        QCOMPARE(unwrap(accounts().transferableRecordCount(m_fixture->schema)), 0);
+        QCOMPARE(liveEntryCount(*m_fixture->store), 1);
         QCOMPARE(describeEntry(*m_fixture, id), QStringLiteral("1 synced"));
         QCOMPARE(m_fixture->history(id).size(), 1);
     }
@@ -125,27 +157,27 @@ private Q_SLOTS:
     /// The account was deleted or lost on the server and then registered again.
     void transfersEntriesOfReplacedAccount()
     {
-        const ClientEntryId synced = m_fixture->addSynced(1);
-        const ClientEntryId edited = m_fixture->addSynced(2);
+        const RecordId synced = m_fixture->addSynced(1);
+        const RecordId edited = m_fixture->addSynced(2);
         unwrap(m_fixture->edit(edited, fieldsWith(3)));
-        const ClientEntryId inFlight = m_fixture->add(4);
+        const RecordId inFlight = m_fixture->add(4);
         play(*m_fixture, inFlight, QStringLiteral("lease timeout"));
         const AccountId recreated = m_fixture->signIn(QStringLiteral("a-2")).id;
         QVERIFY(unwrap(accounts().unsyncedSummaries())
                     .isEmpty()); // The replaced account can never sign in again.
-        QCOMPARE(unwrap(accounts().transferableEntryCount()), 3);
+        QCOMPARE(unwrap(accounts().transferableRecordCount(m_fixture->schema)), 3);
 
-        const auto transfer =
-            unwrap(AccountTransfer::open(m_fixture->path, recreated, m_fixture->clock, m_fixture->random));
+        const auto transfer = unwrap(AccountTransfer::open(m_fixture->path, m_fixture->schema, recreated,
+                                                           m_fixture->clock, m_fixture->random));
         QCOMPARE(unwrap(transfer->transferBatch()), 3);
         QCOMPARE(unwrap(transfer->transferBatch()), 0);
-        const auto store =
-            unwrap(EntryStore::open(m_fixture->path, recreated, m_fixture->clock, m_fixture->random));
+        const auto store = unwrap(EntryStore::open(m_fixture->path, recreated, m_fixture->clock,
+                                                   m_fixture->random, m_fixture->schema));
         for (const auto &[id, value] : {std::pair(synced, 1), {edited, 3}, {inFlight, 4}}) {
             QVERIFY(unwrap(store->entry(id)).fields == fieldsWith(value));
             const QList<Operation> operations = unwrap(store->operations(id));
             QCOMPARE(operations.size(), 1);
-            QCOMPARE(operations.first().type, OperationType::CreateEntry);
+            QCOMPARE(operations.first().type, OperationType::Create);
         }
     }
 
@@ -157,9 +189,9 @@ private Q_SLOTS:
         unwrap(accounts().signOut(transaction, m_fixture->account.id));
         unwrap(transaction.commit());
         const AccountId recreated = m_fixture->signIn(QStringLiteral("a-2")).id;
-        QCOMPARE(unwrap(accounts().transferableEntryCount()), 0);
-        QCOMPARE(unwrap(unwrap(AccountTransfer::open(m_fixture->path, recreated, m_fixture->clock,
-                                                     m_fixture->random))
+        QCOMPARE(unwrap(accounts().transferableRecordCount(m_fixture->schema)), 0);
+        QCOMPARE(unwrap(unwrap(AccountTransfer::open(m_fixture->path, m_fixture->schema, recreated,
+                                                     m_fixture->clock, m_fixture->random))
                             ->transferBatch()),
                  0);
         QCOMPARE(unwrap(accounts().unsyncedSummaries()).size(), 1);
@@ -167,7 +199,8 @@ private Q_SLOTS:
 
     void transferRequiresSignedInAccount()
     {
-        const auto transfer = unwrap(AccountTransfer::open(m_fixture->path, unwrap(accounts().localOnly()).id,
+        const auto transfer = unwrap(AccountTransfer::open(m_fixture->path, m_fixture->schema,
+                                                           unwrap(accounts().localOnly()).id,
                                                            m_fixture->clock, m_fixture->random));
         QCOMPARE(transfer->transferBatch().error().kind, ErrorKind::Credentials);
     }
@@ -177,9 +210,9 @@ private Q_SLOTS:
     {
         unwrap(m_local->addEntry(fieldsWith(1)));
         QCOMPARE(unwrap(m_transfer->transferBatch()), 1);
-        const auto erase = unwrap(
-            SecureErase::open(m_fixture->path, m_fixture->account.id, m_fixture->clock, m_fixture->random));
-        QCOMPARE(unwrap(erase->discard(unwrap(erase->unsyncedEntries()))), 1);
+        const auto erase = unwrap(SecureErase::open(m_fixture->path, m_fixture->schema, m_fixture->account.id,
+                                                    m_fixture->clock, m_fixture->random));
+        QCOMPARE(unwrap(erase->discard(unwrap(erase->unsyncedRecords()))), 1);
         int deletions = 0;
         for (const QString &sql : m_transfer->preparedStatements() + erase->preparedStatements()) {
             if (!sql.startsWith(QLatin1String("DELETE FROM offline_operations")))

@@ -11,7 +11,7 @@ namespace {
 const QString unfinishedEntries =
     QStringLiteral("SELECT DISTINCT local_entity_id FROM offline_operations WHERE state <= 5");
 
-Result<ClientEntryId> readEntryId(const Statement &row) { return row.id<ClientEntryId>(0); }
+Result<RecordId> readEntryId(const Statement &row) { return row.id<RecordId>(0); }
 
 /// Sends operations through two sync stores with random outcomes. Leases expire along the way, and late
 /// outcomes are still recorded.
@@ -57,8 +57,8 @@ private:
 
     std::unique_ptr<SyncStore> open(const char *owner)
     {
-        return unwrap(
-            SyncStore::open(m_fixture.path, m_fixture.account.id, QLatin1String(owner), m_clock, m_random));
+        return unwrap(SyncStore::open(m_fixture.path, daybookSchema(), m_fixture.account.id,
+                                      QLatin1String(owner), m_clock, m_random));
     }
 
     size_t randomBelow(size_t bound) { return size_t(m_random.next64() % bound); }
@@ -68,7 +68,7 @@ private:
     {
         for (const Lease &lease : unwrap(syncStore.lease(6, AttemptTrigger::NewOperation)).leases) {
             if (randomBelow(4) == 0)
-                m_server.editRemotely(lease.operation.entryId);
+                m_server.editRemotely(lease.operation.recordId);
             const bool arrives = randomBelow(3) != 0;
             if (arrives)
                 m_server.receive(lease.operation);
@@ -122,20 +122,20 @@ private Q_SLOTS:
 
 private:
     using Step = Result<void> (EntryStore::*)();
-    using Decision = Result<void> (EntryStore::*)(const ClientEntryId &);
+    using Decision = Result<void> (EntryStore::*)(const RecordId &);
 
     void mutateRandomly();
-    void edit(const ClientEntryId &id);
+    void edit(const RecordId &id);
     void revert(Step step);
     void drainQueue();
-    std::optional<Decimal> localValue(const ClientEntryId &id) const;
+    std::optional<Decimal> localValue(const RecordId &id) const;
 
     StoreFixture m_fixture;
     InMemoryServer m_server;
     SeededRandom m_random{1};
     qint64 m_value = 0;
     /// The expected value of each entry; empty if the entry must be deleted.
-    std::map<ClientEntryId, std::optional<Decimal>> m_expected;
+    std::map<RecordId, std::optional<Decimal>> m_expected;
 };
 
 void TestConcurrentMutations::lastMutationWins()
@@ -156,7 +156,7 @@ void TestConcurrentMutations::lastMutationWins()
     for (const auto &[id, value] : m_expected)
         QCOMPARE(localValue(id), value);
     SortedValues localValues;
-    for (const Entry &entry : unwrap(m_fixture.store->entriesAfter({}, {}, 10'000)))
+    for (const Entry &entry : unwrap(m_fixture.store->entries({}, {}, 10'000)))
         localValues.push_back(entry.fields.value.thousandths());
     std::sort(localValues.begin(), localValues.end());
     QCOMPARE(m_server.liveValues(), localValues);
@@ -165,20 +165,20 @@ void TestConcurrentMutations::lastMutationWins()
 /// Adding, editing and deleting must succeed in every state of the queue.
 void TestConcurrentMutations::mutateRandomly()
 {
-    std::vector<ClientEntryId> existing;
+    std::vector<RecordId> existing;
     for (const auto &[id, value] : m_expected)
         if (value)
             existing.push_back(id);
     const auto action = existing.size() < 4 ? 0 : m_random.next64() % 16;
     if (action == 0) {
-        const ClientEntryId id = m_fixture.add(++m_value);
+        const RecordId id = m_fixture.add(++m_value);
         m_expected[id] = fieldsWith(m_value).value;
         return;
     }
-    const ClientEntryId id = existing[m_random.next64() % existing.size()];
+    const RecordId id = existing[m_random.next64() % existing.size()];
     switch (action) {
     case 1:
-        unwrap(m_fixture.store->deleteEntries({id}));
+        unwrap(m_fixture.store->remove({id}));
         m_expected[id].reset();
         break;
     case 2:
@@ -195,7 +195,7 @@ void TestConcurrentMutations::mutateRandomly()
 }
 
 /// Changes only the value, because the simulated remote device changes the note.
-void TestConcurrentMutations::edit(const ClientEntryId &id)
+void TestConcurrentMutations::edit(const RecordId &id)
 {
     const Entry entry = unwrap(m_fixture.store->entry(id));
     EntryFields fields = entry.fields;
@@ -206,15 +206,15 @@ void TestConcurrentMutations::edit(const ClientEntryId &id)
 
 void TestConcurrentMutations::revert(Step step)
 {
-    QList<ClientEntryId> changedEntryIds;
+    QList<RecordId> changedEntryIds;
     const auto connection =
-        connect(m_fixture.store.get(), &EntryStore::entriesChanged, this,
-                [&changedEntryIds](const QList<ClientEntryId> &ids) { changedEntryIds = ids; });
+        connect(m_fixture.store.get(), &EntryStore::recordsChanged, this,
+                [&changedEntryIds](const QList<RecordId> &ids) { changedEntryIds = ids; });
     const auto stepResult = (m_fixture.store.get()->*step)();
     disconnect(connection);
     if (!stepResult)
         QCOMPARE(stepResult.error().kind, ErrorKind::Stale);
-    for (const ClientEntryId &id : std::as_const(changedEntryIds))
+    for (const RecordId &id : std::as_const(changedEntryIds))
         m_expected[id] = localValue(id);
 }
 
@@ -224,8 +224,7 @@ void TestConcurrentMutations::drainQueue()
     for (;;) {
         m_fixture.clock.advance(leaseDuration);
         unwrap(m_fixture.syncStore->clearBackoff());
-        for (const ClientEntryId &id :
-             unwrap(selectAll(*m_fixture.connection, unfinishedEntries, readEntryId)))
+        for (const RecordId &id : unwrap(selectAll(*m_fixture.connection, unfinishedEntries, readEntryId)))
             if (!m_fixture.store->sendAsNew(id))
                 (void)m_fixture.store->retryChange(id);
         const auto leases = unwrap(m_fixture.syncStore->lease(100, AttemptTrigger::Manual)).leases;
@@ -236,7 +235,7 @@ void TestConcurrentMutations::drainQueue()
     }
 }
 
-std::optional<Decimal> TestConcurrentMutations::localValue(const ClientEntryId &id) const
+std::optional<Decimal> TestConcurrentMutations::localValue(const RecordId &id) const
 {
     const auto entry = m_fixture.store->entry(id);
     return entry && !entry->deleted ? std::optional(entry->fields.value) : std::nullopt;

@@ -14,11 +14,11 @@ private Q_SLOTS:
 
     void returnsNewestRevisionFirst()
     {
-        const ClientEntryId id = fixture().addSynced(100);
+        const RecordId id = fixture().addSynced(100);
         fixture().add(1);
         fixture().clock.advance(std::chrono::minutes(5));
         play(fixture(), id, QStringLiteral("edit edit discard"));
-        const RevisionLog history(*fixture().connection, fixture().account.id);
+        const RevisionLog history(*fixture().connection, fixture().schema, fixture().account.id);
         const QList<Revision> revisions = unwrap(history.revisionsOf(id, 2));
         QCOMPARE(revisions.size(), 2);
         QCOMPARE(revisions[0],
@@ -30,11 +30,11 @@ private Q_SLOTS:
     /// Restoring a revision is an ordinary edit and can be undone.
     void restoresRevision()
     {
-        const ClientEntryId id = fixture().add(100);
+        const RecordId id = fixture().add(100);
         play(fixture(), id, QStringLiteral("lease ack edit lease ack"));
-        const EntryDetails details = unwrap(fixture().store->details(id));
-        unwrap(fixture().store->editEntry(
-            {id, details.entry.fields, details.entry.server->version, details.revisions.first().fields}));
+        const RecordDetails details = unwrap(fixture().store->details(id));
+        unwrap(fixture().store->update(
+            {id, details.record.fields, details.record.server->version, details.revisions.first().fields}));
         QCOMPARE(describeEntry(fixture(), id), QStringLiteral("100 waiting"));
         play(fixture(), id, QStringLiteral("undo"));
         QCOMPARE(describeEntry(fixture(), id), QStringLiteral("101 synced"));
@@ -44,11 +44,11 @@ private Q_SLOTS:
     void limitsRevisionsAndUsesIndex()
     {
         const QStringList plan = queryPlan(
-            *fixture().connection, QStringLiteral("SELECT note FROM entry_history WHERE account_id = ? "
+            *fixture().connection, QStringLiteral("SELECT fields FROM record_history WHERE account_id = ? "
                                                   "AND local_id = ? ORDER BY history_id DESC LIMIT ?"));
         QCOMPARE(plan.size(), 1); // no sorting
-        QVERIFY2(plan.first().contains(QStringLiteral("history_of_entry")), qPrintable(plan.first()));
-        const ClientEntryId id = fixture().addSynced(0);
+        QVERIFY2(plan.first().contains(QStringLiteral("history_of_record")), qPrintable(plan.first()));
+        const RecordId id = fixture().addSynced(0);
         for (int i = 1; i <= 150; ++i)
             unwrap(fixture().edit(id, fieldsWith(i)));
         const QList<Revision> revisions = unwrap(fixture().store->details(id)).revisions;

@@ -1,10 +1,12 @@
 #include "sync/store/secureerase.h"
 
+#include "tests/support/files.h"
 #include "tests/support/storescenario.h"
+#include "tests/support/testcollections.h"
 #include "tests/support/testing.h"
 
-#include <QFile>
-#include <QRandomGenerator>
+#include <QSemaphore>
+#include <QThread>
 
 namespace daybook::tst_secureerase {
 
@@ -16,32 +18,32 @@ class TestSecureErase : public QObject
 private Q_SLOTS:
     void init()
     {
-        m_fixture = std::make_unique<StoreFixture>();
-        m_erase = unwrap(
-            SecureErase::open(m_fixture->path, m_fixture->account.id, m_fixture->clock, m_fixture->random));
+        m_fixture = std::make_unique<StoreFixture>(entryAndTaskSchema());
+        m_erase = unwrap(SecureErase::open(m_fixture->path, m_fixture->schema, m_fixture->account.id,
+                                           m_fixture->clock, m_fixture->random));
     }
 
     void cleanup() { QCOMPARE(m_fixture->integrityViolations(), QString()); }
 
     void listsAndDiscardsUnsyncedEntries()
     {
-        const ClientEntryId synced = m_fixture->addSynced(1);
-        const ClientEntryId deleted = m_fixture->addSynced(2);
-        const ClientEntryId edited = m_fixture->addSynced(7);
-        const ClientEntryId rejected = m_fixture->add(3);
+        const RecordId synced = m_fixture->addSynced(1);
+        const RecordId deleted = m_fixture->addSynced(2);
+        const RecordId edited = m_fixture->addSynced(7);
+        const RecordId rejected = m_fixture->add(3);
         play(*m_fixture, rejected, QStringLiteral("lease reject"));
-        const ClientEntryId inFlight = m_fixture->add(4);
+        const RecordId inFlight = m_fixture->add(4);
         play(*m_fixture, inFlight, QStringLiteral("lease timeout"));
-        unwrap(m_fixture->store->deleteEntries({deleted}));
+        unwrap(m_fixture->store->remove({deleted}));
         unwrap(m_fixture->edit(edited, fieldsWith(8)));
         unwrap(m_fixture->edit(edited, fieldsWith(9)));
-        const ClientEntryId changed = m_fixture->add(5);
+        const RecordId changed = m_fixture->add(5);
 
-        const QList<Entry> unsynced = unwrap(m_erase->unsyncedEntries());
-        QSet<ClientEntryId> ids;
-        for (const Entry &entry : unsynced)
+        const QList<Record> unsynced = unwrap(m_erase->unsyncedRecords());
+        QSet<RecordId> ids;
+        for (const Record &entry : unsynced)
             ids.insert(entry.id);
-        QCOMPARE(ids, QSet<ClientEntryId>({deleted, rejected, inFlight, edited, changed}));
+        QCOMPARE(ids, QSet<RecordId>({deleted, rejected, inFlight, edited, changed}));
         QCOMPARE(unwrap(m_fixture->store->awaitingResponseCount()), 1);
 
         unwrap(m_fixture->edit(changed, fieldsWith(6))); // after the entries were listed
@@ -54,89 +56,72 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->operations(rejected) + m_fixture->operations(edited), QStringLiteral("C:done"));
         QVERIFY(m_fixture->history(rejected).isEmpty());
         for (const Revision &revision : m_fixture->history(edited))
-            QCOMPARE(revision.fields, fieldsWith(7));
+            QCOMPARE(revision.fields, Fields(fieldsWith(7)));
         // The server may have this operation, so it is canceled after the next sign-in.
         QVERIFY(m_fixture->lastOperation(inFlight).cancelRequested);
-        QCOMPARE(unwrap(m_erase->unsyncedEntries()).size(), 1);
+        QCOMPARE(unwrap(m_erase->unsyncedRecords()).size(), 1);
     }
 
     /// A change that the user has exported must not be reverted on the server after the next sign-in.
     void keepPolicyPreservesInFlightChange()
     {
-        const ClientEntryId inFlight = m_fixture->add(1);
+        const RecordId inFlight = m_fixture->add(1);
         play(*m_fixture, inFlight, QStringLiteral("lease timeout"));
         m_fixture->add(2);
-        const QList<Entry> exported = unwrap(m_erase->unsyncedEntries());
+        const QList<Record> exported = unwrap(m_erase->unsyncedRecords());
         QCOMPARE(unwrap(m_erase->discard(exported, SecureErase::InFlightPolicy::Keep)), 1);
         QCOMPARE(describeEntry(*m_fixture, inFlight), QStringLiteral("1 awaiting-reply"));
         QVERIFY(!m_fixture->lastOperation(inFlight).cancelRequested);
-        QCOMPARE(unwrap(m_erase->unsyncedEntries()).size(), 1);
+        QCOMPARE(unwrap(m_erase->unsyncedRecords()).size(), 1);
     }
 
-    /// The text must remain neither in the search index nor in free pages.
-    void erasesDiscardedTextFromFile()
+    /// The text must remain neither in free pages nor in the WAL.
+    void erasesDiscardedTextOfEveryCollection()
     {
-        QRandomGenerator letters(1);
-        const auto text = [&letters] {
-            QString word;
-            for (int i = 0; i < 12; ++i)
-                word += QChar(u'a' + static_cast<char16_t>(letters.bounded(26)));
-            return word;
-        };
-        QByteArrayList words;
-        for (int i = 0; i < 300; ++i) {
-            const bool isSynced = i < 100;
-            QStringList note{text()};
-            while (isSynced && note.size() < 100) // Large enough to need several merge steps.
-                note += text();
-            const EntryFields fields = fieldsWith(i, note.join(QLatin1Char(' ')));
-            unwrap(m_fixture->store->addEntry(fields));
-            if (isSynced)
-                m_fixture->acknowledge(m_fixture->lease(), makeServerState(1, fields));
-            else
-                // The index omits prefixes shared with the previous term.
-                words += note.first().toLatin1().last(8);
+        const QString tasks = taskCollection().name;
+        const RecordId synced = unwrap(m_fixture->store->create(tasks, taskFields(QStringLiteral("public"))));
+        m_fixture->acknowledge(m_fixture->lease(), {{}, 1, taskFields(QStringLiteral("public"))});
+        for (int i = 0; i < 50; ++i) {
+            const QString text = QStringLiteral("confidential %1").arg(i);
+            unwrap(m_fixture->edit(synced, taskFields(text)));
+            unwrap(m_fixture->store->create(tasks, taskFields(text)));
+            unwrap(m_fixture->store->addEntry(fieldsWith(i, text.repeated(i + 1))));
         }
-        QCOMPARE(m_fixture->integrityViolations(), QString());
-        QVERIFY(!textsInFile(words).isEmpty());
-        QCOMPARE(unwrap(m_erase->discard(unwrap(m_erase->unsyncedEntries()))), words.size());
-        QVERIFY(!textsInFile(words).isEmpty());
-        int steps = 0;
-        for (; unwrap(m_erase->purgeSearchIndex()); ++steps) {
-        }
-        QVERIFY2(steps > 1, qPrintable(QString::number(steps)));
-        QCOMPARE(textsInFile(words), QByteArrayList());
-        QVERIFY(!unwrap(m_erase->purgeSearchIndex()));
+        QVERIFY(fileContains("confidential"));
+        QCOMPARE(unwrap(m_erase->discard(unwrap(m_erase->unsyncedRecords()))), 101);
+        QVERIFY(!fileContains("confidential"));
+        QCOMPARE(unwrap(m_fixture->store->record(synced)).fields, taskFields(QStringLiteral("public")));
     }
 
-    /// A reader prevents truncating the WAL. The purge must resume later, even after a restart.
+    /// A reader prevents truncating the WAL.
     void erasesDiscardedTextAfterReaderFinishes()
     {
         unwrap(m_fixture->store->addEntry(fieldsWith(1, QStringLiteral("confidential"))));
-        const auto reader = unwrap(Connection::open(m_fixture->path));
-        unwrap(execute(*reader, QStringLiteral("BEGIN")));
-        unwrap(selectFirst(*reader, QStringLiteral("SELECT count(*) FROM entries"), readNumber));
-        QCOMPARE(unwrap(m_erase->discard(unwrap(m_erase->unsyncedEntries()))), 1);
-        for (int i = 0; i < 10; ++i)
-            QVERIFY(unwrap(m_erase->purgeSearchIndex()));
-        unwrap(execute(*reader, QStringLiteral("COMMIT")));
-        QCOMPARE(textsInFile({"confidential"}).size(), 1);
-        m_erase = unwrap(
-            SecureErase::open(m_fixture->path, m_fixture->account.id, m_fixture->clock, m_fixture->random));
-        while (unwrap(m_erase->purgeSearchIndex())) {
-        }
-        QCOMPARE(textsInFile({"confidential"}), QByteArrayList());
+        QSemaphore isReading;
+        const std::unique_ptr<QThread> reading(QThread::create([&] {
+            const auto reader = unwrap(openDatabase(m_fixture->path, m_fixture->schema));
+            const auto observer = unwrap(openDatabase(m_fixture->path, m_fixture->schema));
+            const QString count = QStringLiteral("SELECT count(*) FROM entries");
+            const auto snapshot = unwrap(ReadTransaction::begin(*reader));
+            unwrap(selectOne(*reader, count, readNumber));
+            isReading.release();
+            do // Keep the snapshot until after the entry has been discarded.
+                QThread::msleep(50);
+            while (unwrap(selectOne(*observer, count, readNumber)) > 0);
+        }));
+        reading->start();
+        isReading.acquire();
+        const qint64 discarded = unwrap(m_erase->discard(unwrap(m_erase->unsyncedRecords())));
+        reading->wait();
+        QCOMPARE(discarded, 1);
+        QVERIFY(!fileContains("confidential"));
     }
 
 private:
-    QByteArrayList textsInFile(QByteArrayList texts) const
+    bool fileContains(const QByteArray &text) const
     {
-        QByteArray bytes;
-        for (const char *suffix : {"", "-wal"})
-            if (QFile file(m_fixture->path + QLatin1StringView(suffix)); file.open(QIODevice::ReadOnly))
-                bytes += file.readAll();
-        texts.removeIf([&bytes](const QByteArray &text) { return !bytes.contains(text); });
-        return texts;
+        return (fileContents(m_fixture->path) + fileContents(m_fixture->path + QLatin1StringView("-wal")))
+            .contains(text);
     }
 
     std::unique_ptr<StoreFixture> m_fixture;

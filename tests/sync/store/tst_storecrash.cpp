@@ -1,3 +1,5 @@
+#include "models/store/daybookschema.h"
+#include "sync/store/database.h"
 #include "sync/testhooks/failpoint.h"
 #include "tests/support/storescenario.h"
 #include "tests/support/testing.h"
@@ -92,8 +94,8 @@ std::pair<int, QStringList> TestStoreCrash::runInChildProcess(const QString &bef
     int status = 0;
     if (waitpid(child, &status, 0) != child || !WIFEXITED(status))
         return {};
-    const auto connection = unwrap(Connection::open(m_path));
-    const IntegrityReport report = unwrap(checkIntegrity(*connection));
+    const auto connection = unwrap(openDatabase(m_path, daybookSchema()));
+    const IntegrityReport report = unwrap(checkIntegrity(*connection, daybookSchema()));
     return {report.violations.isEmpty() ? WEXITSTATUS(status) : 0, contents(*connection)};
 }
 

@@ -53,8 +53,11 @@ private:
     {
         return unwrap(fixture().syncStore->lease(100, AttemptTrigger::NewOperation)).leases;
     }
-    Attempt lastAttempt(const OperationId &id) { return unwrap(fixture().store->attempts(id)).last(); }
-    Entry entry(const ClientEntryId &id) { return unwrap(fixture().store->entry(id)); }
+    Attempt lastAttempt(const Operation &operation)
+    {
+        return unwrap(fixture().store->attempts(operation)).last();
+    }
+    Entry entry(const RecordId &id) { return unwrap(fixture().store->entry(id)); }
 
     std::unique_ptr<StoreFixture> m_fixture;
 };
@@ -63,28 +66,28 @@ private:
 
 void TestSyncStore::leasesOldestFirstOnePerEntry()
 {
-    const QList<ClientEntryId> ids = {fixture().add(1), fixture().add(2), fixture().add(3)};
+    const QList<RecordId> ids = {fixture().add(1), fixture().add(2), fixture().add(3)};
     const auto first = unwrap(fixture().syncStore->lease(2, AttemptTrigger::NewOperation)).leases;
     QCOMPARE(first.size(), 2);
-    QCOMPARE(first[0].operation.entryId, ids[0]);
-    QCOMPARE(first[1].operation.entryId, ids[1]);
+    QCOMPARE(first[0].operation.recordId, ids[0]);
+    QCOMPARE(first[1].operation.recordId, ids[1]);
     unwrap(fixture().edit(ids[0], fieldsWith(9)));
     const auto second = unwrap(fixture().syncStore->lease(6, AttemptTrigger::NewOperation)).leases;
     QCOMPARE(second.size(), 1);
-    QCOMPARE(second[0].operation.entryId, ids[2]);
+    QCOMPARE(second[0].operation.recordId, ids[2]);
     QVERIFY(leaseAll().isEmpty());
 }
 
 void TestSyncStore::leaseRecordsAttempt()
 {
-    const ClientEntryId id = fixture().add(1);
+    const RecordId id = fixture().add(1);
     const Lease lease = unwrap(fixture().syncStore->lease(1, AttemptTrigger::ExternalChange)).leases.first();
     QCOMPARE(lease.attemptNumber, 1);
     QCOMPARE(lease.operation.firstAttemptAt, std::optional(fixture().clock.now()));
     QCOMPARE(lease.operation.leaseExpiresAt, std::optional(fixture().clock.now() + leaseDuration));
     QCOMPARE(fixture().lastOperation(id), lease.operation);
     QCOMPARE(entry(id).sync.state, SyncState::Sending);
-    const Attempt attempt = lastAttempt(lease.operation.id);
+    const Attempt attempt = lastAttempt(lease.operation);
     QCOMPARE(attempt.number, 1);
     QCOMPARE(attempt.trigger, AttemptTrigger::ExternalChange);
     QCOMPARE(attempt.startedAt, fixture().clock.now());
@@ -105,7 +108,7 @@ void TestSyncStore::leasesAfterBackoffExpires()
 {
     QFETCH(int, seconds);
     QFETCH(bool, ready);
-    const ClientEntryId id = fixture().add(1);
+    const RecordId id = fixture().add(1);
     unwrap(fixture().syncStore->recordRetry(fixture().lease(), noResponse(), tenSeconds));
     QCOMPARE(entry(id).sync,
              (SyncStatus{SyncState::AwaitingReply, clientcode::noReply, fixture().clock.now() + tenSeconds}));
@@ -141,7 +144,7 @@ void TestSyncStore::reclaimsExpiredLeases()
         return;
     QCOMPARE(leases.first().operation.id, lostLease.operation.id);
     QVERIFY(leases.first().operation.leaseOwner != lostLease.operation.leaseOwner);
-    const QList<Attempt> attempts = unwrap(fixture().store->attempts(lostLease.operation.id));
+    const QList<Attempt> attempts = unwrap(fixture().store->attempts(lostLease.operation));
     QCOMPARE(attempts.size(), 2);
     QCOMPARE(attempts[0].result, std::optional(AttemptResult::LeaseExpired));
     QVERIFY(attempts[0].finishedAt && !attempts[0].countsTowardBackoff);
@@ -178,30 +181,30 @@ void TestSyncStore::pausedAccountLeasesNothing()
 
 void TestSyncStore::rejectedEntryDoesNotBlockOthers()
 {
-    const ClientEntryId rejectedEntryId = fixture().add(1);
+    const RecordId rejectedEntryId = fixture().add(1);
     const Lease lease = fixture().lease();
     unwrap(fixture().edit(rejectedEntryId, fieldsWith(2)));
     unwrap(fixture().syncStore->recordRejected(
         lease, attemptOutcome(AttemptResult::Rejected, QStringLiteral("VALIDATION_FAILED"))));
-    const ClientEntryId healthy = fixture().add(3);
+    const RecordId healthy = fixture().add(3);
     const auto leases = leaseAll();
     QCOMPARE(leases.size(), 1);
-    QCOMPARE(leases.first().operation.entryId, healthy);
+    QCOMPARE(leases.first().operation.recordId, healthy);
     QCOMPARE(fixture().operations(rejectedEntryId), QStringLiteral("C:permanent_failed U:pending"));
 }
 
 void TestSyncStore::unknownPayloadIsQuarantined()
 {
-    const ClientEntryId newerPayloadEntryId = fixture().addSynced(1);
+    const RecordId newerPayloadEntryId = fixture().addSynced(1);
     unwrap(fixture().edit(newerPayloadEntryId, fieldsWith(2)));
     unwrap(
         execute(*fixture().connection, QStringLiteral("UPDATE offline_operations SET payload_version = 9, "
                                                       "payload_json = x'00', base_json = x'00', "
                                                       "last_error_code = 'NOT_REACHABLE' WHERE state = 0")));
-    const ClientEntryId healthy = fixture().add(3);
+    const RecordId healthy = fixture().add(3);
     const auto leases = leaseAll();
     QCOMPARE(leases.size(), 1);
-    QCOMPARE(leases.first().operation.entryId, healthy);
+    QCOMPARE(leases.first().operation.recordId, healthy);
     QCOMPARE(fixture().operations(newerPayloadEntryId), QStringLiteral("C:done U:quarantined"));
     QCOMPARE(entry(newerPayloadEntryId).sync.state, SyncState::NeedsAttention);
     QCOMPARE(fixture().lastOperation(newerPayloadEntryId).payload, QByteArray(1, '\0'));
@@ -223,17 +226,17 @@ void TestSyncStore::unreadableRowIsQuarantined_data()
 void TestSyncStore::unreadableRowIsQuarantined()
 {
     QFETCH(QString, column);
-    const ClientEntryId damagedEntryId = fixture().addSynced(1);
+    const RecordId damagedEntryId = fixture().addSynced(1);
     unwrap(fixture().edit(damagedEntryId, fieldsWith(2)));
     const QByteArray before = fixture().lastOperation(damagedEntryId).payload;
     unwrap(execute(*fixture().connection,
                    QStringLiteral("UPDATE offline_operations SET %1 = x'00' WHERE state = 0").arg(column)));
-    const ClientEntryId healthy = fixture().add(3);
+    const RecordId healthy = fixture().add(3);
     const LeaseResult leaseResult = unwrap(fixture().syncStore->lease(6, AttemptTrigger::Start));
     QCOMPARE(leaseResult.leases.size(), 1);
-    QCOMPARE(leaseResult.leases.first().operation.entryId, healthy);
-    QCOMPARE(QSet<ClientEntryId>(leaseResult.changed.begin(), leaseResult.changed.end()),
-             (QSet<ClientEntryId>{damagedEntryId, healthy}));
+    QCOMPARE(leaseResult.leases.first().operation.recordId, healthy);
+    QCOMPARE(QSet<RecordId>(leaseResult.changed.begin(), leaseResult.changed.end()),
+             (QSet<RecordId>{damagedEntryId, healthy}));
     QCOMPARE(fixture().operations(damagedEntryId), QStringLiteral("C:done U:quarantined"));
     QCOMPARE(entry(damagedEntryId).sync.state, SyncState::NeedsAttention);
     unwrap(fixture().edit(damagedEntryId, fieldsWith(4)));
@@ -244,7 +247,7 @@ void TestSyncStore::unreadableRowIsQuarantined()
 
 void TestSyncStore::reportsReclaimedEntriesAsChanged()
 {
-    const QList<ClientEntryId> ids = {fixture().add(1), fixture().add(2)};
+    const QList<RecordId> ids = {fixture().add(1), fixture().add(2)};
     QCOMPARE(leaseAll().size(), 2);
     fixture().clock.advance(leaseDuration);
     const LeaseResult leaseResult = unwrap(fixture().syncStore->lease(1, AttemptTrigger::Start));
@@ -265,8 +268,8 @@ void TestSyncStore::concurrentWorkersLeaseDistinctOperations()
         threads.emplace_back([this, &ids] {
             SeededRandom random(7);
             const auto syncStore =
-                unwrap(SyncStore::open(fixture().path, fixture().account.id, QString::number(quintptr(&ids)),
-                                       fixture().clock, random));
+                unwrap(SyncStore::open(fixture().path, daybookSchema(), fixture().account.id,
+                                       QString::number(quintptr(&ids)), fixture().clock, random));
             for (;;) {
                 const auto leases = unwrap(syncStore->lease(2, AttemptTrigger::NewOperation)).leases;
                 if (leases.isEmpty())
@@ -306,7 +309,7 @@ void TestSyncStore::recordsOutcome()
     QFETCH(OperationState, state);
     QFETCH(SyncState, syncState);
     QFETCH(bool, countsTowardBackoff);
-    const ClientEntryId id = fixture().add(1);
+    const RecordId id = fixture().add(1);
     const Lease lease = fixture().lease();
     AttemptOutcome outcome = attemptOutcome(AttemptResult::Deferred, QStringLiteral("SOME_CODE"));
     outcome.httpStatus = 503;
@@ -316,7 +319,7 @@ void TestSyncStore::recordsOutcome()
         kind == QLatin1String("retry")      ? fixture().syncStore->recordRetry(lease, outcome, tenSeconds)
         : kind == QLatin1String("rejected") ? fixture().syncStore->recordRejected(lease, outcome)
                                             : fixture().syncStore->recordImmediateRetry(lease, outcome);
-    QCOMPARE(unwrap(recordResult), ChangedEntries{id});
+    QCOMPARE(unwrap(recordResult), ChangedRecords{id});
     const Operation operation = fixture().lastOperation(id);
     QCOMPARE(operation.state, state);
     QCOMPARE(operation.lastErrorCode, QStringLiteral("SOME_CODE"));
@@ -324,7 +327,7 @@ void TestSyncStore::recordsOutcome()
     QVERIFY(operation.leaseOwner.isEmpty() && !operation.leaseExpiresAt);
     QCOMPARE(entry(id).sync.state, syncState);
     QCOMPARE(entry(id).sync.errorCode, QStringLiteral("SOME_CODE"));
-    const Attempt attempt = lastAttempt(operation.id);
+    const Attempt attempt = lastAttempt(operation);
     QCOMPARE(attempt.finishedAt, std::optional(fixture().clock.now()));
     QCOMPARE(attempt.result, std::optional(AttemptResult::Deferred));
     QCOMPARE(attempt.httpStatus, 503);
@@ -351,7 +354,7 @@ void TestSyncStore::keepsAwaitingReplyState()
     QFETCH(QString, firstCode);
     QFETCH(AttemptResult, next);
     QFETCH(QString, code);
-    const ClientEntryId id = fixture().add(1);
+    const RecordId id = fixture().add(1);
     unwrap(fixture().syncStore->recordRetry(fixture().lease(),
                                             attemptOutcome(AttemptResult::Unknown, firstCode), tenSeconds));
     fixture().clock.advance(tenSeconds);
@@ -359,7 +362,7 @@ void TestSyncStore::keepsAwaitingReplyState()
     QCOMPARE(fixture().operations(id), QStringLiteral("C:pending"));
     QCOMPARE(entry(id).sync.state, SyncState::AwaitingReply);
     QCOMPARE(entry(id).sync.errorCode, firstCode);
-    QCOMPARE(lastAttempt(fixture().lastOperation(id).id).errorCode, code);
+    QCOMPARE(lastAttempt(fixture().lastOperation(id)).errorCode, code);
     // A response to the operation itself ends that state.
     unwrap(fixture().syncStore->recordRetry(
         fixture().lease(), attemptOutcome(AttemptResult::Deferred, QStringLiteral("BUSY")), tenSeconds));
@@ -376,7 +379,7 @@ void TestSyncStore::ignoresOutcomeOfLostLease_data()
 void TestSyncStore::ignoresOutcomeOfLostLease()
 {
     QFETCH(QString, holder);
-    const ClientEntryId id = fixture().add(1);
+    const RecordId id = fixture().add(1);
     const Lease lostLease = fixture().lease();
     fixture().clock.advance(leaseDuration);
     const auto otherSyncStore = fixture().openSyncStore("two");
@@ -388,7 +391,7 @@ void TestSyncStore::ignoresOutcomeOfLostLease()
         unwrap(fixture().syncStore->releaseLeases());
 
     const QList<Operation> operations = unwrap(fixture().store->operations(id));
-    const QList<Attempt> attempts = unwrap(fixture().store->attempts(lostLease.operation.id));
+    const QList<Attempt> attempts = unwrap(fixture().store->attempts(lostLease.operation));
     QVERIFY(unwrap(fixture().syncStore->recordRetry(lostLease, noResponse(), tenSeconds)).isEmpty());
     QVERIFY(unwrap(fixture().syncStore->recordImmediateRetry(lostLease, noResponse())).isEmpty());
     QVERIFY(unwrap(fixture().syncStore->recordRejected(lostLease, noResponse())).isEmpty());
@@ -396,7 +399,7 @@ void TestSyncStore::ignoresOutcomeOfLostLease()
                                                        makeServerState(9, fieldsWith(9))))
                 .isEmpty());
     QCOMPARE(unwrap(fixture().store->operations(id)), operations);
-    QCOMPARE(unwrap(fixture().store->attempts(lostLease.operation.id)), attempts);
+    QCOMPARE(unwrap(fixture().store->attempts(lostLease.operation)), attempts);
 }
 
 DAYBOOK_TEST(TestSyncStore)

@@ -57,27 +57,27 @@ void TestSyncStoreBackoff::clearBackoffMakesRetriesDue()
     QCOMPARE(unwrap(fixture().syncStore->clearBackoff()).size(), entries);
     QCOMPARE(unwrap(fixture().syncStore->backoffState()).probeStep, 0);
     QCOMPARE(unwrap(fixture().syncStore->summary()).retryWaiting, entries);
-    const ClientEntryId unsentEntryId = fixture().add(entries);
-    QCOMPARE(fixture().lease().operation.entryId,
+    const RecordId unsentEntryId = fixture().add(entries);
+    QCOMPARE(fixture().lease().operation.recordId,
              unsentEntryId); // Failed operations stay behind unsent operations.
     QCOMPARE(unwrap(fixture().syncStore->lease(entries, AttemptTrigger::Manual)).leases.size(), entries);
 }
 
 void TestSyncStoreBackoff::releasesOnlyOwnLeases()
 {
-    const ClientEntryId ownEntry = fixture().add(1);
+    const RecordId ownEntry = fixture().add(1);
     const Lease lease = fixture().lease();
-    const ClientEntryId otherEntry = fixture().add(2);
+    const RecordId otherEntry = fixture().add(2);
     const auto otherSyncStore = fixture().openSyncStore("two");
     QCOMPARE(unwrap(otherSyncStore->lease(1, AttemptTrigger::Start)).leases.size(), 1);
-    QCOMPARE(unwrap(fixture().syncStore->releaseLeases()), ChangedEntries{ownEntry});
+    QCOMPARE(unwrap(fixture().syncStore->releaseLeases()), ChangedRecords{ownEntry});
     QCOMPARE(fixture().operations(ownEntry), QStringLiteral("C:pending"));
     QCOMPARE(fixture().operations(otherEntry), QStringLiteral("C:sending"));
-    QCOMPARE(unwrap(fixture().store->attempts(lease.operation.id)).last().result,
+    QCOMPARE(unwrap(fixture().store->attempts(lease.operation)).last().result,
              std::optional(AttemptResult::Aborted));
     QCOMPARE(unwrap(fixture().store->entry(ownEntry)).sync.state, SyncState::AwaitingReply);
     // The create may have arrived, so the deletion is queued behind it.
-    unwrap(fixture().store->deleteEntries({ownEntry}));
+    unwrap(fixture().store->remove({ownEntry}));
     QCOMPARE(fixture().operations(ownEntry), QStringLiteral("C:pending D:pending"));
 }
 
@@ -101,7 +101,7 @@ void TestSyncStoreBackoff::reportsNextReadyTime()
 {
     QFETCH(QString, situation);
     QFETCH(int, seconds);
-    ClientEntryId id;
+    RecordId id;
     std::optional<Lease> lease;
     for (const QString &step : situation.split(QLatin1Char(' '), Qt::SkipEmptyParts)) {
         if (step == QLatin1String("add"))
@@ -131,16 +131,16 @@ void TestSyncStoreBackoff::reportsNextReadyTime()
 void TestSyncStoreBackoff::countsBackoffAttempts()
 {
     fixture().add(1);
-    const OperationId id = fixture().lease().operation.id;
+    const Operation operation = fixture().lease().operation;
     unwrap(fixture().syncStore->releaseLeases());
-    QCOMPARE(unwrap(fixture().syncStore->backoffAttemptCount(id)), 0);
+    QCOMPARE(unwrap(fixture().syncStore->backoffAttemptCount(operation)), 0);
     for (int i = 1; i <= 3; ++i) {
         unwrap(fixture().syncStore->recordRetry(fixture().lease(), noResponse(), tenSeconds));
-        QCOMPARE(unwrap(fixture().syncStore->backoffAttemptCount(id)), i);
+        QCOMPARE(unwrap(fixture().syncStore->backoffAttemptCount(operation)), i);
         fixture().clock.advance(tenSeconds);
     }
     unwrap(fixture().syncStore->recordImmediateRetry(fixture().lease(), noResponse()));
-    QCOMPARE(unwrap(fixture().syncStore->backoffAttemptCount(id)), 3);
+    QCOMPARE(unwrap(fixture().syncStore->backoffAttemptCount(operation)), 3);
 }
 
 void TestSyncStoreBackoff::persistentFailureNeedsAttention_data()
@@ -161,7 +161,7 @@ void TestSyncStoreBackoff::persistentFailureNeedsAttention()
     QFETCH(int, immediateRetries);
     QFETCH(int, hours);
     const QString code = QStringLiteral("INTERNAL_ERROR");
-    const ClientEntryId id = fixture().add(1);
+    const RecordId id = fixture().add(1);
     for (int i = 0; i < immediateRetries; ++i)
         unwrap(fixture().syncStore->recordImmediateRetry(fixture().lease(),
                                                          attemptOutcome(AttemptResult::NotReachable)));
@@ -175,7 +175,7 @@ void TestSyncStoreBackoff::persistentFailureNeedsAttention()
     }
     QTEST(unwrap(fixture().store->entry(id)).sync.state, "syncState");
     const bool needsAttention = unwrap(fixture().store->entry(id)).sync.state == SyncState::NeedsAttention;
-    QCOMPARE(unwrap(fixture().store->entryCounts()).needAttention, needsAttention ? 1 : 0);
+    QCOMPARE(unwrap(fixture().store->recordCounts()).needAttention, needsAttention ? 1 : 0);
     QCOMPARE(fixture().integrityViolations(), QString());
     QCOMPARE(unwrap(fixture().store->retryRejectedChanges(code)), needsAttention ? 1 : 0);
     fixture().clock.advance(tenSeconds);

@@ -130,7 +130,7 @@ private Q_SLOTS:
         chart.setTrend({}, {14, {point(0, 71'000), point(1, 70'200), point(2, 74'900)}});
         VERIFY_CONTAINS(chart.accessibleDescription(), "14", "70.2", "74.9");
         QCOMPARE(QAccessible::queryAccessibleInterface(&chart)->role(), QAccessible::Chart);
-        chart.setCurrentEntry(EntryKey{1});
+        chart.setCurrentEntry(SyntheticEntrySource::idAt(1));
         VERIFY_CONTAINS(chart.accessibleDescription().simplified(), "70.2", "1/14/2026 8:00 AM");
     }
 
@@ -146,16 +146,16 @@ private Q_SLOTS:
             for (const Qt::Key key : keys)
                 QTest::keyClick(&chart, key);
             QTest::keyClick(&chart, Qt::Key_Return);
-            return activated.last().first().value<EntryKey>().position;
+            return activated.last().first().value<RecordId>();
         };
-        QCOMPARE(activateAfter({Qt::Key_Left}), 3); // Starts at the newest point.
-        QCOMPARE(activateAfter({Qt::Key_Left, Qt::Key_Left}), 1);
-        QCOMPARE(activateAfter({Qt::Key_Home, Qt::Key_Left}), 0);
-        QCOMPARE(activateAfter({Qt::Key_Right}), 1);
-        QCOMPARE(activateAfter({Qt::Key_End, Qt::Key_Right}), 3);
+        QCOMPARE(activateAfter({Qt::Key_Left}), SyntheticEntrySource::idAt(3)); // Starts at the newest point.
+        QCOMPARE(activateAfter({Qt::Key_Left, Qt::Key_Left}), SyntheticEntrySource::idAt(1));
+        QCOMPARE(activateAfter({Qt::Key_Home, Qt::Key_Left}), SyntheticEntrySource::idAt(0));
+        QCOMPARE(activateAfter({Qt::Key_Right}), SyntheticEntrySource::idAt(1));
+        QCOMPARE(activateAfter({Qt::Key_End, Qt::Key_Right}), SyntheticEntrySource::idAt(3));
         // The current entry survives an update.
         chart.setTrend({}, {3, {point(0, 1), point(3, 4), point(5, 4)}});
-        QCOMPARE(activateAfter({}), 3);
+        QCOMPARE(activateAfter({}), SyntheticEntrySource::idAt(3));
     }
 
     void clickActivatesNearestPoint()
@@ -170,7 +170,7 @@ private Q_SLOTS:
         for (int x = 599; x > 0 && activated.isEmpty(); x -= 5)
             QTest::mouseClick(&chart, Qt::LeftButton, {}, QPoint(x, chart.fontMetrics().height()));
         QCOMPARE(activated.size(), 1);
-        QCOMPARE(activated.first().first().value<EntryKey>().position, 9);
+        QCOMPARE(activated.first().first().value<RecordId>(), SyntheticEntrySource::idAt(9));
     }
 
     void requestsVisibleRange()
@@ -203,15 +203,15 @@ private Q_SLOTS:
     {
         QTest::addColumn<int>("row");
         QTest::newRow("visible row") << 3;
-        QTest::newRow("unloaded row") << 10'000;
-        QTest::newRow("last") << 19'999;
+        QTest::newRow("unloaded row") << 1000;
+        QTest::newRow("last") << 1999;
     }
 
     void activatingPointSelectsEntry()
     {
         QFETCH(int, row);
         open();
-        Q_EMIT panel().entryActivated(keyOf(SyntheticEntrySource::entry(row)));
+        Q_EMIT panel().entryActivated(SyntheticEntrySource::idAt(row));
         WAIT_COMPARE(m_fixture->table().selectedCount(), 1);
         QCOMPARE(m_fixture->table().selectedEntries().first().id, SyntheticEntrySource::idAt(row));
         const QRect rowRect = m_fixture->table().visualRect(m_fixture->table().currentIndex());
@@ -226,16 +226,16 @@ private Q_SLOTS:
             listed->put(SyntheticEntrySource::entry(number));
         open(std::move(listed));
         auto *search = window().findChild<FilterBar *>()->findChild<QLineEdit *>();
-        search->setText(QStringLiteral("note 77"));
+        search->setText(QStringLiteral("note 177"));
         WAIT_COMPARE(m_fixture->model.rowCount(), 1);
-        Q_EMIT panel().entryActivated(keyOf(SyntheticEntrySource::entry(77)));
+        Q_EMIT panel().entryActivated(SyntheticEntrySource::idAt(177));
         WAIT_COMPARE(m_fixture->table().selectedCount(), 1);
         QCOMPARE(m_fixture->model.rowCount(), 1); // The entry matches the filter, so the filter stays.
-        Q_EMIT panel().entryActivated(keyOf(SyntheticEntrySource::entry(212)));
+        Q_EMIT panel().entryActivated(SyntheticEntrySource::idAt(212));
         WAIT_COMPARE(m_fixture->model.rowCount(), count);
         const auto selected = [this] {
             const QList<Entry> entries = m_fixture->table().selectedEntries();
-            return entries.size() == 1 ? entries.first().id : ClientEntryId();
+            return entries.size() == 1 ? entries.first().id : RecordId();
         };
         WAIT_COMPARE(selected(), SyntheticEntrySource::idAt(212));
         QVERIFY(search->text().isEmpty());
@@ -247,7 +247,7 @@ private Q_SLOTS:
         window().setChart(true, TrendSpan::All);
         const Entry entry = SyntheticEntrySource::entry(4);
         window().setTrend({QStringLiteral("Weight (kg)")},
-                          {1, {{keyOf(entry), entry.fields.recordedAt, entry.fields.value}}});
+                          {1, {{entry.id, entry.fields.recordedAt, entry.fields.value}}});
         const QString overview = chart().summary();
         m_fixture->select(4);
         VERIFY_CONTAINS(chart().summary(), "4");
@@ -264,10 +264,12 @@ private:
     }
     static TrendPoint point(int day, qint64 thousandths)
     {
-        return {{day}, {SyntheticEntrySource::newest() + 24h * day, {}}, value(thousandths)};
+        return {SyntheticEntrySource::idAt(day),
+                {SyntheticEntrySource::newest() + 24h * day, {}},
+                value(thousandths)};
     }
 
-    void open(std::unique_ptr<EntrySource> entries = std::make_unique<SyntheticEntrySource>(20'000))
+    void open(std::unique_ptr<EntrySource> entries = std::make_unique<SyntheticEntrySource>(2000))
     {
         m_fixture = std::make_unique<WindowFixture>(std::move(entries));
         window().setCategories({QStringLiteral("Weight (kg)"), QStringLiteral("Steps")});

@@ -1,3 +1,4 @@
+#include "models/entry/fieldtext.h"
 #include "ui/conflict/conflictdialog.h"
 
 #include "tests/support/testing.h"
@@ -15,6 +16,8 @@
 
 namespace daybook::tst_conflictdialog {
 
+using namespace Qt::StringLiterals;
+
 class TestConflictDialog : public QObject
 {
     Q_OBJECT
@@ -29,8 +32,8 @@ private Q_SLOTS:
         QCOMPARE(optionTexts(), (QStringList{QStringLiteral("72.4"), QStringLiteral("73"),
                                              QStringLiteral("tired"), QStringLiteral("–")}));
         QVERIFY(labels().contains(QStringLiteral("72"))); // The merge base.
-        QVERIFY(labels().contains(fieldName(EntryField::Value)));
-        QVERIFY(!labels().contains(fieldName(EntryField::Category)));
+        QVERIFY(labels().contains(fieldTitle(u"value"_s)));
+        QVERIFY(!labels().contains(fieldTitle(u"category"_s)));
     }
 
     void preselectsOneSidedChanges()
@@ -45,6 +48,43 @@ private Q_SLOTS:
         QCOMPARE(resolution.serverVersion, std::optional<qint64>(4));
         QCOMPARE(resolution.fields, std::optional(fields(73'000, "tired")));
         QVERIFY(!resolution.duplicate);
+    }
+
+    void resolvesLabelAndKeepsUnknownServerField()
+    {
+        RecordConflict conflict = editConflict();
+        conflict.local = Fields(*conflict.base).set(u"label"_s, u"fasting"_s);
+        conflict.remote = Fields(*conflict.base).set(u"label"_s, u"evening"_s).set(u"unknown"_s, true);
+        open(conflict);
+        QCOMPARE(optionTexts(), (QStringList{u"fasting"_s, u"evening"_s}));
+        QVERIFY(labels().contains(u"Label"_s));
+        QTest::mouseClick(findOption("fasting"), Qt::LeftButton);
+        QCOMPARE(save().fields, std::optional(Fields(*conflict.local).set(u"unknown"_s, true)));
+    }
+
+    void selectsMergeGroupAsUnit()
+    {
+        RecordConflict conflict = editConflict();
+        for (FieldSpec &field : conflict.collection.fields)
+            field.mergeGroup = field.name == u"value" || field.name == u"note" ? 1 : 0;
+        conflict.local = fields(72'000, "tired");
+        open(conflict);
+        QCOMPARE(optionTexts(), (QStringList{u"72\ntired"_s, u"73\n–"_s}));
+        QVERIFY(checkedTexts().isEmpty()); // Each side changed one field of the group.
+        QTest::mouseClick(findOption("72\ntired"), Qt::LeftButton);
+        QCOMPARE(save().fields, conflict.local);
+    }
+
+    void optionsPrecedeButtonsInTabOrder()
+    {
+        open(editConflict());
+        QWidget *widget = findOption("72.4");
+        while (widget != findOption("tired") && widget != button("keepLocalButton"))
+            widget = widget->nextInFocusChain();
+        QCOMPARE(widget, findOption("tired"));
+        while (!qobject_cast<QPushButton *>(widget))
+            widget = widget->nextInFocusChain();
+        QCOMPARE(widget, button("keepLocalButton"));
     }
 
     void keepsLocalServerOrBothVersions()
@@ -72,14 +112,15 @@ private Q_SLOTS:
     void resolvesDeleteConflict()
     {
         QFETCH(bool, isDeletedLocally);
-        EntryConflict conflict = editConflict();
+        RecordConflict conflict = editConflict();
         (isDeletedLocally ? conflict.local : conflict.remote).reset();
         open(conflict);
         QVERIFY(!button("saveButton")->isEnabled());
         QVERIFY(button("keepBothButton")->isHidden());
         QCOMPARE(optionTexts().size(), 2);
-        QCOMPARE(optionTexts()[isDeletedLocally ? 1 : 0],
-                 entryText(isDeletedLocally ? *conflict.remote : *conflict.local, QLocale()));
+        QCOMPARE(
+            optionTexts()[isDeletedLocally ? 1 : 0],
+            entryText(conflict.collection, isDeletedLocally ? *conflict.remote : *conflict.local, QLocale()));
         QVERIFY(areDistinct(optionTexts()));
         QCOMPARE(numbersIn(optionTexts()[isDeletedLocally ? 0 : 1]),
                  QString()); // The deleted side has no value.
@@ -91,13 +132,13 @@ private Q_SLOTS:
 
     void buttonTextsDependOnDeletedSide()
     {
-        EntryConflict deletedLocally = editConflict();
+        RecordConflict deletedLocally = editConflict();
         deletedLocally.local.reset();
-        EntryConflict deletedOnServer = editConflict();
+        RecordConflict deletedOnServer = editConflict();
         deletedOnServer.remote.reset();
         QStringList localTexts;
         QStringList serverTexts;
-        for (const EntryConflict &conflict : {editConflict(), deletedLocally, deletedOnServer}) {
+        for (const RecordConflict &conflict : {editConflict(), deletedLocally, deletedOnServer}) {
             const ConflictDialog dialog(conflict);
             localTexts << childNamed<QPushButton>(dialog, "keepLocalButton")->text();
             serverTexts << childNamed<QPushButton>(dialog, "keepServerButton")->text();
@@ -110,9 +151,9 @@ private Q_SLOTS:
     {
         open(editConflict());
         QTest::mouseClick(findOption("72.4"), Qt::LeftButton);
-        EntryConflict updated = m_conflict;
-        updated.remote->value = *Decimal::fromThousandths(74'000);
-        updated.remote->category = QStringLiteral("Mass (kg)");
+        RecordConflict updated = m_conflict;
+        updated.remote->set(u"value"_s, *Decimal::fromThousandths(74'000));
+        updated.remote->set(u"category"_s, u"Mass (kg)"_s);
         updated.serverVersion = 5;
         m_dialog->setConflict(updated);
         const auto *message = m_dialog->findChild<InlineMessage *>();
@@ -121,8 +162,8 @@ private Q_SLOTS:
         QVERIFY(optionTexts().contains(QStringLiteral("74")));
         QCOMPARE(checkedTexts(),
                  (QStringList{QStringLiteral("72.4"), QStringLiteral("Mass (kg)"), QStringLiteral("tired")}));
-        EntryFields expected = *updated.local;
-        expected.category = updated.remote->category;
+        Fields expected = *updated.local;
+        expected.set(u"category"_s, u"Mass (kg)"_s);
         QCOMPARE(save(), (ConflictResolution{m_conflict.id, 5, expected, {}}));
         m_dialog->setConflict({});
         QVERIFY(areDistinct({changedMessage, message->text()}));
@@ -144,7 +185,7 @@ private Q_SLOTS:
         open(editConflict());
         QTest::mouseClick(button("keepLocalButton"), Qt::LeftButton);
         m_dialog->setConflict({});
-        EntryConflict other = editConflict();
+        RecordConflict other = editConflict();
         other.id = SyntheticEntrySource::entry(2).id;
         m_dialog->setConflict(other);
         QVERIFY(!button("saveButton")->isEnabled());
@@ -183,8 +224,8 @@ private Q_SLOTS:
 
     void fitsSmallScreen()
     {
-        EntryConflict conflict = editConflict();
-        conflict.local->note = QStringLiteral("long & windy\n").repeated(150);
+        RecordConflict conflict = editConflict();
+        conflict.local->set(u"note"_s, u"long & windy\n"_s.repeated(150));
         open(conflict);
         const QSize minimum = m_dialog->minimumSizeHint();
         QVERIFY2(minimum.width() <= 640 && minimum.height() <= 460,
@@ -193,20 +234,24 @@ private Q_SLOTS:
     }
 
 private:
-    static EntryFields fields(qint64 thousandths, const char *note)
+    static Fields fields(qint64 thousandths, const char *note)
     {
-        return {*Decimal::fromThousandths(thousandths), withLocalOffset(fromEpochMilliseconds(0)),
-                QStringLiteral("Weight (kg)"), QString::fromLatin1(note)};
+        return EntryFields{*Decimal::fromThousandths(thousandths), withLocalOffset(fromEpochMilliseconds(0)),
+                           QStringLiteral("Weight (kg)"), QString::fromLatin1(note)};
     }
 
     /// Returns a conflict in which both sides changed the value and only the local side changed the note.
-    static EntryConflict editConflict()
+    static RecordConflict editConflict()
     {
-        return {SyntheticEntrySource::entry(1).id, fields(72'000, ""), fields(72'400, "tired"),
-                fields(73'000, ""), 4};
+        return {SyntheticEntrySource::entry(1).id,
+                fields(72'000, ""),
+                fields(72'400, "tired"),
+                fields(73'000, ""),
+                4,
+                entryCollection()};
     }
 
-    void open(const EntryConflict &conflict)
+    void open(const RecordConflict &conflict)
     {
         m_conflict = conflict;
         m_dialog = std::make_unique<ConflictDialog>(conflict);
@@ -261,7 +306,7 @@ private:
     }
     QPushButton *button(const char *name) const { return childNamed<QPushButton>(*m_dialog, name); }
 
-    EntryConflict m_conflict;
+    RecordConflict m_conflict;
     std::unique_ptr<ConflictDialog> m_dialog;
 };
 

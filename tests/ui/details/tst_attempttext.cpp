@@ -67,8 +67,7 @@ private Q_SLOTS:
     void everyEnumValueHasDistinctText()
     {
         QSet<QString> texts;
-        for (const OperationType type :
-             {OperationType::CreateEntry, OperationType::UpdateEntry, OperationType::DeleteEntry})
+        for (const OperationType type : {OperationType::Create, OperationType::Update, OperationType::Delete})
             texts << operationTypeText(type);
         for (const OperationState state : allOperationStates)
             texts << operationStateText(state);
@@ -180,15 +179,15 @@ private Q_SLOTS:
         VERIFY_CONTAINS(lines.last(), operationStateText(OperationState::Discarded));
         QVERIFY(areDistinct(lines));
         for (const QString &line : lines)
-            VERIFY_CONTAINS(line, operationTypeText(OperationType::CreateEntry), "08:00:11");
+            VERIFY_CONTAINS(line, operationTypeText(OperationType::Create), "08:00:11");
     }
 
     void reportOmitsUserContent()
     {
-        EntryDetails details;
-        details.entry.id = *ClientEntryId::fromString(QStringLiteral("11111111-1111-4111-8111-111111111111"));
-        details.entry.fields.category = QStringLiteral("Secret category");
-        details.entry.fields.note = QStringLiteral("Secret note");
+        RecordDetails details;
+        details.record.id = *RecordId::fromString(QStringLiteral("11111111-1111-4111-8111-111111111111"));
+        details.record.fields.set(QStringLiteral("category"), QStringLiteral("Secret category"));
+        details.record.fields.set(QStringLiteral("note"), QStringLiteral("Secret note"));
         Operation operation;
         operation.id = *OperationId::fromString(QStringLiteral("22222222-2222-4222-8222-222222222222"));
         operation.payload = "Secret payload";

@@ -1,3 +1,4 @@
+#include "models/entry/entry.h"
 #include "ui/details/syncdetailspanel.h"
 
 #include "tests/support/fakeclock.h"
@@ -31,9 +32,9 @@ OperationId operationId(int number)
         QStringLiteral("22222222-2222-4222-8222-%1").arg(number, 12, 10, QLatin1Char('0')));
 }
 
-ClientEntryId entryId(int number)
+RecordId entryId(int number)
 {
-    return *ClientEntryId::fromString(
+    return *RecordId::fromString(
         QStringLiteral("11111111-1111-4111-8111-%1").arg(number, 12, 10, QLatin1Char('0')));
 }
 
@@ -58,10 +59,11 @@ private Q_SLOTS:
         m_panel->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_panel.get()));
         m_details = {};
-        m_details.entry.id = entryId(1);
-        m_details.entry.fields.value = *Decimal::fromThousandths(72'500);
-        m_details.entry.fields.category = QStringLiteral("Weight (kg)");
-        m_details.entry.sync = {SyncState::Synced, {}, {}};
+        m_details.record.id = entryId(1);
+        m_details.record.collection = entryCollection();
+        m_details.record.fields =
+            EntryFields{*Decimal::fromThousandths(72'500), {}, QStringLiteral("Weight (kg)"), {}};
+        m_details.record.sync = {SyncState::Synced, {}, {}};
     }
 
     void cleanup() { m_panel.reset(); }
@@ -69,9 +71,9 @@ private Q_SLOTS:
     void truncatesLongNote()
     {
         const auto displayedNote = [this](const QString &note) {
-            m_details.entry.fields.note = note;
+            m_details.record.fields.set(QStringLiteral("note"), note);
             m_panel->setDetails(m_details);
-            return labelText("noteLabel");
+            return labelText("fieldsLabel");
         };
         const QString format = displayedNote(QStringLiteral("%1"));
         VERIFY_CONTAINS(format, "%1");
@@ -80,6 +82,15 @@ private Q_SLOTS:
                  format.arg(QStringLiteral("1\n2\n3\n4\n5\n6…")));
         QCOMPARE(displayedNote(u'x' + QStringLiteral("😀").repeated(999)), // Never splits a surrogate pair.
                  format.arg(u'x' + QStringLiteral("😀").repeated(149) + QStringLiteral("…")));
+    }
+
+    void showsDescribedFields()
+    {
+        m_details.record.collection.fields.append({.name = QStringLiteral("untitled")});
+        for (const char *name : {"label", "untitled", "unknown"})
+            m_details.record.fields.set(QLatin1StringView(name), QStringLiteral("x"));
+        m_panel->setDetails(m_details);
+        QCOMPARE(labelText("fieldsLabel"), QStringLiteral("Label: x\nuntitled: x"));
     }
 
     void showsSelectionHint()
@@ -100,7 +111,7 @@ private Q_SLOTS:
     {
         m_panel->setDetails(m_details);
         QCOMPARE(labelText("headlineLabel"), QStringLiteral("72.5 Weight (kg)"));
-        QCOMPARE(labelText("syncStateLabel"), badgeText(m_details.entry.sync, m_clock->now()).description);
+        QCOMPARE(labelText("syncStateLabel"), badgeText(m_details.record.sync, m_clock->now()).description);
         QVERIFY(!labelText("noOperationsLabel").isEmpty());
         QCOMPARE(visibleButtons(), QStringList{QStringLiteral("copyDetailsButton")});
     }
@@ -162,7 +173,7 @@ private Q_SLOTS:
             addAttempt(result);
         if (state == OperationState::Sending)
             addAttempt({});
-        m_details.entry.sync = status;
+        m_details.record.sync = status;
         m_panel->setDetails(m_details);
         QCOMPARE(visibleButtons(), expectedButtons << QStringLiteral("copyDetailsButton"));
     }
@@ -171,8 +182,8 @@ private Q_SLOTS:
     {
         addOperation(OperationState::PermanentFailed);
         addAttempt(AttemptResult::Rejected);
-        m_details.entry.sync = {SyncState::NeedsAttention, QStringLiteral("FORBIDDEN"), {}};
-        m_details.entry.deleted = true;
+        m_details.record.sync = {SyncState::NeedsAttention, QStringLiteral("FORBIDDEN"), {}};
+        m_details.record.deleted = true;
         m_panel->setDetails(m_details);
         QCOMPARE(visibleButtons(),
                  (QStringList{QStringLiteral("retryButton"), QStringLiteral("sendAsNewButton"),
@@ -187,7 +198,7 @@ private Q_SLOTS:
             QSignalSpy spy(m_panel.get(), signal);
             QTest::mouseClick(button(name), Qt::LeftButton);
             QCOMPARE(spy.size(), 1);
-            QCOMPARE(spy.first().first().value<ClientEntryId>(), entryId(1));
+            QCOMPARE(spy.first().first().value<RecordId>(), entryId(1));
             button(name)->setFocus();
             QTest::keyClick(button(name), Qt::Key_Space);
             QCOMPARE(spy.size(), 2);
@@ -204,9 +215,10 @@ private Q_SLOTS:
         m_panel->setDetails(m_details);
         auto *tabs = m_panel->findChild<QTabBar *>();
         QVERIFY(!tabs->isVisible());
-        const Entry &entry = m_details.entry;
-        EntryFields previous = entry.fields;
-        previous.note = QStringLiteral("as it was");
+        const Record &entry = m_details.record;
+        Fields previous = entry.fields;
+        previous.set(QStringLiteral("note"), QStringLiteral("as it was"));
+        previous.set(QStringLiteral("label"), QStringLiteral("fasting"));
         m_details.revisions = {{RevisionReason::ChangedRemotely, m_clock->now(), 2, previous}};
         m_panel->setDetails(m_details);
         QVERIFY(tabs->isVisible());
@@ -222,11 +234,12 @@ private Q_SLOTS:
         QSignalSpy restoreSpy(m_panel.get(), &SyncDetailsPanel::restoreRequested);
         QTest::mouseClick(button("restoreButton"), Qt::LeftButton);
         QCOMPARE(restoreSpy.size(), 1);
-        const auto edit = restoreSpy.first().first().value<EntryEdit>();
+        const auto edit = restoreSpy.first().first().value<RecordEdit>();
         QCOMPARE(edit.base, entry.fields);
         QCOMPARE(edit.fields, previous);
         QTest::mouseClick(button("copyRevisionButton"), Qt::LeftButton);
-        QVERIFY(QGuiApplication::clipboard()->text().endsWith(QStringLiteral("\nas it was")));
+        QVERIFY(QGuiApplication::clipboard()->text().endsWith(
+            QStringLiteral("\nNote: as it was\nLabel: fasting")));
         QTest::keyClick(revisionView, Qt::Key_Up);
         QVERIFY(!button("restoreButton")->isEnabled());
         m_details.revisions.clear();
@@ -249,7 +262,7 @@ private Q_SLOTS:
     {
         addOperation(OperationState::RetryWaiting);
         addAttempt(AttemptResult::Deferred);
-        m_details.entry.sync = {SyncState::RetryWaiting, {}, m_clock->now() + 3s};
+        m_details.record.sync = {SyncState::RetryWaiting, {}, m_clock->now() + 3s};
         m_panel->setDetails(m_details);
         QCOMPARE(numbersIn(labelText("syncStateLabel")), QStringLiteral("3"));
         QVERIFY(countdownTimer()->isActive());
@@ -261,7 +274,7 @@ private Q_SLOTS:
         QVERIFY(countdownTimer()->isActive());
         m_clock->advance(2s);
         WAIT_COMPARE(labelText("syncStateLabel"),
-                     badgeText(m_details.entry.sync, m_clock->now()).description);
+                     badgeText(m_details.record.sync, m_clock->now()).description);
         QVERIFY(!countdownTimer()->isActive());
         // The button stays when the countdown ends.
         QVERIFY(visibleButtons().contains(QStringLiteral("retryButton")));
@@ -270,7 +283,7 @@ private Q_SLOTS:
     void showsBlockerWithCountdown()
     {
         addOperation(OperationState::Pending);
-        m_details.entry.sync = {SyncState::Pending, {}, {}};
+        m_details.record.sync = {SyncState::Pending, {}, {}};
         m_panel->setDetails(m_details);
         QVERIFY(!countdownTimer()->isActive());
         m_panel->setBlocker({QStringLiteral("the server cannot be reached"), QStringLiteral("Check it."),
@@ -316,7 +329,7 @@ private Q_SLOTS:
         addOperation(OperationState::RetryWaiting);
         for (int attempt = 0; attempt < 9; ++attempt)
             addAttempt(AttemptResult::Aborted);
-        m_details.entry.sync = {SyncState::AwaitingReply, QStringLiteral("ABORTED"), {}};
+        m_details.record.sync = {SyncState::AwaitingReply, QStringLiteral("ABORTED"), {}};
         m_panel->setDetails(m_details);
         QCoreApplication::processEvents(); // Lets the layout resize the panel.
         QCOMPARE(m_panel->width(), 260);
@@ -361,7 +374,7 @@ private Q_SLOTS:
         addAttempt(AttemptResult::Acknowledged);
         m_panel->setDetails(m_details);
         tree()->collapse(index(0));
-        m_details.entry.id = m_details.operations.first().operation.entryId = entryId(2);
+        m_details.record.id = m_details.operations.first().operation.recordId = entryId(2);
         m_details.operations.first().operation.id = operationId(9);
         m_panel->setDetails(m_details);
         QVERIFY(tree()->isExpanded(index(0)));
@@ -375,11 +388,11 @@ private Q_SLOTS:
         button("retryButton")->setFocus();
         WAIT_VERIFY(button("retryButton")->hasFocus());
         m_details.operations.first().operation.state = OperationState::Pending;
-        m_details.entry.sync = {SyncState::Pending, {}, {}};
+        m_details.record.sync = {SyncState::Pending, {}, {}};
         m_panel->setDetails(m_details);
         QVERIFY(button("retryButton")->hasFocus());
         m_details.operations.first().operation.state = OperationState::Done;
-        m_details.entry.sync = {SyncState::Synced, {}, {}};
+        m_details.record.sync = {SyncState::Synced, {}, {}};
         m_panel->setDetails(m_details);
         QVERIFY(button("copyDetailsButton")->hasFocus());
     }
@@ -413,7 +426,7 @@ private:
         Operation operation;
         operation.sequence = m_details.operations.size() + 1;
         operation.id = operationId(static_cast<int>(operation.sequence));
-        operation.entryId = m_details.entry.id;
+        operation.recordId = m_details.record.id;
         operation.state = state;
         operation.createdAt = m_clock->now();
         m_details.operations.append({operation, {}});
@@ -437,7 +450,7 @@ private:
     {
         addOperation(OperationState::PermanentFailed);
         addAttempt(AttemptResult::Rejected);
-        m_details.entry.sync = {SyncState::NeedsAttention, QStringLiteral("VALIDATION_FAILED"), {}};
+        m_details.record.sync = {SyncState::NeedsAttention, QStringLiteral("VALIDATION_FAILED"), {}};
     }
 
     QString labelText(const char *name) const { return visibleText(*m_panel, name); }
@@ -466,7 +479,7 @@ private:
 
     std::unique_ptr<FakeClock> m_clock;
     std::unique_ptr<SyncDetailsPanel> m_panel;
-    EntryDetails m_details;
+    RecordDetails m_details;
 };
 
 DAYBOOK_TEST(TestSyncDetailsPanel)

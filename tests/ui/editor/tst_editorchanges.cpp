@@ -29,7 +29,7 @@ private Q_SLOTS:
         m_saved = {};
         m_editor = std::make_unique<EntryEditDialog>(entry, QStringList{u"Weight"_s}, m_clock);
         connect(m_editor.get(), &EntryEditDialog::saveRequested, this,
-                [this](const EntryEdit &edit) { m_saved = edit.fields; });
+                [this](const RecordEdit &edit) { m_saved = EntryFields::from(edit.fields); });
         QVERIFY(!m_editor->hasUnsavedChanges());
     }
 

@@ -30,12 +30,12 @@ private Q_SLOTS:
     {
         qputenv("TZ", "Europe/London");
         QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
-        qRegisterMetaType<EntryEdit>();
+        qRegisterMetaType<RecordEdit>();
     }
 
     void init()
     {
-        m_entry.id = ClientEntryId(QUuid::createUuid());
+        m_entry.id = RecordId(QUuid::createUuid());
         m_entry.fields.value = *Decimal::fromThousandths(1234);
         m_entry.fields.recordedAt = *OffsetDateTime::fromRfc3339("2026-06-15T09:00:30.250+01:00");
         m_entry.fields.category = QStringLiteral("Weight (kg)");
@@ -77,8 +77,8 @@ private Q_SLOTS:
         m_editor->findChild<QPlainTextEdit *>()->setPlainText(QStringLiteral("changed"));
         m_editor->findChild<QPlainTextEdit *>()->document()->setModified(true);
         save();
-        QVERIFY(edit().fields.recordedAt == m_entry.fields.recordedAt);
-        QCOMPARE(edit().fields.note, QStringLiteral("changed"));
+        QVERIFY(savedFields().recordedAt == m_entry.fields.recordedAt);
+        QCOMPARE(savedFields().note, QStringLiteral("changed"));
     }
 
     void editedTimeKeepsForeignOffset()
@@ -87,14 +87,14 @@ private Q_SLOTS:
         open();
         setTime(QDate(2026, 1, 15), QTime(10, 30));
         save();
-        QCOMPARE(edit().fields.recordedAt.toRfc3339(), QStringLiteral("2026-01-15T10:30:00+09:00"));
+        QCOMPARE(savedFields().recordedAt.toRfc3339(), QStringLiteral("2026-01-15T10:30:00+09:00"));
     }
 
     void editedLocalTimeUsesOffsetOfNewDate()
     {
         setTime(QDate(2026, 1, 15), QTime(9, 0));
         save();
-        QCOMPARE(edit().fields.recordedAt.toRfc3339(), QStringLiteral("2026-01-15T09:00:00Z"));
+        QCOMPARE(savedFields().recordedAt.toRfc3339(), QStringLiteral("2026-01-15T09:00:00Z"));
     }
 
     void rejectsTimeInDstGap()
@@ -105,7 +105,7 @@ private Q_SLOTS:
         save();
         QCOMPARE(m_saved->size(), 0);
         const auto expected =
-            validateEntry({QStringLiteral("1"), Error{ErrorKind::InvalidTime, {}}, {}, {}}, QLocale());
+            validateEntry({QStringLiteral("1"), Error{ErrorKind::InvalidTime, {}}, {}}, QLocale());
         QVERIFY(error()->isVisible());
         QCOMPARE(error()->text(), std::get<FieldError>(expected).text);
     }
@@ -115,11 +115,11 @@ private Q_SLOTS:
         setTime(QDate(2026, 10, 25), QTime(1, 30));
         QVERIFY(occurrenceCombo()->isVisible());
         save();
-        QCOMPARE(edit().fields.recordedAt.toRfc3339(), QStringLiteral("2026-10-25T01:30:00+01:00"));
+        QCOMPARE(savedFields().recordedAt.toRfc3339(), QStringLiteral("2026-10-25T01:30:00+01:00"));
         QTest::keyClick(occurrenceCombo(), Qt::Key_Down);
         setTime(QDate(2026, 10, 25), QTime(1, 45)); // The selected occurrence is kept.
         save();
-        QCOMPARE(edit().fields.recordedAt.toRfc3339(), QStringLiteral("2026-10-25T01:45:00Z"));
+        QCOMPARE(savedFields().recordedAt.toRfc3339(), QStringLiteral("2026-10-25T01:45:00Z"));
         setTime(QDate(2026, 10, 25), QTime(2, 0));
         QVERIFY(!occurrenceCombo()->isVisible());
     }
@@ -133,10 +133,10 @@ private Q_SLOTS:
         VERIFY_CONTAINS(occurrenceCombo()->itemText(1), "UTC");
         QCOMPARE(numbersIn(occurrenceCombo()->itemText(1)), QString());
         save();
-        QVERIFY(edit().fields.recordedAt == m_entry.fields.recordedAt);
+        QVERIFY(savedFields().recordedAt == m_entry.fields.recordedAt);
         QTest::keyClick(occurrenceCombo(), Qt::Key_Up);
         save();
-        QCOMPARE(edit().fields.recordedAt.toRfc3339(), QStringLiteral("2026-10-25T01:30:20.500+01:00"));
+        QCOMPARE(savedFields().recordedAt.toRfc3339(), QStringLiteral("2026-10-25T01:30:20.500+01:00"));
     }
 
     void keepsInputAfterError()
@@ -157,6 +157,46 @@ private Q_SLOTS:
         QCOMPARE(value->text(), QStringLiteral("2"));
     }
 
+    void editsLabel_data()
+    {
+        QTest::addColumn<QString>("input");
+        QTest::addColumn<QString>("saved");
+        QTest::newRow("trimmed") << QStringLiteral(" evening ") << QStringLiteral("evening");
+        QTest::newRow("cleared") << QString() << QString();
+        QTest::newRow("longest") << QStringLiteral("😀").repeated(64) << QStringLiteral("😀").repeated(64);
+    }
+
+    void editsLabel()
+    {
+        QFETCH(QString, input);
+        m_entry.fields.label = QStringLiteral("fasting");
+        open();
+        auto *label = childNamed<QLineEdit>(*m_editor, "labelEdit");
+        QCOMPARE(label->text(), m_entry.fields.label);
+        label->setText(input);
+        QVERIFY(m_editor->hasUnsavedChanges());
+        save();
+        QTEST(savedFields().label, "saved");
+    }
+
+    void rejectsLongLabel()
+    {
+        auto *label = childNamed<QLineEdit>(*m_editor, "labelEdit");
+        label->setText(QString(65, u'x'));
+        save();
+        QCOMPARE(m_saved->size(), 0);
+        VERIFY_CONTAINS(error()->text(), "Label", "65", "64");
+        QVERIFY(label->hasFocus());
+    }
+
+    void labelFollowsCategoryInTabOrder()
+    {
+        auto *category = childNamed<QLineEdit>(*m_editor, "categoryEdit");
+        category->setFocus();
+        QTest::keyClick(category, Qt::Key_Tab);
+        QVERIFY(childNamed<QLineEdit>(*m_editor, "labelEdit")->hasFocus());
+    }
+
     void ctrlEnterSavesFromNote()
     {
         auto *note = m_editor->findChild<QPlainTextEdit *>();
@@ -173,7 +213,7 @@ private Q_SLOTS:
         QTest::keyClick(note, Qt::Key_Return);
         QTest::keyClicks(note, QStringLiteral("two"));
         save();
-        QCOMPARE(edit().fields.note, QStringLiteral("one\ntwo"));
+        QCOMPARE(savedFields().note, QStringLiteral("one\ntwo"));
     }
 
 private:
@@ -190,7 +230,8 @@ private:
         m_editor->findChild<QDateTimeEdit *>()->setDateTime(QDateTime(date, time, utcZone));
     }
     QComboBox *occurrenceCombo() const { return m_editor->findChild<QComboBox *>(); }
-    EntryEdit edit() const { return m_saved->last().first().value<EntryEdit>(); }
+    RecordEdit edit() const { return m_saved->last().first().value<RecordEdit>(); }
+    EntryFields savedFields() const { return EntryFields::from(edit().fields); }
     InlineMessage *error() const { return m_editor->findChild<InlineMessage *>(); }
 
     FakeClock m_clock;

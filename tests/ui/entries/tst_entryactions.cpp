@@ -23,7 +23,7 @@ private Q_SLOTS:
         Entry entry = SyntheticEntrySource::entry(1);
         entry.sync = {SyncState::Conflict, QStringLiteral("VERSION_CONFLICT"), {}};
         entry.server = ServerState{QStringLiteral("s"), 4, entry.fields, false};
-        entry.server->fields.note = QStringLiteral("theirs");
+        entry.server->fields.set(QStringLiteral("note"), QStringLiteral("theirs"));
         put(entry);
         m_fixture->select(0);
     }

@@ -3,6 +3,7 @@
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/details/syncdetailspanel.h"
+#include "ui/entries/datefilter.h"
 #include "ui/entries/failuresummary.h"
 #include "ui/entries/filterbar.h"
 #include "ui/presentation/syncbadge.h"
@@ -41,36 +42,37 @@ private Q_SLOTS:
         viewState.failureGroups = {{QStringLiteral("VALIDATION_FAILED"), 1}};
         window().setViewState(viewState);
         QTest::keyClick(&window(), Qt::Key_2, Qt::ControlModifier);
-        QCOMPARE(rowCount(), 3);
+        QCOMPARE(loadedRowCount(), 3);
         QTest::keyClick(&window(), Qt::Key_3, Qt::ControlModifier);
-        QCOMPARE(rowCount(), 1);
+        QCOMPARE(loadedRowCount(), 1);
         QVERIFY(window().findChild<FailureSummary *>()->isVisible());
-        searchEdit()->setFocus();
-        QTest::keyClick(searchEdit(), Qt::Key_Tab); // The failure summary follows in the tab order.
+        periodCombo()->setFocus();
+        QTest::keyClick(periodCombo(), Qt::Key_Tab); // The failure summary follows in the tab order.
         QCOMPARE(QApplication::focusWidget()->objectName(), QStringLiteral("showCauseButton"));
         QVERIFY(m_fixture->action("needsAttentionFilterAction").isChecked());
         childNamed<Chip>(window(), "conflictsChip")->click();
-        QCOMPARE(rowCount(), 1);
+        QCOMPARE(loadedRowCount(), 1);
         QVERIFY(!window().findChild<FailureSummary *>()->isVisible());
         QVERIFY(m_fixture->action("conflictsFilterAction").isChecked());
         QTest::keyClick(&window(), Qt::Key_1, Qt::ControlModifier);
-        QCOMPARE(rowCount(), 20);
+        QCOMPARE(loadedRowCount(), 20);
     }
 
     void syncedEntryLeavesNotSyncedFilter()
     {
         QTest::keyClick(&window(), Qt::Key_2, Qt::ControlModifier);
+        QCOMPARE(loadedRowCount(), 3);
         Entry synced = entry(0);
         synced.sync.state = SyncState::Synced;
         m_fixture->putEntry(entrySource(), synced);
-        QCOMPARE(rowCount(), 2);
+        QCOMPARE(loadedRowCount(), 2);
     }
 
     void searchesByKeyboard()
     {
         QTest::keyClick(&window(), Qt::Key_F, Qt::ControlModifier);
         QVERIFY(searchEdit()->hasFocus());
-        QTest::keyClicks(searchEdit(), QStringLiteral("note 7"));
+        QTest::keyClicks(searchEdit(), QStringLiteral("note 17"));
         WAIT_COMPARE(rowCount(), 1);
         QVERIFY(searchEdit()->hasFocus());
         QTest::keyClick(searchEdit(), Qt::Key_Down);
@@ -95,16 +97,15 @@ private Q_SLOTS:
         QVERIFY(table.viewport()->rect().contains(table.visualRect(table.currentIndex()).center()));
         QVERIFY(m_fixture->valueEdit().hasFocus());
 
-        searchEdit()->setText(QStringLiteral("note 7"));
+        searchEdit()->setText(QStringLiteral("note 17"));
         WAIT_COMPARE(rowCount(), 1);
         QVERIFY(messages().isEmpty());
         save(entry(31));
         QVERIFY(!messages().isEmpty()); // The search hides the new entry.
-        QCOMPARE(rowCount(), 1);
+        QCOMPARE(loadedRowCount(), 1);
     }
 
-    /// The model replaces all rows when the filter changes and after a large external change.
-    void keepsSelectionAcrossModelResets()
+    void keepsSelectionAcrossFiltersSortingAndImports()
     {
         createWindow({1000, 640}, 400);
         const EntryTableView &table = m_fixture->table();
@@ -112,7 +113,7 @@ private Q_SLOTS:
         WAIT_COMPARE(rowCount(), 400);
         m_fixture->select(200);
         table.verticalScrollBar()->setValue(table.verticalScrollBar()->value() + 50);
-        const int before = top();
+        int before = top();
         QVERIFY(before > 0);
         const auto isSelectionUnchanged = [&] {
             const QList<Entry> selected = table.selectedEntries();
@@ -122,8 +123,16 @@ private Q_SLOTS:
         for (const char *query : {"weight", "weight (kg)", "note"}) {
             searchEdit()->setText(QString::fromLatin1(query));
             WAIT_COMPARE(m_fixture->model.filter().search, QString::fromLatin1(query));
-            WAIT_VERIFY(isSelectionUnchanged());
+            m_fixture->waitUntilLoaded();
+            QVERIFY(isSelectionUnchanged());
         }
+        for (const auto column : {EntryTableModel::Category, EntryTableModel::Note, EntryTableModel::Time}) {
+            m_fixture->table().sortByColumn(column, Qt::DescendingOrder);
+            m_fixture->waitUntilLoaded();
+            QVERIFY(table.isSelectedRowVisible());
+            QCOMPARE(table.selectedEntries().first().id, entry(200).id);
+        }
+        before = top();
         QVERIFY(searchEdit()->hasFocus());
         QVERIFY(m_fixture->detailsEntryId == entry(200).id);
 
@@ -136,7 +145,7 @@ private Q_SLOTS:
         m_fixture->model.refresh();
         WAIT_COMPARE(rowCount(), 3400);
         WAIT_VERIFY(isSelectionUnchanged());
-        searchEdit()->setText(QStringLiteral("note 7"));
+        searchEdit()->setText(QStringLiteral("note 17"));
         WAIT_COMPARE(table.selectedCount(), 0);
         QVERIFY(!m_fixture->detailsEntryId);
     }
@@ -156,6 +165,7 @@ private Q_SLOTS:
     {
         createWindow({960, 640});
         QTest::keyClick(&window(), Qt::Key_3, Qt::ControlModifier);
+        m_fixture->waitUntilLoaded();
         // The filter lists rejected entries, for which the panel shows the most text and buttons.
         m_fixture->select(0);
         const auto *panel = window().findChild<SyncDetailsPanel *>();
@@ -167,7 +177,7 @@ private Q_SLOTS:
             return widget->mapTo(&window(), widget->rect().bottomRight());
         };
         QCOMPARE(corner(operations).y(), corner(&m_fixture->table()).y());
-        QCOMPARE(corner(operations).x(), corner(searchEdit()).x());
+        QCOMPARE(corner(operations).x(), corner(periodCombo()).x());
     }
 
     void narrowDetailsPanelDoesNotClipLabels()
@@ -197,9 +207,22 @@ private Q_SLOTS:
         window().setCategories({QStringLiteral("Steps"), QStringLiteral("Weight (kg)")});
         auto *category = window().findChild<FilterBar *>()->findChild<QComboBox *>();
         category->setCurrentText(QStringLiteral("Steps"));
-        QCOMPARE(rowCount(), 10);
+        QCOMPARE(loadedRowCount(), 10);
         category->setCurrentIndex(0);
-        QCOMPARE(rowCount(), 20);
+        QCOMPARE(loadedRowCount(), 20);
+    }
+
+    void filtersByDate()
+    {
+        Entry lastWeek = entry(30);
+        lastWeek.fields.recordedAt.instant -= 24h * 8;
+        m_fixture->putEntry(entrySource(), lastWeek);
+        periodCombo()->setCurrentIndex(DateFilter::Last7Days);
+        QCOMPARE(loadedRowCount(), 20);
+        periodCombo()->setCurrentIndex(DateFilter::LastMonth);
+        QCOMPARE(loadedRowCount(), 0);
+        m_fixture->table().viewport()->findChild<QPushButton *>()->click();
+        QCOMPARE(loadedRowCount(), 21);
     }
 
     void showsPlaceholderWhenEmpty_data()
@@ -273,7 +296,7 @@ private Q_SLOTS:
     {
         QSignalSpy detailsSpy(&window(), &MainWindow::detailsRequested);
         const auto lastRequestedId = [&detailsSpy] {
-            return detailsSpy.last().first().value<std::optional<ClientEntryId>>();
+            return detailsSpy.last().first().value<std::optional<RecordId>>();
         };
         m_fixture->select(3);
         QCOMPARE(detailsSpy.size(), 1);
@@ -286,7 +309,7 @@ private Q_SLOTS:
         m_fixture->putEntry(entrySource(), entry(4));
         QCOMPARE(detailsSpy.size(), before); // The application sends updates without a new request.
         QTest::keyClick(&window(), Qt::Key_2, Qt::ControlModifier);
-        QVERIFY(!lastRequestedId());
+        WAIT_VERIFY(!lastRequestedId());
     }
 
     void enablesActionsForRejectedEntry()
@@ -302,13 +325,13 @@ private Q_SLOTS:
         QTest::keyClick(&window(), Qt::Key_N, Qt::ControlModifier | Qt::ShiftModifier);
         QTest::keyClick(&window(), Qt::Key_D, Qt::ControlModifier);
         QCOMPARE(retrySpy.size(), 1);
-        QVERIFY(retrySpy.value(0).value(0).value<ClientEntryId>() == entry(1).id);
-        QVERIFY(sendAsNewSpy.value(0).value(0).value<ClientEntryId>() == entry(1).id);
+        QVERIFY(retrySpy.value(0).value(0).value<RecordId>() == entry(1).id);
+        QVERIFY(sendAsNewSpy.value(0).value(0).value<RecordId>() == entry(1).id);
         QCOMPARE(discardSpy.size(), 0); // The confirmation is still open.
         const QString removalWarning = m_fixture->messageBox()->text();
         QVERIFY(removalWarning.contains(entry(1).fields.category));
         m_fixture->clickMessageBoxButton(QDialogButtonBox::AcceptRole);
-        QVERIFY(discardSpy.value(0).value(0).value<ClientEntryId>() == entry(1).id);
+        QVERIFY(discardSpy.value(0).value(0).value<RecordId>() == entry(1).id);
 
         // An entry that exists on the server is reverted instead of removed.
         Entry edited = entry(1);
@@ -406,12 +429,12 @@ private Q_SLOTS:
                                    {QStringLiteral("VALIDATION_FAILED"), 1}};
         window().setViewState(viewState);
         QTest::keyClick(&window(), Qt::Key_3, Qt::ControlModifier);
-        QCOMPARE(rowCount(), 2);
+        QCOMPARE(loadedRowCount(), 2);
         auto *summary = window().findChild<FailureSummary *>();
         Q_EMIT summary->causeSelected(QStringLiteral("FORBIDDEN"));
-        QCOMPARE(rowCount(), 1);
+        QCOMPARE(loadedRowCount(), 1);
         Q_EMIT summary->causeSelected({});
-        QCOMPARE(rowCount(), 2);
+        QCOMPARE(loadedRowCount(), 2);
         Q_EMIT summary->retryCauseRequested(QStringLiteral("FORBIDDEN"));
         QCOMPARE(retrySpy.size(), 1);
     }
@@ -470,6 +493,12 @@ private:
 
     MainWindow &window() const { return m_fixture->window; }
     ListEntrySource &entrySource() const { return static_cast<ListEntrySource &>(*m_fixture->source); }
+    int loadedRowCount() const
+    {
+        m_fixture->waitUntilLoaded();
+        return rowCount();
+    }
+    QComboBox *periodCombo() const { return childNamed<QComboBox>(window(), "periodCombo"); }
     int rowCount() const { return m_fixture->table().model()->rowCount(); }
     QLineEdit *searchEdit() const { return window().findChild<FilterBar *>()->findChild<QLineEdit *>(); }
 

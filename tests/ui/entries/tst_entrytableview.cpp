@@ -5,12 +5,14 @@
 #include "tests/support/listentrysource.h"
 #include "tests/support/syntheticentrysource.h"
 #include "tests/support/testing.h"
+#include "ui/entries/columnlayout.h"
 #include "ui/entries/syncbadgeproxymodel.h"
 #include "ui/presentation/syncbadge.h"
 
 #include <QAccessible>
 #include <QHeaderView>
 #include <QHelpEvent>
+#include <QMenu>
 #include <QScrollBar>
 #include <QSignalSpy>
 #include <QTimer>
@@ -21,6 +23,7 @@ namespace daybook::tst_entrytableview {
 using namespace std::chrono_literals;
 
 using Columns = EntryTableModel::Column;
+constexpr Columns labelColumn = Columns::FirstExtraColumn;
 
 class TestEntryTableView : public QObject
 {
@@ -51,14 +54,14 @@ private Q_SLOTS:
     void usesDefaultColumnOrder()
     {
         const QHeaderView *header = m_table->horizontalHeader();
-        const auto order = {Columns::Day,      Columns::Time, Columns::Value,
-                            Columns::Category, Columns::Note, Columns::Badge};
+        const auto order = {Columns::Day, Columns::Time, Columns::Value, Columns::Category,
+                            labelColumn,  Columns::Note, Columns::Badge};
         int position = 0;
         for (const Columns column : order)
             QCOMPARE(header->visualIndex(column), position++);
         m_proxyModel->setSourceModel(nullptr);
         m_proxyModel->setSourceModel(m_model.get());
-        QCOMPARE(header->visualIndex(Columns::Badge), 5);
+        QCOMPARE(header->visualIndex(Columns::Badge), 6);
     }
 
     void showsDayOnlyInFirstRowOfDay()
@@ -89,7 +92,7 @@ private Q_SLOTS:
                                                    QItemSelectionModel::NoUpdate);
         const QImage image = m_table->viewport()->grab().toImage();
         const QColor highlight = m_table->palette().color(QPalette::Highlight);
-        for (int column = 0; column < m_proxyModel->columnCount(); ++column) {
+        for (int column = 0; column < labelColumn; ++column) {
             QCOMPARE(image.pixelColor(m_table->visualRect(m_proxyModel->index(4, column)).bottomLeft()),
                      highlight);
             QVERIFY(image.pixelColor(m_table->visualRect(m_proxyModel->index(6, column)).bottomLeft()) !=
@@ -194,6 +197,17 @@ private Q_SLOTS:
         }
     }
 
+    void valueTitleDoesNotTouchCategoryTitle()
+    {
+        const QHeaderView *header = m_table->horizontalHeader();
+        const QImage image = header->viewport()->grab().toImage();
+        const int border = header->sectionViewportPosition(Columns::Category);
+        for (int x = border - 4; x < border + 4; ++x) {
+            for (int y = 3; y < image.height() - 3; ++y)
+                QVERIFY(image.pixelColor(x, y).lightness() > 128);
+        }
+    }
+
     void keepsUserColumnWidths()
     {
         m_table->horizontalHeader()->resizeSection(Columns::Category, 77);
@@ -238,12 +252,12 @@ private Q_SLOTS:
         for (int i = 0; i < 200; ++i) {
             Entry changed = SyntheticEntrySource::entry(i % 3 == 2 ? i : 0);
             if (i % 3 == 0) {
-                changed.id = ClientEntryId(QUuid::createUuid());
+                changed.id = RecordId(QUuid::createUuid());
                 changed.fields.recordedAt.instant += std::chrono::minutes(i + 1);
             }
             changed.sync.state = i % 2 == 0 ? SyncState::Sending : SyncState::Synced;
             source.put(changed);
-            m_model->entriesChanged({changed.id});
+            m_model->recordsChanged({changed.id});
             if (i % 20 == 0)
                 QCoreApplication::processEvents();
         }
@@ -251,11 +265,93 @@ private Q_SLOTS:
         QCOMPARE(m_table->visualRect(m_table->currentIndex()).top(), top);
     }
 
+    void keepsScrollPositionAcrossRefresh()
+    {
+        m_table->verticalScrollBar()->setValue(20 * m_table->rowHeight(0) + 3);
+        for (const int number : {2, 5, 55})
+            m_source->remove(entry(number).id);
+        m_model->refresh();
+        WAIT_COMPARE(m_model->rowCount(), 57);
+        QCOMPARE(m_model->entry(m_table->rowAt(0))->id, entry(20).id);
+        QCOMPARE(m_table->rowViewportPosition(m_table->rowAt(0)), -3);
+    }
+
+    void selectAllExcludesEntriesThatArriveLater()
+    {
+        SyntheticEntrySource source(300);
+        createTable(source);
+        WAIT_COMPARE(m_model->rowCount(), 300);
+        m_table->selectAll();
+        Entry added = SyntheticEntrySource::entry(100);
+        added.id = RecordId(QUuid::createUuid());
+        source.put(added);
+        source.remove(SyntheticEntrySource::idAt(200));
+        m_model->refresh();
+        WAIT_VERIFY(!m_model->isLoading());
+        QCOMPARE(m_table->selectedCount(), 299);
+        QVERIFY(!m_table->selectedEntries().contains(added));
+    }
+
+    void headerClickSortsAndEndsDayGrouping()
+    {
+        const QHeaderView *header = m_table->horizontalHeader();
+        const auto click = [&](Columns column) {
+            QTest::mouseClick(header->viewport(), Qt::LeftButton, {}, {cell(0, column).center().x(), 5});
+            WAIT_VERIFY(!m_model->isLoading());
+        };
+        click(Columns::Value);
+        QCOMPARE(m_model->order(), (EntryOrder{QStringLiteral("value"), Qt::AscendingOrder}));
+        QVERIFY(!isBlank(cell(1, Columns::Day)));
+        click(Columns::Value);
+        QCOMPARE(m_model->entry(0)->id, entry(59).id);
+        QCOMPARE(m_table->verticalScrollBar()->value(), 0);
+        click(Columns::Day);
+        QCOMPARE(m_model->order(), EntryOrder());
+        QVERIFY(isBlank(cell(1, Columns::Day)));
+    }
+
+    void sortMenuSorts()
+    {
+        auto *menu = m_table->findChild<QMenu *>(QStringLiteral("sortMenu"));
+        Q_EMIT menu->aboutToShow();
+        menu->actions().at(2)->trigger();
+        QCOMPARE(m_model->order(), (EntryOrder{QStringLiteral("value"), Qt::DescendingOrder}));
+        Q_EMIT menu->aboutToShow();
+        QVERIFY(menu->actions().at(2)->isChecked());
+        menu->actions().at(menu->actions().size() - 2)->trigger();
+        QCOMPARE(m_model->order(), (EntryOrder{QStringLiteral("value"), Qt::AscendingOrder}));
+    }
+
+    void labelColumnAppearsWithFirstLabel()
+    {
+        // Version 0.1 saved six columns.
+        const QStringList oldState = QStringLiteral("0 0 1,1 0 1,2 0 0,4 0 1,3 0 1,5 0 1").split(u',');
+        m_table->columnLayout().restoreState(oldState);
+        QCOMPARE(m_table->columnLayout().saveState(), oldState);
+        QVERIFY(m_table->isColumnHidden(labelColumn));
+        Entry labeled = entry(1);
+        labeled.fields.label = QStringLiteral("fasting");
+        putEntry(labeled);
+        WAIT_VERIFY(!m_table->isColumnHidden(labelColumn));
+        QCOMPARE(m_proxyModel->index(1, labelColumn).data().toString(), labeled.fields.label);
+    }
+
+    void hiddenLabelColumnStaysHidden()
+    {
+        m_table->columnLayout().restoreState(
+            QStringLiteral("0 0 1,1 0 1,2 0 1,3 0 1,4 0 1,5 0 1,6 0 0").split(u','));
+        Entry labeled = entry(1);
+        labeled.fields.label = QStringLiteral("fasting");
+        putEntry(labeled);
+        m_table->columnLayout().fitToRows(0, 2);
+        QVERIFY(m_table->isColumnHidden(labelColumn));
+    }
+
     void showsNewEntriesWhenScrolledToTop()
     {
         m_table->setCurrentIndex(m_proxyModel->index(5, Columns::Note));
         Entry newest = entry(0);
-        newest.id = ClientEntryId(QUuid::createUuid());
+        newest.id = RecordId(QUuid::createUuid());
         newest.fields.recordedAt.instant += 1min;
         putEntry(newest);
         QCOMPARE(m_table->rowAt(0), 0);
@@ -315,7 +411,7 @@ private:
     void putEntry(const Entry &changed)
     {
         m_source->put(changed);
-        m_model->entriesChanged({changed.id});
+        m_model->recordsChanged({changed.id});
     }
 
     QRect cell(int row, Columns column) const

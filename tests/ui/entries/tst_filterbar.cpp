@@ -1,12 +1,15 @@
 #include "ui/entries/filterbar.h"
 
+#include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
 #include "tests/ui/textchecks.h"
 #include "tests/ui/widgetlookup.h"
+#include "ui/entries/datefilter.h"
 #include "ui/widgets/chip.h"
 
 #include <QAccessible>
 #include <QComboBox>
+#include <QDateEdit>
 #include <QInputMethodEvent>
 #include <QLayout>
 #include <QLineEdit>
@@ -20,11 +23,15 @@ class TestFilterBar : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates)); }
+    void initTestCase()
+    {
+        qputenv("TZ", "UTC");
+        QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
+    }
 
     void init()
     {
-        m_bar = std::make_unique<FilterBar>();
+        m_bar = std::make_unique<FilterBar>(m_clock);
         m_bar->setCategories({QStringLiteral("Weight"), QStringLiteral("Steps")});
         m_bar->resize(1000, m_bar->sizeHint().height());
         m_bar->show();
@@ -135,6 +142,62 @@ private Q_SLOTS:
         QVERIFY(!m_bar->filter().category);
     }
 
+    /// Today is January 13, 2026.
+    void periodSetsDates_data()
+    {
+        QTest::addColumn<int>("period");
+        QTest::addColumn<QDate>("from");
+        QTest::addColumn<QDate>("to");
+        const auto row = [](const char *name, int period, QDate from, QDate to) {
+            QTest::newRow(name) << period << from << to;
+        };
+        row("all dates", DateFilter::AllDates, {}, {});
+        row("today", DateFilter::Today, {2026, 1, 13}, {2026, 1, 13});
+        row("last 7 days", DateFilter::Last7Days, {2026, 1, 7}, {2026, 1, 13});
+        row("last 30 days", DateFilter::Last30Days, {2025, 12, 15}, {2026, 1, 13});
+        row("this month", DateFilter::ThisMonth, {2026, 1, 1}, {2026, 1, 31});
+        row("last month", DateFilter::LastMonth, {2025, 12, 1}, {2025, 12, 31});
+        row("this year", DateFilter::ThisYear, {2026, 1, 1}, {2026, 12, 31});
+    }
+
+    void periodSetsDates()
+    {
+        QFETCH(int, period);
+        periodCombo()->setCurrentIndex(period);
+        QTEST(m_bar->filter().from, "from");
+        QTEST(m_bar->filter().to, "to");
+        QVERIFY(!m_bar->findChild<QDateEdit *>()->isVisible());
+    }
+
+    void periodFollowsMidnight()
+    {
+        using namespace std::chrono_literals;
+        FakeClock clock;
+        clock.setNow(fromEpochMilliseconds(QDate(2026, 1, 14).startOfDay().toMSecsSinceEpoch()) - 20ms);
+        const FilterBar bar(clock);
+        childNamed<QComboBox>(bar, "periodCombo")->setCurrentIndex(DateFilter::Today);
+        QCOMPARE(bar.filter().from, QDate(2026, 1, 13));
+        clock.advance(20ms);
+        WAIT_COMPARE(bar.filter().from, QDate(2026, 1, 14));
+    }
+
+    void editsCustomRangeByKeyboard()
+    {
+        const auto press = [](Qt::Key key) { QTest::keyClick(QApplication::focusWidget(), key); };
+        m_bar->focusSearch();
+        press(Qt::Key_Tab);
+        press(Qt::Key_Down); // Today
+        press(Qt::Key_End);
+        press(Qt::Key_Tab);
+        press(Qt::Key_Up); // the next month
+        QVERIFY(childNamed<QDateEdit>(*m_bar, "fromDateEdit")->hasFocus());
+        childNamed<QDateEdit>(*m_bar, "toDateEdit")->setDate({2025, 6, 1});
+        // The dates are in reverse order.
+        QCOMPARE(m_bar->filter().from, QDate(2025, 6, 1));
+        QCOMPARE(m_bar->filter().to, QDate(2026, 2, 13));
+        QVERIFY(m_bar->minimumSizeHint().width() <= 620);
+    }
+
     void causeAppliesOnlyToNeedsAttention()
     {
         m_bar->setCause(QStringLiteral("VALIDATION_FAILED"));
@@ -150,6 +213,7 @@ private Q_SLOTS:
         m_bar->setSyncFilter(EntryFilter::Sync::NeedsAttention);
         m_bar->setCause(QString());
         categoryCombo()->setCurrentIndex(1);
+        periodCombo()->setCurrentIndex(DateFilter::CustomRange);
         searchEdit()->setText(QStringLiteral("x"));
         WAIT_COMPARE(m_bar->filter().search, QStringLiteral("x"));
         m_filterSpy->clear();
@@ -170,6 +234,8 @@ private Q_SLOTS:
 
     void wrapsToTwoRowsWhenNarrow()
     {
+        m_bar->layout()->setSizeConstraint(QLayout::SetNoConstraint); // As if the bar were inside a window.
+        m_bar->setMinimumSize(0, 0);
         m_bar->setCounts({9999, 9999, 9999});
         QVERIFY(m_bar->minimumSizeHint().width() <= 620);
         QVERIFY(!hasTwoRows());
@@ -210,12 +276,14 @@ private:
     Chip *chip(const char *name) const { return childNamed<Chip>(*m_bar, name); }
     QLineEdit *searchEdit() const { return m_bar->findChild<QLineEdit *>(); }
     QComboBox *categoryCombo() const { return m_bar->findChild<QComboBox *>(); }
+    QComboBox *periodCombo() const { return childNamed<QComboBox>(*m_bar, "periodCombo"); }
     bool hasTwoRows() const
     {
         return searchEdit()->mapTo(m_bar.get(), QPoint()).y() >=
                chip("allChip")->mapTo(m_bar.get(), chip("allChip")->rect().bottomLeft()).y();
     }
 
+    FakeClock m_clock;
     std::unique_ptr<FilterBar> m_bar;
     std::unique_ptr<QSignalSpy> m_filterSpy;
 };

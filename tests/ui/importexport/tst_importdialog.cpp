@@ -50,6 +50,21 @@ private Q_SLOTS:
     }
     void cleanup() { m_dialog.reset(); }
 
+    void assignsLabelColumn()
+    {
+        m_dialog->setReport(report(1, 0));
+        const auto choose = [this](const char *name, int column) {
+            comboBox(name)->setCurrentIndex(comboBox(name)->findData(column));
+            Q_EMIT comboBox(name)->activated(comboBox(name)->currentIndex());
+            return m_requests.last().format;
+        };
+        choose("noteColumnCombo", 0);
+        const CsvFormat format = choose("labelColumnCombo", 0);
+        QCOMPARE(format.additionalColumns.value(QStringLiteral("label"), noColumn), 0);
+        QCOMPARE(format.columnIndex(ColumnRole::Note), noColumn);
+        QVERIFY(choose("noteColumnCombo", 0).additionalColumns.isEmpty());
+    }
+
     void previewsBeforeImporting()
     {
         QCOMPARE(m_requests.size(), 1);

@@ -1,3 +1,4 @@
+#include "models/entry/fieldtext.h"
 #include "models/items/entrycolumns.h"
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
@@ -5,7 +6,6 @@
 #include "ui/importexport/importexportcontroller.h"
 #include "ui/mainwindow/syncstatusbar.h"
 #include "ui/mainwindow/trayicon.h"
-#include "ui/presentation/entrytext.h"
 
 #include <QClipboard>
 #include <QGuiApplication>
@@ -58,7 +58,7 @@ private Q_SLOTS:
     void movesColumnsByKeyboard()
     {
         const QHeaderView *header = table().horizontalHeader();
-        const int position = header->visualIndex(Columns::Note);
+        const int categoryPosition = header->visualIndex(Columns::Category);
         const auto mnemonicOf = [this](const char *menu) {
             return QKeySequence::mnemonic(childNamed<QMenu>(window(), menu)->title())[0].key();
         };
@@ -72,7 +72,8 @@ private Q_SLOTS:
         while (columns->activeAction()->text() != columnTitle(Columns::Note))
             QTest::keyClick(columns, Qt::Key_Down);
         QTest::keyClick(columns, Qt::Key_Return);
-        QCOMPARE(header->visualIndex(Columns::Note), position - 1);
+        // The hidden Label column between them is skipped.
+        QCOMPARE(header->visualIndex(Columns::Note), categoryPosition);
         QVERIFY(!QApplication::activePopupWidget());
     }
 
@@ -207,8 +208,8 @@ private Q_SLOTS:
         const QStringList rows = QGuiApplication::clipboard()->text().split(QStringLiteral("\r\n"));
         QCOMPARE(rows.size(), 4);
         QCOMPARE(rows[0].split(u'\t'),
-                 (QStringList{fieldName(EntryField::RecordedAt), fieldName(EntryField::Value),
-                              fieldName(EntryField::Category), fieldName(EntryField::Note)}));
+                 (QStringList{fieldTitle(QStringLiteral("recordedAt")), fieldTitle(QStringLiteral("value")),
+                              fieldTitle(QStringLiteral("category")), fieldTitle(QStringLiteral("note"))}));
         QVERIFY(
             rows.contains(QStringLiteral("2026-05-28 20:27\t72.5\tWeight\t\"two\nlines, \"\"quoted\"\"\"")));
         QVERIFY(rows.contains(QStringLiteral("2026-05-29T05:27:00+09:00\t72.5\tWeight\t'=1+1")));

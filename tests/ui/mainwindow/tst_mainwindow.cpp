@@ -53,7 +53,7 @@ private Q_SLOTS:
         QVERIFY(error->isVisible());
         QCOMPARE(valueEdit().text(), QStringLiteral("72.5"));
         QTest::keyClick(&valueEdit(), Qt::Key_Return);
-        window().entryAdded(ClientEntryId(QUuid::createUuid()));
+        window().entryAdded(RecordId(QUuid::createUuid()));
         QVERIFY(!error->isVisible());
         QCOMPARE(valueEdit().text(), QString());
         QVERIFY(valueEdit().hasFocus());
@@ -85,7 +85,8 @@ private Q_SLOTS:
         editor->findChild<QLineEdit *>()->setText(QStringLiteral("9"));
         editor->findChild<QDialogButtonBox *>()->button(QDialogButtonBox::Save)->click();
         QCOMPARE(editSpy.size(), 1);
-        QCOMPARE(editSpy.first().first().value<EntryEdit>().fields.value.thousandths(), 9000);
+        QCOMPARE(EntryFields::from(editSpy.first().first().value<RecordEdit>().fields).value.thousandths(),
+                 9000);
 
         window().requestFailed({ErrorKind::NotFound, {}});
         QVERIFY(editor->findChild<InlineMessage *>()->isVisible());
@@ -106,18 +107,17 @@ private Q_SLOTS:
         QVERIFY(m_fixture->messageBox()->text().contains(u'2'));
         m_fixture->clickMessageBoxButton(QDialogButtonBox::AcceptRole);
         QCOMPARE(deleteSpy.size(), 1);
-        const auto ids = deleteSpy.first().first().value<QList<ClientEntryId>>();
+        const auto ids = deleteSpy.first().first().value<QList<RecordId>>();
         QVERIFY(ids == (QList{SyntheticEntrySource::idAt(1), SyntheticEntrySource::idAt(2)}));
     }
 
     void selectsNextEntryAfterDeletion()
     {
         auto &source = static_cast<SyntheticEntrySource &>(*m_fixture->source);
-        connect(&window(), &MainWindow::deleteEntriesRequested, &window(),
-                [&](const QList<ClientEntryId> &ids) {
-                    source.remove(ids.first());
-                    m_fixture->model.entriesChanged(ids);
-                });
+        connect(&window(), &MainWindow::deleteEntriesRequested, &window(), [&](const QList<RecordId> &ids) {
+            source.remove(ids.first());
+            m_fixture->model.recordsChanged(ids);
+        });
         m_fixture->select(1);
         QTest::keyClick(&table(), Qt::Key_Delete);
         m_fixture->clickMessageBoxButton(QDialogButtonBox::AcceptRole);
@@ -196,7 +196,7 @@ private Q_SLOTS:
         QCOMPARE(valueEdit().text(), QString());
         QCOMPARE(undoSpy.size(), 0);
         QTest::keyClicks(&valueEdit(), QStringLiteral("7"));
-        window().entryAdded(ClientEntryId(QUuid::createUuid()));
+        window().entryAdded(RecordId(QUuid::createUuid()));
         QTest::keyClick(&valueEdit(), Qt::Key_Z,
                         Qt::ControlModifier); // Undoes the saved entry, not the typing.
         QCOMPARE(valueEdit().text(), QString());
@@ -216,7 +216,7 @@ private Q_SLOTS:
                 QTest::keyClicks(&valueEdit(), typed.mid(i / 50, 1));
             Entry changed = SyntheticEntrySource::entry(i % 2 == 0 ? 0 : 500);
             if (i % 2 == 0) {
-                changed.id = ClientEntryId(QUuid::createUuid());
+                changed.id = RecordId(QUuid::createUuid());
                 changed.fields.recordedAt.instant += std::chrono::minutes(i + 1);
             }
             changed.sync.state = i % 4 < 2 ? SyncState::Sending : SyncState::Synced;

@@ -158,10 +158,10 @@ private Q_SLOTS:
         QTest::addColumn<QString>("cause"); // The error code whose text and advice are shown.
         QTest::addColumn<QString>("seconds");
         const Instant now = m_clock.now();
-        using Connection = ViewState::Connection;
-        const auto row = [](const char *name, Connection connection, std::optional<Instant> nextAttemptAt,
-                            std::optional<Instant> throttledUntil, const char *errorCode, bool isBlocked,
-                            const char *cause, const char *seconds) {
+        using enum ViewState::Connection;
+        const auto row = [](const char *name, ViewState::Connection connection,
+                            std::optional<Instant> nextAttemptAt, std::optional<Instant> throttledUntil,
+                            const char *errorCode, bool isBlocked, const char *cause, const char *seconds) {
             ViewState viewState;
             viewState.connection = connection;
             viewState.nextAttemptAt = nextAttemptAt;
@@ -170,20 +170,19 @@ private Q_SLOTS:
             QTest::newRow(name) << viewState << isBlocked << QString::fromLatin1(cause)
                                 << QString::fromLatin1(seconds);
         };
-        row("online", Connection::Online, now + 3s, {}, "", false, "", "");
-        row("local only", Connection::NoAccount, {}, {}, "", false, "", "");
-        row("working offline", Connection::WorkingOffline, {}, now + 4s, "", true, "", "");
-        row("signed out", Connection::SignInNeeded, {}, {}, "TOKEN_EXPIRED", true, "", "");
-        row("account mismatch", Connection::Paused, {}, {}, "ACCOUNT_MISMATCH", true, "ACCOUNT_MISMATCH", "");
-        row("database error", Connection::Paused, now + 5s, {}, "RATE_LIMITED", true, "STORE_FAILED", "5");
-        row("database error with requests in flight", Connection::Paused, {}, {}, "", true, "STORE_FAILED",
-            "");
-        row("blocked", Connection::Online, {}, now + 40s, "RATE_LIMITED", true, "", "40");
-        row("unreachable", Connection::Offline, now + 4s, {}, "NOT_REACHABLE", true, "NOT_REACHABLE", "4");
-        row("probing", Connection::Offline, {}, {}, "NOT_REACHABLE", true, "NOT_REACHABLE", "");
-        row("no response", Connection::ServerNotResponding, now + 2s, {}, "", true, "NO_REPLY", "2");
-        row("captive portal", Connection::ServerNotResponding, now + 2s, {}, "UNEXPECTED_REPLY", true,
-            "UNEXPECTED_REPLY", "2");
+        row("online", Online, now + 3s, {}, "", false, "", "");
+        row("local only", NoAccount, {}, {}, "", false, "", "");
+        row("working offline", WorkingOffline, {}, now + 4s, "", true, "", "");
+        row("signed out", SignInNeeded, {}, {}, "TOKEN_EXPIRED", true, "", "");
+        row("account mismatch", Paused, {}, {}, "ACCOUNT_MISMATCH", true, "ACCOUNT_MISMATCH", "");
+        row("database error", Paused, now + 5s, {}, "RATE_LIMITED", true, "STORE_FAILED", "5");
+        row("database error with requests in flight", Paused, {}, {}, "", true, "STORE_FAILED", "");
+        row("blocked", Online, {}, now + 40s, "RATE_LIMITED", true, "", "40");
+        row("unreachable", Offline, now + 4s, {}, "NOT_REACHABLE", true, "NOT_REACHABLE", "4");
+        row("probing", Offline, {}, {}, "NOT_REACHABLE", true, "NOT_REACHABLE", "");
+        row("no response", ServerNotResponding, now + 2s, {}, "", true, "NO_REPLY", "2");
+        row("captive portal", ServerNotResponding, now + 2s, {}, "UNEXPECTED_REPLY", true, "UNEXPECTED_REPLY",
+            "2");
     }
 
     void textExplainsSyncBlocker()
@@ -214,12 +213,11 @@ private Q_SLOTS:
 
     void blockersHaveDistinctReasons()
     {
-        using Connection = ViewState::Connection;
+        using enum ViewState::Connection;
         ViewState viewState;
         viewState.queue.throttledUntil = m_clock.now() + 40s;
         QStringList reasons;
-        for (const Connection connection :
-             {Connection::Online, Connection::SignInNeeded, Connection::Paused, Connection::WorkingOffline}) {
+        for (const ViewState::Connection connection : {Online, SignInNeeded, Paused, WorkingOffline}) {
             viewState.connection = connection;
             reasons << syncBlockerFor(viewState).reason;
         }

@@ -14,26 +14,25 @@ inline TransportRequest requestTo(const QString &path)
     TransportRequest request;
     request.method = "POST";
     request.url = QUrl(QStringLiteral("http://server") + path);
-    request.headers = {{"Content-Type", "application/json"}};
+    request.headers = {{"Content-Type", "application/json"}, {"Idempotency-Key", "key"}};
     request.body = "{}";
     return request;
 }
 
-/// A FaultInjectingTransport around a fake transport. Records the replies and the fault hits.
+/// A fake transport that a FaultInjector decorates. Records the replies and the fault hits.
 struct FaultFixture
 {
     explicit FaultFixture(const QList<Fault> &faults)
         : FaultFixture(std::make_unique<FakeTransport>(), faults)
     {
     }
-    FaultFixture(std::unique_ptr<FakeTransport> transport, const QList<Fault> &faults)
-        : network(*transport),
-          injector(std::move(transport), faults, clock,
-                   [this](const FaultHit &hit, const QList<Fault> &remainingFaults) {
-                       hits.append(hit);
-                       remaining = remainingFaults;
-                   })
+    FaultFixture(std::unique_ptr<FakeTransport> fake, const QList<Fault> &faults)
+        : network(*fake),
+          transport(injector.decorator()(std::move(fake)))
     {
+        injector.setFaults(faults);
+        QObject::connect(&injector, &FaultInjector::faultHit,
+                         [this](const FaultHit &hit) { hits.append(hit); });
     }
 
     void send(const QString &path = QStringLiteral("/v1/entries"),
@@ -46,7 +45,7 @@ struct FaultFixture
     void send(const TransportRequest &request)
     {
         calls.push_back(
-            injector.send(request, [this](const TransportReply &reply) { replies.append(reply); }));
+            transport->send(request, [this](const TransportReply &reply) { replies.append(reply); }));
     }
     QStringList hitFaults() const
     {
@@ -58,15 +57,15 @@ struct FaultFixture
     ClassifiedResponse::Kind lastResponseKind() const
     {
         Operation operation;
-        operation.type = OperationType::UpdateEntry;
+        operation.type = OperationType::Update;
         return classifyResponse(operation, replies.last(), {}).kind;
     }
 
     FakeClock clock;
     QList<FaultHit> hits;
-    QList<Fault> remaining;
     FakeTransport &network;
-    FaultInjectingTransport injector;
+    FaultInjector injector{clock};
+    std::unique_ptr<Transport> transport;
     std::vector<std::unique_ptr<TransportCall>> calls;
     QList<TransportReply> replies;
 };

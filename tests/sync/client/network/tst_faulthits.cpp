@@ -11,8 +11,8 @@ class TestFaultHits : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void affectsOnlyEntryRequests_data();
-    void affectsOnlyEntryRequests();
+    void affectsOnlyOperations_data();
+    void affectsOnlyOperations();
     void stopsAfterHitLimit();
     void replacesFaults();
     void sameSeedHitsSameRequests_data();
@@ -23,23 +23,27 @@ private Q_SLOTS:
     void corruptsIfMatchOncePerEntry();
 };
 
-void TestFaultHits::affectsOnlyEntryRequests_data()
+void TestFaultHits::affectsOnlyOperations_data()
 {
+    QTest::addColumn<bool>("hasKey");
     QTest::addColumn<bool>("hit");
-    QTest::newRow("/v1/entries") << true;
-    QTest::newRow("/v1/entries/11111111-1111-4111-8111-111111111111") << true;
-    QTest::newRow("/v1/sessions") << false;
-    QTest::newRow("/v1/sessions/refresh") << false;
-    QTest::newRow("/v1/accounts") << false;
-    QTest::newRow("/v1/receipts") << false;
-    QTest::newRow("/v1/entriesx") << false;
+    QTest::newRow("/v1/entries") << true << true;
+    QTest::newRow("/v1/entries/11111111-1111-4111-8111-111111111111") << true << true;
+    QTest::newRow("/v1/collections/tasks/records") << true << true;
+    QTest::newRow("/v1/receipts") << true << false;
+    QTest::newRow("/v1/batch") << false << false;
+    QTest::newRow("/v1/sessions") << false << false;
 }
 
-void TestFaultHits::affectsOnlyEntryRequests()
+void TestFaultHits::affectsOnlyOperations()
 {
+    QFETCH(const bool, hasKey);
     QFETCH(const bool, hit);
     FaultFixture fixture({parseFault("lose-request")});
-    fixture.send(QString::fromLatin1(QTest::currentDataTag()));
+    TransportRequest request = requestTo(QString::fromLatin1(QTest::currentDataTag()));
+    if (!hasKey)
+        request.headers.clear();
+    fixture.send(request);
     QCOMPARE(fixture.network.requestCount(), hit ? 0U : 1U);
 }
 
@@ -128,16 +132,16 @@ void TestFaultHits::reportsEveryHit()
     lostHit.fault = QStringLiteral("lose-reply");
     QCOMPARE(fixture.hits, QList({latencyHit, lostHit}));
     const QList<Fault> remaining = {parseFault("latency=5"), parseFault("status=403,times=2")};
-    QCOMPARE(fixture.remaining, remaining); // The exhausted fault is removed.
+    QCOMPARE(fixture.injector.faults(), remaining); // The exhausted fault is removed.
 
     fixture.hits.clear();
     fixture.send(QStringLiteral("/v1/entries/x"));
     QCOMPARE(fixture.hits.size(), 2);
     QCOMPARE(fixture.hits[1].fault, QStringLiteral("status=403"));
     QCOMPARE(fixture.hits[1].request, QStringLiteral("POST /v1/entries/x"));
-    QCOMPARE(fixture.hits[1].operationId, QString());
+    QCOMPARE(fixture.hits[1].operationId, QStringLiteral("key"));
     fixture.hits.clear();
-    fixture.send(QStringLiteral("/v1/sessions"));
+    fixture.send(QStringLiteral("/v1/receipts"));
     QVERIFY(fixture.hits.isEmpty());
 }
 
@@ -147,14 +151,14 @@ void TestFaultHits::corruptsIfMatchOncePerEntry()
     FaultFixture fixture({parseFault("status=412,times=3")});
     const auto put = [&fixture](const char *path) {
         TransportRequest update = requestTo(QString::fromLatin1(path));
-        update.headers = {{"If-Match", "\"3\""}};
+        update.headers.emplaceBack("If-Match", "\"3\"");
         fixture.send(update);
         return headerValue(fixture.network.lastRequest(), "If-Match");
     };
     QCOMPARE(put("/v1/entries/x"), QByteArray("\"0\""));
     QCOMPARE(put("/v1/entries/x"), QByteArray("\"3\""));
     QCOMPARE(put("/v1/entries/y"), QByteArray("\"0\""));
-    QCOMPARE(fixture.remaining, QList{parseFault("status=412,times=1")});
+    QCOMPARE(fixture.injector.faults(), QList{parseFault("status=412,times=1")});
     fixture.injector.setFaults({parseFault("status=412")});
     QCOMPARE(put("/v1/entries/x"), QByteArray("\"0\""));
 }

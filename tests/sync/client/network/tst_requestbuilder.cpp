@@ -1,7 +1,10 @@
 #include "sync/client/network/requestbuilder.h"
 #include "sync/protocol/messages.h"
 #include "tests/support/faketransport.h"
+#include "tests/support/testcollections.h"
 #include "tests/support/testing.h"
+
+#include <QUrlQuery>
 
 namespace daybook::tst_requestbuilder {
 
@@ -23,10 +26,11 @@ Operation makeTestOperation(OperationType type)
 {
     Operation operation;
     operation.id = *OperationId::fromString(QString::fromLatin1(operationId));
-    operation.entryId = *ClientEntryId::fromString(QString::fromLatin1(entryId));
+    operation.recordId = *RecordId::fromString(QString::fromLatin1(entryId));
     operation.type = type;
-    operation.payload = type == OperationType::DeleteEntry ? QByteArray() : QByteArray("{\"value\":1.50}");
-    if (type != OperationType::CreateEntry)
+    operation.collection = entryCollection();
+    operation.payload = type == OperationType::Delete ? QByteArray() : QByteArray("{\"value\":1.50}");
+    if (type != OperationType::Create)
         operation.baseVersion = 3;
     return operation;
 }
@@ -40,6 +44,7 @@ class TestRequestBuilder : public QObject
 private Q_SLOTS:
     void buildsOperationRequests_data();
     void buildsOperationRequests();
+    void addressesOtherCollections();
     void attemptsDifferOnlyInToken();
     void buildsReadAndCancelRequests();
     void buildsSessionRequests();
@@ -53,11 +58,11 @@ void TestRequestBuilder::buildsOperationRequests_data()
     QTest::addColumn<QByteArray>("path");
     QTest::addColumn<QByteArray>("ifMatch");
     QTest::addColumn<QByteArray>("contentType");
-    QTest::newRow("create") << OperationType::CreateEntry << QByteArray("POST") << QByteArray("/v1/entries")
+    QTest::newRow("create") << OperationType::Create << QByteArray("POST") << QByteArray("/v1/entries")
                             << QByteArray() << QByteArray("application/json");
-    QTest::newRow("update") << OperationType::UpdateEntry << QByteArray("PUT") << "/v1/entries/" + entryId
+    QTest::newRow("update") << OperationType::Update << QByteArray("PUT") << "/v1/entries/" + entryId
                             << QByteArray("\"3\"") << QByteArray("application/json");
-    QTest::newRow("delete") << OperationType::DeleteEntry << QByteArray("DELETE") << "/v1/entries/" + entryId
+    QTest::newRow("delete") << OperationType::Delete << QByteArray("DELETE") << "/v1/entries/" + entryId
                             << QByteArray("\"3\"") << QByteArray();
 }
 
@@ -78,9 +83,22 @@ void TestRequestBuilder::buildsOperationRequests()
     QTEST(headerValue(request, "Content-Type"), "contentType");
 }
 
+void TestRequestBuilder::addressesOtherCollections()
+{
+    Operation operation = makeTestOperation(OperationType::Create);
+    operation.collection = taskCollection();
+    QCOMPARE(operationRequest(account(), operation, token).url.path(),
+             QStringLiteral("/v1/collections/tasks/records"));
+    operation.type = OperationType::Delete;
+    QCOMPARE(operationRequest(account(), operation, token).url.path(),
+             QString::fromLatin1("/v1/collections/tasks/records/" + entryId));
+    const QUrlQuery query(changesRequest(account(), entryAndTaskSchema(), {}, {}, token).url);
+    QCOMPARE(query.queryItemValue(QStringLiteral("collections")), QStringLiteral("entries,tasks"));
+}
+
 void TestRequestBuilder::attemptsDifferOnlyInToken()
 {
-    const Operation operation = makeTestOperation(OperationType::UpdateEntry);
+    const Operation operation = makeTestOperation(OperationType::Update);
     TransportRequest first = operationRequest(account(), operation, token);
     const TransportRequest second = operationRequest(account(), operation, QStringLiteral("access-2"));
     QCOMPARE(headerValue(second, "Authorization"), QByteArray("Bearer access-2"));
@@ -95,8 +113,8 @@ void TestRequestBuilder::attemptsDifferOnlyInToken()
 
 void TestRequestBuilder::buildsReadAndCancelRequests()
 {
-    const Operation operation = makeTestOperation(OperationType::CreateEntry);
-    const TransportRequest entry = readEntryRequest(account(), operation.entryId, token);
+    const Operation operation = makeTestOperation(OperationType::Create);
+    const TransportRequest entry = readRecordRequest(account(), entryCollection(), operation.recordId, token);
     QCOMPARE(entry.method, QByteArray("GET"));
     QCOMPARE(entry.url.path(), QString::fromLatin1("/v1/entries/" + entryId));
     QCOMPARE(headerValue(entry, "Authorization"), QByteArray("Bearer access-1"));
@@ -141,7 +159,7 @@ void TestRequestBuilder::buildsSessionRequests()
 
 void TestRequestBuilder::urlsContainNoSecrets()
 {
-    const Operation operation = makeTestOperation(OperationType::UpdateEntry);
+    const Operation operation = makeTestOperation(OperationType::Update);
     Operation canceledOperation = operation;
     canceledOperation.cancelRequested = true;
     for (const TransportRequest &request : {operationRequest(account(), operation, token),

@@ -44,23 +44,24 @@ private Q_SLOTS:
     void pullChecksAccount()
     {
         SyncFixture fixture;
-        EntryResource entry;
-        entry.entryId = QStringLiteral("e1");
-        entry.clientEntryId = ClientEntryId::random(fixture.random);
+        RecordResource entry;
+        entry.serverId = QStringLiteral("e1");
+        entry.id = RecordId::random(fixture.random);
         entry.version = 1;
+        entry.fields = EntryFields();
         fixture.changesHandler = [&](const TransportRequest &) {
-            return withAccountHeader(
-                serverReply(200, encodeChangePage({{{entry, false}}, QStringLiteral("epoch.1"), false})));
+            return withAccountHeader(serverReply(
+                200, encodeChangePage({{{entryCollection(), entry}}, QStringLiteral("epoch.1"), false})));
         };
         fixture.start();
         QVERIFY(fixture.respondToPull());
-        QCOMPARE(bool(fixture.store->entry(entry.clientEntryId)), isAccepted());
+        QCOMPARE(bool(fixture.store->entry(entry.id)), isAccepted());
     }
 
     void pushChecksAccount()
     {
         SyncFixture fixture;
-        const ClientEntryId id = fixture.addEntries(1).first();
+        const RecordId id = fixture.addEntries(1).first();
         fixture.start();
         fixture.transport->respondToLast(
             withAccountHeader(fixture.server.handleCreate(fixture.transport->lastRequest())));
@@ -70,7 +71,7 @@ private Q_SLOTS:
     void rejectionChecksAccount()
     {
         SyncFixture fixture;
-        const ClientEntryId id = fixture.addEntries(1).first();
+        const RecordId id = fixture.addEntries(1).first();
         fixture.start();
         fixture.transport->respondToLast(withAccountHeader(problemReply(422, "VALIDATION_FAILED")));
         QCOMPARE(fixture.syncState(id), isAccepted() ? SyncState::NeedsAttention : SyncState::AwaitingReply);
@@ -96,12 +97,12 @@ private Q_SLOTS:
     void receiptChecksAccount()
     {
         SyncFixture fixture;
-        const ClientEntryId id = fixture.addEntries(1).first();
+        const RecordId id = fixture.addEntries(1).first();
         fixture.start();
         fixture.transport->respondToLast(problemReply(410, "OPERATION_RESULT_EXPIRED"));
         const Instant now = fixture.clock.now();
         fixture.transport->respondToLast(withAccountHeader(
-            serverReply(200, encodeReceipt({201, OperationType::CreateEntry, id, 1, now, now}))));
+            serverReply(200, encodeReceipt({201, OperationType::Create, id, 1, now, now}))));
         QCOMPARE(fixture.syncState(id), isAccepted() ? SyncState::Synced : SyncState::AwaitingReply);
     }
 };

@@ -31,7 +31,7 @@ private Q_SLOTS:
         m_rejection = foreignReply(status, "<html>Blocked</html>");
         m_blocked.clear();
         m_fixture->entryHandler = [this](const TransportRequest &request) {
-            const auto isInRequest = [&request](const ClientEntryId &id) {
+            const auto isInRequest = [&request](const RecordId &id) {
                 return request.body.contains(id.toString().toLatin1());
             };
             if (std::any_of(m_blocked.cbegin(), m_blocked.cend(), isInRequest))
@@ -151,7 +151,7 @@ private:
     }
 
     std::unique_ptr<SyncFixture> m_fixture;
-    QList<ClientEntryId> m_blocked;
+    QList<RecordId> m_blocked;
     TransportReply m_rejection;
     int m_pullCount = 0; ///< pull requests of the current worker that succeeded
 };

@@ -1,5 +1,6 @@
 #include "sync/client/retry/responseclassifier.h"
 
+#include "models/entry/entry.h"
 #include "sync/protocol/messages.h"
 #include "sync/queue/payload.h"
 #include "tests/support/faketransport.h"
@@ -12,33 +13,31 @@ using Headers = QList<std::pair<QByteArray, QByteArray>>;
 
 namespace {
 
-constexpr OperationType create = OperationType::CreateEntry;
-constexpr OperationType update = OperationType::UpdateEntry;
-constexpr OperationType deletion = OperationType::DeleteEntry;
+constexpr OperationType create = OperationType::Create;
+constexpr OperationType update = OperationType::Update;
+constexpr OperationType deletion = OperationType::Delete;
 
 constexpr Instant now = fromEpochMilliseconds(1'768'291'200'000); // 2026-01-13T08:00:00Z
-const ClientEntryId entryId = *ClientEntryId::fromString(u"11111111-1111-4111-8111-111111111111");
-const ClientEntryId otherId = *ClientEntryId::fromString(u"22222222-2222-4222-8222-222222222222");
+const RecordId entryId = *RecordId::fromString(u"11111111-1111-4111-8111-111111111111");
+const RecordId otherId = *RecordId::fromString(u"22222222-2222-4222-8222-222222222222");
 
 Operation makeTestOperation(OperationType type)
 {
-    Operation operation;
-    operation.type = type;
-    operation.entryId = entryId;
-    if (type != deletion)
-        operation.payload = type == create ? encodeCreateEntry(entryId, {}) : encodeUpdateEntry({});
-    if (type != create)
-        operation.baseVersion = 3;
-    return operation;
+    SeededRandom random(1);
+    const std::optional<Fields> fields = EntryFields();
+    return makeOperation(entryCollection(), type, entryId, type == deletion ? std::nullopt : fields,
+                         type == create ? std::nullopt : std::optional<qint64>(3),
+                         type == create ? std::nullopt : fields, random, now);
 }
 
-QByteArray entryBody(const ClientEntryId &id, qint64 version)
+QByteArray entryBody(const RecordId &id, qint64 version)
 {
-    EntryResource entry;
-    entry.entryId = QStringLiteral("e1");
-    entry.clientEntryId = id;
+    RecordResource entry;
+    entry.serverId = QStringLiteral("e1");
+    entry.id = id;
     entry.version = version;
-    return encodeEntry(entry);
+    entry.fields = EntryFields();
+    return encodeRecord(entryCollection(), entry);
 }
 
 TransportReply entryReply(int status, qint64 version, const char *tag, Headers headers = {})
@@ -47,11 +46,12 @@ TransportReply entryReply(int status, qint64 version, const char *tag, Headers h
     return serverReply(status, entryBody(entryId, version), std::move(headers));
 }
 
-TransportReply withCurrent(ProblemCode code, qint64 version, bool deleted, const ClientEntryId &id = entryId)
+TransportReply withCurrent(ProblemCode code, qint64 version, bool deleted, const RecordId &id = entryId)
 {
     Problem problem;
     problem.code = code;
-    problem.current = CurrentEntry{QStringLiteral("e1"), id, version, deleted, {}};
+    problem.current =
+        CurrentRecord{QStringLiteral("e1"), id, version, deleted, EntryFields(), {}, {}, entryCollection()};
     return serverReply(problem.status(), encodeProblem(problem));
 }
 
@@ -399,12 +399,13 @@ void TestResponseClassifier::blankedReplayKeepsSentFields()
     sentFields.value = *Decimal::fromThousandths(70'000);
     sentFields.note = QStringLiteral("typed here");
     SeededRandom random(1);
-    const Operation operation = makeOperation(update, entryId, &sentFields, 3, EntryFields(), random, now);
+    const Operation operation = makeOperation(entryCollection(), update, entryId, Fields(sentFields), 3,
+                                              Fields(EntryFields()), random, now);
     const Headers replayHeaders = {{"Idempotent-Replayed", "true"}};
     const ClassifiedResponse response =
         classifyResponse(operation, entryReply(200, 4, "\"4\"", replayHeaders), now);
     QCOMPARE(response.kind, Kind::Acknowledged);
-    QCOMPARE(response.serverState->fields, sentFields);
+    QCOMPARE(response.serverState->fields, Fields(sentFields));
 }
 
 void TestResponseClassifier::classifiesReceipt_data()
@@ -412,7 +413,7 @@ void TestResponseClassifier::classifiesReceipt_data()
     QTest::addColumn<OperationType>("type");
     QTest::addColumn<TransportReply>("reply");
     QTest::addColumn<Expected>("expected");
-    const auto receiptReply = [](int status, OperationType type, const ClientEntryId &id = entryId) {
+    const auto receiptReply = [](int status, OperationType type, const RecordId &id = entryId) {
         return serverReply(200, encodeReceipt({status, type, id, 4, now, now}));
     };
     const Expected notExecuted{Kind::Rejected, AttemptResult::NotExecuted};

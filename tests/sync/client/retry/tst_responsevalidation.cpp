@@ -1,8 +1,9 @@
 #include "sync/client/network/requestbuilder.h"
-#include "sync/client/operationbatch.h"
+#include "sync/client/retry/responseclassifier.h"
 #include "sync/protocol/messages.h"
 #include "sync/queue/payload.h"
 #include "tests/support/batchreply.h"
+#include "tests/support/testcollections.h"
 #include "tests/support/testing.h"
 
 namespace daybook::tst_responsevalidation {
@@ -12,16 +13,16 @@ using Kind = ClassifiedResponse::Kind;
 
 namespace {
 
-constexpr OperationType create = OperationType::CreateEntry;
-constexpr OperationType update = OperationType::UpdateEntry;
-constexpr OperationType deletion = OperationType::DeleteEntry;
+constexpr OperationType create = OperationType::Create;
+constexpr OperationType update = OperationType::Update;
+constexpr OperationType deletion = OperationType::Delete;
 
 constexpr Instant now = fromEpochMilliseconds(1'768'291'200'000);
 constexpr qint64 baseVersion = 3;
 /// A restored server continues with versions derived from the time of the restore.
 constexpr qint64 restoredVersion = 1'768'291'200;
-const ClientEntryId entryId = *ClientEntryId::fromString(u"11111111-1111-4111-8111-111111111111");
-const ClientEntryId otherId = *ClientEntryId::fromString(u"22222222-2222-4222-8222-222222222222");
+const RecordId entryId = *RecordId::fromString(u"11111111-1111-4111-8111-111111111111");
+const RecordId otherId = *RecordId::fromString(u"22222222-2222-4222-8222-222222222222");
 
 EntryFields sentFields()
 {
@@ -32,9 +33,24 @@ EntryFields sentFields()
 Operation sentOperation(OperationType type, quint64 seed = 1)
 {
     SeededRandom random(seed);
-    const EntryFields fields = sentFields();
-    return makeOperation(type, entryId, &fields, type == create ? std::nullopt : std::optional(baseVersion),
-                         {}, random, now);
+    return makeOperation(entryCollection(), type, entryId,
+                         type == deletion ? std::nullopt : std::optional<Fields>(sentFields()),
+                         type == create ? std::nullopt : std::optional(baseVersion), {}, random, now);
+}
+
+/// Returns an operation of schemaVersion 2.
+Operation nestedOperation(const Collection &collection, OperationType type, const Fields &fields)
+{
+    SeededRandom random(1);
+    return makeOperation(collection, type, entryId, type == deletion ? std::nullopt : std::optional(fields),
+                         type == create ? std::nullopt : std::optional(baseVersion), {}, random, now);
+}
+
+EntryFields labeledFields(const char *label)
+{
+    EntryFields fields = sentFields();
+    fields.label = QString::fromLatin1(label);
+    return fields;
 }
 
 struct Success
@@ -42,15 +58,17 @@ struct Success
     int status = 200;
     qint64 version = baseVersion + 1;
     EntryFields fields = sentFields();
-    ClientEntryId id = entryId;
+    RecordId id = entryId;
     bool isReplay = false;
     QByteArray tagPrefix = {};
 };
 
 TransportReply success(const Success &response)
 {
-    const EntryResource entry{QStringLiteral("e1"), response.id, response.version, response.fields, now, now};
-    return serverReply(response.status, response.status == 204 ? QByteArray() : encodeEntry(entry),
+    const RecordResource entry{QStringLiteral("e1"), response.id, response.version,
+                               response.fields,      now,         now};
+    return serverReply(response.status,
+                       response.status == 204 ? QByteArray() : encodeRecord(entryCollection(), entry),
                        {{"ETag", response.tagPrefix + versionTag(response.version)},
                         {header::idempotentReplayed, response.isReplay ? "true" : "false"}});
 }
@@ -58,7 +76,8 @@ TransportReply success(const Success &response)
 TransportReply rejection(ProblemCode code, qint64 version, bool isDeleted)
 {
     Problem problem{code};
-    problem.current = CurrentEntry{QStringLiteral("e1"), entryId, version, isDeleted};
+    problem.current = CurrentRecord{QStringLiteral("e1"), entryId, version, isDeleted,
+                                    sentFields(),         now,     now,     entryCollection()};
     return serverReply(problem.status(), encodeProblem(problem));
 }
 
@@ -82,26 +101,31 @@ void addRow(const QByteArray &tag, OperationType type, const TransportReply &rep
     QTest::addRow("%s %s", name(type).latin1(), tag.constData()) << type << reply << kind;
 }
 
-/// Classifies the response of the current row, both alone and as a batch result.
-void verifyClassification()
+/// Classifies the response of the current row to \p operation, both alone and as a batch result.
+void verifyClassification(const Operation &operation)
 {
-    QFETCH(const OperationType, type);
     QFETCH(const TransportReply, reply);
     QFETCH(const Kind, kind);
     QList<Lease> leases(2);
-    leases[0].operation = sentOperation(type);
+    leases[0].operation = operation;
     leases[1].operation = sentOperation(create, 2);
     QCOMPARE(classifyResponse(leases[0].operation, reply, now).kind, kind);
 
     const TransportReply batch =
-        batchReply(buildPushRequest({}, leases, {}), [&](const TransportRequest &request) {
+        batchReply(batchRequest({}, leases, {}), [&](const TransportRequest &request) {
             const bool isFirst =
                 request.header(header::idempotencyKey) == leases[0].operation.id.toString().toLatin1();
             return isFirst ? reply : success({.status = 201});
         });
-    const QList<ClassifiedResponse> responses = classifyPushResponse(leases, batch, now);
+    const QList<ClassifiedResponse> responses = classifyBatch(leases, batch, now);
     QCOMPARE(responses[0].kind, kind);
     QCOMPARE(responses[1].kind, Kind::Acknowledged);
+}
+
+void verifyClassification()
+{
+    QFETCH(const OperationType, type);
+    verifyClassification(sentOperation(type));
 }
 
 } // namespace
@@ -167,6 +191,61 @@ private Q_SLOTS:
                Kind::AlreadyDeleted);
     }
     void acceptsReplaysAndRestoredVersions() { verifyClassification(); }
+
+    void version1RequestAdoptsNestedFields_data()
+    {
+        addColumns();
+        addRow("200", update, success({.fields = labeledFields("fasting")}), Kind::Acknowledged);
+        addRow("replay", update, success({.fields = labeledFields("fasting"), .isReplay = true}),
+               Kind::Acknowledged);
+        addRow("exists", create, success({.fields = labeledFields("fasting")}), Kind::Acknowledged);
+    }
+    void version1RequestAdoptsNestedFields()
+    {
+        verifyClassification();
+        QFETCH(const OperationType, type);
+        QFETCH(const TransportReply, reply);
+        QCOMPARE(classifyResponse(sentOperation(type), reply, now).serverState.value().fields,
+                 Fields(labeledFields("fasting")));
+    }
+
+    void classifiesVersion2Response_data()
+    {
+        QTest::addColumn<Operation>("operation");
+        QTest::addColumn<TransportReply>("reply");
+        QTest::addColumn<Kind>("kind");
+        const Operation labeled = nestedOperation(entryCollection(), update, labeledFields("fasting"));
+        QTest::newRow("same label") << labeled << success({.fields = labeledFields("fasting")})
+                                    << Kind::Acknowledged;
+        QTest::newRow("other label") << labeled << success({.fields = labeledFields("late")})
+                                     << Kind::Unexpected;
+        QTest::newRow("label dropped") << labeled << success({}) << Kind::Unexpected;
+        const Fields fields = fullTaskFields(QStringLiteral("Shop"));
+        const Operation task = nestedOperation(taskCollection(), update, fields);
+        const auto taskReply = [](const Fields &content, const char *replayed) {
+            return serverReply(200, encodeRecord(taskCollection(), {{}, entryId, 4, content, now, now}),
+                               {{"ETag", "\"4\""}, {header::idempotentReplayed, replayed}});
+        };
+        QTest::newRow("same task") << task << taskReply(fields, "false") << Kind::Acknowledged;
+        QTest::newRow("other task") << task << taskReply(withField(fields, "tags"), "true")
+                                    << Kind::Unexpected;
+        QTest::newRow("erased task") << task << taskReply({}, "true") << Kind::Acknowledged;
+        QTest::newRow("empty task") << task << taskReply({}, "false") << Kind::Unexpected;
+
+        const TransportReply unsupported = problemReply(422, "SCHEMA_VERSION_UNSUPPORTED");
+        const TransportReply notFound = problemReply(404, "NOT_FOUND");
+        QTest::newRow("version 2 unsupported") << labeled << unsupported << Kind::ServerTooOld;
+        QTest::newRow("version 1 unsupported") << sentOperation(update) << unsupported << Kind::Rejected;
+        QTest::newRow("flat endpoint not found") << labeled << notFound << Kind::Rejected;
+        for (const OperationType type : {create, update, deletion})
+            QTest::addRow("collection not found, %s", name(type).latin1())
+                << nestedOperation(taskCollection(), type, fields) << notFound << Kind::ServerTooOld;
+    }
+    void classifiesVersion2Response()
+    {
+        QFETCH(const Operation, operation);
+        verifyClassification(operation);
+    }
 
     void validatesReceipt_data()
     {

@@ -163,13 +163,17 @@ void TestBatch::rejectsInvalidElementIndividually()
 void TestBatch::internalErrorRollsBackOneOperation()
 {
     m_service->runSteps({create("k1", "1.5").expect(201, "\"1\"", "false")});
-    m_service->executeSql(QStringLiteral("UPDATE entries SET value = 1000000000000000"));
+    m_service->executeSql(
+        QStringLiteral("UPDATE records SET fields = replace(fields, '1.5', '1000000000000')"));
     m_service->runBatch({create("k2", "2", entryTwo).expect(201, "\"1\"", "false"),
                          update("k3", "\"1\"", "3").expect(500, "INTERNAL_ERROR"),
                          update("k4", "\"1\"", "4").expect(424, "DEPENDENCY_FAILED"),
                          update("k5", "\"1\"", "5", entryTwo).expect(200, "\"2\"", "false")});
     m_service->runSteps(
         {receipt("k3").expect(404, "OPERATION_UNKNOWN"), read(entryTwo).expect(200, "\"2\"")});
+    // Repair the record for the integrity check in cleanup().
+    m_service->executeSql(
+        QStringLiteral("UPDATE records SET fields = replace(fields, '1000000000000', '1.5')"));
 }
 
 void TestBatch::rejectsInvalidEnvelope_data()

@@ -38,7 +38,7 @@ private:
     {
         const ServerResponse response =
             m_service->send(changesRequest(QStringLiteral("cursor=%1&limit=%2").arg(cursor).arg(limit)));
-        return decodeChangePage(response.body).value();
+        return decodeChangePage(m_service->options.schema, response.body).value();
     }
     /// Returns the first digit of the ID and the version of each change, followed by `deleted` for a
     /// tombstone.
@@ -46,8 +46,8 @@ private:
     {
         QStringList lines;
         for (const RemoteChange &change : page.changes)
-            lines.append(change.entry.clientEntryId.toString().left(1) + QLatin1Char(' ') +
-                         QString::number(change.entry.version) +
+            lines.append(change.record.id.toString().left(1) + QLatin1Char(' ') +
+                         QString::number(change.record.version) +
                          (change.deleted ? QStringLiteral(" deleted") : QString()));
         return lines;
     }
@@ -114,7 +114,7 @@ void TestChangeFeed::limitsPageSizeInBytes()
     m_service->runBatch(steps.last(50));
     const ServerResponse first = m_service->send(changesRequest({}));
     QVERIFY(first.body.size() < 1024 * 1024);
-    const auto firstPage = decodeChangePage(first.body);
+    const auto firstPage = decodeChangePage(m_service->options.schema, first.body);
     QVERIFY(firstPage && firstPage->hasMore);
     const ChangePage remainingPage = fetchPage(firstPage->nextCursor);
     QVERIFY(!remainingPage.hasMore);
@@ -227,7 +227,8 @@ void TestChangeFeed::longPollReturnsOnChange()
     else
         m_service->runSteps({step});
     QCOMPARE(longPoll.wait_for(Milliseconds(beforeExpiryTimeoutMs)), std::future_status::ready);
-    QCOMPARE(summarize(decodeChangePage(longPoll.get().body).value()), QStringList{QStringLiteral("1 1")});
+    QCOMPARE(summarize(decodeChangePage(m_service->options.schema, longPoll.get().body).value()),
+             QStringList{QStringLiteral("1 1")});
     QVERIFY(bob.wait_for(0s) == std::future_status::timeout);
     m_service->service().beginShutdown();
     QCOMPARE(bob.get().status, 200);
@@ -255,7 +256,7 @@ void TestChangeFeed::longPollTimesOut()
     const ServerResponse response = m_service->send(changesRequest(QStringLiteral("wait=1")));
     QCOMPARE(longer.wait_for(50ms), std::future_status::timeout);
     QCOMPARE(response.status, 200);
-    QVERIFY(decodeChangePage(response.body).value().changes.empty());
+    QVERIFY(decodeChangePage(m_service->options.schema, response.body).value().changes.empty());
     m_service->service().beginShutdown();
     QCOMPARE(longer.get().status, 200);
 }

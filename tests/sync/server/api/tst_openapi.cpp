@@ -26,9 +26,16 @@ Accepts accepts(Decoded<T> (*decode)(const QByteArray &))
     return [decode](const QByteArray &body) { return std::holds_alternative<T>(decode(body)); };
 }
 
+Accepts acceptsRecord(const Collection &collection, OperationType type)
+{
+    return [collection, type](const QByteArray &body) {
+        return std::holds_alternative<RecordRequest>(decodeRecordRequest(collection, type, body));
+    };
+}
+
 bool acceptsBatch(const QByteArray &body)
 {
-    const auto batch = decodeBatch(body);
+    const auto batch = decodeBatch({}, body);
     const auto *elements = std::get_if<std::vector<BatchElement>>(&batch);
     return elements && !elements->empty() && !elements->front().problem &&
            !elements->front().operation.operationId.isNull();
@@ -76,8 +83,21 @@ QList<ServerRequest> invalidVariants(const ServerRequest &request, const TestAcc
             {withHeader(request, "Content-Type", "text/plain"), withBody(request, "{"),
              withBody(request, "[]"),
              withBody(request,
-                      QByteArray(request.body).replace("\"schemaVersion\":1", "\"schemaVersion\":2"))};
+                      QByteArray(request.body).replace("\"schemaVersion\":1", "\"schemaVersion\":3"))};
     return variants;
+}
+
+/// Converts the entry operation \p request to the collection \p name, with other record and operation IDs.
+ServerRequest inCollection(ServerRequest request, const QByteArray &name)
+{
+    request.target.replace("/v1/entries", "/v1/collections/" + name + "/records").replace("-8", "-9");
+    request.body.replace("clientEntryId", "id").replace("-8", "-9").replace("Version\":1", "Version\":2");
+    if (request.body.contains("\"value\""))
+        request.body.replace("\"value\"", "\"fields\":{\"value\"").append('}');
+    for (auto &[header, value] : request.headers)
+        if (header == "Idempotency-Key")
+            value += name;
+    return request;
 }
 
 } // namespace
@@ -100,7 +120,7 @@ private Q_SLOTS:
     void operationsMatchRoutes()
     {
         QStringList routes;
-        for (const QByteArray &route : allEndpointNames())
+        for (const QByteArray &route : allRouteNames(m_fixture.options.schema))
             routes.append(QString::fromLatin1(route));
         routes.sort();
         QStringList operations = m_api->operations();
@@ -127,10 +147,18 @@ private Q_SLOTS:
         QTest::addColumn<Accepts>("isAccepted");
 
         const EntryFields fields{*Decimal::fromJsonNumber("1.5"),
-                                 *OffsetDateTime::fromRfc3339("2026-01-13T09:10:00+09:00"), u"c"_s, u"n"_s};
-        const auto id = *ClientEntryId::fromString(QString::fromLatin1(entryOne));
-        QTest::newRow("NewEntry") << encodeCreateEntry(id, fields) << accepts(decodeCreateEntry);
-        QTest::newRow("EntryChange") << encodeUpdateEntry(fields) << accepts(decodeUpdateEntry);
+                                 *OffsetDateTime::fromRfc3339("2026-01-13T09:10:00+09:00"), u"c"_s, u"n"_s,
+                                 u"l"_s};
+        const auto id = *RecordId::fromString(QString::fromLatin1(entryOne));
+        const auto recordRow = [&](const char *schema, const Collection &collection, OperationType type) {
+            QTest::newRow(schema) << encodeRecordRequest(collection,
+                                                         makeRecordRequest(collection, type, id, fields))
+                                  << acceptsRecord(collection, type);
+        };
+        recordRow("NewEntry", entryCollection(), OperationType::Create);
+        recordRow("EntryChange", entryCollection(), OperationType::Update);
+        recordRow("NewRecord", {u"notes"_s}, OperationType::Create);
+        recordRow("RecordChange", {u"notes"_s}, OperationType::Update);
         QTest::newRow("SignUp") << encodeSignUp({u"ann"_s, u"a long secret"_s, u"Ann"_s})
                                 << accepts(decodeSignUp);
         QTest::newRow("SignIn") << encodeSignIn({u"ann"_s, u"a long secret"_s, u"desk"_s})
@@ -172,7 +200,9 @@ private Q_SLOTS:
         fixture.start();
         const TestAccount account = signUp(fixture, u"ann"_s);
         const QString key = fixture.service().addWebhook(u"https://a.example"_s, {}).value();
-        for (const Step &step : {create("k1", "1"), update("k2", "\"1\"", "2"), remove("k3", "\"2\"")})
+        for (const Step &step : {create("k1", "1"), update("k2", "\"1\"", "2"), remove("k3", "\"2\""),
+                                 createNote("k4", "{}", entryTwo), updateNote("k5", "\"1\"", "{}", entryTwo),
+                                 remove("k6", "\"2\"", entryTwo).in("notes")})
             fixture.send(makeRequest(step, account));
         std::vector<DeliveryBatch> due;
         const auto find = [&](Transaction &transaction) {
@@ -185,7 +215,12 @@ private Q_SLOTS:
         for (const OutboxEvent &event : due.front().events) {
             const HttpClient::Request post = makeWebhookRequest(event, {}, key, fixture.clock.now());
             QCOMPARE(m_api->validateWebhook(u"change"_s, post.headers, post.body), QString());
-            types.append(QJsonDocument::fromJson(post.body)["type"_L1].toString());
+            const QJsonDocument payload = QJsonDocument::fromJson(post.body);
+            types.append(payload["type"_L1].toString());
+            const QStringList members = types.last().startsWith("entry."_L1)
+                                            ? QStringList{u"accountId"_s, u"entry"_s}
+                                            : QStringList{u"accountId"_s, u"collection"_s, u"record"_s};
+            QCOMPARE(payload["data"_L1].toObject().keys(), members);
         }
         QCOMPARE(QJsonArray::fromStringList(types),
                  m_api->schema(u"Event"_s)["properties"_L1]["type"_L1]["enum"_L1].toArray());
@@ -203,6 +238,7 @@ private Q_SLOTS:
             sendAndValidate(request);
         }
         sendRejectedEntryRequests();
+        sendRejectedCollectionRequests();
         sendRejectedAccountRequests();
         retryAfterExpiry();
         QVERIFY2(m_violations.isEmpty(), qPrintable(m_violations.join(u"; "_s)));
@@ -216,11 +252,22 @@ private Q_SLOTS:
     }
 
 private:
+    /// Sends \p request. Repeats a request to `/v1/entries` for the collection `notes` and for an invalid
+    /// name.
     void sendAndValidate(const ServerRequest &request)
     {
-        const auto routed = route(request);
-        const QString operation = QString::fromLatin1(name(std::get<Route>(routed).endpoint));
-        const ServerResponse response = m_fixture.send(request);
+        validate(request, m_fixture.send(request));
+        if (!request.target.startsWith("/v1/entries"))
+            return;
+        const ServerRequest mirrored = inCollection(request, "notes");
+        validate(mirrored, m_fixture.send(mirrored));
+        validate(mirrored, m_fixture.send(inCollection(request, "NOTES")));
+    }
+
+    void validate(const ServerRequest &request, const ServerResponse &response)
+    {
+        const auto routed = route(m_fixture.options.schema, request);
+        const QString operation = QString::fromLatin1(name(std::get<Route>(routed)));
         m_observed.insert(
             (operation + u' ' + QString::number(response.status) + u' ' + problemCode(response)).trimmed());
         if (const QString violation = m_api->validateResponse(operation, response); !violation.isEmpty())
@@ -239,7 +286,8 @@ private:
         for (const Step &step : {create("k1", "1"), update("k2", "\"1\"", "2"), read(), receipt("k1"),
                                  withdraw("k1"), remove("k3", "\"2\"")})
             requests.append(makeRequest(step, m_ann));
-        requests += {makeBatchRequest({create("k4", "1", entryTwo), create("k5", "2", entryTwo)}, m_ann),
+        requests += {makeRequest(create("k4", "1", entryTwo), m_ann),
+                     makeBatchRequest({create("k4", "1", entryTwo), create("k5", "2", entryTwo)}, m_ann),
                      jsonRequest("POST", "/v1/accounts", encodeSignUp({u"bob"_s, secret, {}})),
                      jsonRequest("POST", "/v1/sessions", encodeSignIn({u"bob"_s, secret, {}})),
                      jsonRequest("POST", "/v1/sessions/refresh",
@@ -263,11 +311,19 @@ private:
               receipt("none"), withdraw("none")})
             sendAndValidate(step);
         sendAndValidate(withBody(makeRequest(remove("k15", "\"1\""), m_ann), "{}"));
-        for (const char *query : {"limit=0", "cursor=none"})
+        for (const char *query : {"limit=0", "cursor=none", "collections=A", "collections=entries,notes"})
             sendAndValidate(authenticated(jsonRequest("GET", QByteArray("/v1/changes?") + query, {}), m_ann));
-        const ChangeCursor foreignCursor{u"another"_s, u"database"_s, {}, 1};
+        const ChangeCursor foreignCursor{{}, u"another"_s, u"database"_s, {}, 1};
         sendAndValidate(authenticated(
             jsonRequest("GET", "/v1/changes?cursor=" + foreignCursor.toString().toLatin1(), {}), m_ann));
+    }
+
+    void sendRejectedCollectionRequests()
+    {
+        for (int i = 0; i < maximumCollections; ++i) {
+            const QByteArray id = QUuid::createUuid().toByteArray(QUuid::WithoutBraces);
+            sendAndValidate(createNote(id, "{}", id).in('c' + QByteArray::number(i)));
+        }
     }
 
     void sendRejectedAccountRequests()

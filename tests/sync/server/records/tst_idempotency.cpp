@@ -16,6 +16,7 @@ private Q_SLOTS:
     void concurrentDuplicatesCreateOneEntry();
     void reusedKeyReportsDifferingFields();
     void invalidRequestDoesNotConsumeKey();
+    void similarKeysAreDistinct();
     void recordsSurviveRestart();
     void retryAfterResponseExpiryIsNotExecuted_data();
     void retryAfterResponseExpiryIsNotExecuted();
@@ -102,6 +103,16 @@ void TestIdempotency::invalidRequestDoesNotConsumeKey()
     step.body = "{}";
     m_service->runSteps(
         {step.expect(400, "MALFORMED_REQUEST"), create("k1", "1.5").expect(201, "\"1\"", "false")});
+}
+
+/// The first key is stored as 16 bytes, which spell the last key.
+void TestIdempotency::similarKeysAreDistinct()
+{
+    const QByteArray uuid = "6a6a6a6a-6a6a-6a6a-6a6a-6a6a6a6a6a6a";
+    m_service->runSteps({create("k1", "1").expect(201, "\"1\"", "false")});
+    for (const char *replayed : {"false", "true"})
+        for (const QByteArray &key : {uuid, uuid.toUpper(), QByteArray(16, 'j')})
+            m_service->runSteps({create(key, "1").expect(200, "\"1\"", replayed)});
 }
 
 void TestIdempotency::recordsSurviveRestart()
@@ -228,8 +239,8 @@ void TestIdempotency::receiptReportsOutcome()
     const ServerResponse response = m_service->send(request);
     QCOMPARE(response.status, 200);
     const Receipt expected{200,
-                           OperationType::UpdateEntry,
-                           *ClientEntryId::fromString(QString::fromLatin1(entryOne)),
+                           OperationType::Update,
+                           *RecordId::fromString(QString::fromLatin1(entryOne)),
                            2,
                            doneAt,
                            doneAt + m_service->options.responseRetention};

@@ -15,7 +15,7 @@ namespace {
 /// A random operation on one of two entries. It may conflict with the entry's state.
 struct Change
 {
-    OperationType type = OperationType::CreateEntry;
+    OperationType type = OperationType::Create;
     size_t entry = 0;
     qint64 ifMatch = 1;
     int value = 0;
@@ -23,10 +23,10 @@ struct Change
     Step step(const QByteArray &key, const QByteArray &id) const
     {
         const QByteArray number = QByteArray::number(value);
-        if (type == OperationType::CreateEntry)
+        if (type == OperationType::Create)
             return create(key, number, id);
         const QByteArray tag = entityTag(ifMatch);
-        return type == OperationType::UpdateEntry ? update(key, tag, number, id) : remove(key, tag, id);
+        return type == OperationType::Update ? update(key, tag, number, id) : remove(key, tag, id);
     }
 };
 
@@ -43,8 +43,8 @@ rc::Gen<Change> changes()
         [](OperationType type, size_t entry, qint64 ifMatch, int value) {
             return Change{type, entry, ifMatch, value};
         },
-        gen::element(CreateEntry, CreateEntry, UpdateEntry, UpdateEntry, DeleteEntry),
-        gen::inRange<size_t>(0, 2), gen::inRange<qint64>(1, 4), gen::inRange(0, 3));
+        gen::element(Create, Create, Update, Update, Delete), gen::inRange<size_t>(0, 2),
+        gen::inRange<qint64>(1, 4), gen::inRange(0, 3));
 }
 
 /// An operation and the responses received for it.
@@ -74,7 +74,7 @@ struct SentOperation
     bool createdVersion() const
     {
         const int status = responses.front().status;
-        return status == 201 || status == 204 || (status == 200 && change.type == OperationType::UpdateEntry);
+        return status == 201 || status == 204 || (status == 200 && change.type == OperationType::Update);
     }
 };
 
@@ -103,7 +103,7 @@ private Q_SLOTS:
     void fingerprintMatchesStoredContent();
 
 private:
-    QByteArray newId() { return ClientEntryId::random(m_random).toString().toLatin1(); }
+    QByteArray newId() { return RecordId::random(m_random).toString().toLatin1(); }
     /// Sends the selected operations concurrently, alternating between the two instances.
     void deliver(const std::vector<size_t> &numbers, std::vector<SentOperation> &operations);
 
@@ -148,11 +148,12 @@ void TestIdempotencyProperties::executesOperationExactlyOnce()
                 versions.at(operation.change.entry) += operation.createdVersion() ? 1 : 0;
             }
             for (size_t i = 0; i < entries.size(); ++i) {
-                const QString storedVersion = m_server->querySql(
-                    QStringLiteral("SELECT version FROM entries WHERE client_entry_id = '%1'")
-                        .arg(QLatin1String(entries.at(i))));
-                RC_ASSERT(storedVersion ==
-                          (versions.at(i) > 0 ? QString::number(versions.at(i)) : QString()));
+                const ServerResponse stored = m_server->send(m_server->request(read(entries.at(i))));
+                const auto problem = decodeProblem(stored.body, stored.status, entryCollection());
+                const qint64 storedVersion =
+                    problem ? problem->current.value_or(CurrentRecord()).version
+                            : decodeRecord(entryCollection(), stored.body).value().version;
+                RC_ASSERT(storedVersion == versions.at(i));
             }
         });
     QVERIFY(holds);
@@ -162,7 +163,7 @@ void TestIdempotencyProperties::executesOperationExactlyOnce()
 void TestIdempotencyProperties::fingerprintMatchesStoredContent()
 {
     const bool holds = rc::check("requests match if and only if they would store the same content", [this] {
-        const auto id = ClientEntryId::random(m_random);
+        const auto id = RecordId::random(m_random);
         const EntryFields first = *gen::oneOf(arbitraryFields(), similarFields());
         const EntryFields otherFields = *gen::oneOf(arbitraryFields(), similarFields());
         const EntryFields second{*gen::element(first.value, first.value, otherFields.value),
@@ -175,7 +176,8 @@ void TestIdempotencyProperties::fingerprintMatchesStoredContent()
         RC_CLASSIFY(isEqual, "same content");
         const auto sendCreate = [&](const QByteArray &key, const EntryFields &fields) {
             Step step = create(key, {});
-            step.body = encodeCreateEntry(id, fields);
+            step.body = encodeRecordRequest(
+                entryCollection(), makeRecordRequest(entryCollection(), OperationType::Create, id, fields));
             return m_server->send(m_server->request(step)).status;
         };
         const QByteArray key = newId();

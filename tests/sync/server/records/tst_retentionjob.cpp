@@ -14,6 +14,8 @@ private Q_SLOTS:
     void r02_recognizesRetryAfter45Days();
     void purgesResponsesAfter30DaysAndRecordsAfter400();
     void redactsDeletedEntryInStoredResponses();
+    void redactsNestedFields_data();
+    void redactsNestedFields();
     void redactedResponseReportsNoDifferingFields();
     void purgesMultipleBatches();
     void runsPeriodically();
@@ -33,6 +35,10 @@ private:
         return m_service->querySql(QStringLiteral("SELECT %1 FROM idempotency_records").arg(expression));
     }
 
+    /// An SQL expression for a different blob in each row of `n`.
+    const QString uniqueBlob =
+        QStringLiteral("CAST('copy' || i AS %1)")
+            .arg(QLatin1StringView(qEnvironmentVariableIsSet("DAYBOOK_TEST_POSTGRESQL") ? "BYTEA" : "BLOB"));
     TestAccount m_ann; ///< set by advanceAndPurge()
 };
 
@@ -93,19 +99,51 @@ void TestRetentionJob::redactsDeletedEntryInStoredResponses()
     QCOMPARE(bodies.count(QStringLiteral("secret words")), 1); // from the remaining entry
     QCOMPARE(bodies.count(QStringLiteral("77.125")), 1);
     const ServerResponse after = m_service->send(m_service->request(secret("k1", entryOne)));
-    auto expected = decodeEntry(before.body);
+    auto expected = decodeRecord(entryCollection(), before.body);
     QVERIFY(expected);
-    expected->fields.value = {};
-    expected->fields.note.clear();
+    expected->fields.set(QStringLiteral("value"), Decimal()).set(QStringLiteral("note"), {});
     QCOMPARE(after.status, 201);
-    QVERIFY(decodeEntry(after.body) == expected);
+    QVERIFY(decodeRecord(entryCollection(), after.body) == expected);
     QCOMPARE(headerValue(after, "ETag"), headerValue(before, "ETag"));
     // The client would merge redacted fields into its entry, so the server state must be a tombstone.
     const ServerResponse conflictResponse = m_service->send(m_service->request(conflict));
-    const auto problem = decodeProblem(conflictResponse.body, conflictResponse.status);
+    const auto problem = decodeProblem(conflictResponse.body, conflictResponse.status, entryCollection());
     QVERIFY(problem && problem->code == ProblemCode::VersionConflict && problem->current);
     QVERIFY(problem->current->deleted);
     m_service->runSteps({remove("k4", "\"1\"").expect(204, "\"2\"", "true")});
+}
+
+void TestRetentionJob::redactsNestedFields_data()
+{
+    QTest::addColumn<Step>("creation");
+    QTest::addColumn<Step>("conflict");
+    QTest::addColumn<Step>("deletion");
+    const QByteArray fields = "{\"label\":\"secret\",\"tags\":[\"secret\"]}";
+    QTest::newRow("entries") << create("k1", "1").withFields(fields) << update("k2", "\"9\"", "2")
+                             << remove("k3", "\"1\"");
+    QTest::newRow("notes") << createNote("k1", fields) << updateNote("k2", "\"9\"", "{}")
+                           << remove("k3", "\"1\"").in("notes");
+}
+
+void TestRetentionJob::redactsNestedFields()
+{
+    QFETCH(const Step, creation);
+    QFETCH(const Step, conflict);
+    QFETCH(const Step, deletion);
+    const auto countSecrets = [this] {
+        return (selectFromRecords(QStringLiteral("response_body")) +
+                m_service->querySql(QStringLiteral("SELECT fields FROM records")))
+            .count(QStringLiteral("secret"));
+    };
+    m_service->runSteps(
+        {creation.expect(201, "\"1\"", "false"), conflict.expect(412, "VERSION_CONFLICT", "false")});
+    QVERIFY(m_service->service().purge());
+    QCOMPARE(countSecrets(), 6);
+    m_service->runSteps({deletion.expect(204, "\"2\"", "false")});
+    QVERIFY(m_service->service().purge());
+    QCOMPARE(countSecrets(), 0);
+    m_service->runSteps(
+        {creation.expect(201, "\"1\"", "true"), conflict.expect(412, "VERSION_CONFLICT", "true")});
 }
 
 void TestRetentionJob::redactedResponseReportsNoDifferingFields()
@@ -123,11 +161,13 @@ void TestRetentionJob::redactedResponseReportsNoDifferingFields()
 void TestRetentionJob::purgesMultipleBatches()
 {
     m_service->runSteps({create("k1", "1.5").expect(201, "\"1\"", "false")});
-    m_service->executeSql(QStringLiteral(
-        "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 1700)"
-        " INSERT INTO idempotency_records SELECT actor_id, 'copy' || i, 2, fingerprint, fingerprint_version,"
-        " status, 404, response_headers, response_body, client_entry_id, '', 0, created_at, completed_at,"
-        " response_expires_at, tombstone_expires_at - (i % 2) * 1e10 FROM idempotency_records, n"));
+    m_service->executeSql(
+        QStringLiteral(
+            "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 1700)"
+            " INSERT INTO idempotency_records SELECT i + 1, actor_id, %1, 2, fingerprint, record_id, NULL, 0,"
+            " created_at, response_expires_at, tombstone_expires_at - (i % 2) * 1e10, 404, response_headers,"
+            " response_body FROM idempotency_records, n")
+            .arg(uniqueBlob));
     advanceAndPurge(24h * 300);
     QCOMPARE(selectFromRecords(QStringLiteral("count(*) || '/' || count(response_body)")),
              QStringLiteral("851/0"));
@@ -149,12 +189,15 @@ void TestRetentionJob::accountRemovalDeletesAllRows()
     QVERIFY(service.addWebhook(QStringLiteral("https://sync.example/a"), QStringLiteral("ann")));
     QVERIFY(service.addWebhook(QStringLiteral("https://sync.example/b"), {}));
     m_service->runSteps({create("k1", "1.5").expect(201, "\"1\"", "false"),
+                         createNote("k2", "{}", entryTwo).expect(201, "\"1\"", "false"),
                          create("k2", "2").by(Bob).expect(201, "\"1\"", "false")});
-    m_service->executeSql(QStringLiteral(
-        "WITH RECURSIVE n(i) AS (SELECT 2 UNION ALL SELECT i + 1 FROM n WHERE i < 1200)"
-        " INSERT INTO entries SELECT actor_id, 'copy' || i, 'copy' || i, 1, 0, value, recorded_at,"
-        " recorded_offset, category, note, created_at, updated_at, i, 'copy' || i FROM entries, n"
-        " WHERE value = 1500"));
+    m_service->executeSql(
+        QStringLiteral("WITH RECURSIVE n(i) AS (SELECT 2 UNION ALL SELECT i + 1 FROM n WHERE i < 1200)"
+                       " INSERT INTO records SELECT actor_id, %1, collection, server_id, 1, 0, created_at, "
+                       "updated_at, i + 1, %1,"
+                       " fields FROM records, n WHERE fields LIKE '%:1.5}'")
+            .arg(uniqueBlob));
+    QCOMPARE(m_service->querySql(QStringLiteral("SELECT count(*) FROM records")), QStringLiteral("1202"));
 
     QVERIFY(service.removeAccount(QStringLiteral("ANN")));
     QCOMPARE(service.removeAccount(QStringLiteral("ann")).error().kind, ErrorKind::NotFound);
@@ -163,8 +206,9 @@ void TestRetentionJob::accountRemovalDeletesAllRows()
     const QString remainingRows =
         QStringLiteral("SELECT (SELECT count(*) FROM sessions),"
                        " (SELECT count(*) FROM idempotency_records),"
-                       " (SELECT count(*) FROM webhooks), (SELECT count(*) FROM outbox)");
-    QCOMPARE(m_service->querySql(remainingRows), QStringLiteral("1 1 1 1"));
+                       " (SELECT count(*) FROM webhooks), (SELECT count(*) FROM outbox),"
+                       " (SELECT count(*) FROM collections)");
+    QCOMPARE(m_service->querySql(remainingRows), QStringLiteral("1 1 1 1 0"));
 }
 
 DAYBOOK_TEST(TestRetentionJob)

@@ -1,4 +1,5 @@
 #include "sync/protocol/changemessages.h"
+#include "sync/server/storage/postgresdatabase.h"
 #include "sync/server/storage/transactionexecutor.h"
 #include "tests/support/postgresqlserver.h"
 #include "tests/support/testing.h"
@@ -36,6 +37,10 @@ private Q_SLOTS:
     void firstUseAndRefreshAreMutuallyExclusive();
     void rejectsWriteDuringAccountRemoval();
     void readinessIgnoresLocksOfOtherInstances();
+    void writesSucceedBehindPgBouncer();
+    void longPollWakesBehindPgBouncer_data();
+    void longPollWakesBehindPgBouncer();
+    void lockTimesOutBehindPgBouncer();
 
 private:
     ServerRequest request(const Step &step) const { return makeRequest(step, m_ann); }
@@ -44,10 +49,9 @@ private:
         return authenticated({"GET", "/v1/changes?" + query.toLatin1(), {}, {}, {}}, m_ann);
     }
     /// Returns a separate connection that has executed \p sql in an open transaction.
-    std::unique_ptr<Database> openTransaction(const char *sql) const;
+    std::unique_ptr<PostgresDatabase> openTransaction(const char *sql) const;
     ServerResponse sendWithLostCommit(const std::function<void()> &interrupt) const;
     void waitForLock() const;
-    void stopServer();
 
     // The standby does not exist, so a COMMIT with synchronous_commit = on blocks forever.
     PostgresqlServer m_server{{QStringLiteral("deadlock_timeout=10ms"),
@@ -101,9 +105,9 @@ void TestPostgresql::cleanup()
     m_second.reset();
 }
 
-std::unique_ptr<Database> TestPostgresql::openTransaction(const char *sql) const
+std::unique_ptr<PostgresDatabase> TestPostgresql::openTransaction(const char *sql) const
 {
-    auto database = Database::open(m_first->options.databaseLocation).value();
+    auto database = PostgresDatabase::open(m_first->options.databaseLocation).value();
     if (!database->run("BEGIN") || !database->run(sql))
         qFatal("Cannot open the blocking transaction.");
     return database;
@@ -115,14 +119,6 @@ void TestPostgresql::waitForLock() const
     const QString waiting =
         QStringLiteral("SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock'");
     WAIT_COMPARE(m_first->querySql(waiting), QStringLiteral("1"));
-}
-
-/// The services connect on background threads, and the QPSQL driver logs libpq's errors as Qt warnings if
-/// PostgreSQL stops while a connection is being opened.
-void TestPostgresql::stopServer()
-{
-    allowQtWarnings();
-    m_server.stop();
 }
 
 void TestPostgresql::concurrentMigrationsSucceed()
@@ -143,9 +139,8 @@ void TestPostgresql::heldClaimTimesOutAsInProgress()
 {
     const auto blocker = openTransaction(
         "INSERT INTO idempotency_records (actor_id, operation_id, operation_type, fingerprint,"
-        " fingerprint_version, status, client_entry_id, created_at, response_expires_at,"
-        " tombstone_expires_at)"
-        " SELECT actor_id, 'k1', 1, '', 1, 'processing', '', 0, 0, 0 FROM accounts");
+        " record_id, created_at, response_expires_at, tombstone_expires_at)"
+        " SELECT actor_id, 'k1', 1, '', '', 0, 0, 0 FROM accounts");
     auto standalone = m_first->sendAsync(request(create("k1", "1")));
     auto receiptResponse = m_first->sendAsync(request(receipt("k1")));
     auto withoutVersion = m_second->sendAsync(request(update("k1", "", "1")));
@@ -268,13 +263,13 @@ void TestPostgresql::lostCommitIsResolvedByRetry()
     });
     QCOMPARE(response.status, 201);
     QCOMPARE(headerValue(response, "Idempotent-Replayed"), QByteArray("true"));
-    QCOMPARE(m_first->querySql(QStringLiteral("SELECT count(*) FROM entries")), QStringLiteral("1"));
+    QCOMPARE(m_first->querySql(QStringLiteral("SELECT count(*) FROM records")), QStringLiteral("1"));
 }
 
 /// A 503 would make the client assume that the operation was not executed.
 void TestPostgresql::unresolvedCommitReportsInProgress()
 {
-    verifyRetryable(sendWithLostCommit([this] { stopServer(); }), "OPERATION_IN_PROGRESS");
+    verifyRetryable(sendWithLostCommit([this] { m_server.stop(); }), "OPERATION_IN_PROGRESS");
     m_server.start();
     const ServerResponse response = m_first->send(request(create("k1", "1")));
     QCOMPARE(response.status, 201);
@@ -285,7 +280,7 @@ void TestPostgresql::recoversAfterDatabaseRestart()
 {
     const ServerRequest ready{"GET", "/readyz", {}, {}, {}};
     QCOMPARE(m_first->send(ready).status, 200);
-    stopServer();
+    m_server.stop();
     verifyRetryable(m_first->send(request(create("k1", "1"))), "STORAGE_UNAVAILABLE");
     verifyRetryable(m_first->send(ready), "STORAGE_UNAVAILABLE");
     m_server.start();
@@ -298,12 +293,13 @@ void TestPostgresql::recoversAfterDatabaseRestart()
 
 void TestPostgresql::longPollWakesAcrossInstances()
 {
-    const ChangePage before = decodeChangePage(m_first->send(changesRequest({})).body).value();
+    const ChangePage before =
+        decodeChangePage(m_first->options.schema, m_first->send(changesRequest({})).body).value();
     auto longPoll = m_first->sendAsync(changesRequest(QStringLiteral("wait=30&cursor=") + before.nextCursor));
     QCOMPARE(longPoll.wait_for(1s), std::future_status::timeout); // The first check found no changes.
     QCOMPARE(m_second->send(request(create("k9", "1", entryTwo))).status, 201);
     QCOMPARE(longPoll.wait_for(Milliseconds(beforeExpiryTimeoutMs)), std::future_status::ready);
-    QCOMPARE(decodeChangePage(longPoll.get().body)->changes.size(), std::size_t(1));
+    QCOMPARE(decodeChangePage(m_first->options.schema, longPoll.get().body)->changes.size(), std::size_t(1));
 }
 
 /// Every change creates an entry, so the change number in the cursor must equal the number of entries read.
@@ -320,7 +316,7 @@ void TestPostgresql::feedHasNoGapsUnderConcurrentWrites()
         const ServerResponse response =
             (turn % 2 == 0 ? m_first : m_second)
                 ->send(changesRequest(QStringLiteral("wait=5&limit=7&cursor=") + cursor));
-        const ChangePage page = decodeChangePage(response.body).value();
+        const ChangePage page = decodeChangePage(m_first->options.schema, response.body).value();
         QVERIFY(!page.changes.empty());
         seen += page.changes.size();
         cursor = page.nextCursor;
@@ -387,6 +383,55 @@ void TestPostgresql::readinessIgnoresLocksOfOtherInstances()
     QCOMPARE(m_second->send(ready).status, 200);
     const auto hanging = openTransaction("SELECT 1 FROM meta FOR UPDATE");
     QCOMPARE(m_first->send(ready).status, 200);
+}
+
+/// Two new instances take turns on the same two sessions, and must leave no state in them.
+void TestPostgresql::writesSucceedBehindPgBouncer()
+{
+    const QString directUrl = m_server.createDatabase();
+    const QString url = m_server.pooledUrl(directUrl);
+    QVERIFY(!PostgresDatabase::open(directUrl).value()->isPooled());
+    QVERIFY(PostgresDatabase::open(url).value()->isPooled());
+    m_first = startService(url);
+    m_second = startService(url);
+    const TestAccount bob = signUp(*m_first, QStringLiteral("bob"));
+    std::vector<std::future<ServerResponse>> writes;
+    for (int i = 0; i < 320; ++i) {
+        const QByteArray id = QUuid::createUuid().toByteArray(QUuid::WithoutBraces);
+        const Step step = i % 3 == 0 ? createNote(id, "{}", id) : create(id, "1", id);
+        writes.push_back((i % 2 == 0 ? m_first : m_second)->sendAsync(makeRequest(step, bob)));
+    }
+    for (auto &write : writes)
+        QCOMPARE(write.get().status, 201);
+    QCOMPARE(m_second->querySql(QStringLiteral("SELECT count(*) FROM records")), QStringLiteral("320"));
+    const QString sessionState = QStringLiteral(
+        "SELECT name FROM pg_prepared_statements UNION ALL SELECT pg_listening_channels() UNION ALL SELECT "
+        "name"
+        " FROM pg_settings WHERE source = 'session' AND name NOT IN ('application_name', 'client_encoding')");
+    QCOMPARE(m_second->querySql(sessionState), QString());
+}
+
+void TestPostgresql::longPollWakesBehindPgBouncer_data()
+{
+    QTest::addColumn<bool>("isReaderPooled");
+    QTest::newRow("pooled reader") << true;
+    QTest::newRow("direct reader") << false;
+}
+
+void TestPostgresql::longPollWakesBehindPgBouncer()
+{
+    QFETCH(const bool, isReaderPooled);
+    const QString url = m_server.pooledUrl(m_first->options.databaseLocation);
+    m_second = startService(url);
+    if (isReaderPooled)
+        m_first = startService(url);
+    longPollWakesAcrossInstances();
+}
+
+void TestPostgresql::lockTimesOutBehindPgBouncer()
+{
+    m_first = startService(m_server.pooledUrl(m_first->options.databaseLocation));
+    lockedAccountReturns503WithoutRecord();
 }
 
 DAYBOOK_TEST(TestPostgresql)

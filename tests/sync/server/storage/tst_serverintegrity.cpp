@@ -40,20 +40,24 @@ void TestServerIntegrity::reportsViolation_data()
     };
     row("wrong change counter", "UPDATE accounts SET last_change = 3 WHERE username = 'ann'",
         "Accounts with inconsistent change numbers: 1");
-    row("missing entry", "DELETE FROM entries WHERE version = 2",
+    row("missing entry", "DELETE FROM records WHERE version = 2",
         "Accounts with inconsistent change numbers: 1");
-    row("entry older than its record", "UPDATE entries SET version = 1",
-        "Completed operations whose entry is missing or outdated: 1");
-    row("wrong entry ID", "UPDATE entries SET entry_id = 'x' WHERE version = 1",
-        "Completed operations whose entry is missing or outdated: 1");
+    row("entry older than its record", "UPDATE records SET version = 1",
+        "Completed operations whose record is missing or outdated: 1");
+    row("wrong entry ID", "UPDATE records SET server_id = record_id WHERE version = 1",
+        "Completed operations whose record is missing or outdated: 1");
     row("entry written by rejected operation",
-        "UPDATE entries SET last_operation_id = 'k3' WHERE version = 2",
-        "Entries that do not match their last operation: 1");
-    row("missing record", "DELETE FROM idempotency_records WHERE operation_id = 'k2'",
-        "Entries whose last operation has no record: 1");
+        "UPDATE records SET last_operation_id ="
+        " (SELECT operation_id FROM idempotency_records WHERE response_status = 412) WHERE version = 2",
+        "Records that do not match their last operation: 1");
+    row("missing record", "DELETE FROM idempotency_records WHERE response_status = 200",
+        "Records whose last operation is missing: 1");
     row("incomplete operation",
-        "UPDATE idempotency_records SET status = 'processing' WHERE operation_id = 'k3'",
+        "UPDATE idempotency_records SET response_status = NULL WHERE response_status = 412",
         "Incomplete operations: 1");
+    row("malformed fields", "UPDATE records SET fields = '{' WHERE version = 2",
+        "Records with invalid fields: 1");
+    row("missing required field", "UPDATE records SET fields = '{}'", "Records with invalid fields: 2");
     row("partly removed account",
         "UPDATE accounts SET password_hash = '', last_change = 9 WHERE username = 'ann'",
         "Partly removed accounts (run \"account remove\" again): 1");

@@ -1,8 +1,7 @@
 #include "sync/server/storage/transactionexecutor.h"
 #include "tests/support/testing.h"
 
-#include <QSqlDatabase>
-#include <QSqlQuery>
+#include <QFile>
 #include <QTemporaryDir>
 
 #include <future>
@@ -66,27 +65,17 @@ private:
     std::promise<void> m_released;
 };
 
-void addSetting(Transaction &transaction, const QString &name, const QVariant &value = QStringLiteral("x"))
+void addSetting(Transaction &transaction, const QString &name, const QString &value = QStringLiteral("x"))
 {
     transaction.execute("INSERT INTO meta (name, value) VALUES (?, ?)", {name, value});
 }
 
-/// Runs \p statement on a separate connection and returns the first value.
-QVariant queryDirectly(const QString &path, const QString &statement)
+/// Runs \p statement on a separate connection and returns the first value, or -1 if there is none.
+qint64 queryDirectly(const QString &path, const QString &statement)
 {
-    const QString name = QStringLiteral("alone");
-    QVariant value;
-    {
-        QSqlDatabase database = QSqlDatabase::addDatabase(QStringLiteral("QSQLITE"), name);
-        database.setDatabaseName(path);
-        if (!database.open())
-            return {};
-        QSqlQuery query(database);
-        if (query.exec(statement) && query.next())
-            value = query.value(0);
-    }
-    QSqlDatabase::removeDatabase(name);
-    return value;
+    const auto database = Database::open(path).value();
+    const auto rows = database->query(qPrintable(statement), {});
+    return rows->next() ? rows->integer(0) : -1;
 }
 
 } // namespace
@@ -108,8 +97,7 @@ void TestTransactionExecutor::cleanup()
 /// Counts committed rows, using a separate connection.
 qint64 TestTransactionExecutor::count(const QString &name) const
 {
-    return queryDirectly(path(), QStringLiteral("SELECT count(*) FROM meta WHERE name = '%1'").arg(name))
-        .toLongLong();
+    return queryDirectly(path(), QStringLiteral("SELECT count(*) FROM meta WHERE name = '%1'").arg(name));
 }
 
 void TestTransactionExecutor::writeIsCommittedBeforeCallback()
@@ -270,7 +258,7 @@ void TestTransactionExecutor::rejectsNewerSchema()
     const auto openResult = TransactionExecutor::open(path());
     QVERIFY(!openResult);
     QCOMPARE(openResult.error().kind, ErrorKind::StoreTooNew);
-    QCOMPARE(queryDirectly(path(), QStringLiteral("PRAGMA user_version")).toInt(), 1000);
+    QCOMPARE(queryDirectly(path(), QStringLiteral("PRAGMA user_version")), 1000);
 }
 
 void TestTransactionExecutor::rejectsNonDatabaseFile()
@@ -306,18 +294,14 @@ void TestTransactionExecutor::bindsNullStringAsEmptyText()
 void TestTransactionExecutor::preservesLeadingByteOrderMark_data()
 {
     QTest::addColumn<QString>("text");
-    QTest::addColumn<QString>("expected");
-    QTest::newRow("leading U+FEFF") << QStringLiteral("\uFEFFab") << QStringLiteral("\uFEFFab");
-    QTest::newRow("two leading U+FEFF")
-        << QStringLiteral("\uFEFF\uFEFFab") << QStringLiteral("\uFEFF\uFEFFab");
-    QTest::newRow("leading U+FFFE, which older SQLite versions replace")
-        << QChar(0xFFFE) + QStringLiteral("ab") << QStringLiteral("\uFFFDab");
+    QTest::newRow("leading U+FEFF") << QStringLiteral("\uFEFFab");
+    QTest::newRow("two leading U+FEFF") << QStringLiteral("\uFEFF\uFEFFab");
+    QTest::newRow("leading U+FFFE") << QChar(0xFFFE) + QStringLiteral("ab");
 }
 
 void TestTransactionExecutor::preservesLeadingByteOrderMark()
 {
     QFETCH(const QString, text);
-    QFETCH(const QString, expected);
     QString storedText;
     const Outcome outcome = m_executor->writeBlocking([&](Transaction &transaction) {
         addSetting(transaction, QStringLiteral("a"), text);
@@ -326,7 +310,7 @@ void TestTransactionExecutor::preservesLeadingByteOrderMark()
             storedText = rows.text(0);
     });
     QCOMPARE(outcome, Outcome::Committed);
-    QCOMPARE(storedText.replace(QChar(0xFFFE), QChar::ReplacementCharacter), expected);
+    QCOMPARE(storedText, text);
 }
 
 DAYBOOK_TEST(TestTransactionExecutor)

@@ -1,6 +1,7 @@
-#include "sync/sql/connection.h"
 #include "sync/sql/statement.h"
+#include "sync/store/database.h"
 #include "sync/store/integrity/integritycheck.h"
+#include "tests/support/testcollections.h"
 #include "tests/support/testing.h"
 #include "tests/sync/storebuilder.h"
 
@@ -28,12 +29,15 @@ class TestIntegrityCheck : public QObject
 private Q_SLOTS:
     void initTestCase()
     {
-        const auto connection = Connection::open(m_template.filePath(m_fileName));
+        const auto connection = openDatabase(m_template.filePath(m_fileName), entryAndTaskSchema());
         QVERIFY(connection.has_value());
         StoreBuilder store(**connection);
         store.run(QStringLiteral("BEGIN"));
         buildAccounts(store);
         buildQueue(store);
+        store.run(QStringLiteral("INSERT INTO tasks (account_id, local_id, deleted, sync_state, sync_error, "
+                                 "version, title) VALUES (2, x'00000000000040008000000000000020', 0, 0, '', "
+                                 "1, 'secret title')"));
         store.run(QStringLiteral("COMMIT"));
     }
 
@@ -45,10 +49,10 @@ private Q_SLOTS:
 
     void acceptsConsistentDatabase()
     {
-        const auto report = checkIntegrity(*open());
+        const auto report = checkIntegrity(*open(), entryAndTaskSchema());
         QVERIFY(report.has_value());
         QVERIFY2(report->isClean(), qPrintable(describe(*report)));
-        QCOMPARE(report->entries, 12);
+        QCOMPARE(report->records, 13);
         QCOMPARE(report->operations, 12);
         QCOMPARE(report->attempts, 7);
     }
@@ -65,7 +69,7 @@ private Q_SLOTS:
             for (const QString &sql : statements.split(QLatin1Char(';')))
                 store.run(sql);
         }
-        const auto report = checkIntegrity(*open());
+        const auto report = checkIntegrity(*open(), entryAndTaskSchema());
         QVERIFY2(report.has_value(), qPrintable(report ? QString() : report.error().detail));
         QVERIFY(!report->isClean());
         for (const Violation &violation : report->violations) {
@@ -84,9 +88,8 @@ private Q_SLOTS:
         StoreBuilder(*connection)
             .run(QStringLiteral(
                 R"(WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 150)
-INSERT INTO entries (position, account_id, local_id, value, recorded_at, recorded_offset, category, note,
-    deleted, sync_state, sync_error) SELECT i * 32768, 1, randomblob(16), i, i, 0, '', '', 0, 0, '' FROM n)"));
-        const auto report = checkIntegrity(*connection);
+INSERT INTO tasks (account_id, local_id, deleted, sync_state, sync_error) SELECT 1, randomblob(16), 0, 0, '' FROM n)"));
+        const auto report = checkIntegrity(*connection, entryAndTaskSchema());
         QVERIFY(report.has_value());
         QCOMPARE(report->violationCounts.at(7), 150);
         QCOMPARE(report->violations.size(), maxViolationsPerInvariant);
@@ -95,15 +98,15 @@ INSERT INTO entries (position, account_id, local_id, value, recorded_at, recorde
     void leavesNoTransactionOpen()
     {
         const auto connection = open();
-        QVERIFY(checkIntegrity(*connection).has_value());
-        QVERIFY(checkIntegrity(*connection).has_value());
+        QVERIFY(checkIntegrity(*connection, entryAndTaskSchema()).has_value());
+        QVERIFY(checkIntegrity(*connection, entryAndTaskSchema()).has_value());
         StoreBuilder(*connection).run(QStringLiteral("BEGIN IMMEDIATE"));
     }
 
 private:
     std::unique_ptr<Connection> open() const
     {
-        auto opened = Connection::open(m_folder->filePath(m_fileName));
+        auto opened = openDatabase(m_folder->filePath(m_fileName), entryAndTaskSchema());
         return opened ? *std::move(opened) : nullptr;
     }
 
@@ -126,31 +129,32 @@ void TestIntegrityCheck::reportsViolation_data()
             .arg(account);
     };
     const auto entry = [](int id, int account = 2) {
-        return QStringLiteral("entry %1 of account %2: ")
-            .arg(numberedId<ClientEntryId>(id).toString())
+        return QStringLiteral("record %1 of account %2: ")
+            .arg(numberedId<RecordId>(id).toString())
             .arg(account);
     };
 
     row("incomplete index", 0, {},
         "PRAGMA writable_schema = ON; UPDATE sqlite_schema SET sql = replace(sql, 'BETWEEN 1 AND 6', "
-        "'BETWEEN 0 AND 6') WHERE name = 'entries_not_synced'");
+        "'BETWEEN 0 AND 6') WHERE name = 'entries:unsynced'");
     row("attempt without operation", 0, {},
-        "PRAGMA foreign_keys = OFF; INSERT INTO operation_attempts (operation_id, attempt_no, account_id, "
-        "trigger, started_at) VALUES (x'77', 1, 2, 0, 1)");
+        "PRAGMA foreign_keys = OFF; INSERT INTO operation_attempts (operation_seq, attempt_no, account_id, "
+        "trigger, started_at) VALUES (77, 1, 2, 0, 1)");
 
     row("synced with a pending operation", 1, entry(12),
         "UPDATE entries SET sync_state = 0 WHERE category = 'waiting'");
     row("waiting without operation", 1, entry(11),
         "UPDATE entries SET sync_state = 1 WHERE category = 'synced'");
+    row("waiting task without operation", 1, entry(0x20), "UPDATE tasks SET sync_state = 1");
     row("operation in local-only account", 1, operation(1, 1),
-        "UPDATE operation_attempts SET account_id = 1 WHERE operation_id = (SELECT operation_id FROM "
-        "offline_operations WHERE seq = 1); UPDATE offline_operations SET account_id = 1 WHERE seq = 1");
+        "UPDATE operation_attempts SET account_id = 1 WHERE operation_seq = 1; UPDATE offline_operations SET "
+        "account_id = 1 WHERE seq = 1");
 
     row("two operations of one entry in flight", 2, entry(13),
         "DROP INDEX operations_sending; UPDATE offline_operations SET state = 1, lease_owner = 'me', "
         "lease_expires_at = 9, attempt_count = 1, first_attempt_at = 1, base_version = 1 WHERE seq = 5; "
-        "INSERT INTO operation_attempts (operation_id, attempt_no, account_id, trigger, started_at) "
-        "SELECT operation_id, 1, 2, 0, 1 FROM offline_operations WHERE seq = 5");
+        "INSERT INTO operation_attempts (operation_seq, attempt_no, account_id, trigger, started_at) "
+        "SELECT seq, 1, 2, 0, 1 FROM offline_operations WHERE seq = 5");
     row("sending without a lease", 2, operation(4),
         "UPDATE offline_operations SET lease_owner = NULL WHERE seq = 4");
     row("leased without sending", 2, operation(3),
@@ -160,6 +164,9 @@ void TestIntegrityCheck::reportsViolation_data()
         "UPDATE offline_operations SET completed_at = NULL WHERE seq = 1");
     row("pending with completion time", 3, operation(3),
         "UPDATE offline_operations SET completed_at = 2 WHERE seq = 3");
+    row("unknown collection", 3, operation(10),
+        "UPDATE offline_operations SET collection = 'other', state = 8, completed_at = 2 WHERE seq = 10; "
+        "DELETE FROM entries WHERE category = 'quarantined'");
     row("unknown state", 3, operation(1), "UPDATE offline_operations SET state = 9 WHERE seq = 1");
     row("successor of another entry", 3, operation(2),
         "UPDATE offline_operations SET superseded_by = (SELECT operation_id FROM offline_operations "
@@ -175,6 +182,9 @@ void TestIntegrityCheck::reportsViolation_data()
         "UPDATE offline_operations SET is_head = 1 WHERE seq = 5");
     row("head flag missing", 3, operation(3), "UPDATE offline_operations SET is_head = 0 WHERE seq = 3");
 
+    row("duplicate operation id", 4, operation(1),
+        "UPDATE offline_operations SET operation_id = (SELECT operation_id FROM offline_operations "
+        "WHERE seq = 1) WHERE seq = 12");
     row("attempts without first_attempt_at", 4, operation(4),
         "UPDATE offline_operations SET first_attempt_at = NULL WHERE seq = 4");
     row("first_attempt_at without attempts", 4, operation(3),
@@ -202,17 +212,14 @@ void TestIntegrityCheck::reportsViolation_data()
     row("attempt count too low", 6, operation(4),
         "UPDATE offline_operations SET attempt_count = 1 WHERE seq = 4");
     row("missing attempt", 6, operation(4),
-        "DELETE FROM operation_attempts WHERE attempt_no = 1 AND operation_id = (SELECT operation_id FROM "
-        "offline_operations WHERE seq = 4)");
+        "DELETE FROM operation_attempts WHERE attempt_no = 1 AND operation_seq = 4");
     row("unfinished attempt of rejected operation", 6, operation(7),
-        "UPDATE operation_attempts SET finished_at = NULL, result = NULL WHERE operation_id = "
-        "(SELECT operation_id FROM offline_operations WHERE seq = 7)");
+        "UPDATE operation_attempts SET finished_at = NULL, result = NULL WHERE operation_seq = 7");
     row("finished attempt without result", 6, operation(7),
-        "UPDATE operation_attempts SET result = NULL WHERE operation_id = "
-        "(SELECT operation_id FROM offline_operations WHERE seq = 7)");
+        "UPDATE operation_attempts SET result = NULL WHERE operation_seq = 7");
 
     row("synced with different local value", 7, entry(11),
-        "UPDATE entries SET value = value + 1 WHERE category = 'synced'");
+        "UPDATE entries SET server_fields = '{}' WHERE category = 'synced'");
     row("synced, unknown to the server", 7, entry(11),
         "UPDATE entries SET version = NULL WHERE category = 'synced'");
     row("synced but deleted on the server", 7, entry(11),
@@ -224,9 +231,9 @@ void TestIntegrityCheck::reportsViolation_data()
     row("local value differs from payload", 7, entry(12),
         "UPDATE entries SET value = value + 1 WHERE category = 'waiting'");
     row("local offset differs from payload", 7, entry(12),
-        "UPDATE entries SET recorded_offset = 0 WHERE category = 'waiting'");
+        "UPDATE entries SET recorded_at_offset = 0 WHERE category = 'waiting'");
     row("conflict with server value as local value", 7, entry(16),
-        "UPDATE entries SET value = server_value WHERE category = 'conflict'");
+        "UPDATE entries SET value = 1 WHERE category = 'conflict'");
     row("locally deleted without deletion", 7, entry(12),
         "UPDATE entries SET deleted = 1 WHERE category = 'waiting'");
     row("pending deletion without deleted flag", 7, entry(17),
@@ -237,18 +244,19 @@ void TestIntegrityCheck::reportsViolation_data()
         "UPDATE entries SET next_attempt_at = 16 WHERE category = 'retry'");
     row("local-only entry marked as synced", 7, entry(1, 1),
         "UPDATE entries SET sync_state = 0 WHERE category = 'local'");
-    row("position too high", 7, entry(11),
-        "UPDATE entries SET position = position + 32768001 * 1000 WHERE category = 'synced'");
-    row("position too low", 7, entry(11),
-        "UPDATE entries SET position = (recorded_at - 1) * 32768 WHERE category = 'synced'");
-    const QString search = QStringLiteral("search: ");
-    row("extra term in search index", 7, search,
-        "DROP TRIGGER entry_changed; UPDATE entry_history SET note = 'x'; "
-        "INSERT INTO entries_search (entries_search, rowid, words) SELECT 'delete', position, words "
-        "FROM entry_words WHERE words LIKE '%synced%'; INSERT INTO entries_search (rowid, words) "
-        "SELECT position, words || ' more' FROM entry_words WHERE words LIKE '%synced%'");
-    row("damaged search index", 0, search,
-        "UPDATE entries_search_data SET block = x'00000000ffffffff' WHERE id > 10");
+    row("local label differs from payload", 7, entry(12),
+        "UPDATE entries SET label = 'secret' WHERE category = 'waiting'");
+    row("canceled update still in the local state", 7, entry(13),
+        "DELETE FROM offline_operations WHERE seq = 5; UPDATE offline_operations SET discard_wanted = 1 "
+        "WHERE seq = 4; UPDATE entries SET server_fields = '{}', sync_error = 'GIVEN_UP' WHERE category = "
+        "'sending'");
+    row("task that differs from the server", 7, entry(0x20), "UPDATE tasks SET server_fields = '{}'");
+    row("invalid extra fields", 7, entry(0x20), "UPDATE tasks SET extra_fields = '{'");
+    row("invalid revision", 7, entry(11), "UPDATE record_history SET fields = 'secret'");
+    row("id in two collections", 7, entry(11),
+        "UPDATE tasks SET local_id = (SELECT local_id FROM entries WHERE category = 'synced')");
+    row("operation of another collection", 7, operation(10),
+        "UPDATE offline_operations SET collection = 'tasks' WHERE seq = 10");
     row("missing entry", 7, operation(3), "DELETE FROM entries WHERE category = 'waiting'");
 
     row("operation for entry of another account", 8, operation(9, 3),
@@ -257,7 +265,7 @@ void TestIntegrityCheck::reportsViolation_data()
     row("superseded by another account", 8, operation(2),
         "UPDATE offline_operations SET superseded_by = (SELECT operation_id FROM offline_operations "
         "WHERE seq = 12) WHERE seq = 2");
-    row("history in another account", 8, entry(11, 3), "UPDATE entry_history SET account_id = 3");
+    row("history in another account", 8, entry(11, 3), "UPDATE record_history SET account_id = 3");
 
     row("cursor without server", 9, QStringLiteral("account of account 1: "),
         "UPDATE accounts SET change_cursor = 'c' WHERE account_id = 1");

@@ -47,7 +47,7 @@ private Q_SLOTS:
     void startupUnblocksDeletion()
     {
         QFETCH(QString, assignments);
-        const ClientEntryId id = fixture().add(100);
+        const RecordId id = fixture().add(100);
         play(fixture(), id, u"lease unreachable delete"_s);
         updateHead(assignments);
         restart();
@@ -57,7 +57,7 @@ private Q_SLOTS:
 
     void startupRequeuesReadableOperation()
     {
-        const ClientEntryId id = fixture().add(100);
+        const RecordId id = fixture().add(100);
         const OperationId operation = fixture().lastOperation(id).id;
         quarantine();
         restart();
@@ -81,7 +81,7 @@ private Q_SLOTS:
     void discardsQuarantinedOperation()
     {
         QFETCH(QString, steps);
-        const ClientEntryId id = fixture().add(100);
+        const RecordId id = fixture().add(100);
         play(fixture(), id, steps);
         quarantine();
         QCOMPARE(unwrap(fixture().store->queueSummary()).quarantined, 1);

@@ -1,9 +1,6 @@
 #include "tests/support/fulldisk.h"
 #include "tests/support/storescenario.h"
 
-#include "models/store/entryquery.h"
-#include "models/store/importwriter.h"
-#include "sync/store/accountrepository.h"
 #include "tests/support/testing.h"
 
 namespace daybook::tst_changeapplier {
@@ -22,31 +19,29 @@ private Q_SLOTS:
         m_fixture.reset();
     }
 
-    void insertsAndIndexesNewEntry()
+    void insertsNewEntry()
     {
-        const auto id = ClientEntryId::random(fixture().random);
-        const auto deleted = ClientEntryId::random(fixture().random);
+        const auto id = RecordId::random(fixture().random);
+        const auto deleted = RecordId::random(fixture().random);
         const PullResult result =
-            pull({{id, makeServerState(3, fieldsWith(5, {}, QStringLiteral("from afar")))},
-                  {deleted, makeServerState(2, fieldsWith(6), true)}});
-        QCOMPARE(result.changed, ChangedEntries{id});
+            pull({remoteEntry(id, makeServerState(3, fieldsWith(5, {}, QStringLiteral("from afar")))),
+                  remoteEntry(deleted, makeServerState(2, fieldsWith(6), true))});
+        QCOMPARE(result.changed, ChangedRecords{id});
         QVERIFY(result.isUpToDate);
         QCOMPARE(describeEntry(fixture(), id), QStringLiteral("5 synced"));
         QCOMPARE(unwrap(fixture().store->entry(id)).server->version, 3);
         QCOMPARE(describeEntry(fixture(), deleted), QStringLiteral("gone"));
-        EntryFilter filter;
-        filter.search = QStringLiteral("afar");
-        QCOMPARE(unwrap(fixture().store->entriesAfter(filter, {}, 10)).size(), 1);
+        QCOMPARE(unwrap(fixture().store->entry(id)).fields.category, QStringLiteral("from afar"));
     }
 
     /// The cursor advances atomically with its page, so that two processes cannot apply the same page.
     void ignoresPageWithStaleCheckpoint()
     {
         const PullCheckpoint before = unwrap(fixture().syncStore->pullCheckpoint());
-        const auto id = ClientEntryId::random(fixture().random);
-        pull({{id, makeServerState(2, fieldsWith(5))}});
+        const auto id = RecordId::random(fixture().random);
+        pull({remoteEntry(id, makeServerState(2, fieldsWith(5)))});
         const auto late = fixture().openSyncStore("two")->applyChanges(
-            before, {{id, makeServerState(3, fieldsWith(6))}}, QStringLiteral("elsewhere"), true);
+            before, {remoteEntry(id, makeServerState(3, fieldsWith(6)))}, QStringLiteral("elsewhere"), true);
         QVERIFY(!unwrap(late).isApplied);
         QCOMPARE(describeEntry(fixture(), id), QStringLiteral("5 synced"));
         QCOMPARE(unwrap(fixture().syncStore->pullCheckpoint()).cursor,
@@ -55,9 +50,10 @@ private Q_SLOTS:
 
     void remoteChangeReplacesSyncedEntry()
     {
-        const ClientEntryId id = fixture().addSynced(1);
-        const ClientEntryId deleted = fixture().addSynced(2);
-        pull({{id, makeServerState(2, fieldsWith(5))}, {deleted, makeServerState(2, fieldsWith(0), true)}});
+        const RecordId id = fixture().addSynced(1);
+        const RecordId deleted = fixture().addSynced(2);
+        pull({remoteEntry(id, makeServerState(2, fieldsWith(5))),
+              remoteEntry(deleted, makeServerState(2, fieldsWith(0), true))});
         QCOMPARE(describeEntry(fixture(), id), QStringLiteral("5 synced"));
         QCOMPARE(describeEntry(fixture(), deleted), QStringLiteral("gone"));
         for (const auto &[revisions, value] :
@@ -92,10 +88,10 @@ private Q_SLOTS:
     {
         QFETCH(QString, steps);
         QFETCH(QString, expected);
-        const ClientEntryId id = fixture().addSynced(1);
+        const RecordId id = fixture().addSynced(1);
         play(fixture(), id, steps);
         const QString operations = fixture().operations(id);
-        QCOMPARE(pull({{id, makeServerState(20, fieldsWith(50))}}).changed, ChangedEntries{id});
+        QCOMPARE(pull({remoteEntry(id, makeServerState(20, fieldsWith(50)))}).changed, ChangedRecords{id});
         QCOMPARE(describeEntry(fixture(), id), expected);
         QCOMPARE(unwrap(fixture().store->entry(id)).server, makeServerState(20, fieldsWith(50)));
         QCOMPARE(fixture().operations(id), operations);
@@ -118,9 +114,9 @@ private Q_SLOTS:
         QFETCH(const QString, steps);
         QFETCH(const bool, isDeletion);
         QFETCH(const QString, expected);
-        const ClientEntryId id = fixture().addSynced(1);
+        const RecordId id = fixture().addSynced(1);
         play(fixture(), id, steps);
-        pull({{id, makeServerState(2, fieldsWith(101), isDeletion)}});
+        pull({remoteEntry(id, makeServerState(2, fieldsWith(101), isDeletion))});
         if (!steps.endsWith(QLatin1String("discard")))
             unwrap(fixture().store->discardChange(id));
         QCOMPARE(describeEntry(fixture(), id), expected + QStringLiteral(" awaiting-reply"));
@@ -141,16 +137,16 @@ private Q_SLOTS:
     void hidesCanceledRestore()
     {
         QFETCH(const bool, pullsBeforeCancel);
-        const ClientEntryId id = fixture().addSynced(1);
-        unwrap(fixture().store->deleteEntries({id}));
+        const RecordId id = fixture().addSynced(1);
+        unwrap(fixture().store->remove({id}));
         fixture().acknowledge(fixture().lease(), makeServerState(2, fieldsWith(0), true));
         unwrap(fixture().store->undo());
         const Lease lease = fixture().lease();
         if (pullsBeforeCancel)
-            pull({{id, makeServerState(3, fieldsWith(1))}});
+            pull({remoteEntry(id, makeServerState(3, fieldsWith(1)))});
         unwrap(fixture().store->discardChange(id));
         if (!pullsBeforeCancel)
-            pull({{id, makeServerState(3, fieldsWith(1))}});
+            pull({remoteEntry(id, makeServerState(3, fieldsWith(1)))});
         QCOMPARE(describeEntry(fixture(), id), QStringLiteral("deleted sending"));
         fixture().acknowledge(lease, makeServerState(3, fieldsWith(1)));
         QCOMPARE(describeEntry(fixture(), id), QStringLiteral("deleted waiting"));
@@ -160,48 +156,49 @@ private Q_SLOTS:
 
     void appliesTombstoneDuringCancellation()
     {
-        const ClientEntryId id = fixture().addSynced(1);
+        const RecordId id = fixture().addSynced(1);
         play(fixture(), id, QStringLiteral("edit lease timeout discard"));
-        pull({{id, makeServerState(20, fieldsWith(0), true)}});
+        pull({remoteEntry(id, makeServerState(20, fieldsWith(0), true))});
         QCOMPARE(describeEntry(fixture(), id), QStringLiteral("deleted awaiting-reply"));
     }
 
     void ignoresOutdatedVersion()
     {
-        const ClientEntryId id = fixture().addSynced(1);
-        QVERIFY(pull({{id, makeServerState(1, fieldsWith(5))}}).changed.isEmpty());
+        const RecordId id = fixture().addSynced(1);
+        QVERIFY(pull({remoteEntry(id, makeServerState(1, fieldsWith(5)))}).changed.isEmpty());
         QCOMPARE(describeEntry(fixture(), id), QStringLiteral("1 synced"));
     }
 
     /// The page was requested before the server executed the deletion.
     void stalePageDoesNotResurrectEntry()
     {
-        const ClientEntryId id = fixture().addSynced(1);
+        const RecordId id = fixture().addSynced(1);
         const PullCheckpoint before = unwrap(fixture().syncStore->pullCheckpoint());
-        unwrap(fixture().store->deleteEntries({id}));
+        unwrap(fixture().store->remove({id}));
         fixture().acknowledge(fixture().lease(), makeServerState(2, fieldsWith(0), true));
         QCOMPARE(describeEntry(fixture(), id), QStringLiteral("gone"));
-        const auto late = fixture().syncStore->applyChanges(before, {{id, makeServerState(1, fieldsWith(1))}},
-                                                            QStringLiteral("next"), true);
+        const auto late = fixture().syncStore->applyChanges(
+            before, {remoteEntry(id, makeServerState(1, fieldsWith(1)))}, QStringLiteral("next"), true);
         QVERIFY(!unwrap(late).isApplied);
         QCOMPARE(describeEntry(fixture(), id), QStringLiteral("gone"));
     }
 
     void matchingRemoteChangeResolvesConflict()
     {
-        const ClientEntryId edited = fixture().addSynced(1);
-        const ClientEntryId deleted = fixture().addSynced(2);
+        const RecordId edited = fixture().addSynced(1);
+        const RecordId deleted = fixture().addSynced(2);
         unwrap(fixture().edit(edited, fieldsWith(5)));
-        unwrap(fixture().store->deleteEntries({deleted}));
+        unwrap(fixture().store->remove({deleted}));
         for (int i = 0; i < 2; ++i)
             unwrap(fixture().syncStore->recordConflict(fixture().lease(),
                                                        attemptOutcome(AttemptResult::Conflict),
                                                        makeServerState(2, fieldsWith(6))));
-        pull({{edited, makeServerState(3, fieldsWith(7))}, {deleted, makeServerState(3, fieldsWith(7))}});
+        pull({remoteEntry(edited, makeServerState(3, fieldsWith(7))),
+              remoteEntry(deleted, makeServerState(3, fieldsWith(7)))});
         QCOMPARE(describeEntry(fixture(), edited), QStringLiteral("5 conflict"));
         QCOMPARE(describeEntry(fixture(), deleted), QStringLiteral("deleted conflict"));
-        pull({{edited, makeServerState(4, fieldsWith(5))},
-              {deleted, makeServerState(4, fieldsWith(7), true)}});
+        pull({remoteEntry(edited, makeServerState(4, fieldsWith(5))),
+              remoteEntry(deleted, makeServerState(4, fieldsWith(7), true))});
         QCOMPARE(describeEntry(fixture(), edited), QStringLiteral("5 synced"));
         QCOMPARE(describeEntry(fixture(), deleted), QStringLiteral("gone"));
     }
@@ -210,10 +207,11 @@ private Q_SLOTS:
 
     void fullResyncReplacesVersions()
     {
-        const ClientEntryId same = fixture().addSynced(1);
-        const ClientEntryId newer = fixture().addSynced(2);
+        const RecordId same = fixture().addSynced(1);
+        const RecordId newer = fixture().addSynced(2);
         beginFullResync();
-        pull({{same, makeServerState(1, fieldsWith(1))}, {newer, makeServerState(2, fieldsWith(5))}});
+        pull({remoteEntry(same, makeServerState(1, fieldsWith(1))),
+              remoteEntry(newer, makeServerState(2, fieldsWith(5)))});
         QCOMPARE(describeEntry(fixture(), same), QStringLiteral("1 synced"));
         QCOMPARE(describeEntry(fixture(), newer), QStringLiteral("5 synced"));
         QCOMPARE(fixture().queryNumber(
@@ -223,21 +221,21 @@ private Q_SLOTS:
 
     void resendsChangesLostInRestore()
     {
-        const ClientEntryId entry = fixture().addSynced(1);
-        const ClientEntryId edit = fixture().addSynced(2);
+        const RecordId entry = fixture().addSynced(1);
+        const RecordId edit = fixture().addSynced(2);
         unwrap(fixture().edit(edit, fieldsWith(3)));
         fixture().acknowledge(fixture().lease(), makeServerState(2, fieldsWith(3)));
         beginFullResync();
-        QVERIFY(pull({{edit, makeServerState(1, fieldsWith(2))}}).changed.contains(entry));
+        QVERIFY(pull({remoteEntry(edit, makeServerState(1, fieldsWith(2)))}).changed.contains(entry));
         QCOMPARE(describeEntry(fixture(), entry), QStringLiteral("1 attention"));
         QCOMPARE(describeEntry(fixture(), edit), QStringLiteral("3 attention"));
         QCOMPARE(unwrap(fixture().store->retryRejectedChanges(clientcode::lostByServer)), 2);
         const Lease update = fixture().lease();
-        QCOMPARE(update.operation.type, OperationType::UpdateEntry);
+        QCOMPARE(update.operation.type, OperationType::Update);
         QCOMPARE(update.operation.baseVersion, 1);
         fixture().acknowledge(update, makeServerState(2, fieldsWith(3)));
         const Lease create = fixture().lease();
-        QCOMPARE(create.operation.type, OperationType::CreateEntry);
+        QCOMPARE(create.operation.type, OperationType::Create);
         fixture().acknowledge(create, makeServerState(1, fieldsWith(1)));
         QCOMPARE(describeEntry(fixture(), entry), QStringLiteral("1 synced"));
         QCOMPARE(describeEntry(fixture(), edit), QStringLiteral("3 synced"));
@@ -245,27 +243,28 @@ private Q_SLOTS:
 
     void resendsDeletionsLostInRestore()
     {
-        const QList<ClientEntryId> ids = {fixture().addSynced(1), fixture().addSynced(2),
-                                          fixture().addSynced(3), fixture().addSynced(4)};
-        unwrap(fixture().store->deleteEntries(ids));
+        const QList<RecordId> ids = {fixture().addSynced(1), fixture().addSynced(2), fixture().addSynced(3),
+                                     fixture().addSynced(4)};
+        unwrap(fixture().store->remove(ids));
         for (int left = 4; left > 0; --left)
             fixture().acknowledge(fixture().lease(), makeServerState(2, fieldsWith(0), true));
         beginFullResync();
-        pull({{ids[0], makeServerState(1, fieldsWith(1))},
-              {ids[1], makeServerState(1, fieldsWith(2))},
-              {ids[2], makeServerState(1, fieldsWith(3))},
-              {ids[3], makeServerState(3, fieldsWith(4))}}); // restored by the user before the backup
-        for (const ClientEntryId &id : ids.first(3))
+        pull({remoteEntry(ids[0], makeServerState(1, fieldsWith(1))),
+              remoteEntry(ids[1], makeServerState(1, fieldsWith(2))),
+              remoteEntry(ids[2], makeServerState(1, fieldsWith(3))),
+              remoteEntry(ids[3],
+                          makeServerState(3, fieldsWith(4)))}); // restored by the user before the backup
+        for (const RecordId &id : ids.first(3))
             QCOMPARE(describeEntry(fixture(), id), QStringLiteral("deleted attention"));
         QCOMPARE(describeEntry(fixture(), ids[3]), QStringLiteral("4 synced"));
-        pull(
-            {{ids[0], makeServerState(2, fieldsWith(0), true)}}); // Another device resent the deletion first.
+        pull({remoteEntry(
+            ids[0], makeServerState(2, fieldsWith(0), true))}); // Another device resent the deletion first.
         QCOMPARE(describeEntry(fixture(), ids[0]), QStringLiteral("gone"));
         unwrap(fixture().store->discardChange(ids[1]));
         QCOMPARE(describeEntry(fixture(), ids[1]), QStringLiteral("2 synced"));
         QCOMPARE(unwrap(fixture().store->retryRejectedChanges(clientcode::lostByServer)), 1);
         const Lease lease = fixture().lease();
-        QCOMPARE(lease.operation.type, OperationType::DeleteEntry);
+        QCOMPARE(lease.operation.type, OperationType::Delete);
         QCOMPARE(lease.operation.baseVersion, 1);
         fixture().acknowledge(lease, makeServerState(2, fieldsWith(0), true));
         QCOMPARE(describeEntry(fixture(), ids[2]), QStringLiteral("gone"));
@@ -274,15 +273,15 @@ private Q_SLOTS:
     /// Every device detects the lost changes, but only one has to resend them.
     void acceptsLostChangeResentByOtherDevice()
     {
-        const ClientEntryId entry = fixture().addSynced(1);
-        const ClientEntryId edit = fixture().addSynced(3);
-        const ClientEntryId other = fixture().addSynced(5);
+        const RecordId entry = fixture().addSynced(1);
+        const RecordId edit = fixture().addSynced(3);
+        const RecordId other = fixture().addSynced(5);
         beginFullResync();
-        pull({{edit, makeServerState(1, fieldsWith(2))}});
+        pull({remoteEntry(edit, makeServerState(1, fieldsWith(2)))});
         QCOMPARE(describeEntry(fixture(), edit), QStringLiteral("3 attention"));
-        pull({{entry, makeServerState(1, fieldsWith(1))},
-              {edit, makeServerState(2, fieldsWith(3))},
-              {other, makeServerState(1, fieldsWith(6))}});
+        pull({remoteEntry(entry, makeServerState(1, fieldsWith(1))),
+              remoteEntry(edit, makeServerState(2, fieldsWith(3))),
+              remoteEntry(other, makeServerState(1, fieldsWith(6)))});
         QCOMPARE(describeEntry(fixture(), entry), QStringLiteral("1 synced"));
         QCOMPARE(describeEntry(fixture(), edit), QStringLiteral("3 synced"));
         QCOMPARE(describeEntry(fixture(), other), QStringLiteral("5 attention"));
@@ -290,8 +289,8 @@ private Q_SLOTS:
 
     void conflictingDeletionEndsIfEntryWasLost()
     {
-        const ClientEntryId id = fixture().addSynced(1);
-        unwrap(fixture().store->deleteEntries({id}));
+        const RecordId id = fixture().addSynced(1);
+        unwrap(fixture().store->remove({id}));
         unwrap(fixture().syncStore->recordConflict(fixture().lease(), attemptOutcome(AttemptResult::Conflict),
                                                    makeServerState(2, fieldsWith(6))));
         beginFullResync();
@@ -301,8 +300,8 @@ private Q_SLOTS:
 
     void unsentChangesSurviveRestore()
     {
-        const ClientEntryId edited = fixture().addSynced(2);
-        const ClientEntryId unsent = fixture().add(1);
+        const RecordId edited = fixture().addSynced(2);
+        const RecordId unsent = fixture().add(1);
         unwrap(fixture().edit(edited, fieldsWith(3)));
         beginFullResync();
         pull({});
@@ -327,7 +326,7 @@ private Q_SLOTS:
     {
         QFETCH(const EntryFields, server);
         QFETCH(const QString, expected);
-        const ClientEntryId id = fixture().addSynced(2);
+        const RecordId id = fixture().addSynced(2);
         unwrap(fixture().edit(id, fieldsWith(3)));
         fixture().acknowledge(fixture().lease(), makeServerState(5, fieldsWith(3)));
         unwrap(fixture().edit(id, fieldsWith(3, QStringLiteral("mine"))));
@@ -341,23 +340,22 @@ private Q_SLOTS:
         }
     }
 
-    /// The scan holds the write lock, so entries of other accounts count toward its batch size too.
+    /// The scan holds the write lock, so it visits a limited number of entries at a time.
     void scansForLostEntriesInBatches()
     {
-        const AccountId localAccount = unwrap(AccountRepository(*fixture().connection).localOnly()).id;
-        const auto writer = unwrap(
-            ImportWriter::open(fixture().path, localAccount, false, fixture().clock, fixture().random));
-        unwrap(writer->add(QList<ImportedEntry>(3000, {fieldsWith(1)})));
-        const ClientEntryId id = fixture().addSynced(1);
+        const RecordId id = fixture().addSynced(1);
         beginFullResync();
-        QVERIFY(!applyPage({}).isUpToDate);
+        QList<RemoteRecord> page;
+        while (page.size() < 1100)
+            page.append(remoteEntry(RecordId::random(fixture().random), makeServerState(1, fieldsWith(1))));
+        QVERIFY(!applyPage(page).isUpToDate);
         pull({});
         QCOMPARE(describeEntry(fixture(), id), QStringLiteral("1 attention"));
     }
 
     void canceledEditKeepsLostEntry()
     {
-        const ClientEntryId id = fixture().addSynced(1);
+        const RecordId id = fixture().addSynced(1);
         play(fixture(), id, QStringLiteral("edit lease timeout discard"));
         beginFullResync();
         pull({});
@@ -381,7 +379,7 @@ private Q_SLOTS:
     void discardKeepsLostEntry()
     {
         QFETCH(QString, steps);
-        const ClientEntryId id = fixture().addSynced(1);
+        const RecordId id = fixture().addSynced(1);
         play(fixture(), id, steps);
         beginFullResync();
         pull({});
@@ -403,14 +401,14 @@ private Q_SLOTS:
             const FullDisk full;
             QVERIFY(!fixture().syncStore->applyChanges(checkpoint, {}, QStringLiteral("cursor"), true));
         }
-        QCOMPARE(unwrap(fixture().store->entryCounts()).needAttention, 0);
+        QCOMPARE(unwrap(fixture().store->recordCounts()).needAttention, 0);
         pull({});
-        QCOMPARE(unwrap(fixture().store->entryCounts()).needAttention, count);
+        QCOMPARE(unwrap(fixture().store->recordCounts()).needAttention, count);
     }
 
     void entryAcknowledgedDuringResyncIsNotLost()
     {
-        const ClientEntryId id = fixture().add(1);
+        const RecordId id = fixture().add(1);
         beginFullResync();
         fixture().acknowledge(fixture().lease(), makeServerState(1, fieldsWith(1)));
         pull({});
@@ -420,14 +418,14 @@ private Q_SLOTS:
 private:
     StoreFixture &fixture() { return *m_fixture; }
 
-    PullResult applyPage(const QList<RemoteEntry> &page)
+    PullResult applyPage(const QList<RemoteRecord> &page)
     {
         return unwrap(fixture().syncStore->applyChanges(unwrap(fixture().syncStore->pullCheckpoint()), page,
                                                         QStringLiteral("cursor-%1").arg(++m_pages), true));
     }
 
     /// Applies \p page as the last page at the current checkpoint, then completes the scan for lost entries.
-    PullResult pull(const QList<RemoteEntry> &page)
+    PullResult pull(const QList<RemoteRecord> &page)
     {
         PullResult total = applyPage(page);
         while (!total.isUpToDate) {

@@ -1,5 +1,6 @@
 #include "sync/store/mutations/coalescing.h"
 
+#include "models/entry/entry.h"
 #include "sync/queue/payload.h"
 #include "tests/support/testing.h"
 
@@ -7,7 +8,7 @@ namespace daybook::tst_coalescing {
 
 namespace {
 
-EntryFields fieldsWithValue(qint64 thousandths)
+Fields fieldsWithValue(qint64 thousandths)
 {
     EntryFields fields;
     fields.value = Decimal::fromThousandths(thousandths).value();
@@ -28,11 +29,12 @@ QByteArray rowName(const char *text, OperationState state)
 /// value 3.
 Operation operation(OperationType type, OperationState state, bool wasSent, qint64 wanted = 9)
 {
-    const EntryFields fields = fieldsWithValue(wanted);
-    const bool isCreate = type == OperationType::CreateEntry;
+    const bool isCreate = type == OperationType::Create;
     SeededRandom random(1);
     Operation result = makeOperation(
-        type, ClientEntryId::random(random), &fields, isCreate ? std::nullopt : std::optional(3),
+        entryCollection(), type, RecordId::random(random),
+        type == OperationType::Delete ? std::nullopt : std::optional(fieldsWithValue(wanted)),
+        isCreate ? std::nullopt : std::optional(3),
         isCreate ? std::nullopt : std::optional(fieldsWithValue(3)), random, fromEpochMilliseconds(0));
     result.state = state;
     if (wasSent)
@@ -75,96 +77,92 @@ void TestCoalescing::plansMutation_data()
                         const Mutation &mutation, const CoalescingPlan &expected) {
         QTest::newRow(name.constData()) << pending << server << mutation << expected;
     };
-    const Operation unsentCreate = operation(CreateEntry, Pending, false);
-    const Operation unsentUpdate = operation(UpdateEntry, Pending, false);
-    const Operation sending = operation(UpdateEntry, Sending, true);
+    const Operation unsentCreate = operation(Create, Pending, false);
+    const Operation unsentUpdate = operation(Update, Pending, false);
+    const Operation sending = operation(Update, Sending, true);
 
     row("nothing, v5: edit", {}, serverState(5), {fieldsWithValue(71), fieldsWithValue(5), 5},
-        {Supersedes::Nothing, UpdateEntry, 5, fieldsWithValue(5)});
+        {Supersedes::Nothing, Update, 5, fieldsWithValue(5)});
     row("nothing, v5: delete", {}, serverState(5), {{}, fieldsWithValue(5), 5},
-        {Supersedes::Nothing, DeleteEntry, 5, fieldsWithValue(5)});
+        {Supersedes::Nothing, Delete, 5, fieldsWithValue(5)});
     row("nothing, v5: edit based on a discarded change", {}, serverState(5), edit,
-        {Supersedes::Nothing, UpdateEntry, 0, fieldsWithValue(70)});
+        {Supersedes::Nothing, Update, 0, fieldsWithValue(70)});
     row("nothing, v6: edit of v5", {}, serverState(6), edit,
-        {Supersedes::Nothing, UpdateEntry, 5, fieldsWithValue(70)});
+        {Supersedes::Nothing, Update, 5, fieldsWithValue(70)});
     row("nothing, v7 equal to the editor's base: edit of v5", {}, serverState(7),
-        {fieldsWithValue(71), fieldsWithValue(7), 5},
-        {Supersedes::Nothing, UpdateEntry, 7, fieldsWithValue(7)});
+        {fieldsWithValue(71), fieldsWithValue(7), 5}, {Supersedes::Nothing, Update, 7, fieldsWithValue(7)});
     row("nothing, v1: edit without base version", {}, serverState(1),
-        {fieldsWithValue(71), fieldsWithValue(1), {}},
-        {Supersedes::Nothing, UpdateEntry, 1, fieldsWithValue(1)});
+        {fieldsWithValue(71), fieldsWithValue(1), {}}, {Supersedes::Nothing, Update, 1, fieldsWithValue(1)});
     row("nothing, remote v4: edit without base version", {}, serverState(4),
-        {fieldsWithValue(71), fieldsWithValue(1), {}},
-        {Supersedes::Nothing, UpdateEntry, 0, fieldsWithValue(1)});
+        {fieldsWithValue(71), fieldsWithValue(1), {}}, {Supersedes::Nothing, Update, 0, fieldsWithValue(1)});
     row("nothing, remote v1: edit without base version", {}, serverState(1),
         {fieldsWithValue(71), fieldsWithValue(70), {}},
-        {Supersedes::Nothing, UpdateEntry, 0, fieldsWithValue(70)});
+        {Supersedes::Nothing, Update, 0, fieldsWithValue(70)});
 
-    row("unsent create: edit", {unsentCreate}, {}, edit, {Supersedes::LastOperation, CreateEntry, {}, {}});
+    row("unsent create: edit", {unsentCreate}, {}, edit, {Supersedes::LastOperation, Create, {}, {}});
     row("unsent create: delete", {unsentCreate}, {}, remove, {Supersedes::LastOperation, {}, {}, {}});
     row("unsent update, v5: edit", {unsentUpdate}, serverState(5), edit,
-        {Supersedes::LastOperation, UpdateEntry, 3, fieldsWithValue(3)});
+        {Supersedes::LastOperation, Update, 3, fieldsWithValue(3)});
     row("unsent update, v5: delete", {unsentUpdate}, serverState(5), remove,
-        {Supersedes::LastOperation, DeleteEntry, 3, fieldsWithValue(3)});
+        {Supersedes::LastOperation, Delete, 3, fieldsWithValue(3)});
 
     for (const OperationState state : {Sending, RetryWaiting, Pending}) {
-        const Operation create = operation(CreateEntry, state, true);
-        const Operation update = operation(UpdateEntry, state, true);
+        const Operation create = operation(Create, state, true);
+        const Operation update = operation(Update, state, true);
         const auto behind = [&](OperationType type) {
             return CoalescingPlan{Supersedes::Nothing, type, {}, fieldsWithValue(70)};
         };
-        row(rowName("sent create: edit", state), {create}, {}, edit, behind(UpdateEntry));
-        row(rowName("sent create: delete", state), {create}, {}, remove, behind(DeleteEntry));
-        row(rowName("sent update, v5: edit", state), {update}, serverState(5), edit, behind(UpdateEntry));
-        row(rowName("sent update, v5: delete", state), {update}, serverState(5), remove, behind(DeleteEntry));
+        row(rowName("sent create: edit", state), {create}, {}, edit, behind(Update));
+        row(rowName("sent create: delete", state), {create}, {}, remove, behind(Delete));
+        row(rowName("sent update, v5: edit", state), {update}, serverState(5), edit, behind(Update));
+        row(rowName("sent update, v5: delete", state), {update}, serverState(5), remove, behind(Delete));
     }
     Operation withoutBaseVersion = unsentUpdate;
     withoutBaseVersion.baseVersion.reset();
     row("sending and unsent update, v5: edit", {sending, withoutBaseVersion}, serverState(5), edit,
-        {Supersedes::LastOperation, UpdateEntry, {}, fieldsWithValue(3)});
+        {Supersedes::LastOperation, Update, {}, fieldsWithValue(3)});
     row("sending and unsent update, v5: delete", {sending, withoutBaseVersion}, serverState(5), remove,
-        {Supersedes::LastOperation, DeleteEntry, {}, fieldsWithValue(3)});
+        {Supersedes::LastOperation, Delete, {}, fieldsWithValue(3)});
 
-    row("rejected create: edit", {operation(CreateEntry, PermanentFailed, true)}, {}, edit,
-        {Supersedes::AllOperations, CreateEntry, {}, {}});
-    row("rejected create: delete", {operation(CreateEntry, PermanentFailed, true)}, {}, remove,
+    row("rejected create: edit", {operation(Create, PermanentFailed, true)}, {}, edit,
+        {Supersedes::AllOperations, Create, {}, {}});
+    row("rejected create: delete", {operation(Create, PermanentFailed, true)}, {}, remove,
         {Supersedes::AllOperations, {}, {}, {}});
-    row("rejected create and unsent update: edit",
-        {operation(CreateEntry, PermanentFailed, true), unsentUpdate}, {}, edit,
-        {Supersedes::AllOperations, CreateEntry, {}, {}});
-    row("rejected create, remote v5: edit", {operation(CreateEntry, PermanentFailed, true)}, serverState(5),
-        edit, {Supersedes::AllOperations, UpdateEntry, 0, fieldsWithValue(70)});
-    row("rejected update, v5: edit", {operation(UpdateEntry, PermanentFailed, true)}, serverState(5), edit,
-        {Supersedes::AllOperations, UpdateEntry, 3, fieldsWithValue(3)});
-    row("rejected update, v5: delete", {operation(UpdateEntry, PermanentFailed, true)}, serverState(5),
-        remove, {Supersedes::AllOperations, DeleteEntry, 3, fieldsWithValue(3)});
-    row("rejected delete, v5: delete again", {operation(DeleteEntry, PermanentFailed, true)}, serverState(5),
-        remove, {Supersedes::AllOperations, DeleteEntry, 3, fieldsWithValue(3)});
+    row("rejected create and unsent update: edit", {operation(Create, PermanentFailed, true), unsentUpdate},
+        {}, edit, {Supersedes::AllOperations, Create, {}, {}});
+    row("rejected create, remote v5: edit", {operation(Create, PermanentFailed, true)}, serverState(5), edit,
+        {Supersedes::AllOperations, Update, 0, fieldsWithValue(70)});
+    row("rejected update, v5: edit", {operation(Update, PermanentFailed, true)}, serverState(5), edit,
+        {Supersedes::AllOperations, Update, 3, fieldsWithValue(3)});
+    row("rejected update, v5: delete", {operation(Update, PermanentFailed, true)}, serverState(5), remove,
+        {Supersedes::AllOperations, Delete, 3, fieldsWithValue(3)});
+    row("rejected delete, v5: delete again", {operation(Delete, PermanentFailed, true)}, serverState(5),
+        remove, {Supersedes::AllOperations, Delete, 3, fieldsWithValue(3)});
 
     const Mutation resolution{fieldsWithValue(71), fieldsWithValue(70), 6, false, true};
-    row("conflict, v6: resolve", {operation(UpdateEntry, Conflict, true)}, serverState(6), resolution,
-        {Supersedes::AllOperations, UpdateEntry, 6, fieldsWithValue(6)});
-    row("conflict, v6: resolve by deleting", {operation(UpdateEntry, Conflict, true)}, serverState(6),
+    row("conflict, v6: resolve", {operation(Update, Conflict, true)}, serverState(6), resolution,
+        {Supersedes::AllOperations, Update, 6, fieldsWithValue(6)});
+    row("conflict, v6: resolve by deleting", {operation(Update, Conflict, true)}, serverState(6),
         {{}, fieldsWithValue(70), 6, false, true},
-        {Supersedes::AllOperations, DeleteEntry, 6, fieldsWithValue(6)});
-    row("conflict, v6: edit, though v6 was known", {operation(UpdateEntry, Conflict, true)}, serverState(6),
+        {Supersedes::AllOperations, Delete, 6, fieldsWithValue(6)});
+    row("conflict, v6: edit, though v6 was known", {operation(Update, Conflict, true)}, serverState(6),
         {fieldsWithValue(71), fieldsWithValue(70), 6},
-        {Supersedes::AllOperations, UpdateEntry, 3, fieldsWithValue(3)});
-    row("conflict, v6: delete, though v6 was known", {operation(UpdateEntry, Conflict, true)}, serverState(6),
-        {{}, fieldsWithValue(70), 6}, {Supersedes::AllOperations, DeleteEntry, 3, fieldsWithValue(3)});
-    row("conflicting create, v6: edit", {operation(CreateEntry, Conflict, true)}, serverState(6), edit,
-        {Supersedes::AllOperations, UpdateEntry, 6, fieldsWithValue(6)});
-    row("conflict, tombstone: resolve by restoring", {operation(UpdateEntry, Conflict, true)},
-        serverState(6, true), resolution, {Supersedes::AllOperations, UpdateEntry, 6, fieldsWithValue(6)});
-    row("conflict, tombstone: delete", {operation(UpdateEntry, Conflict, true)}, serverState(6, true), remove,
+        {Supersedes::AllOperations, Update, 3, fieldsWithValue(3)});
+    row("conflict, v6: delete, though v6 was known", {operation(Update, Conflict, true)}, serverState(6),
+        {{}, fieldsWithValue(70), 6}, {Supersedes::AllOperations, Delete, 3, fieldsWithValue(3)});
+    row("conflicting create, v6: edit", {operation(Create, Conflict, true)}, serverState(6), edit,
+        {Supersedes::AllOperations, Update, 6, fieldsWithValue(6)});
+    row("conflict, tombstone: resolve by restoring", {operation(Update, Conflict, true)},
+        serverState(6, true), resolution, {Supersedes::AllOperations, Update, 6, fieldsWithValue(6)});
+    row("conflict, tombstone: delete", {operation(Update, Conflict, true)}, serverState(6, true), remove,
         {Supersedes::AllOperations, {}, {}, {}});
-    row("conflict, no server state: edit", {operation(UpdateEntry, Conflict, true)}, {}, edit,
-        {Supersedes::AllOperations, CreateEntry, {}, {}});
-    row("conflict, no server state: delete", {operation(UpdateEntry, Conflict, true)}, {}, remove,
+    row("conflict, no server state: edit", {operation(Update, Conflict, true)}, {}, edit,
+        {Supersedes::AllOperations, Create, {}, {}});
+    row("conflict, no server state: delete", {operation(Update, Conflict, true)}, {}, remove,
         {Supersedes::AllOperations, {}, {}, {}});
 
-    row("quarantined, v5: edit", {operation(UpdateEntry, Quarantined, false)}, serverState(5), edit,
-        {Supersedes::Nothing, UpdateEntry, {}, fieldsWithValue(70)});
+    row("quarantined, v5: edit", {operation(Update, Quarantined, false)}, serverState(5), edit,
+        {Supersedes::Nothing, Update, {}, fieldsWithValue(70)});
 }
 
 void TestCoalescing::plansMutation()
@@ -197,53 +195,53 @@ void TestCoalescing::plansReturnToEarlierState_data()
         QTest::newRow(name.constData()) << pending << server << mayHaveArrived << wanted << plans;
     };
     const CoalescingPlan cancelPlan{Supersedes::LastOperation, {}, {}, {}};
-    const CoalescingPlan mergePlan{Supersedes::LastOperation, UpdateEntry, 3, fieldsWithValue(3)};
-    const CoalescingPlan createPlan{Supersedes::LastOperation, CreateEntry, {}, {}};
+    const CoalescingPlan mergePlan{Supersedes::LastOperation, Update, 3, fieldsWithValue(3)};
+    const CoalescingPlan createPlan{Supersedes::LastOperation, Create, {}, {}};
     const CoalescingPlan supersededByNothing{Supersedes::AllOperations, {}, {}, {}};
-    const CoalescingPlan supersededByUpdate{Supersedes::AllOperations, UpdateEntry, 3, fieldsWithValue(3)};
-    const Operation update = operation(UpdateEntry, Pending, false);
-    const Operation remove = operation(DeleteEntry, Pending, false);
+    const CoalescingPlan supersededByUpdate{Supersedes::AllOperations, Update, 3, fieldsWithValue(3)};
+    const Operation update = operation(Update, Pending, false);
+    const Operation remove = operation(Delete, Pending, false);
 
     row("unsent update: to server state", {update}, serverState(5), false, 5, {cancelPlan, cancelPlan});
     row("unsent update: to other state", {update}, serverState(5), false, 3, {mergePlan, mergePlan});
     row("unsent update, tombstone", {update}, serverState(5, true), false, 5, {mergePlan, mergePlan});
     row("unsent delete: to server state", {remove}, serverState(5), false, 5, {cancelPlan, cancelPlan});
     row("unsent delete: to coalesced edit", {remove}, serverState(5), false, 8, {mergePlan, mergePlan});
-    row("unsent create", {operation(CreateEntry, Pending, false)}, {}, false, 9, {createPlan, createPlan});
+    row("unsent create", {operation(Create, Pending, false)}, {}, false, 9, {createPlan, createPlan});
     for (const OperationState state : {Sending, RetryWaiting, Pending}) {
-        const QList<Operation> behind = {operation(UpdateEntry, state, true, 8), update};
+        const QList<Operation> behind = {operation(Update, state, true, 8), update};
         row(rowName("sent and unsent update: to sent state", state), behind, serverState(5), true, 8,
             {cancelPlan, cancelPlan});
         row(rowName("sent and unsent update: to server state", state), behind, serverState(5), true, 5,
             {mergePlan, mergePlan});
-        row(rowName("sent create and unsent delete", state), {operation(CreateEntry, state, true, 8), remove},
-            {}, true, 8, {cancelPlan, cancelPlan});
-        const CoalescingPlan queuePlan{Supersedes::Nothing, UpdateEntry, {}, fieldsWithValue(70)};
-        row(rowName("possibly delivered update", state), {operation(UpdateEntry, state, true)},
-            serverState(5), true, 5, {queuePlan, queuePlan});
+        row(rowName("sent create and unsent delete", state), {operation(Create, state, true, 8), remove}, {},
+            true, 8, {cancelPlan, cancelPlan});
+        const CoalescingPlan queuePlan{Supersedes::Nothing, Update, {}, fieldsWithValue(70)};
+        row(rowName("possibly delivered update", state), {operation(Update, state, true)}, serverState(5),
+            true, 5, {queuePlan, queuePlan});
     }
     for (const OperationState state : {RetryWaiting, Pending}) {
-        const QList<Operation> undeliveredOperations = {operation(UpdateEntry, state, true)};
-        const CoalescingPlan queued{Supersedes::Nothing, UpdateEntry, {}, fieldsWithValue(70)};
+        const QList<Operation> undeliveredOperations = {operation(Update, state, true)};
+        const CoalescingPlan queued{Supersedes::Nothing, Update, {}, fieldsWithValue(70)};
         row(rowName("undelivered update: to server state", state), undeliveredOperations, serverState(5),
             false, 5, {queued, supersededByNothing});
         row(rowName("undelivered update: to other state", state), undeliveredOperations, serverState(5),
             false, 3, {queued, supersededByUpdate});
     }
-    Operation cancelRequested = operation(UpdateEntry, Pending, true, 8);
+    Operation cancelRequested = operation(Update, Pending, true, 8);
     cancelRequested.cancelRequested = true;
     row("canceled and unsent update: to server state", {cancelRequested, update}, serverState(5), true, 5,
         {cancelPlan, cancelPlan});
     row("canceled and unsent update: to canceled state", {cancelRequested, update}, serverState(5), true, 8,
         {mergePlan, mergePlan});
-    const Operation rejectedOperation = operation(UpdateEntry, PermanentFailed, true, 8);
+    const Operation rejectedOperation = operation(Update, PermanentFailed, true, 8);
     row("rejected update: to server state", {rejectedOperation}, serverState(5), false, 5,
         {supersededByNothing, supersededByNothing});
     row("rejected and unsent update: to rejected state", {rejectedOperation, update}, serverState(5), false,
         8, {supersededByUpdate, cancelPlan});
     row("rejected and unsent update: to server state", {rejectedOperation, update}, serverState(5), false, 5,
         {supersededByNothing, supersededByNothing});
-    const Operation conflicting = operation(UpdateEntry, Conflict, true, 8);
+    const Operation conflicting = operation(Update, Conflict, true, 8);
     row("conflict: to server state", {conflicting}, serverState(6), false, 6,
         {supersededByNothing, supersededByNothing});
     row("conflict and unsent delete: to local state", {conflicting, remove}, serverState(6), false, 8,
@@ -278,17 +276,17 @@ void TestCoalescing::queuesBehindPossiblyDeliveredOperation_data()
                         bool isDeletion, const CoalescingPlan &plan) {
         QTest::newRow(name) << head << server << isDeletion << plan;
     };
-    const Operation create = operation(CreateEntry, PermanentFailed, true);
-    const Operation update = operation(UpdateEntry, PermanentFailed, true);
-    const CoalescingPlan updateBehind{Supersedes::Nothing, UpdateEntry, {}, fieldsWithValue(70)};
-    const CoalescingPlan deleteBehind{Supersedes::Nothing, DeleteEntry, {}, fieldsWithValue(70)};
+    const Operation create = operation(Create, PermanentFailed, true);
+    const Operation update = operation(Update, PermanentFailed, true);
+    const CoalescingPlan updateBehind{Supersedes::Nothing, Update, {}, fieldsWithValue(70)};
+    const CoalescingPlan deleteBehind{Supersedes::Nothing, Delete, {}, fieldsWithValue(70)};
     row("create: edit", create, {}, false, updateBehind);
     row("create: delete", create, {}, true, deleteBehind);
     row("update: edit", update, serverState(5), false, updateBehind);
     row("update: delete", update, serverState(5), true, deleteBehind);
     // A conflict response proves that the operation was not executed.
-    row("conflict: edit", operation(UpdateEntry, Conflict, true), serverState(6), false,
-        {Supersedes::AllOperations, UpdateEntry, 3, fieldsWithValue(3)});
+    row("conflict: edit", operation(Update, Conflict, true), serverState(6), false,
+        {Supersedes::AllOperations, Update, 3, fieldsWithValue(3)});
 }
 void TestCoalescing::queuesBehindPossiblyDeliveredOperation()
 {

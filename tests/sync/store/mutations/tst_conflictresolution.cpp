@@ -29,7 +29,7 @@ private Q_SLOTS:
 
 private:
     StoreFixture &fixture() { return *m_fixture; }
-    EntryConflict currentConflict(const ClientEntryId &id)
+    RecordConflict currentConflict(const RecordId &id)
     {
         return findConflict(unwrap(fixture().store->details(id))).value();
     }
@@ -39,16 +39,17 @@ private:
 
 void TestConflictResolution::reportsBothSides()
 {
-    const ClientEntryId id = fixture().add(100);
+    const RecordId id = fixture().add(100);
     play(fixture(), id, QStringLiteral("lease ack"));
     QVERIFY(!findConflict(unwrap(fixture().store->details(id))));
     play(fixture(), id, QStringLiteral("edit lease"));
     QVERIFY(!findConflict(unwrap(fixture().store->details(id))));
     unwrap(fixture().syncStore->releaseLeases());
     play(fixture(), id, QStringLiteral("lease conflict"));
-    QCOMPARE(currentConflict(id), (EntryConflict{id, fieldsWith(100), fieldsWith(101), fieldsWith(7), 5}));
+    QCOMPARE(currentConflict(id),
+             (RecordConflict{id, fieldsWith(100), fieldsWith(101), fieldsWith(7), 5, entryCollection()}));
     play(fixture(), id, QStringLiteral("delete lease remote-delete"));
-    QVERIFY(!findConflict(EntryDetails{{id, fieldsWith(1), false, {}, {}}, {}}));
+    QVERIFY(!findConflict(RecordDetails{{entryCollection(), id, fieldsWith(1), false, {}, {}}, {}}));
 }
 
 void TestConflictResolution::resolvesConflict_data()
@@ -85,19 +86,19 @@ void TestConflictResolution::resolvesConflict()
 {
     QFETCH(QString, steps);
     QFETCH(QList<qint64>, revisionValues);
-    const ClientEntryId id = fixture().add(100);
+    const RecordId id = fixture().add(100);
     play(fixture(), id, QStringLiteral("lease ack ") + steps);
     QTEST(fixture().operations(id), "operations");
     QTEST(describeEntry(fixture(), id), "localState");
     QList<qint64> values;
     for (const Revision &revision : fixture().history(id))
-        values.append(revision.fields.value.thousandths() / 1000);
+        values.append(EntryFields::from(revision.fields).value.thousandths() / 1000);
     QCOMPARE(values, revisionValues);
 }
 
 void TestConflictResolution::combinesFieldsFromBothSides()
 {
-    const ClientEntryId id = fixture().addSynced(100);
+    const RecordId id = fixture().addSynced(100);
     unwrap(fixture().edit(id, fieldsWith(101, QStringLiteral("mine"))));
     const ServerState remoteState = makeServerState(2, fieldsWith(7, QStringLiteral("theirs")));
     unwrap(fixture().syncStore->recordConflict(fixture().lease(), attemptOutcome(AttemptResult::Conflict),
@@ -105,7 +106,7 @@ void TestConflictResolution::combinesFieldsFromBothSides()
     const EntryFields chosen = fieldsWith(101, QStringLiteral("theirs"));
     unwrap(fixture().store->resolveConflict({id, 2, chosen, {}}));
     const Operation resolution = fixture().lastOperation(id);
-    QCOMPARE(unwrap(payloadFields(resolution)), chosen);
+    QCOMPARE(resolution.fields.value(), chosen);
     QCOMPARE(resolution.baseVersion, std::optional<qint64>(2));
     QCOMPARE(resolution.base, std::optional(remoteState.fields));
     const QList<Revision> revisions = unwrap(fixture().store->details(id)).revisions;
@@ -118,13 +119,13 @@ void TestConflictResolution::combinesFieldsFromBothSides()
 
 void TestConflictResolution::keepsBothVersions()
 {
-    const ClientEntryId id = fixture().addSynced(100);
+    const RecordId id = fixture().addSynced(100);
     play(fixture(), id, QStringLiteral("edit lease conflict"));
-    QSignalSpy entriesChangedSpy(fixture().store.get(), &EntryStore::entriesChanged);
+    QSignalSpy entriesChangedSpy(fixture().store.get(), &EntryStore::recordsChanged);
     QSignalSpy operationQueuedSpy(fixture().store.get(), &EntryStore::operationQueued);
     play(fixture(), id, QStringLiteral("both"));
     QCOMPARE(operationQueuedSpy.size(), 1);
-    const auto changedIds = entriesChangedSpy.first().first().value<QList<ClientEntryId>>();
+    const auto changedIds = entriesChangedSpy.first().first().value<QList<RecordId>>();
     QCOMPARE(changedIds.size(), 2);
     QCOMPARE(changedIds.first(), id);
     QCOMPARE(describeEntry(fixture(), id), QStringLiteral("7 synced"));
@@ -135,19 +136,19 @@ void TestConflictResolution::keepsBothVersions()
 /// A resolution fails if the server state has changed since the user saw the conflict.
 void TestConflictResolution::rejectsStaleResolution()
 {
-    const ClientEntryId id = fixture().addSynced(100);
+    const RecordId id = fixture().addSynced(100);
     QCOMPARE(fixture().store->resolveConflict({id, 1, fieldsWith(3), {}}).error().kind, ErrorKind::Stale);
     play(fixture(), id, QStringLiteral("edit lease conflict"));
-    const EntryConflict displayedConflict = currentConflict(id);
+    const RecordConflict displayedConflict = currentConflict(id);
     const PullCheckpoint checkpoint = unwrap(fixture().syncStore->pullCheckpoint());
-    unwrap(fixture().syncStore->applyChanges(checkpoint, {{id, makeServerState(9, fieldsWith(8))}},
+    unwrap(fixture().syncStore->applyChanges(checkpoint, {remoteEntry(id, makeServerState(9, fieldsWith(8)))},
                                              QStringLiteral("next"), true));
     const auto staleResult = fixture().store->resolveConflict(
         {id, displayedConflict.serverVersion, displayedConflict.local, displayedConflict.local});
     QCOMPARE(staleResult.error().kind, ErrorKind::Stale);
     QCOMPARE(describeEntry(fixture(), id), QStringLiteral("101 conflict"));
     QCOMPARE(fixture().queryNumber(QStringLiteral("SELECT count(*) FROM entries")), 1);
-    const EntryConflict updatedConflict = currentConflict(id);
+    const RecordConflict updatedConflict = currentConflict(id);
     QCOMPARE(updatedConflict.remote, std::optional(fieldsWith(8)));
     unwrap(fixture().store->resolveConflict({id, updatedConflict.serverVersion, updatedConflict.local, {}}));
     QCOMPARE(fixture().lastOperation(id).baseVersion, std::optional<qint64>(9));
@@ -172,15 +173,15 @@ void TestConflictResolution::editDoesNotResolveConflict()
     QFETCH(EntryFields, editedFields);
     const ServerState remoteState = makeServerState(2, fieldsWith(900, {}, QStringLiteral("theirs")));
     const AttemptOutcome conflictOutcome = attemptOutcome(AttemptResult::Conflict);
-    const ClientEntryId id = fixture().addSynced(500);
+    const RecordId id = fixture().addSynced(500);
     unwrap(fixture().edit(id, fieldsWith(901)));
     const Lease lease = fixture().lease();
     unwrap(fixture().syncStore->applyChanges(unwrap(fixture().syncStore->pullCheckpoint()),
-                                             {{id, remoteState}}, QStringLiteral("next"), true));
+                                             {remoteEntry(id, remoteState)}, QStringLiteral("next"), true));
     const Entry openedEntry = unwrap(fixture().store->entry(id));
     QCOMPARE(openedEntry.server, std::optional(remoteState));
     unwrap(fixture().syncStore->recordConflict(lease, conflictOutcome, remoteState));
-    unwrap(fixture().store->editEntry({id, openedEntry.fields, openedEntry.server->version, editedFields}));
+    unwrap(fixture().store->update({id, openedEntry.fields, openedEntry.server->version, editedFields}));
 
     const Lease retry = fixture().lease();
     QCOMPARE(retry.operation.baseVersion, std::optional<qint64>(1)); // causes a conflict response
@@ -207,7 +208,7 @@ void TestConflictResolution::editOfMergedFieldConflicts()
 {
     QFETCH(QString, before);
     QFETCH(QString, after);
-    const ClientEntryId id = fixture().addSynced(100);
+    const RecordId id = fixture().addSynced(100);
     StoreScenario steps(fixture(), id);
     steps.play(QStringLiteral("edit"));
     const Entry openedEntry = unwrap(fixture().store->entry(id));
@@ -215,18 +216,18 @@ void TestConflictResolution::editOfMergedFieldConflicts()
     QCOMPARE(unwrap(fixture().store->entry(id)).fields, fieldsWith(101, QStringLiteral("from elsewhere")));
 
     const EntryFields editedFields = fieldsWith(101, QStringLiteral("typed"));
-    unwrap(fixture().store->editEntry({id, openedEntry.fields, openedEntry.server->version, editedFields}));
+    unwrap(fixture().store->update({id, openedEntry.fields, openedEntry.server->version, editedFields}));
     steps.play(after + QStringLiteral(" lease"));
     QCOMPARE(fixture().lastOperation(id).baseVersion, std::optional<qint64>(0)); // causes a conflict response
     steps.play(QStringLiteral("merge"));
     QCOMPARE(describeEntry(fixture(), id), QStringLiteral("101 conflict"));
     QCOMPARE(currentConflict(id).local, editedFields);
-    QCOMPARE(currentConflict(id).remote->note, QStringLiteral("from elsewhere"));
+    QCOMPARE(EntryFields::from(currentConflict(id).remote.value()).note, QStringLiteral("from elsewhere"));
 }
 
 void TestConflictResolution::deletionDoesNotResolveConflict()
 {
-    const ClientEntryId id = fixture().addSynced(100);
+    const RecordId id = fixture().addSynced(100);
     play(fixture(), id, QStringLiteral("edit lease conflict delete"));
     QCOMPARE(fixture().lastOperation(id).baseVersion, std::optional<qint64>(1)); // causes a conflict response
     play(fixture(), id, QStringLiteral("lease conflict"));
@@ -235,7 +236,7 @@ void TestConflictResolution::deletionDoesNotResolveConflict()
 
 void TestConflictResolution::sendAsNewKeepsRemoteOnlyChanges()
 {
-    const ClientEntryId id = fixture().addSynced(100);
+    const RecordId id = fixture().addSynced(100);
     unwrap(fixture().edit(id, fieldsWith(500)));
     const ServerState remoteState = makeServerState(2, fieldsWith(600, {}, QStringLiteral("theirs")));
     unwrap(fixture().syncStore->recordConflict(fixture().lease(), attemptOutcome(AttemptResult::Conflict),
@@ -243,7 +244,7 @@ void TestConflictResolution::sendAsNewKeepsRemoteOnlyChanges()
     unwrap(fixture().store->sendAsNew(id));
     const EntryFields mergedFields = fieldsWith(500, {}, QStringLiteral("theirs"));
     QCOMPARE(unwrap(fixture().store->entry(id)).fields, mergedFields);
-    QCOMPARE(unwrap(payloadFields(fixture().lastOperation(id))), mergedFields);
+    QCOMPARE(fixture().lastOperation(id).fields.value(), mergedFields);
     QCOMPARE(fixture().lastOperation(id).baseVersion, std::optional<qint64>(2));
     QCOMPARE(fixture().history(id).size(), 3); // the original, the server's side and the local side
 }

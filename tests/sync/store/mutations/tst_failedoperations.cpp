@@ -42,7 +42,7 @@ private:
 
 void TestFailedOperations::retriesRejectedOperationWithSameId()
 {
-    const ClientEntryId id = fixture().add(70);
+    const RecordId id = fixture().add(70);
     const OperationId operation = fixture().lastOperation(id).id;
     QCOMPARE(fixture().store->retryChange(id).error().kind, ErrorKind::Stale);
     play(fixture(), id, QStringLiteral("lease reject"));
@@ -52,13 +52,12 @@ void TestFailedOperations::retriesRejectedOperationWithSameId()
     const Lease retry = fixture().lease();
     QCOMPARE(retry.operation.id, operation);
     QCOMPARE(retry.attemptNumber, 2);
-    QCOMPARE(fixture().store->retryChange(ClientEntryId::random(fixture().random)).error().kind,
-             ErrorKind::Stale);
+    QCOMPARE(fixture().store->retryChange(RecordId::random(fixture().random)).error().kind, ErrorKind::Stale);
 }
 
 void TestFailedOperations::retryEndsBackoff()
 {
-    const ClientEntryId id = fixture().add(70);
+    const RecordId id = fixture().add(70);
     const OperationId operation = fixture().lastOperation(id).id;
     play(fixture(), id, QStringLiteral("lease timeout edit"));
     QVERIFY(unwrap(fixture().syncStore->lease(6, AttemptTrigger::Manual)).leases.isEmpty());
@@ -74,25 +73,24 @@ void TestFailedOperations::retryEndsBackoff()
 void TestFailedOperations::retriesAllWithSameErrorCode()
 {
     const auto addRejected = [this](qint64 value, const QString &code) {
-        const ClientEntryId id = fixture().add(value);
+        const RecordId id = fixture().add(value);
         unwrap(fixture().syncStore->recordRejected(fixture().lease(),
                                                    attemptOutcome(AttemptResult::Rejected, code)));
         return id;
     };
-    QList<ClientEntryId> ids;
+    QList<RecordId> ids;
     for (int i = 0; i < 60; ++i) // more than one batch
         ids.append(addRejected(i, QStringLiteral("FORBIDDEN")));
-    const ClientEntryId otherEntryId = addRejected(1, QStringLiteral("VALIDATION_FAILED"));
-    const ClientEntryId waiting = fixture().add(2);
-    QSignalSpy entriesChangedSpy(fixture().store.get(), &EntryStore::entriesChanged);
+    const RecordId otherEntryId = addRejected(1, QStringLiteral("VALIDATION_FAILED"));
+    const RecordId waiting = fixture().add(2);
+    QSignalSpy entriesChangedSpy(fixture().store.get(), &EntryStore::recordsChanged);
     QSignalSpy operationQueuedSpy(fixture().store.get(), &EntryStore::operationQueued);
     QCOMPARE(unwrap(fixture().store->retryRejectedChanges(QStringLiteral("FORBIDDEN"))), ids.size());
     QCOMPARE(entriesChangedSpy.size(), 1);
-    const auto changedIds = entriesChangedSpy.first().first().value<QList<ClientEntryId>>();
-    QCOMPARE(QSet<ClientEntryId>(changedIds.begin(), changedIds.end()),
-             QSet<ClientEntryId>(ids.begin(), ids.end()));
+    const auto changedIds = entriesChangedSpy.first().first().value<QList<RecordId>>();
+    QCOMPARE(QSet<RecordId>(changedIds.begin(), changedIds.end()), QSet<RecordId>(ids.begin(), ids.end()));
     QCOMPARE(operationQueuedSpy.size(), 1);
-    for (const ClientEntryId &id : ids)
+    for (const RecordId &id : ids)
         QCOMPARE(fixture().operations(id), QStringLiteral("C:pending"));
     QCOMPARE(fixture().operations(otherEntryId), QStringLiteral("C:permanent_failed"));
     QCOMPARE(fixture().operations(waiting), QStringLiteral("C:pending"));
@@ -120,7 +118,7 @@ void TestFailedOperations::sendsAsNew_data()
 void TestFailedOperations::sendsAsNew()
 {
     QFETCH(QString, steps);
-    const ClientEntryId id = fixture().add(100);
+    const RecordId id = fixture().add(100);
     play(fixture(), id, steps);
     const qsizetype revisionCount = fixture().history(id).size();
     unwrap(fixture().store->sendAsNew(id));
@@ -146,7 +144,7 @@ void TestFailedOperations::sendAsNewRequiresFailedOperation_data()
 void TestFailedOperations::sendAsNewRequiresFailedOperation()
 {
     QFETCH(QString, steps);
-    const ClientEntryId id = fixture().add(100);
+    const RecordId id = fixture().add(100);
     play(fixture(), id, steps);
     const QString before = fixture().operations(id);
     QCOMPARE(fixture().store->sendAsNew(id).error().kind, ErrorKind::Stale);
@@ -189,7 +187,7 @@ void TestFailedOperations::discardsChange()
     QFETCH(QString, operations);
     QFETCH(qint64, localState);
     QFETCH(qint64, lastRevision);
-    const ClientEntryId id = fixture().add(100);
+    const RecordId id = fixture().add(100);
     play(fixture(), id, steps);
     unwrap(fixture().store->discardChange(id));
     QCOMPARE(fixture().operations(id), operations);
@@ -249,7 +247,7 @@ void TestFailedOperations::discardCancelsPossiblyDeliveredOperation()
 {
     QFETCH(QString, before);
     QFETCH(QString, after);
-    const ClientEntryId id = fixture().add(100);
+    const RecordId id = fixture().add(100);
     StoreScenario steps(fixture(), id);
     steps.play(before);
     unwrap(fixture().store->discardChange(id));
@@ -286,7 +284,7 @@ void TestFailedOperations::classifiesPossiblyDeliveredAttempts()
     QFETCH(AttemptResult, result);
     QFETCH(QString, code);
     QFETCH(bool, discardable);
-    const ClientEntryId id = fixture().add(100);
+    const RecordId id = fixture().add(100);
     unwrap(fixture().syncStore->recordRetry(fixture().lease(), attemptOutcome(result, code),
                                             std::chrono::seconds(0)));
     // A later attempt that does not reach the server must not change the result.
@@ -326,11 +324,11 @@ void TestFailedOperations::cancelsBlockedOperation_data()
 
 void TestFailedOperations::keepsEditOfCanceledCreateIfEntryExists()
 {
-    const ClientEntryId id = fixture().add(100);
+    const RecordId id = fixture().add(100);
     const ServerState existing = makeServerState(1, fieldsWith(100));
     play(fixture(), id, u"lease blocked edit due blocked"_s);
-    unwrap(fixture().syncStore->applyChanges(unwrap(fixture().syncStore->pullCheckpoint()), {{id, existing}},
-                                             u"1"_s, true));
+    unwrap(fixture().syncStore->applyChanges(unwrap(fixture().syncStore->pullCheckpoint()),
+                                             {remoteEntry(id, existing)}, u"1"_s, true));
     play(fixture(), id, u"due not-executed"_s);
     QCOMPARE(describeEntry(fixture(), id), u"101 waiting"_s);
     unwrap(fixture().syncStore->recordConflict(fixture().lease(), attemptOutcome(AttemptResult::Conflict),

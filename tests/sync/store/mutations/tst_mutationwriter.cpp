@@ -101,30 +101,30 @@ void TestMutationWriter::queuesAndCoalescesMutations() { playScenarioRow(fixture
 
 void TestMutationWriter::unchangedEditQueuesNothing()
 {
-    const ClientEntryId id = fixture().addSynced(70);
+    const RecordId id = fixture().addSynced(70);
     unwrap(fixture().edit(id, fieldsWith(70)));
     // Another writer stored the same value while the editor was open.
-    unwrap(fixture().store->editEntry({id, fieldsWith(69), 1, fieldsWith(70)}));
+    unwrap(fixture().store->update({id, fieldsWith(69), 1, fieldsWith(70)}));
     QCOMPARE(fixture().operations(id), QStringLiteral("C:done"));
     QVERIFY(fixture().history(id).isEmpty());
 }
 
 void TestMutationWriter::editOpenedBeforeAcknowledgmentUsesNewVersion()
 {
-    const ClientEntryId id = fixture().add(70);
-    const EntryEdit staleEdit{id, fieldsWith(70), std::nullopt, fieldsWith(71)};
+    const RecordId id = fixture().add(70);
+    const RecordEdit staleEdit{id, fieldsWith(70), std::nullopt, fieldsWith(71)};
     fixture().acknowledge(fixture().lease(), makeServerState(1, fieldsWith(70)));
-    unwrap(fixture().store->editEntry(staleEdit));
+    unwrap(fixture().store->update(staleEdit));
     QCOMPARE(fixture().lastOperation(id).baseVersion, std::optional<qint64>(1));
 }
 
 void TestMutationWriter::editOfOutdatedValueConflicts()
 {
-    const ClientEntryId id = fixture().add(70);
-    const EntryEdit staleEdit{id, fieldsWith(70), std::nullopt, fieldsWith(72)};
+    const RecordId id = fixture().add(70);
+    const RecordEdit staleEdit{id, fieldsWith(70), std::nullopt, fieldsWith(72)};
     unwrap(fixture().edit(id, fieldsWith(71)));
     fixture().acknowledge(fixture().lease(), makeServerState(1, fieldsWith(71)));
-    unwrap(fixture().store->editEntry(staleEdit));
+    unwrap(fixture().store->update(staleEdit));
     const Lease lease = fixture().lease();
     QCOMPARE(lease.operation.baseVersion, std::optional<qint64>(0)); // causes a conflict response
     unwrap(fixture().syncStore->recordConflict(lease, attemptOutcome(AttemptResult::Conflict),
@@ -143,28 +143,28 @@ void TestMutationWriter::editKeepsUntouchedFields_data()
 void TestMutationWriter::editKeepsUntouchedFields()
 {
     QFETCH(QString, steps);
-    const ClientEntryId id = fixture().addSynced(70);
-    const EntryEdit staleEdit{id, fieldsWith(70), 1, fieldsWith(70, {}, QStringLiteral("weight"))};
+    const RecordId id = fixture().addSynced(70);
+    const RecordEdit staleEdit{id, fieldsWith(70), 1, fieldsWith(70, {}, QStringLiteral("weight"))};
     play(fixture(), id, steps);
     EntryFields expected = unwrap(fixture().store->entry(id)).fields;
     QVERIFY(!expected.note.isEmpty());
     expected.category = QStringLiteral("weight");
-    unwrap(fixture().store->editEntry(staleEdit));
+    unwrap(fixture().store->update(staleEdit));
     QVERIFY(unwrap(fixture().store->entry(id)).fields == expected);
-    QVERIFY(unwrap(payloadFields(fixture().lastOperation(id))) == expected);
+    QVERIFY(fixture().lastOperation(id).fields.value() == expected);
 }
 
 /// The value changes both in the editor and in the store. The note changes only on another device.
 void TestMutationWriter::mergeBaseIsChosenPerField()
 {
-    const ClientEntryId id = fixture().addSynced(70);
-    const EntryEdit staleEdit{id, fieldsWith(70), 1, fieldsWith(80)};
+    const RecordId id = fixture().addSynced(70);
+    const RecordEdit staleEdit{id, fieldsWith(70), 1, fieldsWith(80)};
     play(fixture(), id, QStringLiteral("edit lease merge lease"));
     const QString note = unwrap(fixture().store->entry(id)).fields.note;
     QVERIFY(!note.isEmpty());
-    unwrap(fixture().store->editEntry(staleEdit));
+    unwrap(fixture().store->update(staleEdit));
     QVERIFY(fixture().lastOperation(id).base == fieldsWith(70, note));
-    QVERIFY(unwrap(payloadFields(fixture().lastOperation(id))) == fieldsWith(80, note));
+    QVERIFY(fixture().lastOperation(id).fields.value() == fieldsWith(80, note));
 }
 
 void TestMutationWriter::unchangedSaveResendsRejectedOperation_data()
@@ -185,7 +185,7 @@ void TestMutationWriter::unchangedSaveResendsRejectedOperation_data()
 void TestMutationWriter::unchangedSaveResendsRejectedOperation()
 {
     QFETCH(QString, steps);
-    const ClientEntryId id = fixture().add(100);
+    const RecordId id = fixture().add(100);
     play(fixture(), id, steps);
     const EntryFields fields = unwrap(fixture().store->entry(id)).fields;
     unwrap(fixture().edit(id, fields));
@@ -196,18 +196,18 @@ void TestMutationWriter::unchangedSaveResendsRejectedOperation()
 /// The editor was opened before the conflict response arrived, so the user has not seen the server's side.
 void TestMutationWriter::unchangedSaveKeepsConflict()
 {
-    const ClientEntryId id = fixture().addSynced(70);
+    const RecordId id = fixture().addSynced(70);
     unwrap(fixture().edit(id, fieldsWith(71)));
-    const EntryEdit staleEdit{id, fieldsWith(71), 1, fieldsWith(71)};
+    const RecordEdit staleEdit{id, fieldsWith(71), 1, fieldsWith(71)};
     unwrap(fixture().syncStore->recordConflict(fixture().lease(), attemptOutcome(AttemptResult::Conflict),
                                                makeServerState(2, fieldsWith(72))));
-    unwrap(fixture().store->editEntry(staleEdit));
+    unwrap(fixture().store->update(staleEdit));
     QCOMPARE(fixture().operations(id), QStringLiteral("C:done U:conflict"));
 }
 
 void TestMutationWriter::coalescedOperationHasNewIdAndOriginalBase()
 {
-    const ClientEntryId id = fixture().addSynced(70);
+    const RecordId id = fixture().addSynced(70);
     unwrap(fixture().edit(id, fieldsWith(71)));
     unwrap(fixture().edit(id, fieldsWith(72)));
     const QList<Operation> operations = unwrap(fixture().store->operations(id));
@@ -216,13 +216,15 @@ void TestMutationWriter::coalescedOperationHasNewIdAndOriginalBase()
     QVERIFY(operations[1].id != operations[2].id);
     QCOMPARE(operations[2].baseVersion, std::optional<qint64>(1));
     QVERIFY(operations[2].base == fieldsWith(70));
-    QCOMPARE(operations[2].payload, encodeUpdateEntry(fieldsWith(72)));
+    QCOMPARE(operations[2].payload,
+             encodeRecordRequest(entryCollection(),
+                                 {OperationType::Update, id, fieldsWith(72), flatSchemaVersion}));
 }
 
 void TestMutationWriter::deletingUnsentEntrySavesRevision()
 {
-    const ClientEntryId id = fixture().add(70);
-    unwrap(fixture().store->deleteEntries({id}));
+    const RecordId id = fixture().add(70);
+    unwrap(fixture().store->remove({id}));
     QVERIFY(!fixture().lastOperation(id).supersededBy);
     QVERIFY(unwrap(fixture().syncStore->lease(6, AttemptTrigger::Manual)).leases.isEmpty());
     QCOMPARE(fixture().history(id).size(), 1);
@@ -232,11 +234,11 @@ void TestMutationWriter::deletingUnsentEntrySavesRevision()
 
 void TestMutationWriter::savesRevisionForEveryChange()
 {
-    const ClientEntryId id = fixture().addSynced(70);
+    const RecordId id = fixture().addSynced(70);
     unwrap(fixture().edit(id, fieldsWith(71)));
     fixture().clock.advance(std::chrono::minutes(1));
     unwrap(fixture().edit(id, fieldsWith(72)));
-    unwrap(fixture().store->deleteEntries({id}));
+    unwrap(fixture().store->remove({id}));
     const QList<Revision> revisions = fixture().history(id);
     QCOMPARE(revisions.size(), 3);
     QVERIFY(revisions[0].fields == fieldsWith(70) && revisions[1].fields == fieldsWith(71));
@@ -247,11 +249,13 @@ void TestMutationWriter::savesRevisionForEveryChange()
 
 void TestMutationWriter::editSupersedesRejectedCreate()
 {
-    const ClientEntryId id = fixture().add(70);
+    const RecordId id = fixture().add(70);
     play(fixture(), id, QStringLiteral("lease reject edit"));
     const QList<Operation> operations = unwrap(fixture().store->operations(id));
     QCOMPARE(operations[0].supersededBy, std::optional(operations[1].id));
-    QCOMPARE(operations[1].payload, encodeCreateEntry(id, fieldsWith(101)));
+    QCOMPARE(operations[1].payload,
+             encodeRecordRequest(entryCollection(),
+                                 {OperationType::Create, id, fieldsWith(101), flatSchemaVersion}));
     QCOMPARE(fixture().lease().operation.id, operations[1].id);
 }
 

@@ -51,19 +51,19 @@ private Q_SLOTS:
 
 private:
     StoreFixture &fixture() { return *m_fixture; }
-    Entry entry(const ClientEntryId &id) { return unwrap(fixture().store->entry(id)); }
+    Entry entry(const RecordId &id) { return unwrap(fixture().store->entry(id)); }
 
     std::unique_ptr<StoreFixture> m_fixture;
 };
 
 void TestReconciler::acceptsAcknowledgmentAfterLeaseLoss()
 {
-    const ClientEntryId id = fixture().add(1);
+    const RecordId id = fixture().add(1);
     const Lease lostLease = fixture().lease();
     fixture().clock.advance(leaseDuration);
     const auto otherSyncStore = fixture().openSyncStore("two");
     const Lease lateLease = unwrap(otherSyncStore->lease(1, AttemptTrigger::Start)).leases.first();
-    QCOMPARE(fixture().acknowledge(lostLease, makeServerState(1, fieldsWith(1))), ChangedEntries{id});
+    QCOMPARE(fixture().acknowledge(lostLease, makeServerState(1, fieldsWith(1))), ChangedRecords{id});
     QCOMPARE(fixture().operations(id), QStringLiteral("C:done"));
     QCOMPARE(entry(id).sync.state, SyncState::Synced);
     // The second worker's failure is ignored, and its acknowledgment does not change the entry.
@@ -71,7 +71,7 @@ void TestReconciler::acceptsAcknowledgmentAfterLeaseLoss()
     AttemptOutcome replay = attemptOutcome(AttemptResult::Acknowledged);
     replay.replayed = true;
     unwrap(otherSyncStore->recordAcknowledged({{lateLease, replay, makeServerState(1, fieldsWith(1))}}));
-    const QList<Attempt> attempts = unwrap(fixture().store->attempts(lostLease.operation.id));
+    const QList<Attempt> attempts = unwrap(fixture().store->attempts(lostLease.operation));
     QCOMPARE(attempts[0].result, std::optional(AttemptResult::Acknowledged));
     QCOMPARE(attempts[1].result, std::optional(AttemptResult::Acknowledged));
     QVERIFY(!attempts[0].replayed && attempts[1].replayed);
@@ -79,18 +79,18 @@ void TestReconciler::acceptsAcknowledgmentAfterLeaseLoss()
 
 void TestReconciler::acknowledgmentIsIdempotent()
 {
-    const ClientEntryId id = fixture().add(1);
+    const RecordId id = fixture().add(1);
     const Lease lease = fixture().lease();
     unwrap(fixture().edit(id, fieldsWith(2)));
     fixture().acknowledge(lease, makeServerState(1, fieldsWith(1)));
     const Entry before = entry(id);
     const QList<Operation> operations = unwrap(fixture().store->operations(id));
-    const QList<Attempt> attempts = unwrap(fixture().store->attempts(lease.operation.id));
+    const QList<Attempt> attempts = unwrap(fixture().store->attempts(lease.operation));
     fixture().clock.advance(tenSeconds);
     fixture().acknowledge(lease, makeServerState(1, fieldsWith(1)));
     QCOMPARE(entry(id), before);
     QCOMPARE(unwrap(fixture().store->operations(id)), operations);
-    QCOMPARE(unwrap(fixture().store->attempts(lease.operation.id)), attempts);
+    QCOMPARE(unwrap(fixture().store->attempts(lease.operation)), attempts);
 }
 
 void TestReconciler::acknowledgmentAppliesInAnyState_data()
@@ -103,7 +103,7 @@ void TestReconciler::acknowledgmentAppliesInAnyState_data()
 void TestReconciler::acknowledgmentAppliesInAnyState()
 {
     QFETCH(QString, currentState);
-    const ClientEntryId id = fixture().addSynced(1);
+    const RecordId id = fixture().addSynced(1);
     unwrap(fixture().edit(id, fieldsWith(2)));
     const Lease first = fixture().lease();
     fixture().clock.advance(leaseDuration);
@@ -127,7 +127,7 @@ void TestReconciler::acknowledgmentAppliesInAnyState()
 
 void TestReconciler::versionNeverDecreases()
 {
-    const ClientEntryId id = fixture().add(1);
+    const RecordId id = fixture().add(1);
     const Lease lease = fixture().lease();
     fixture().acknowledge(lease, makeServerState(4, fieldsWith(4)));
     fixture().acknowledge(lease, makeServerState(3, fieldsWith(3)));
@@ -137,7 +137,7 @@ void TestReconciler::versionNeverDecreases()
 
 void TestReconciler::receiptKeepsServerId()
 {
-    const ClientEntryId id = fixture().addSynced(1);
+    const RecordId id = fixture().addSynced(1);
     unwrap(fixture().edit(id, fieldsWith(2)));
     fixture().acknowledge(fixture().lease(), {{}, 2, fieldsWith(2), false});
     QCOMPARE(entry(id).server, std::optional(makeServerState(2, fieldsWith(2))));
@@ -149,7 +149,7 @@ void TestReconciler::receiptKeepsServerId()
 /// Two processes receive the receipt of the same canceled operation.
 void TestReconciler::duplicateReceiptDoesNotResurrectEntry()
 {
-    const ClientEntryId id = fixture().add(1);
+    const RecordId id = fixture().add(1);
     const Lease lostLease = fixture().lease();
     unwrap(fixture().store->discardChange(id));
     fixture().clock.advance(leaseDuration);
@@ -164,7 +164,7 @@ void TestReconciler::duplicateReceiptDoesNotResurrectEntry()
 
 void TestReconciler::nextOperationUsesAcknowledgedVersion()
 {
-    const ClientEntryId id = fixture().add(70);
+    const RecordId id = fixture().add(70);
     const Lease create = fixture().lease();
     unwrap(fixture().edit(id, fieldsWith(71)));
     QVERIFY(!fixture().lastOperation(id).baseVersion);
@@ -187,8 +187,8 @@ void TestReconciler::nextOperationUsesAcknowledgedVersion()
 
 void TestReconciler::acknowledgesDeletionOfUnknownEntry()
 {
-    const ClientEntryId id = fixture().addSynced(1);
-    unwrap(fixture().store->deleteEntries({id}));
+    const RecordId id = fixture().addSynced(1);
+    unwrap(fixture().store->remove({id}));
     fixture().acknowledge(fixture().lease(), {{}, 0, {}, true});
     QCOMPARE(fixture().store->entry(id).error().kind, ErrorKind::NotFound);
     QCOMPARE(fixture().operations(id), QStringLiteral("C:done D:done"));
@@ -196,7 +196,7 @@ void TestReconciler::acknowledgesDeletionOfUnknownEntry()
 
 void TestReconciler::compensatesAcknowledgmentAfterDiscard()
 {
-    const ClientEntryId id = fixture().addSynced(1);
+    const RecordId id = fixture().addSynced(1);
     unwrap(fixture().edit(id, fieldsWith(2)));
     const Lease first = fixture().lease();
     // A proxy reported a failure but forwarded the request.
@@ -215,7 +215,7 @@ void TestReconciler::compensatesAcknowledgmentAfterDiscard()
 /// The canceled edit is acknowledged after the next edit. Then another device changes a different field.
 void TestReconciler::mergeDoesNotRestoreCanceledChange()
 {
-    const ClientEntryId id = fixture().addSynced(1);
+    const RecordId id = fixture().addSynced(1);
     unwrap(fixture().edit(id, fieldsWith(2)));
     unwrap(fixture().syncStore->recordRetry(fixture().lease(), noResponse(), tenSeconds));
     unwrap(fixture().store->discardChange(id));
@@ -233,7 +233,7 @@ void TestReconciler::mergeDoesNotRestoreCanceledChange()
 
 void TestReconciler::compensatesAcknowledgmentAfterNewCreate()
 {
-    const ClientEntryId id = fixture().add(1);
+    const RecordId id = fixture().add(1);
     const Lease first = fixture().lease();
     fixture().clock.advance(leaseDuration);
     unwrap(fixture().syncStore->recordRejected(fixture().lease(), attemptOutcome(AttemptResult::Rejected)));
@@ -248,18 +248,18 @@ void TestReconciler::compensatesAcknowledgmentAfterNewCreate()
 
 void TestReconciler::compensatesAcknowledgmentAfterDeletion()
 {
-    const ClientEntryId id = fixture().add(1);
+    const RecordId id = fixture().add(1);
     const Lease first = fixture().lease();
     fixture().clock.advance(leaseDuration);
     unwrap(fixture().syncStore->recordRejected(fixture().lease(), attemptOutcome(AttemptResult::Rejected)));
-    unwrap(fixture().store->deleteEntries({id}));
+    unwrap(fixture().store->remove({id}));
     unwrap(
         fixture().syncStore->recordRejected(fixture().lease(), attemptOutcome(AttemptResult::NotExecuted)));
     QCOMPARE(fixture().operations(id), QStringLiteral("C:superseded D:superseded"));
     fixture().acknowledge(first, makeServerState(1, fieldsWith(1)));
     QCOMPARE(fixture().operations(id), QStringLiteral("C:done D:superseded D:pending"));
     QVERIFY(entry(id).deleted);
-    QCOMPARE(unwrap(fixture().store->countRange({}, {}, 1000)).count, 0);
+    QCOMPARE(unwrap(fixture().store->entryIds()).size(), 0);
     fixture().acknowledge(fixture().lease(), makeServerState(2, {}, true));
     QCOMPARE(fixture().store->entry(id).error().kind, ErrorKind::NotFound);
 }
@@ -267,8 +267,8 @@ void TestReconciler::compensatesAcknowledgmentAfterDeletion()
 /// Both the deletion and the following edit are discarded, so no pending response would restore the entry.
 void TestReconciler::compensatesAcknowledgmentBeforeCanceledEdit()
 {
-    const ClientEntryId id = fixture().addSynced(1);
-    unwrap(fixture().store->deleteEntries({id}));
+    const RecordId id = fixture().addSynced(1);
+    unwrap(fixture().store->remove({id}));
     const Lease deletion = fixture().lease();
     unwrap(fixture().syncStore->recordImmediateRetry(deletion, attemptOutcome(AttemptResult::NotReachable)));
     unwrap(fixture().store->discardChange(id));
@@ -283,7 +283,7 @@ void TestReconciler::compensatesAcknowledgmentBeforeCanceledEdit()
         fixture().syncStore->recordRejected(fixture().lease(), attemptOutcome(AttemptResult::NotExecuted)));
     // The operation keeps the edit's base version, so that it cannot silently overwrite a deletion.
     const Lease compensation = fixture().lease();
-    QCOMPARE(compensation.operation.type, OperationType::UpdateEntry);
+    QCOMPARE(compensation.operation.type, OperationType::Update);
     unwrap(fixture().syncStore->recordConflict(compensation, attemptOutcome(AttemptResult::Conflict),
                                                makeServerState(2, {}, true)));
     QCOMPARE(entry(id).sync.state, SyncState::Conflict);
@@ -292,7 +292,7 @@ void TestReconciler::compensatesAcknowledgmentBeforeCanceledEdit()
 
 void TestReconciler::failedCommitChangesNothing()
 {
-    const ClientEntryId id = fixture().add(1);
+    const RecordId id = fixture().add(1);
     const Lease lease = fixture().lease();
     const Operation before = fixture().lastOperation(id);
     unwrap(execute(*fixture().connection,
@@ -353,13 +353,13 @@ void TestReconciler::mergesOrReportsConflict()
     QFETCH(QString, operations);
     QFETCH(EntryFields, localState);
     QFETCH(SyncState, syncState);
-    const ClientEntryId id = fixture().addSynced(70);
+    const RecordId id = fixture().addSynced(70);
     if (isDeletion)
-        unwrap(fixture().store->deleteEntries({id}));
+        unwrap(fixture().store->remove({id}));
     else
         unwrap(fixture().edit(id, fieldsWith(72)));
     QCOMPARE(unwrap(fixture().syncStore->recordConflict(fixture().lease(), versionConflict(), server)),
-             ChangedEntries{id});
+             ChangedRecords{id});
     QCOMPARE(fixture().operations(id), operations);
     const auto actual = fixture().store->entry(id);
     if (localState == EntryFields()) {
@@ -379,7 +379,7 @@ void TestReconciler::mergesOrReportsConflict()
 
 void TestReconciler::mergeSupersedesQueuedOperations()
 {
-    const ClientEntryId id = fixture().addSynced(70);
+    const RecordId id = fixture().addSynced(70);
     unwrap(fixture().edit(id, fieldsWith(71)));
     const Lease lease = fixture().lease();
     unwrap(fixture().edit(id, fieldsWith(72)));
@@ -397,10 +397,10 @@ void TestReconciler::mergeSupersedesQueuedOperations()
 /// The entry is deleted on both sides, so there is no conflict to resolve.
 void TestReconciler::remoteDeletionSatisfiesQueuedDeletion()
 {
-    const ClientEntryId id = fixture().addSynced(70);
+    const RecordId id = fixture().addSynced(70);
     unwrap(fixture().edit(id, fieldsWith(71)));
     const Lease lease = fixture().lease();
-    unwrap(fixture().store->deleteEntries({id}));
+    unwrap(fixture().store->remove({id}));
     unwrap(fixture().syncStore->recordConflict(lease, versionConflict(), {}));
     QCOMPARE(fixture().operations(id), QStringLiteral("C:done U:superseded D:superseded"));
     QCOMPARE(fixture().store->entry(id).error().kind, ErrorKind::NotFound);
@@ -408,7 +408,7 @@ void TestReconciler::remoteDeletionSatisfiesQueuedDeletion()
 
 void TestReconciler::existingIdWithSameContentIsDone()
 {
-    const ClientEntryId id = fixture().add(70);
+    const RecordId id = fixture().add(70);
     unwrap(fixture().syncStore->recordConflict(fixture().lease(), versionConflict(),
                                                makeServerState(3, fieldsWith(70))));
     QCOMPARE(fixture().operations(id), QStringLiteral("C:done"));
@@ -417,20 +417,20 @@ void TestReconciler::existingIdWithSameContentIsDone()
 
 void TestReconciler::existingIdWithOtherContentConflicts()
 {
-    const ClientEntryId id = fixture().add(70);
+    const RecordId id = fixture().add(70);
     unwrap(fixture().syncStore->recordConflict(fixture().lease(), versionConflict(),
                                                makeServerState(3, fieldsWith(75))));
     QCOMPARE(fixture().operations(id), QStringLiteral("C:conflict"));
     QVERIFY(entry(id).fields == fieldsWith(70));
     unwrap(fixture().edit(id, fieldsWith(76)));
     const Lease lease = fixture().lease();
-    QCOMPARE(lease.operation.type, OperationType::UpdateEntry);
+    QCOMPARE(lease.operation.type, OperationType::Update);
     QCOMPARE(lease.operation.baseVersion, std::optional<qint64>(3));
 }
 
 void TestReconciler::recreatesEntryMissingOnServer()
 {
-    const ClientEntryId id = fixture().addSynced(70);
+    const RecordId id = fixture().addSynced(70);
     unwrap(fixture().edit(id, fieldsWith(71)));
     unwrap(fixture().syncStore->recordConflict(fixture().lease(), versionConflict(), std::nullopt));
     unwrap(fixture().edit(id, fieldsWith(72)));
@@ -443,7 +443,7 @@ void TestReconciler::recreatesEntryMissingOnServer()
 /// A replayed 404 may be stale, because another device may have resent the entry since.
 void TestReconciler::replayedNotFoundKeepsServerState()
 {
-    const ClientEntryId id = fixture().addSynced(70);
+    const RecordId id = fixture().addSynced(70);
     unwrap(fixture().edit(id, fieldsWith(71)));
     AttemptOutcome notFound = attemptOutcome(AttemptResult::Conflict, QStringLiteral("ENTRY_NOT_FOUND"));
     notFound.replayed = true;

@@ -186,35 +186,35 @@ void TestUndo::undoesAndRedoes() { playScenarioRow(fixture()); }
 
 void TestUndo::undoOfUnsentDeletionKeepsBaseAndFields()
 {
-    const ClientEntryId id = fixture().addSynced(100);
+    const RecordId id = fixture().addSynced(100);
     unwrap(fixture().edit(id, fieldsWith(101)));
-    unwrap(fixture().store->deleteEntries({id}));
+    unwrap(fixture().store->remove({id}));
     unwrap(fixture().store->undo());
     const Operation requeuedOperation = fixture().lastOperation(id);
-    QVERIFY(unwrap(payloadFields(requeuedOperation)) == fieldsWith(101));
+    QVERIFY(requeuedOperation.fields.value() == fieldsWith(101));
     QCOMPARE(requeuedOperation.baseVersion, std::optional<qint64>(1));
     QVERIFY(requeuedOperation.base == fieldsWith(100));
 }
 
 void TestUndo::restoresAcknowledgedDeletion()
 {
-    const ClientEntryId id = fixture().add(100);
+    const RecordId id = fixture().add(100);
     play(fixture(), id, QStringLiteral("lease ack edit lease ack delete lease ack undo"));
     QCOMPARE(describeEntry(fixture(), id), QStringLiteral("101 waiting"));
     const Operation restore = fixture().lastOperation(id);
-    QCOMPARE(restore.type, OperationType::UpdateEntry);
+    QCOMPARE(restore.type, OperationType::Update);
     QCOMPARE(restore.baseVersion, std::optional<qint64>(3)); // the version of the tombstone
 }
 
 /// The other change is pulled from another device.
 void TestUndo::keepsRemoteChangesToOtherFields()
 {
-    const ClientEntryId id = fixture().addSynced(100);
+    const RecordId id = fixture().addSynced(100);
     play(fixture(), id, QStringLiteral("edit lease ack"));
     const EntryFields remote = fieldsWith(101, QStringLiteral("theirs"));
     unwrap(fixture().syncStore->applyChanges(unwrap(fixture().syncStore->pullCheckpoint()),
-                                             {{id, makeServerState(3, remote)}}, QStringLiteral("next"),
-                                             true));
+                                             {remoteEntry(id, makeServerState(3, remote))},
+                                             QStringLiteral("next"), true));
     play(fixture(), id, QStringLiteral("undo"));
     QCOMPARE(unwrap(fixture().store->entry(id)).fields, fieldsWith(100, QStringLiteral("theirs")));
     QCOMPARE(fixture().lastOperation(id).baseVersion, std::optional<qint64>(3));
@@ -224,16 +224,16 @@ void TestUndo::keepsRemoteChangesToOtherFields()
 
 void TestUndo::restoresPurgedDeletionUnderNewId()
 {
-    const ClientEntryId id = fixture().add(100);
+    const RecordId id = fixture().add(100);
     play(fixture(), id, QStringLiteral("lease ack edit lease ack delete lease ack"));
     unwrap(execute(*fixture().connection, QStringLiteral("DELETE FROM operation_attempts")));
     unwrap(execute(*fixture().connection, QStringLiteral("DELETE FROM offline_operations")));
-    QSignalSpy entriesChangedSpy(fixture().store.get(), &EntryStore::entriesChanged);
+    QSignalSpy entriesChangedSpy(fixture().store.get(), &EntryStore::recordsChanged);
     unwrap(fixture().store->undo());
     QCOMPARE(describeEntry(fixture(), id), QStringLiteral("gone"));
-    const auto changedIds = entriesChangedSpy.first().first().value<QList<ClientEntryId>>();
+    const auto changedIds = entriesChangedSpy.first().first().value<QList<RecordId>>();
     QCOMPARE(changedIds.size(), 1);
-    const ClientEntryId &newId = changedIds.first();
+    const RecordId &newId = changedIds.first();
     QVERIFY(newId != id);
     QCOMPARE(describeEntry(fixture(), newId), QStringLiteral("101 waiting"));
     // Earlier mutations now refer to the new id.
@@ -264,12 +264,12 @@ void TestUndo::conflictsWithRemoteChangeToSameField()
     QFETCH(const QString, steps);
     QFETCH(const QString, waiting);
     QFETCH(const QString, conflicting);
-    const ClientEntryId id = fixture().add(100);
+    const RecordId id = fixture().add(100);
     play(fixture(), id, steps);
     const EntryFields remote = fieldsWith(7, QStringLiteral("theirs"));
     unwrap(fixture().syncStore->applyChanges(unwrap(fixture().syncStore->pullCheckpoint()),
-                                             {{id, makeServerState(3, remote)}}, QStringLiteral("next"),
-                                             true));
+                                             {remoteEntry(id, makeServerState(3, remote))},
+                                             QStringLiteral("next"), true));
     unwrap(fixture().store->undo());
     QCOMPARE(describeEntry(fixture(), id), waiting);
     const Lease lease = fixture().lease();
@@ -293,13 +293,13 @@ void TestUndo::neverOverwritesOtherProcess()
 {
     QFETCH(QString, mutation);
     QFETCH(QString, undo);
-    const ClientEntryId id = fixture().add(100);
+    const RecordId id = fixture().add(100);
     play(fixture(), id, QStringLiteral("lease ack ") + mutation);
     // Simulates another process, such as the CLI.
     const auto otherStore =
         unwrap(EntryStore::open(fixture().path, fixture().account.id, fixture().clock, fixture().random));
     const EntryFields fields = unwrap(otherStore->entry(id)).fields;
-    unwrap(otherStore->editEntry({id, fields, 1, fieldsWith(7)}));
+    unwrap(otherStore->update({id, fields, 1, fieldsWith(7)}));
     QVERIFY(!otherStore->undoState().redo);
     const QString before = fixture().operations(id);
     const UndoState undoStateBefore = fixture().store->undoState();
@@ -311,7 +311,7 @@ void TestUndo::neverOverwritesOtherProcess()
 
 void TestUndo::discardClearsHistory()
 {
-    const ClientEntryId id = fixture().add(100);
+    const RecordId id = fixture().add(100);
     play(fixture(), id, QStringLiteral("lease ack edit lease unreachable edit undo discard"));
     QCOMPARE(fixture().store->undoState(), UndoState());
     play(fixture(), id, QStringLiteral("redo! undo!"));
@@ -321,13 +321,13 @@ void TestUndo::discardClearsHistory()
 /// This store's deletion is discarded, and another process then deletes the entry.
 void TestUndo::keepsDeletionByOtherProcess()
 {
-    const ClientEntryId id = fixture().add(100);
+    const RecordId id = fixture().add(100);
     play(fixture(), id, QStringLiteral("lease ack delete"));
     unwrap(fixture().store->discardChange(id));
     const auto otherStore =
         unwrap(EntryStore::open(fixture().path, fixture().account.id, fixture().clock, fixture().random));
-    unwrap(otherStore->editEntry({id, fieldsWith(100), 1, fieldsWith(7)}));
-    unwrap(otherStore->deleteEntries({id}));
+    unwrap(otherStore->update({id, fieldsWith(100), 1, fieldsWith(7)}));
+    unwrap(otherStore->remove({id}));
     play(fixture(), id, QStringLiteral("undo!"));
     QCOMPARE(describeEntry(fixture(), id), QStringLiteral("deleted waiting"));
 }
@@ -348,7 +348,7 @@ void TestUndo::cannotUndoAcrossConflict_data()
 void TestUndo::cannotUndoAcrossConflict()
 {
     QFETCH(QString, steps);
-    const ClientEntryId id = fixture().add(100);
+    const RecordId id = fixture().add(100);
     play(fixture(), id, steps);
     QTEST(describeEntry(fixture(), id), "undone");
 }
@@ -357,9 +357,9 @@ void TestUndo::cannotUndoAcrossConflict()
 /// mutation.
 void TestUndo::resolutionClearsHistory()
 {
-    const ClientEntryId id = fixture().add(100);
+    const RecordId id = fixture().add(100);
     play(fixture(), id, QStringLiteral("lease ack edit lease conflict"));
-    const ClientEntryId otherEntryId = fixture().add(5);
+    const RecordId otherEntryId = fixture().add(5);
     play(fixture(), id, QStringLiteral("mine undo!"));
     QCOMPARE(describeEntry(fixture(), otherEntryId), QStringLiteral("5 waiting"));
 }
@@ -369,13 +369,13 @@ void TestUndo::reportsUndoState()
     QSignalSpy stateChanged(fixture().store.get(), &EntryStore::undoStateChanged);
     QCOMPARE(fixture().store->undoState(), UndoState());
     QCOMPARE(fixture().store->undo().error().kind, ErrorKind::Stale);
-    const ClientEntryId id = fixture().add(100);
+    const RecordId id = fixture().add(100);
     QCOMPARE(fixture().store->undoState(), (UndoState{MutationKind::Add, {}}));
     fixture().add(101);
     QCOMPARE(stateChanged.size(), 1);
     unwrap(fixture().edit(id, fieldsWith(102)));
     unwrap(fixture().edit(id, fieldsWith(102))); // An unchanged edit is not recorded.
-    unwrap(fixture().store->deleteEntries({id}));
+    unwrap(fixture().store->remove({id}));
     QCOMPARE(fixture().store->undoState(), (UndoState{MutationKind::Delete, {}}));
     unwrap(fixture().store->undo());
     QCOMPARE(fixture().store->undoState(), (UndoState{MutationKind::Edit, MutationKind::Delete}));
@@ -391,20 +391,20 @@ void TestUndo::reportsUndoState()
 
 void TestUndo::undoesBulkDeletion()
 {
-    const ClientEntryId sentEntryId = fixture().addSynced(7);
-    const ClientEntryId recreatedEntryId = fixture().addSynced(8);
-    QList<ClientEntryId> ids = {sentEntryId, recreatedEntryId};
+    const RecordId sentEntryId = fixture().addSynced(7);
+    const RecordId recreatedEntryId = fixture().addSynced(8);
+    QList<RecordId> ids = {sentEntryId, recreatedEntryId};
     for (int i = 0; i < 118; ++i) // more than one batch
         ids.append(fixture().add(i));
-    unwrap(fixture().store->deleteEntries(ids));
+    unwrap(fixture().store->remove(ids));
     const Lease lease = fixture().lease();
-    QCOMPARE(lease.operation.entryId, sentEntryId);
+    QCOMPARE(lease.operation.recordId, sentEntryId);
     fixture().acknowledge(fixture().lease(), makeServerState(2, fieldsWith(8), true));
 
-    QSignalSpy entriesChangedSpy(fixture().store.get(), &EntryStore::entriesChanged);
+    QSignalSpy entriesChangedSpy(fixture().store.get(), &EntryStore::recordsChanged);
     unwrap(fixture().store->undo());
     QCOMPARE(entriesChangedSpy.size(), 1);
-    QCOMPARE(entriesChangedSpy.first().first().value<QList<ClientEntryId>>().size(), ids.size());
+    QCOMPARE(entriesChangedSpy.first().first().value<QList<RecordId>>().size(), ids.size());
     QCOMPARE(visibleCount(), ids.size());
     fixture().acknowledge(lease, makeServerState(2, fieldsWith(7), true));
     QCOMPARE(visibleCount(), ids.size());
@@ -418,10 +418,10 @@ void TestUndo::undoesBulkDeletion()
 
 void TestUndo::failedWriteKeepsHistory()
 {
-    const ClientEntryId id = fixture().addSynced(100);
+    const RecordId id = fixture().addSynced(100);
     unwrap(fixture().edit(id, fieldsWith(101)));
     unwrap(failWrites(*fixture().connection, QStringLiteral("BEFORE UPDATE ON offline_operations")));
-    QSignalSpy entriesChangedSpy(fixture().store.get(), &EntryStore::entriesChanged);
+    QSignalSpy entriesChangedSpy(fixture().store.get(), &EntryStore::recordsChanged);
     const UndoState before = fixture().store->undoState();
     QVERIFY(!fixture().store->undo().has_value());
     QCOMPARE(fixture().store->undoState(), before);
@@ -434,10 +434,10 @@ void TestUndo::failedWriteKeepsHistory()
 
 void TestUndo::failedBatchRemainsUndoable()
 {
-    QList<ClientEntryId> ids;
+    QList<RecordId> ids;
     for (int i = 0; i < 60; ++i)
         ids.append(fixture().add(i));
-    unwrap(fixture().store->deleteEntries(ids));
+    unwrap(fixture().store->remove(ids));
     unwrap(failWrites(*fixture().connection,
                       QStringLiteral("BEFORE INSERT ON entries WHEN new.local_id = x'%1'")
                           .arg(QString::fromLatin1(ids.last().uuid().toRfc4122().toHex()))));
@@ -455,13 +455,13 @@ void TestUndo::worksInLocalOnlyAccount()
 {
     const Account local = unwrap(AccountRepository(*fixture().connection).localOnly());
     const auto store = unwrap(EntryStore::open(fixture().path, local.id, fixture().clock, fixture().random));
-    const auto value = [&](const ClientEntryId &id) {
+    const auto value = [&](const RecordId &id) {
         const auto entry = store->entry(id);
         return entry ? entry->fields.value.toString() : QStringLiteral("gone");
     };
-    const ClientEntryId id = unwrap(store->addEntry(fieldsWith(1)));
-    unwrap(store->editEntry({id, fieldsWith(1), {}, fieldsWith(2)}));
-    unwrap(store->deleteEntries({id}));
+    const RecordId id = unwrap(store->addEntry(fieldsWith(1)));
+    unwrap(store->update({id, fieldsWith(1), {}, fieldsWith(2)}));
+    unwrap(store->remove({id}));
     QStringList values;
     for (int i = 0; i < 3; ++i) {
         unwrap(store->undo());
@@ -479,9 +479,9 @@ void TestUndo::limitsHistorySize()
 {
     UndoHistory history;
     const auto changes = [this](qsizetype count) {
-        QList<EntryChange> result;
+        QList<RecordChange> result;
         while (result.size() < count)
-            result.append({ClientEntryId::random(fixture().random), fieldsWith(1), {}});
+            result.append({RecordId::random(fixture().random), fieldsWith(1), {}, entryCollection().name});
         return result;
     };
     const auto drainHistory = [&history] {

@@ -25,7 +25,7 @@ public:
     /// Performs the user action selected by \p action on the entry selected by \p target.
     void performUserAction(int action, size_t target)
     {
-        const QList<Entry> entries = unwrap(fixture.store->entriesAfter({}, {}, 1000));
+        const QList<Entry> entries = unwrap(fixture.store->entries({}, {}, 1000));
         if (action < 2 || (action < 6 && entries.isEmpty())) {
             mutate([this] { fixture.add(++m_value); });
             return;
@@ -33,19 +33,18 @@ public:
         switch (action) {
         case 2:
         case 3: {
-            const ClientEntryId id = entries[qsizetype(target) % entries.size()].id;
+            const RecordId id = entries[qsizetype(target) % entries.size()].id;
             return mutate([&] { unwrap(fixture.edit(id, fieldsWith(++m_value))); });
         }
         case 4: {
-            const ClientEntryId id = entries[qsizetype(target) % entries.size()].id;
-            return mutate([&] { unwrap(fixture.store->deleteEntries({id})); });
+            const RecordId id = entries[qsizetype(target) % entries.size()].id;
+            return mutate([&] { unwrap(fixture.store->remove({id})); });
         }
         case 5: {
-            QList<ClientEntryId> ids;
+            QList<RecordId> ids;
             for (const Entry &entry : entries)
                 ids.append(entry.id);
-            return mutate(
-                [&] { unwrap(fixture.store->deleteEntries(ids.mid(qsizetype(target) % ids.size()))); });
+            return mutate([&] { unwrap(fixture.store->remove(ids.mid(qsizetype(target) % ids.size()))); });
         }
         case 6: return redo();
         default: return undo();
@@ -107,7 +106,7 @@ public:
     SortedValues localValues() const
     {
         SortedValues values;
-        for (const Entry &entry : unwrap(fixture.store->entriesAfter({}, {}, 1000)))
+        for (const Entry &entry : unwrap(fixture.store->entries({}, {}, 1000)))
             values.push_back(entry.fields.value.thousandths());
         std::sort(values.begin(), values.end());
         return values;
@@ -175,7 +174,7 @@ void TestUndoProperties::undoOfUnsentChangesSendsNothing()
 {
     const bool hasPassed = rc::check("undoing unsent changes leaves nothing to send", [] {
         UndoScenario scenario;
-        const auto read = [&scenario] { return unwrap(scenario.fixture.store->entriesAfter({}, {}, 1000)); };
+        const auto read = [&scenario] { return unwrap(scenario.fixture.store->entries({}, {}, 1000)); };
         const QList<Entry> initial = read();
         for (const auto &[action, target] :
              *gen::container<Steps>(gen::pair(gen::inRange(0, 10), gen::inRange(0, 50))))

@@ -1,0 +1,11 @@
+# Builds as part of Daybook, or as a separate project against the installed library.
+cmake_minimum_required(VERSION 3.25)
+project(todo LANGUAGES CXX)
+
+find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets)
+if(PROJECT_IS_TOP_LEVEL)
+  find_package(DaybookSync 0.1 REQUIRED)
+endif()
+
+add_executable(daybook-todo badgedelegate.h main.cpp todowindow.cpp todowindow.h)
+target_link_libraries(daybook-todo PRIVATE DaybookSync::Client Qt6::Widgets)

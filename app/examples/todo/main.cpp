@@ -1,0 +1,30 @@
+// An offline-first to-do list. See resources/docs/tutorial-offline-app.md.
+// Usage: daybook-todo [DATA-FOLDER [SERVER-URL]]
+
+#include "todowindow.h"
+
+#include <QApplication>
+#include <QDir>
+#include <QMessageBox>
+#include <QStandardPaths>
+
+using namespace daybook;
+using namespace Qt::StringLiterals;
+
+int main(int argc, char **argv)
+{
+    const QApplication application(argc, argv);
+    const QStringList arguments = QApplication::arguments();
+    const QDir folder(arguments.value(1, QStandardPaths::writableLocation(QStandardPaths::AppDataLocation)));
+
+    const auto session = SyncSession::open(folder.filePath(u"todo.sqlite"_s), Schema{{todoCollection()}},
+                                           SyncSession::TokenFallback::PrivateFile);
+    if (!session) {
+        QMessageBox::critical(nullptr, u"Cannot Open the List"_s, session.error().detail);
+        return 1;
+    }
+    TodoWindow window(**session, arguments.value(2));
+    window.setWindowTitle(u"To-Do List (%1)"_s.arg(folder.dirName()));
+    window.show();
+    return QApplication::exec();
+}

@@ -1,0 +1,142 @@
+#include "todowindow.h"
+
+#include "badgedelegate.h"
+
+#include <QtWidgets>
+
+using namespace daybook;
+using namespace Qt::StringLiterals;
+
+Collection todoCollection()
+{
+    return {.name = u"todos"_s,
+            .fields = {{.name = u"done"_s, .type = FieldType::Boolean},
+                       {.name = u"title"_s, .isRequired = true, .maximumCodePoints = 200}}};
+}
+
+TodoWindow::TodoWindow(SyncSession &session, const QString &server)
+    : m_session(session),
+      m_model(todoCollection()),
+      m_message(new QLabel)
+{
+    m_message->setTextFormat(Qt::PlainText);
+    m_message->setWordWrap(true);
+    connect(&session, &SyncSession::storeChanged, this, [this] { m_model.setStore(&m_session.store()); });
+    connect(&session, &SyncSession::recordsChanged, &m_model, &RecordListModel::refresh);
+    connect(&session, &SyncSession::failed, this, &TodoWindow::report);
+    connect(&m_model, &RecordListModel::failed, this, &TodoWindow::report);
+    m_model.setStore(&session.store());
+
+    auto *input = new QLineEdit;
+    input->setObjectName("input");
+    input->setPlaceholderText(u"Type a new item and press Enter"_s);
+    connect(input, &QLineEdit::returnPressed, this, [this, input] {
+        const auto id = m_session.store().create(u"todos"_s, {{u"title"_s, input->text().trimmed()}});
+        if (report(id ? Result<void>() : id.error()))
+            input->clear();
+    });
+
+    auto *offline = new QCheckBox(u"Work &offline"_s);
+    connect(offline, &QCheckBox::toggled, &session, &SyncSession::setWorkingOffline);
+
+    QWidget *signInForm = createSignInForm(server);
+    auto *layout = new QVBoxLayout(this);
+    for (QWidget *widget : QWidgetList{signInForm, input, createList(), m_message, offline})
+        layout->addWidget(widget);
+    signInForm->setVisible(session.needsSignIn());
+    connect(&session, &SyncSession::statusChanged, this,
+            [this, signInForm] { signInForm->setVisible(m_session.needsSignIn()); });
+    report({});
+    input->setFocus();
+    resize(440, 460);
+}
+
+QWidget *TodoWindow::createSignInForm(const QString &server)
+{
+    auto *form = new QGroupBox(u"Sync Between Devices"_s);
+    auto *url = new QLineEdit(server);
+    auto *username = new QLineEdit;
+    auto *password = new QLineEdit;
+    password->setEchoMode(QLineEdit::Password);
+    auto *buttons = new QDialogButtonBox;
+    for (const auto &[text, action] : {std::pair(u"Sign &In"_s, &SyncSession::signIn),
+                                       std::pair(u"Create &Account"_s, &SyncSession::signUp)}) {
+        connect(buttons->addButton(text, QDialogButtonBox::ActionRole), &QPushButton::clicked, this,
+                [this, url, username, password, action = action] {
+                    report({});
+                    (m_session.*action)(url->text(), username->text(), password->text());
+                });
+    }
+    connect(&m_session, &SyncSession::storeChanged, password, &QLineEdit::clear);
+    auto *layout = new QFormLayout(form);
+    layout->addRow(u"&Server:"_s, url);
+    layout->addRow(u"&Username:"_s, username);
+    layout->addRow(u"&Password:"_s, password);
+    layout->addRow(buttons);
+    return form;
+}
+
+QWidget *TodoWindow::createList()
+{
+    auto *list = new QTableView;
+    list->setModel(&m_model);
+    list->setItemDelegateForColumn(1, new BadgeDelegate(list));
+    list->setSelectionMode(QAbstractItemView::SingleSelection);
+    list->setSelectionBehavior(QAbstractItemView::SelectRows);
+    list->setShowGrid(false);
+    list->setTabKeyNavigation(false);
+    list->verticalHeader()->hide();
+    list->horizontalHeader()->hide();
+    list->setColumnWidth(0, 24);
+    list->horizontalHeader()->setStretchLastSection(true);
+
+    connect(list, &QTableView::clicked, this,
+            [this](const QModelIndex &index) { resolve(m_model.record(index.row())); });
+    new QShortcut(
+        QKeySequence::Delete, list,
+        [this, list] {
+            if (const QModelIndex index = list->currentIndex(); index.isValid())
+                report(m_session.store().remove({m_model.record(index.row()).id}));
+        },
+        Qt::WidgetShortcut);
+    return list;
+}
+
+/// Lets the user choose a version if \p record is in conflict, or retries its change if that has failed.
+void TodoWindow::resolve(const Record &record)
+{
+    if (record.sync.state == SyncState::NeedsAttention) {
+        report(m_session.store().retryChange(record.id));
+        return;
+    }
+    const auto details = m_session.store().details(record.id);
+    const auto conflict = details ? findConflict(*details) : std::nullopt;
+    if (!conflict)
+        return;
+    const auto describe = [](const std::optional<Fields> &fields) {
+        if (!fields)
+            return u"(deleted)"_s;
+        return (fields->get<bool>(u"done"_s) ? u"%1 (done)"_s : u"%1"_s)
+            .arg(fields->get<QString>(u"title"_s));
+    };
+    QMessageBox box(QMessageBox::Question, u"Resolve Conflict"_s,
+                    u"This item was also changed on another device.\n\nMine: %1\nTheirs: %2"_s.arg(
+                        describe(conflict->local), describe(conflict->remote)),
+                    QMessageBox::Cancel, this);
+    box.setTextFormat(Qt::PlainText);
+    const QPushButton *mine = box.addButton(u"Keep &Mine"_s, QMessageBox::AcceptRole);
+    const QPushButton *theirs = box.addButton(u"Keep &Theirs"_s, QMessageBox::AcceptRole);
+    box.exec();
+    if (box.clickedButton() == mine || box.clickedButton() == theirs) {
+        const auto &chosen = box.clickedButton() == mine ? conflict->local : conflict->remote;
+        report(m_session.store().resolveConflict({conflict->id, conflict->serverVersion, chosen, {}}));
+    }
+}
+
+bool TodoWindow::report(const Result<void> &result)
+{
+    m_message->setText(result ? u"Double-click an item to rename it, or press Delete to remove it. "
+                                "Click a red badge to resolve the problem."_s
+                              : u"Error: %1"_s.arg(result.error().detail));
+    return result.has_value();
+}

@@ -1,0 +1,71 @@
+#include "models/entry/fieldtext.h"
+
+#include <QCoreApplication>
+
+namespace daybook {
+
+namespace {
+
+/// Provides the translation context.
+struct FieldTitle
+{
+    Q_DECLARE_TR_FUNCTIONS(FieldTitle)
+};
+
+} // namespace
+
+const QList<FieldSpec> &additionalEntryFields()
+{
+    static const QList<FieldSpec> additional = [] {
+        QList<FieldSpec> fields = entryCollection().fields;
+        fields.removeIf([](const FieldSpec &field) {
+            return entryCollection().flatEndpoint->fields.contains(field.name);
+        });
+        return fields;
+    }();
+    return additional;
+}
+
+QString fieldTitle(const QString &name)
+{
+    if (name == u"value")
+        return FieldTitle::tr("Value");
+    if (name == u"recordedAt")
+        return FieldTitle::tr("Time");
+    if (name == u"category")
+        return FieldTitle::tr("Category");
+    if (name == u"note")
+        return FieldTitle::tr("Note");
+    if (name == u"label")
+        return FieldTitle::tr("Label");
+    return name;
+}
+
+QString formatFieldValue(const FieldValue &value, const QLocale &locale)
+{
+    if (const auto *text = std::get_if<QString>(&value))
+        return *text;
+    if (const auto *number = std::get_if<Decimal>(&value))
+        return number->toUserText(locale);
+    if (const auto *time = std::get_if<OffsetDateTime>(&value))
+        return time->toRfc3339();
+    if (const auto *flag = std::get_if<bool>(&value))
+        return *flag ? QStringLiteral("true") : QStringLiteral("false");
+    if (const auto *nested = std::get_if<JsonText>(&value))
+        return QString::fromUtf8(nested->json);
+    return {};
+}
+
+Result<FieldValue> parseFieldValue(const FieldSpec &field, const QString &text, const QLocale &locale)
+{
+    if (text.isEmpty())
+        return FieldValue();
+    if (field.type == FieldType::Decimal) {
+        TRY_ASSIGN(const Decimal number, Decimal::fromUserText(text, locale));
+        return FieldValue(number);
+    }
+    TRY(field.check(text));
+    return FieldValue(text);
+}
+
+} // namespace daybook

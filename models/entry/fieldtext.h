@@ -1,0 +1,28 @@
+#pragma once
+
+#include "models/entry/entry.h"
+
+#include <QLocale>
+
+namespace daybook {
+
+/// Returns the optional fields that were added to entryCollection() after version 0.1, such as `label`.
+///
+/// The editors, the command line and the file formats iterate over this list, so they need no code for a new
+/// field of type Text or Decimal.
+const QList<FieldSpec> &additionalEntryFields();
+
+/// Returns the translated title of the entry field \p name, or \p name itself if the field has no title.
+QString fieldTitle(const QString &name);
+
+/// Formats \p value for an input field, a file or the command line. \p locale applies only to decimals.
+/// Returns an empty string if the value is absent.
+QString formatFieldValue(const FieldValue &value, const QLocale &locale = QLocale::c());
+
+/// Converts \p text to a value of the optional \p field. Empty text yields an absent value.
+///
+/// Fails with InvalidText if the text is too long, and with InvalidValue if a decimal is invalid.
+Result<FieldValue> parseFieldValue(const FieldSpec &field, const QString &text,
+                                   const QLocale &locale = QLocale::c());
+
+} // namespace daybook

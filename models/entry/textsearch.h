@@ -1,0 +1,28 @@
+#pragma once
+
+#include <QStringList>
+
+namespace daybook {
+
+/// Returns \p text without differences of case, accents and character width, for searching and sorting.
+///
+/// Hangul syllables stay whole. Marks that form a different letter, such as kana voicing marks and Indic
+/// vowel signs, are kept.
+QString foldText(const QString &text);
+
+/// Finds the words of a search anywhere in a text, ignoring case and accents.
+class TextSearch
+{
+public:
+    /// Splits \p search into words at white space. All other characters are literal.
+    explicit TextSearch(const QString &search);
+
+    bool isEmpty() const { return m_words.isEmpty(); }
+    /// Returns true if every word is a substring of \p text.
+    bool matches(const QString &text) const;
+
+private:
+    QStringList m_words;
+};
+
+} // namespace daybook

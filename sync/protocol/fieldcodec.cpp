@@ -1,0 +1,171 @@
+#include "sync/protocol/fieldcodec.h"
+
+#include "sync/protocol/json/jsonreader.h"
+#include "sync/protocol/json/jsonwriter.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace daybook {
+
+namespace {
+
+/// Sorts the members of each object in \p value by name, and normalizes the numbers that Decimal can
+/// represent.
+void canonicalize(JsonValue &value) // NOLINT(misc-no-recursion): readJson() limits the depth.
+{
+    if (auto *number = std::get_if<JsonNumber>(&value.content)) {
+        if (const auto decimal = Decimal::fromJsonNumber(number->text))
+            number->text = decimal->toString().toStdString();
+    } else if (auto *array = std::get_if<JsonArray>(&value.content)) {
+        for (JsonValue &element : *array)
+            canonicalize(element);
+    } else if (auto *object = std::get_if<JsonObject>(&value.content)) {
+        std::ranges::sort(*object, [](const JsonMember &a, const JsonMember &b) { return a.name < b.name; });
+        for (JsonMember &member : *object)
+            canonicalize(member.value);
+    }
+}
+
+FieldValue toFieldValue(const JsonValue &value, const FieldSpec *spec)
+{
+    if (value.isNull())
+        return {};
+    if (const auto *flag = std::get_if<bool>(&value.content))
+        return *flag;
+    if (const auto *text = std::get_if<QString>(&value.content)) {
+        if (spec && spec->type == FieldType::Time)
+            if (const auto time = OffsetDateTime::fromRfc3339(text->toStdString()))
+                return *time;
+        return *text;
+    }
+    if (const auto *number = std::get_if<JsonNumber>(&value.content))
+        if (const auto decimal = Decimal::fromJsonNumber(number->text))
+            return *decimal;
+    JsonValue canonical = value;
+    canonicalize(canonical);
+    return JsonText{serializeJson(canonical)};
+}
+
+struct FieldSerializer
+{
+    QByteArray operator()(std::monostate) const { return "null"; }
+    QByteArray operator()(const QString &text) const { return jsonString(text); }
+    QByteArray operator()(Decimal number) const { return number.toString().toLatin1(); }
+    QByteArray operator()(const OffsetDateTime &time) const { return jsonString(time.toRfc3339()); }
+    QByteArray operator()(bool flag) const { return flag ? "true" : "false"; }
+    QByteArray operator()(const JsonText &text) const { return text.json; }
+};
+
+/// Adds the number of values in \p value to \p count, and returns the number of levels of arrays and objects.
+int measureJson(const JsonValue &value, int &count) // NOLINT(misc-no-recursion): see canonicalize().
+{
+    ++count;
+    int depth = 0;
+    if (const auto *array = std::get_if<JsonArray>(&value.content)) {
+        for (const JsonValue &element : *array)
+            depth = std::max(depth, measureJson(element, count));
+    } else if (const auto *object = std::get_if<JsonObject>(&value.content)) {
+        for (const JsonMember &member : *object)
+            depth = std::max(depth, measureJson(member.value, count));
+    } else {
+        return 0;
+    }
+    return depth + 1;
+}
+
+bool isEncodable(const OffsetDateTime &time)
+{
+    const auto decoded = OffsetDateTime::fromRfc3339(time.toRfc3339().toStdString());
+    return decoded && *decoded == time;
+}
+
+Result<JsonValue> parseFieldJson(const QByteArray &json)
+{
+    Decoded<JsonValue> parsed = readJson(json);
+    if (const auto *problem = std::get_if<Problem>(&parsed))
+        return Error{ErrorKind::InvalidArgument, problem->detail};
+    return std::get<JsonValue>(std::move(parsed));
+}
+
+} // namespace
+
+QByteArray encodeFieldValue(const FieldValue &value) { return std::visit(FieldSerializer(), value); }
+
+QByteArray encodeFields(const Fields &fields)
+{
+    QByteArrayList members;
+    for (const auto &[name, value] : fields)
+        members.append(jsonString(name) + ':' + encodeFieldValue(value));
+    return '{' + members.join(',') + '}';
+}
+
+Result<Fields> fieldsFromJson(const Collection &collection, const JsonValue &object)
+{
+    const auto *members = std::get_if<JsonObject>(&object.content);
+    if (!members)
+        return Error{ErrorKind::InvalidArgument, u"the fields must be a JSON object"_s};
+    Fields fields;
+    for (const JsonMember &member : *members)
+        fields.set(member.name, toFieldValue(member.value, collection.field(member.name)));
+    return fields;
+}
+
+Result<Fields> decodeFields(const Collection &collection, const QByteArray &json)
+{
+    TRY_ASSIGN(const JsonValue object, parseFieldJson(json));
+    return fieldsFromJson(collection, object);
+}
+
+Result<void> checkFieldLimits(const Collection &collection, const Fields &fields)
+{
+    if (!collection.hasNestedFields(fields))
+        return {};
+    const Fields nested = collection.nestedFields(fields);
+    const auto limitError = [](const QString &message, qsizetype limit) {
+        return Error{ErrorKind::InvalidArgument, message.arg(limit)};
+    };
+    // Absent top-level fields count too, because an update of schema version 1 can add them.
+    const qsizetype flatCount = collection.flatEndpoint ? collection.flatEndpoint->fields.size() : 0;
+    if (nested.names().size() + flatCount > maximumFieldCount)
+        return limitError(u"a record can have at most %1 fields"_s, maximumFieldCount);
+    if (!std::ranges::all_of(nested.names(), [](const QString &name) { return isValidFieldName(name); }))
+        return Error{ErrorKind::InvalidArgument, u"a field name must start with a letter and have at most 64 "
+                                                 "ASCII letters, digits and underscores"_s};
+    const QByteArray json = encodeFields(nested);
+    if (json.size() > maximumFieldsBytes)
+        return limitError(u"the fields can have at most %1 bytes of JSON"_s, maximumFieldsBytes);
+
+    TRY_ASSIGN(const JsonValue object, parseFieldJson(json));
+    int valueCount = 0;
+    if (measureJson(object, valueCount) > maximumFieldsDepth)
+        return limitError(u"the fields can have at most %1 levels of nesting"_s, maximumFieldsDepth);
+    if (valueCount > maximumFieldsValues)
+        return limitError(u"the fields can have at most %1 JSON values"_s, maximumFieldsValues);
+    return {};
+}
+
+Result<Fields> prepareFields(const Collection &collection, const Fields &fields)
+{
+    Fields prepared = fields;
+    for (const auto &[name, value] : fields) {
+        if (const auto *time = std::get_if<OffsetDateTime>(&value); time && !isEncodable(*time))
+            return Error{
+                ErrorKind::InvalidTime,
+                u"the %1 must be in the years 0001 to 9999, with a UTC offset below 24 hours"_s.arg(name)};
+        const auto *text = std::get_if<JsonText>(&value);
+        if (!text)
+            continue;
+        const auto parsed = parseFieldJson(text->json);
+        if (!parsed)
+            return Error{ErrorKind::InvalidArgument,
+                         u"the %1 is not valid JSON: %2"_s.arg(name, parsed.error().detail)};
+        prepared.set(name, toFieldValue(*parsed, nullptr));
+    }
+    TRY(collection.check(prepared));
+    TRY(checkFieldLimits(collection, prepared));
+    return prepared;
+}
+
+} // namespace daybook

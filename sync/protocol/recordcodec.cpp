@@ -1,0 +1,92 @@
+#include "sync/protocol/recordcodec.h"
+
+#include "sync/protocol/fieldcodec.h"
+#include "sync/protocol/json/jsonwriter.h"
+#include "sync/protocol/json/objectreader.h"
+#include "sync/protocol/membernames.h"
+
+using namespace Qt::StringLiterals;
+
+namespace daybook {
+
+namespace {
+
+FieldValue readTopLevelField(ObjectReader &members, const FieldSpec &spec)
+{
+    switch (spec.type) {
+    case FieldType::Decimal: return members.decimal(spec.name);
+    case FieldType::Time: return members.time(spec.name);
+    default: return members.optionalText(spec.name, spec.maximumCodePoints);
+    }
+}
+
+/// Top-level members are always present. An absent field is written as empty text, zero or the Unix epoch.
+FieldValue topLevelValue(const Fields &fields, const FieldSpec &spec)
+{
+    switch (spec.type) {
+    case FieldType::Decimal: return fields.get<Decimal>(spec.name);
+    case FieldType::Time: return fields.get<OffsetDateTime>(spec.name);
+    default: return fields.get<QString>(spec.name);
+    }
+}
+
+} // namespace
+
+QAnyStringView idMember(const Collection &collection)
+{
+    return collection.flatEndpoint ? QAnyStringView(collection.flatEndpoint->idMember) : "id"_L1;
+}
+
+Fields readFields(ObjectReader &members, const Collection &collection, bool hasNestedFields)
+{
+    Fields fields;
+    const bool isOmitted = collection.flatEndpoint && (!hasNestedFields || !members.any(member::fields));
+    if (const JsonValue *object = isOmitted ? nullptr : members.object(member::fields))
+        fields = *fieldsFromJson(collection, *object);
+    if (!collection.flatEndpoint)
+        return fields;
+    for (const QString &name : collection.flatEndpoint->fields) {
+        if (fields.contains(name))
+            members.reject(member::fields, u"must not contain the top-level member %1"_s.arg(name));
+        fields.set(name, readTopLevelField(members, *collection.field(name)));
+    }
+    return fields;
+}
+
+void writeFields(JsonWriter &writer, const Collection &collection, const Fields &fields)
+{
+    if (collection.flatEndpoint)
+        for (const QString &name : collection.flatEndpoint->fields)
+            writer.rawJson(name, encodeFieldValue(topLevelValue(fields, *collection.field(name))));
+    if (!collection.flatEndpoint || collection.hasNestedFields(fields))
+        writer.rawJson(member::fields, encodeFields(collection.nestedFields(fields)));
+}
+
+RecordResource readResource(ObjectReader &members, const Collection &collection, bool areTimesOptional)
+{
+    const auto readTime = [&](QLatin1StringView name) {
+        return areTimesOptional && !members.has(name) ? Instant() : members.time(name).instant;
+    };
+    RecordResource record;
+    if (collection.flatEndpoint)
+        record.serverId = members.text(collection.flatEndpoint->serverIdMember);
+    record.id = members.recordId(idMember(collection));
+    record.version = members.integer(member::version, 1);
+    record.fields = readFields(members, collection);
+    record.createdAt = readTime("createdAt"_L1);
+    record.updatedAt = readTime("updatedAt"_L1);
+    return record;
+}
+
+void writeResource(JsonWriter &writer, const Collection &collection, const RecordResource &record)
+{
+    if (collection.flatEndpoint)
+        writer.text(collection.flatEndpoint->serverIdMember, record.serverId);
+    writer.text(idMember(collection), record.id.toString());
+    writer.number(member::version, record.version);
+    writeFields(writer, collection, record.fields);
+    writer.time("createdAt"_L1, record.createdAt);
+    writer.time("updatedAt"_L1, record.updatedAt);
+}
+
+} // namespace daybook

@@ -1,0 +1,26 @@
+#pragma once
+
+#include "sync/protocol/messages.h"
+
+namespace daybook {
+
+class JsonWriter;
+class ObjectReader;
+
+/// Returns the JSON member that holds the id of a record of \p collection. The view is valid as long as
+/// \p collection is.
+QAnyStringView idMember(const Collection &collection);
+
+/// Reads the fields of a record, which have the same form in requests, responses and problems. Reads the
+/// member `fields` only if \p hasNestedFields is true.
+Fields readFields(ObjectReader &members, const Collection &collection, bool hasNestedFields = true);
+/// Writes the top-level fields, and the member `fields` unless a FlatEndpoint has no nested fields.
+void writeFields(JsonWriter &writer, const Collection &collection, const Fields &fields);
+
+/// Reads the members of a record in a response. If \p areTimesOptional is true, `createdAt` and `updatedAt`
+/// may be absent.
+RecordResource readResource(ObjectReader &members, const Collection &collection,
+                            bool areTimesOptional = false);
+void writeResource(JsonWriter &writer, const Collection &collection, const RecordResource &record);
+
+} // namespace daybook

@@ -1,0 +1,102 @@
+#pragma once
+
+#include "sync/core/result.h"
+#include "sync/record/fields.h"
+
+#include <QList>
+
+#include <optional>
+
+namespace daybook {
+
+class Connection;
+class Transaction;
+
+/// The maximum number of collections in a Schema, and in one account on the server.
+constexpr int maximumCollections = 32;
+/// The maximum number of fields in a record.
+constexpr qsizetype maximumFieldCount = 64;
+
+/// Returns true if \p name matches `[a-z][a-z0-9_]{0,31}`.
+bool isValidCollectionName(QStringView name);
+/// Returns true if \p name matches `[A-Za-z][A-Za-z0-9_]{0,63}`.
+bool isValidFieldName(QStringView name);
+
+/// Describes one field of a Collection.
+struct FieldSpec
+{
+    QString name; ///< the JSON member; see isValidFieldName()
+    FieldType type = FieldType::Text;
+    bool isRequired = false;      ///< a field that is added after a release must be optional
+    int maximumCodePoints = 2000; ///< applies only to FieldType::Text
+    int mergeGroup = 0;           ///< fields with the same nonzero group are merged as a unit
+
+    /// Checks the presence, type and length of \p value. The error names the field.
+    Result<void> check(const FieldValue &value) const;
+
+    bool operator==(const FieldSpec &) const = default;
+};
+
+/// Describes an HTTP endpoint of `schemaVersion` 1, whose bodies have a fixed list of fields as top-level
+/// members. All other fields of the collection are *nested* in the member `fields`. See protocol.md.
+///
+/// This type exists for collections that are older than `/v1/collections`. New collections do not need it.
+struct FlatEndpoint
+{
+    QByteArray path;        ///< such as `/v1/entries`
+    QString idMember;       ///< the JSON member for the RecordId
+    QString serverIdMember; ///< the JSON member for the id that the server assigns
+    QStringList fields;     ///< top-level fields of type Text, Decimal or Time, in fingerprint order
+
+    bool operator==(const FlatEndpoint &) const = default;
+};
+
+/// Describes a record type. Storage, JSON encoding, merging and validation are derived from it.
+///
+/// Copying is cheap, because all members are implicitly shared.
+struct Collection
+{
+    QString name; ///< the name in URLs and of the SQLite table; see isValidCollectionName()
+    QList<FieldSpec> fields = {};
+    /// Lists of field names for which the local database keeps an index. An index starts with the account and
+    /// omits deleted records.
+    QList<QStringList> indexes = {};
+    /// An optional check for rules that involve several fields. It can be called in any thread.
+    Result<void> (*validate)(const Fields &) = nullptr;
+    std::optional<FlatEndpoint> flatEndpoint = {};
+
+    /// Returns the description of the field \p fieldName, or null if there is none.
+    const FieldSpec *field(const QString &fieldName) const;
+    /// Returns the names in the merge group of the field \p fieldName, or only that name if it has no group.
+    QStringList mergeUnit(const QString &fieldName) const;
+    /// Checks each described field of \p values and then calls `validate`. Ignores other fields.
+    Result<void> check(const Fields &values) const;
+
+    /// Returns the described fields of \p values together with the undescribed fields of \p source.
+    Fields withUnknownFields(const Fields &values, const Fields &source) const;
+    /// Returns the part of \p values that is sent in the JSON member `fields`.
+    Fields nestedFields(Fields values) const;
+    bool hasNestedFields(const Fields &values) const;
+    /// Returns the part of \p values that is sent in top-level members. See FlatEndpoint.
+    Fields flatFields(const Fields &values) const;
+
+    bool operator==(const Collection &) const = default;
+};
+
+/// The collections of an application. Pass the same schema to every object that opens its database.
+struct Schema
+{
+    QList<Collection> collections;
+    /// Upgrades a database that is older than this library from schema \p version - 1 to \p version. Only
+    /// Daybook itself has such databases.
+    Result<void> (*upgradeLegacy)(Connection &, Transaction &, int version) = nullptr;
+
+    /// Returns the collection \p name, or null if there is none.
+    const Collection *find(const QString &name) const;
+    /// Returns the collection with a FlatEndpoint, or null if there is none. A schema has at most one.
+    const Collection *flatCollection() const;
+    /// Checks the descriptors. Fails with InvalidArgument and names the collection and the field.
+    Result<void> check() const;
+};
+
+} // namespace daybook

@@ -1,0 +1,71 @@
+#pragma once
+
+#include "sync/core/decimal.h"
+#include "sync/core/offsetdatetime.h"
+
+#include <QMap>
+#include <QMetaType>
+#include <QString>
+#include <QStringList>
+
+#include <initializer_list>
+#include <variant>
+
+namespace daybook {
+
+/// A serialized JSON array or object, or a number that Decimal cannot represent.
+struct JsonText
+{
+    QByteArray json; ///< UTF-8; RecordStore converts it to the canonical form of encodeFields()
+
+    bool operator==(const JsonText &) const = default;
+};
+
+/// The value of one field. std::monostate means that the field is absent.
+using FieldValue = std::variant<std::monostate, QString, Decimal, OffsetDateTime, bool, JsonText>;
+
+/// The type of a field. Each enumerator is the index of its alternative in FieldValue.
+enum class FieldType { Text = 1, Decimal = 2, Time = 3, Boolean = 4, Json = 5 };
+
+inline bool hasType(const FieldValue &value, FieldType type) { return value.index() == size_t(type); }
+
+/// The content of a record: values by field name. Implicitly shared.
+///
+/// Empty text is equivalent to an absent field, and is not stored. An instance can contain fields that the
+/// record's Collection does not describe, because a newer client wrote them.
+class Fields
+{
+public:
+    Fields() = default;
+    Fields(std::initializer_list<std::pair<QString, FieldValue>> values);
+
+    /// Sets the field \p name. Removes it if \p value is std::monostate or empty text.
+    Fields &set(const QString &name, const FieldValue &value);
+    FieldValue value(const QString &name) const { return m_values.value(name); }
+
+    /// Returns the field \p name, or a default-constructed value if it is absent or has another type.
+    template<typename T>
+    T get(const QString &name) const
+    {
+        const auto field = m_values.constFind(name);
+        const T *typed = field == m_values.cend() ? nullptr : std::get_if<T>(&*field);
+        return typed ? *typed : T();
+    }
+
+    bool contains(const QString &name) const { return m_values.contains(name); }
+    bool isEmpty() const { return m_values.isEmpty(); }
+    QStringList names() const { return m_values.keys(); } ///< in ascending order
+
+    auto begin() const { return m_values.constKeyValueBegin(); }
+    auto end() const { return m_values.constKeyValueEnd(); }
+
+    /// Also compares the UTC offsets of times. See differingFields().
+    friend bool operator==(const Fields &a, const Fields &b) { return a.m_values == b.m_values; }
+
+private:
+    QMap<QString, FieldValue> m_values;
+};
+
+} // namespace daybook
+
+Q_DECLARE_METATYPE(daybook::Fields)

@@ -1,0 +1,64 @@
+#pragma once
+
+#include "sync/server/api/changefeed.h"
+#include "sync/server/api/inflightkeys.h"
+#include "sync/server/api/router.h"
+#include "sync/server/common/metrics.h"
+#include "sync/server/records/idempotencygate.h"
+
+namespace daybook::server {
+
+/// Handles the record, batch and receipt endpoints.
+///
+/// A request is parsed on the calling thread and executed in one transaction. The response is sent after the
+/// commit. Thread-safe. Must outlive the executor.
+class RecordController
+{
+public:
+    RecordController(TransactionExecutor &executor, const Schema &schema, Authenticator &authenticator,
+                     const Clock &clock, IdempotencyGate::Retention retention, Metrics &metrics,
+                     TimerThread &timer, ChangeFeed &changes);
+
+    void handleOperation(OperationType type, const Route &route, const ServerRequest &request,
+                         ResponseCallback respond);
+    void handleBatch(const ServerRequest &request, ResponseCallback respond);
+    void handleRead(const Route &route, const ServerRequest &request, ResponseCallback respond);
+    void handleReceipt(const ServerRequest &request, ResponseCallback respond);
+    void handleWithdraw(const ServerRequest &request, ResponseCallback respond);
+
+private:
+    using ResponseFactory = std::function<ServerResponse()>;
+    using GateCall = ServerResponse (IdempotencyGate::*)(const QByteArray &);
+
+    /// Responds with the result of \p makeResponse if \p request passes authentication and the rate limit.
+    void respondIfAuthenticated(const ServerRequest &request, const ResponseFactory &makeResponse,
+                                ResponseCallback respond);
+    void submitWrite(const ServerRequest &request, TransactionalHandler handler, ResponseCallback respond);
+    void submitGateCall(GateCall call, AccountHeader accountHeader, const ServerRequest &request,
+                        ResponseCallback respond);
+    /// Marks the operations \p ids as in flight, and returns a callback that unmarks them, wakes long polls
+    /// and calls \p respond. If all of them are already in flight, the request is a duplicate: it gets the
+    /// response from \p inProgress unless it finishes within two seconds.
+    ResponseCallback trackInFlight(const QByteArrayList &ids, const ServerRequest &request,
+                                   const ResponseFactory &inProgress, ResponseCallback respond);
+    /// Returns a callback that forwards to \p respond. If the callback is not called within two seconds,
+    /// \p respond receives the result of \p timeoutResponse instead.
+    ResponseCallback withTimeout(const ServerRequest &request, const ResponseFactory &timeoutResponse,
+                                 ResponseCallback respond);
+    IdempotencyGate gate(Transaction &transaction, const Actor &actor) const
+    {
+        return {transaction, m_schema, actor.id, m_clock.now(), m_retention};
+    }
+
+    TransactionExecutor &m_executor;
+    const Schema &m_schema;
+    Authenticator &m_authenticator;
+    const Clock &m_clock;
+    const IdempotencyGate::Retention m_retention;
+    Metrics &m_metrics;
+    TimerThread &m_timer;
+    InFlightKeys m_inFlight;
+    ChangeFeed &m_changes;
+};
+
+} // namespace daybook::server

@@ -1,0 +1,163 @@
+#include "sync/server/records/recordcommands.h"
+
+#include "sync/protocol/endpoints.h"
+#include "sync/server/common/response.h"
+#include "sync/testhooks/failpoint.h"
+
+#include <QUuid>
+
+namespace daybook::server {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+OperationResult acceptedResult(int status, const StoredRecord &record)
+{
+    ServerResponse response = jsonResponse(status, encodeRecord(record.collection, record.resource));
+    if (status == 201)
+        response.headers.emplaceBack("Location", path::record(record.collection, record.resource.id));
+    response.headers.emplaceBack("ETag", entityTag(record.resource.version));
+    return {response, record.resource.serverId, record.resource.version};
+}
+
+OperationResult deletedResult(const StoredRecord &tombstone)
+{
+    return {{204, {}, {{"ETag", entityTag(tombstone.resource.version)}}, {}},
+            tombstone.resource.serverId,
+            tombstone.resource.version};
+}
+
+OperationResult rejectedResult(ProblemCode code, const QString &detail, const StoredRecord &record)
+{
+    const RecordResource &resource = record.resource;
+    Problem problem{code, detail};
+    problem.current = {resource.serverId, resource.id,        resource.version,   record.deleted,
+                       resource.fields,   resource.createdAt, resource.updatedAt, record.collection};
+    return {problemResponse(problem), resource.serverId, resource.version};
+}
+
+void writeRecord(RecordRepository &records, StoredRecord &record)
+{
+    records.write(record);
+    failpoint(Failpoint::ServerEntryWritten);
+}
+
+Decoded<OperationResult> createRecord(RecordRepository &records, const RecordOperation &operation,
+                                      Instant now)
+{
+    const Collection &collection = operation.collection;
+    if (!records.addCollection(collection))
+        return Problem{
+            ProblemCode::TooManyCollections,
+            u"An account can have at most %1 collections. Use one of its existing collections."_s.arg(
+                maximumCollections)};
+    StoredRecord record{.collection = collection,
+                        .resource = {.serverId = collection.flatEndpoint
+                                                     ? QUuid::createUuid().toString(QUuid::WithoutBraces)
+                                                     : QString(),
+                                     .id = operation.request.id,
+                                     .version = 1,
+                                     .fields = operation.request.fields,
+                                     .createdAt = now,
+                                     .updatedAt = now},
+                        .lastOperationId = operation.id};
+    writeRecord(records, record);
+    return acceptedResult(201, record);
+}
+
+/// Applies an update or a deletion whose preconditions hold. An update of a tombstone restores the record.
+OperationResult changeRecord(RecordRepository &records, StoredRecord record, const RecordOperation &operation,
+                             Instant now)
+{
+    record.deleted = operation.request.type == OperationType::Delete;
+    Fields fields = operation.request.fields; // empty in a deletion, so tombstones keep no user data
+    if (!record.deleted && operation.request.schemaVersion == flatSchemaVersion) {
+        const Fields nested = record.collection.nestedFields(record.resource.fields);
+        for (const auto &[name, value] : nested)
+            fields.set(name, value);
+    }
+    record.resource.fields = fields;
+    record.resource.version += 1;
+    record.resource.updatedAt = now;
+    record.lastOperationId = operation.id;
+    writeRecord(records, record);
+    return confirmOperation(record);
+}
+
+} // namespace
+
+Decoded<OperationResult> executeOperation(RecordRepository &records, const RecordOperation &operation,
+                                          Instant now)
+{
+    const Collection &collection = operation.collection;
+    const OperationType type = operation.request.type;
+    const std::optional<StoredRecord> existing = records.find(operation.request.id);
+    if (type == OperationType::Create && !existing)
+        return createRecord(records, operation, now);
+    if (!existing || existing->collection.name != collection.name) {
+        if (type != OperationType::Create)
+            return rejectOperation(collection, type, existing);
+        const QString idMember = collection.flatEndpoint ? collection.flatEndpoint->idMember : u"id"_s;
+        return validationFailed({{u'/' + idMember, u"is the ID of a record in another collection"_s}});
+    }
+
+    const bool isDelete = type == OperationType::Delete;
+    const bool isLastWriter = existing->lastOperationId == operation.id;
+    if (isLastWriter || type == OperationType::Create) {
+        // The fingerprint of flatSchemaVersion ignores nested fields.
+        if (existing->deleted == isDelete &&
+            operation.fingerprintWith(existing->resource.fields) == operation.fingerprint)
+            return confirmOperation(*existing);
+        if (isLastWriter)
+            return keyReusedProblem();
+        return rejectOperation(collection, type, existing);
+    }
+    if (existing->resource.version != std::get<qint64>(operation.expectedVersion) ||
+        (isDelete && existing->deleted))
+        return rejectOperation(collection, type, existing);
+    if (operation.request.ifNoFields && collection.hasNestedFields(existing->resource.fields))
+        return rejectedResult(ProblemCode::VersionConflict,
+                              u"The entry has nested fields, but the request has ifNoFields."_s, *existing);
+    return changeRecord(records, *existing, operation, now);
+}
+
+OperationResult confirmOperation(const StoredRecord &record)
+{
+    return record.deleted ? deletedResult(record) : acceptedResult(200, record);
+}
+
+// The protocol calls the records of a FlatEndpoint entries.
+OperationResult rejectOperation(const Collection &collection, OperationType type,
+                                const std::optional<StoredRecord> &record)
+{
+    const bool isFlat = collection.flatEndpoint.has_value();
+    const QString subject = isFlat ? u"The entry"_s : u"The record"_s;
+    if (!record || record->collection.name != collection.name)
+        return {problemResponse({ProblemCode::EntryNotFound, subject + " does not exist."_L1})};
+    if (record->deleted)
+        return rejectedResult(ProblemCode::EntryDeleted, subject + " has been deleted."_L1, *record);
+    if (type == OperationType::Create)
+        return rejectedResult(ProblemCode::ClientEntryIdTaken,
+                              (isFlat ? u"An entry"_s : u"A record"_s) +
+                                  " with this ID and different content already exists."_L1,
+                              *record);
+    return rejectedResult(ProblemCode::VersionConflict,
+                          subject + " has changed since the version in If-Match."_L1, *record);
+}
+
+ServerResponse readRecord(const RecordRepository &records, const Collection &collection, const RecordId &id)
+{
+    const std::optional<StoredRecord> record = records.find(id);
+    if (!record || record->deleted || record->collection.name != collection.name)
+        return rejectOperation(collection, OperationType::Update, record).response;
+    return acceptedResult(200, *record).response;
+}
+
+Problem keyReusedProblem()
+{
+    return {ProblemCode::IdempotencyKeyReused,
+            u"This Idempotency-Key was already used for a different request."_s};
+}
+
+} // namespace daybook::server

@@ -1,0 +1,72 @@
+#pragma once
+
+#include "sync/protocol/messages.h"
+#include "sync/server/storage/transaction.h"
+
+namespace daybook::server {
+
+/// A row of the table `records`. A deleted record remains as a tombstone with a version and no fields.
+struct StoredRecord
+{
+    Collection collection;
+    RecordResource resource;
+    bool deleted = false;
+    QByteArray lastOperationId; ///< the operation that wrote this state
+    qint64 changeNumber = 0;    ///< position in the change feed; 0 for a new record
+};
+
+/// The records that follow a position in the change feed.
+struct ChangedRecords
+{
+    std::vector<StoredRecord> records; ///< in ascending order of their change numbers
+    bool hasMore = false;              ///< never true if `records` is empty
+};
+
+/// Reads and writes the records of one account.
+///
+/// Each write takes the account's next change number and locks the account until the commit. A reader that
+/// sees a change therefore also sees all changes with lower numbers.
+class RecordRepository
+{
+public:
+    RecordRepository(Transaction &transaction, const Schema &schema, qint64 actorId)
+        : m_transaction(transaction),
+          m_schema(schema),
+          m_actorId(actorId)
+    {
+    }
+
+    /// Blocks other writers of this account until the transaction ends.
+    void lock();
+    /// Returns the record \p id, which may belong to any collection.
+    std::optional<StoredRecord> find(const RecordId &id) const;
+    /// Returns the records of \p collections whose change number is greater than \p number: at most \p limit,
+    /// and no more than fit into a ResponseBudget.
+    ChangedRecords changedAfter(qint64 number, const QStringList &collections, int limit) const;
+    /// Returns the ID of the operation that made the change \p number, or nothing if its record has changed
+    /// again.
+    std::optional<QByteArray> operationOfChange(qint64 number) const;
+
+    /// Registers \p collection for the account. Returns false if it is new and the account already has
+    /// maximumCollections. A collection with a FlatEndpoint does not count. Call lock() first.
+    bool addCollection(const Collection &collection);
+    /// Inserts or replaces \p record and queues its webhook events. Raises the version of \p record to at
+    /// least the account's `lowest_version`, which a restore increases so that no version is issued twice.
+    void write(StoredRecord &record);
+
+private:
+    StoredRecord recordFromRow(const Rows &rows) const;
+
+    Transaction &m_transaction;
+    const Schema &m_schema;
+    qint64 m_actorId;
+};
+
+/// Returns the descriptor of \p name in \p schema, or one without fields if the schema has none.
+Collection collectionNamed(const Schema &schema, const QString &name);
+
+/// Decodes the column `fields` of a record that is not deleted. Fails if it is malformed or if a top-level
+/// field is invalid. Nested fields are not validated, because they may be older than their description.
+Result<Fields> decodeStoredFields(const Collection &collection, const QByteArray &json);
+
+} // namespace daybook::server

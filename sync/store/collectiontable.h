@@ -1,0 +1,63 @@
+#pragma once
+
+#include "sync/record/record.h"
+
+#include <QVariantList>
+
+namespace daybook {
+
+class Statement;
+
+/// Maps the records of one collection to the rows of its SQLite table. Performs no I/O.
+///
+/// The table has the name of the collection, the columns that schema.sql lists, and a typed column for each
+/// described field. A field `recordedAt` has the column `recorded_at`; a time has a second column with the
+/// suffix `_offset`.
+class CollectionTable
+{
+public:
+    /// A column that stores a described field, or its UTC offset.
+    struct Column
+    {
+        QString name;
+        QString definition; ///< the type and constraints, for CREATE TABLE and ADD COLUMN
+    };
+
+    explicit CollectionTable(const Collection &collection);
+
+    static QList<Column> columnsOf(const FieldSpec &field);
+
+    const Collection &collection() const { return m_collection; }
+    const QString &name() const { return m_name; } ///< the quoted table name
+
+    /// Fails with InvalidArgument and names the field if two columns would have the same name.
+    Result<void> check() const;
+    QString createTableSql() const;
+    /// Returns the CREATE INDEX statements by index name.
+    QMap<QString, QString> createIndexSql() const;
+
+    /// Returns the quoted columns that store the local fields: the typed columns and `extra_fields`.
+    const QStringList &fieldColumns() const { return m_fieldColumns; }
+    /// Returns the values of fieldColumns() for \p fields.
+    QVariantList fieldValues(const Fields &fields) const;
+    /// Reads fieldColumns(), starting at \p column. Fails with StoreCorrupt if a value is invalid.
+    Result<Fields> readFields(const Statement &row, int column) const;
+
+    /// Returns the comma-separated columns that readRecord() expects at the start of a row. Further columns
+    /// start at the index recordColumnCount().
+    const QString &recordColumns() const { return m_recordColumns; }
+    int recordColumnCount() const;
+    Result<Record> readRecord(const Statement &row) const;
+
+private:
+    Collection m_collection;
+    QString m_name;
+    QStringList m_fieldColumns;
+    QString m_recordColumns;
+};
+
+/// Returns a parenthesized subquery over the tables of all collections in \p schema. Its columns are
+/// `collection` and the comma-separated \p columns, which all of those tables must have.
+QString allRecordsSql(const Schema &schema, const QString &columns);
+
+} // namespace daybook

@@ -1,0 +1,377 @@
+#include "sync/store/recordstore.h"
+
+#include "sync/core/logging.h"
+#include "sync/protocol/fieldcodec.h"
+#include "sync/sql/connection.h"
+#include "sync/sql/statement.h"
+#include "sync/sql/transaction.h"
+#include "sync/store/mutations/changeapplier.h"
+#include "sync/store/mutations/failedoperations.h"
+#include "sync/store/mutations/undowriter.h"
+#include "sync/store/storecontext.h"
+#include "sync/testhooks/failpoint.h"
+
+#include <utility>
+
+namespace daybook {
+
+namespace {
+
+Result<const Collection *> findCollection(const Schema &schema, const QString &name)
+{
+    if (const Collection *collection = schema.find(name))
+        return collection;
+    return Error{ErrorKind::InvalidArgument, QStringLiteral("the schema has no collection \"%1\"").arg(name)};
+}
+
+/// Returns a `FROM … WHERE` clause for the unsynced records of the account that is bound to its parameter.
+QString fromUnsyncedSql(const Schema &schema, const QString &columns)
+{
+    return QStringLiteral("FROM %1 WHERE account_id = ? AND sync_state BETWEEN 1 AND 6")
+        .arg(allRecordsSql(schema, QStringLiteral("account_id, ") + columns));
+}
+
+/// Runs \p work and emits undoStateChanged() if it changed the undo state.
+template<typename Work>
+void modifyUndoHistory(RecordStore &store, const Work &work)
+{
+    const UndoState before = store.undoState();
+    work();
+    if (store.undoState() != before)
+        Q_EMIT store.undoStateChanged();
+}
+
+} // namespace
+
+struct RecordStore::Private
+{
+    explicit Private(std::unique_ptr<StoreContext> storeContext)
+        : context(std::move(storeContext)),
+          writer(*context),
+          failedOperations(*context),
+          undoWriter(*context, writer)
+    {
+    }
+
+    std::unique_ptr<StoreContext> context;
+    MutationWriter writer;
+    FailedOperations failedOperations;
+    UndoWriter undoWriter;
+    UndoHistory history;
+    std::function<bool()> shouldContinue;
+};
+
+Result<std::unique_ptr<RecordStore>> RecordStore::open(const QString &databasePath, const Schema &schema,
+                                                       AccountId account, Clock &clock, Random &random)
+{
+    TRY_ASSIGN(auto context, StoreContext::open(databasePath, schema, account, clock, random));
+    return std::unique_ptr<RecordStore>(new RecordStore(std::move(context)));
+}
+
+RecordStore::RecordStore(std::unique_ptr<StoreContext> context)
+    : d(std::make_unique<Private>(std::move(context)))
+{
+    // A full disk or a busy database must not prevent reading. The next start checks again.
+    if (const auto rechecked = d->failedOperations.recheckBlocked(); !rechecked)
+        qCWarning(lcStore) << "cannot recheck blocked operations:" << rechecked.error().detail;
+}
+
+RecordStore::~RecordStore() = default;
+
+const Account &RecordStore::account() const { return d->context->account; }
+
+const Schema &RecordStore::schema() const { return d->context->schema; }
+
+StoreContext &RecordStore::context() const { return *d->context; }
+
+// --- Mutations -------------------------------------------------------------------------------------------
+
+Result<RecordId> RecordStore::create(const QString &collection, const Fields &fields)
+{
+    TRY_ASSIGN(const Collection *descriptor, findCollection(schema(), collection));
+    TRY(checkDescribed(*descriptor, fields));
+    TRY_ASSIGN(const Fields prepared, prepareFields(*descriptor, fields));
+    const RecordId id = d->context->newRecordId();
+    TRY(runInTransaction(*d->context->connection, [&](Transaction &transaction) {
+        return d->writer.add(transaction, *descriptor, id, prepared);
+    }));
+    recordUndo(MutationKind::Add, {{id, std::nullopt, prepared, collection}});
+    notifyChanged({id});
+    return id;
+}
+
+Result<void> RecordStore::update(const RecordEdit &edit)
+{
+    TRY_ASSIGN(const auto saved, runInTransaction(*d->context->connection, [&](Transaction &transaction) {
+                   return d->writer.edit(transaction, edit);
+               }));
+    if (saved)
+        recordUndo(MutationKind::Edit, {*saved});
+    notifyChanged({edit.id});
+    return {};
+}
+
+Result<void> RecordStore::remove(const QList<RecordId> &ids)
+{
+    using Changes = QList<RecordChange>;
+    const auto removeBatch = [&](Transaction &transaction, const QList<RecordId> &batch) -> Result<Changes> {
+        Changes changes;
+        for (const RecordId &id : batch) {
+            const auto removed = d->writer.remove(transaction, id);
+            const bool isMissing = !removed && removed.error().kind == ErrorKind::NotFound;
+            if (!removed && !(isMissing && ids.size() > 1))
+                return removed.error();
+            if (removed && *removed)
+                changes.append(**removed);
+        }
+        return changes;
+    };
+    QList<RecordId> deleted;
+    Changes undoable;
+    const auto result = inBatches(
+        *d->context->connection, ids, removeBatch,
+        [&](const QList<RecordId> &batch, const Changes &changes) {
+            deleted += batch;
+            undoable += changes;
+        },
+        d->shouldContinue);
+    if (!undoable.isEmpty())
+        recordUndo(MutationKind::Delete, undoable);
+    if (!deleted.isEmpty())
+        notifyChanged(deleted);
+    return result;
+}
+
+Result<void> RecordStore::resolveConflict(const ConflictResolution &resolution)
+{
+    const RecordId copyId = d->context->newRecordId();
+    TRY(runInTransaction(*d->context->connection, [&](Transaction &transaction) {
+        return d->writer.resolveConflict(transaction, resolution, copyId);
+    }));
+    takeUndoHistory(); // A resolution cannot be undone, and Undo must not skip to an earlier mutation.
+    notifyChanged(resolution.duplicate ? QList{resolution.id, copyId} : QList{resolution.id});
+    return {};
+}
+
+Result<void> RecordStore::retryChange(const RecordId &id)
+{
+    return save(id, [&](Transaction &transaction) { return d->failedOperations.retry(transaction, id); });
+}
+
+Result<void> RecordStore::discardChange(const RecordId &id)
+{
+    const auto discarded =
+        save(id, [&](Transaction &transaction) { return d->failedOperations.discard(transaction, id); });
+    if (discarded)
+        takeUndoHistory(); // See resolveConflict().
+    return discarded;
+}
+
+Result<void> RecordStore::sendAsNew(const RecordId &id)
+{
+    return save(id, [&](Transaction &transaction) { return d->failedOperations.sendAsNew(transaction, id); });
+}
+
+Result<qint64> RecordStore::retryRejectedChanges(const QString &errorCode)
+{
+    using Ids = QList<RecordId>;
+    TRY_ASSIGN(const auto rejected, d->context->records.needingAttentionFor(errorCode));
+    const auto retryBatch = [&](Transaction &transaction, const Ids &batch) -> Result<Ids> {
+        Ids retried;
+        for (const RecordId &id : batch) {
+            TRY_ASSIGN(const auto wasRetried, d->failedOperations.retryIfErrorIs(transaction, id, errorCode));
+            if (wasRetried)
+                retried.append(id);
+        }
+        return retried;
+    };
+    Ids retried;
+    const auto result = inBatches(
+        *d->context->connection, rejected, retryBatch,
+        [&retried](const Ids &, const Ids &batch) { retried += batch; }, d->shouldContinue);
+    if (!retried.isEmpty())
+        notifyChanged(retried);
+    TRY(result);
+    return retried.size();
+}
+
+template<typename Work>
+Result<void> RecordStore::save(const RecordId &id, const Work &work)
+{
+    const Result<void> saved = runInTransaction(*d->context->connection, work);
+    if (saved)
+        notifyChanged({id});
+    return saved;
+}
+
+void RecordStore::notifyChanged(const QList<RecordId> &ids)
+{
+    failpoint(Failpoint::SaveCommitted);
+    Q_EMIT recordsChanged(ids);
+    if (!account().isLocalOnly())
+        Q_EMIT operationQueued();
+}
+
+// --- Undo ------------------------------------------------------------------------------------------------
+
+Result<void> RecordStore::undo() { return revert(UndoHistory::Direction::Undo); }
+
+Result<void> RecordStore::redo() { return revert(UndoHistory::Direction::Redo); }
+
+const UndoState &RecordStore::undoState() const { return d->history.state(); }
+
+Result<void> RecordStore::undoDeletion(const RecordId &id)
+{
+    TRY_ASSIGN(const auto undone, runInTransaction(*d->context->connection, [&](Transaction &transaction) {
+                   return d->undoWriter.undoDeletion(transaction, id);
+               }));
+    TRY(undone.toResult(1));
+    recordUndo(MutationKind::Add, undone.changes);
+    notifyChanged({id});
+    return {};
+}
+
+Result<void> RecordStore::revert(UndoHistory::Direction direction)
+{
+    const QList<RecordChange> changes = d->history.next(direction);
+    if (changes.isEmpty())
+        return Error{ErrorKind::Stale, QStringLiteral("there is nothing to undo or redo")};
+    UndoResult total;
+    qsizetype processed = 0;
+    const auto result = inBatches(
+        *d->context->connection, changes,
+        [this](Transaction &transaction, const QList<RecordChange> &batch) {
+            return d->undoWriter.revert(transaction, batch);
+        },
+        [&](const QList<RecordChange> &batch, const UndoResult &batchResult) {
+            total += batchResult;
+            processed += batch.size();
+        },
+        d->shouldContinue);
+
+    QList<RecordId> changed;
+    for (const RecordChange &change : std::as_const(total.changes))
+        changed.append(change.id);
+    modifyUndoHistory(*this, [&] {
+        for (const auto &[from, to] : std::as_const(total.renamed))
+            d->history.rename(from, to);
+        d->history.markReverted(direction, total.changes, changes.mid(processed));
+    });
+    if (!changed.isEmpty())
+        notifyChanged(changed);
+    return result ? total.toResult(changes.size()) : result;
+}
+
+void RecordStore::recordUndo(MutationKind kind, const QList<RecordChange> &changes)
+{
+    modifyUndoHistory(*this, [&] { d->history.record(kind, changes); });
+}
+
+UndoHistory RecordStore::takeUndoHistory()
+{
+    UndoHistory history;
+    modifyUndoHistory(*this, [&] { history = std::exchange(d->history, {}); });
+    return history;
+}
+
+void RecordStore::restoreUndoHistory(UndoHistory history)
+{
+    history.append(d->history);
+    modifyUndoHistory(*this, [&] { d->history = std::move(history); });
+}
+
+void RecordStore::setBatchCallback(std::function<bool()> shouldContinue)
+{
+    d->shouldContinue = std::move(shouldContinue);
+}
+
+// --- Reading ---------------------------------------------------------------------------------------------
+
+Result<Record> RecordStore::record(const RecordId &id) const
+{
+    TRY_ASSIGN(const auto stored, d->context->records.find(id));
+    if (!stored)
+        return Error{ErrorKind::NotFound, QStringLiteral("the record no longer exists")};
+    return *stored;
+}
+
+Result<QList<Record>> RecordStore::records(const QString &collection) const
+{
+    TRY_ASSIGN(const Collection *descriptor, findCollection(schema(), collection));
+    return d->context->records.all(*descriptor);
+}
+
+Result<QList<InvalidRecord>> RecordStore::invalidRecords() const
+{
+    return ChangeApplier(*d->context).invalidRecords();
+}
+
+Result<QList<Operation>> RecordStore::operations(const RecordId &id) const
+{
+    return d->context->queue.operationsOf(id);
+}
+
+Result<QList<Attempt>> RecordStore::attempts(const Operation &operation) const
+{
+    return d->context->attempts.attemptsOf(operation);
+}
+
+Result<RecordDetails> RecordStore::details(const RecordId &id) const { return d->context->details(id); }
+
+Result<QList<Revision>> RecordStore::revisions(const RecordId &id) const
+{
+    return d->context->revisions.revisionsOf(id, std::numeric_limits<int>::max());
+}
+
+Result<RecordCounts> RecordStore::recordCounts() const
+{
+    return selectOne(
+        *d->context->connection,
+        QStringLiteral("SELECT count(*), count(*) FILTER (WHERE sync_state = ?), "
+                       "count(*) FILTER (WHERE sync_state = ?) %1")
+            .arg(fromUnsyncedSql(schema(), QStringLiteral("sync_state"))),
+        [](const Statement &row) -> Result<RecordCounts> {
+            return RecordCounts{row.number(0), row.number(1), row.number(2)};
+        },
+        SyncState::NeedsAttention, SyncState::Conflict, account().id);
+}
+
+Result<bool> RecordStore::hasPulled() const
+{
+    return selectOne(
+        *d->context->connection,
+        QStringLiteral("SELECT change_cursor <> '' FROM accounts WHERE account_id = ?"),
+        [](const Statement &row) -> Result<bool> { return row.flag(0); }, account().id);
+}
+
+Result<QList<FailureGroup>> RecordStore::failureGroups() const
+{
+    // Without the unary plus, SQLite substitutes the parameter into BETWEEN and cannot use the partial
+    // indexes.
+    return selectAll(
+        *d->context->connection,
+        QStringLiteral("SELECT sync_error, count(*) %1 AND +sync_state = ? GROUP BY sync_error "
+                       "ORDER BY count(*) DESC, sync_error")
+            .arg(fromUnsyncedSql(schema(), QStringLiteral("sync_state, sync_error"))),
+        [](const Statement &row) -> Result<FailureGroup> {
+            return FailureGroup{row.text(0), row.number(1)};
+        },
+        account().id, SyncState::NeedsAttention);
+}
+
+Result<QueueSummary> RecordStore::queueSummary() const
+{
+    return daybook::queueSummary(*d->context->connection, account().id, d->context->clock.now());
+}
+
+Result<qint64> RecordStore::awaitingResponseCount() const
+{
+    return daybook::awaitingResponseCount(*d->context->connection, account().id);
+}
+
+Result<QueueMetrics> RecordStore::metrics() const
+{
+    return queueMetrics(*d->context->connection, account().id, d->context->clock.now());
+}
+
+} // namespace daybook

@@ -1,0 +1,138 @@
+-- The tables of a client database. queue.md explains how they are used.
+--
+-- Ids are 16-byte UUIDs, and times are milliseconds since 1970 in UTC. The partial indexes use the stored values of
+-- OperationState (see statesql.h). Each statement ends with a semicolon at the end of a line.
+--
+-- In addition, each collection has a table of its own name, which CollectionTable creates from the descriptor:
+--
+--   record_key       INTEGER PRIMARY KEY
+--   account_id       INTEGER
+--   local_id         BLOB     the RecordId; unique in an account, across all collections
+--   deleted          INTEGER  1 while the record is deleted locally but has an unfinished operation
+--   sync_state       INTEGER  a SyncState; this column and the next two are derived from the first unfinished operation
+--   sync_error       TEXT
+--   next_attempt_at  INTEGER
+--   server_id        TEXT
+--   version          INTEGER  the server version; NULL before the first acknowledgment
+--   server_epoch     INTEGER  the account's epoch when the version was received
+--   server_deleted   INTEGER  1 if the server state is a tombstone
+--   server_fields    TEXT     the server state as JSON; NULL if it equals the local state
+--   extra_fields     TEXT     as JSON, the local fields that have no column; NULL if there are none
+--   ...              one typed column per described field, and a second column for the UTC offset of a time
+
+CREATE TABLE meta (
+    key TEXT PRIMARY KEY,
+    value TEXT NOT NULL
+) STRICT, WITHOUT ROWID;
+
+INSERT INTO meta VALUES ('install_id', lower(hex(randomblob(16))));
+
+-- The descriptors from which the tables of the collections were created.
+CREATE TABLE collections (
+    name TEXT PRIMARY KEY,
+    layout TEXT NOT NULL -- JSON
+) STRICT, WITHOUT ROWID;
+
+CREATE TABLE accounts (
+    account_id INTEGER PRIMARY KEY,
+    server_origin TEXT NOT NULL, -- empty for the local-only account
+    server_account_id TEXT NOT NULL,
+    username TEXT NOT NULL,
+    display_name TEXT NOT NULL,
+    signed_in INTEGER NOT NULL,
+    sign_in_number INTEGER NOT NULL DEFAULT 0, -- orders the sign-ins
+    change_cursor TEXT NOT NULL DEFAULT '', -- position in the change feed
+    blocked_until INTEGER, -- end of a backoff that the server imposed on the account
+    blocked_reason TEXT NOT NULL DEFAULT '',
+    probe_step INTEGER NOT NULL DEFAULT 0, -- consecutive probes that could not reach the server
+    server_epoch INTEGER NOT NULL DEFAULT 0, -- number of detected server restores
+    compared_epoch INTEGER NOT NULL DEFAULT 0, -- the last epoch whose full resync is complete
+    removals INTEGER NOT NULL DEFAULT 0, -- number of responses that reported a deletion
+    blocked_at INTEGER,
+    UNIQUE (server_origin, server_account_id)
+) STRICT;
+
+INSERT INTO accounts (account_id, server_origin, server_account_id, username, display_name, signed_in)
+VALUES (1, '', '', '', '', 0);
+
+-- The queue. Rows are addressed by seq. operation_id is random, so an index on it would make each batch write many pages.
+CREATE TABLE offline_operations (
+    seq INTEGER PRIMARY KEY, -- queue order
+    operation_id BLOB NOT NULL, -- the idempotency key
+    account_id INTEGER NOT NULL REFERENCES accounts,
+    collection TEXT NOT NULL,
+    local_entity_id BLOB NOT NULL, -- the RecordId
+    operation_type INTEGER NOT NULL,
+    payload_version INTEGER NOT NULL,
+    payload_json BLOB NOT NULL, -- the exact request body; empty for a deletion
+    payload_fingerprint BLOB NOT NULL,
+    base_version INTEGER, -- If-Match
+    base_json BLOB, -- the merge base
+    state INTEGER NOT NULL,
+    is_head INTEGER NOT NULL, -- 1 if the record has no earlier unfinished operation
+    attempt_count INTEGER NOT NULL DEFAULT 0,
+    first_attempt_at INTEGER, -- NULL while the operation is unsent
+    wait_started_at INTEGER, -- the current backoff
+    wait_length INTEGER NOT NULL DEFAULT 0,
+    lease_owner TEXT,
+    lease_expires_at INTEGER,
+    last_error_code TEXT NOT NULL DEFAULT '',
+    last_error_detail TEXT NOT NULL DEFAULT '',
+    superseded_by BLOB,
+    created_at INTEGER NOT NULL,
+    completed_at INTEGER,
+    discard_wanted INTEGER NOT NULL DEFAULT 0 -- 1 if cancellation is requested
+) STRICT;
+
+-- Separate indexes keep the lookup of a record's unfinished operations fast, however many are finished.
+CREATE INDEX operations_unfinished_of_record ON offline_operations (account_id, local_entity_id) WHERE state <= 5;
+CREATE INDEX operations_finished_of_record ON offline_operations (account_id, local_entity_id) WHERE state > 5;
+CREATE INDEX operations_pending ON offline_operations (account_id, is_head) WHERE state = 0;
+CREATE UNIQUE INDEX operations_sending ON offline_operations (account_id, local_entity_id) WHERE state = 1;
+CREATE INDEX operations_by_wait_end ON offline_operations (account_id, wait_started_at + wait_length, created_at)
+WHERE state = 2;
+CREATE INDEX operations_by_wait_start ON offline_operations (account_id, wait_started_at) WHERE state = 2;
+CREATE INDEX operations_parked ON offline_operations (account_id, state) WHERE state BETWEEN 3 AND 5;
+CREATE INDEX operations_finished ON offline_operations (account_id, state, completed_at) WHERE completed_at IS NOT NULL;
+CREATE INDEX operations_to_purge ON offline_operations (account_id, seq, completed_at) WHERE state > 5;
+CREATE INDEX operations_unanswered ON offline_operations (account_id, state)
+WHERE state <= 5 AND (discard_wanted = 1 OR last_error_code IN ('NO_REPLY', 'UNEXPECTED_REPLY', 'ABORTED'));
+
+CREATE TABLE operation_attempts (
+    operation_seq INTEGER NOT NULL REFERENCES offline_operations ON DELETE CASCADE,
+    attempt_no INTEGER NOT NULL, -- starts at 1
+    account_id INTEGER NOT NULL REFERENCES accounts,
+    trigger INTEGER NOT NULL,
+    started_at INTEGER NOT NULL,
+    finished_at INTEGER, -- NULL while the request is in flight
+    result INTEGER,
+    http_status INTEGER NOT NULL DEFAULT 0,
+    error_code TEXT NOT NULL DEFAULT '',
+    replayed INTEGER NOT NULL DEFAULT 0,
+    charged INTEGER NOT NULL DEFAULT 0, -- 1 if the attempt counts toward the backoff
+    PRIMARY KEY (operation_seq, attempt_no)
+) STRICT, WITHOUT ROWID;
+
+-- The state of a record before each change that overwrote a value. Never sent to the server.
+CREATE TABLE record_history (
+    history_id INTEGER PRIMARY KEY,
+    account_id INTEGER NOT NULL REFERENCES accounts,
+    collection TEXT NOT NULL,
+    local_id BLOB NOT NULL,
+    reason INTEGER NOT NULL,
+    replaced_at INTEGER NOT NULL,
+    version INTEGER, -- the server version at that time
+    fields TEXT NOT NULL -- JSON
+) STRICT;
+
+CREATE INDEX history_of_record ON record_history (account_id, local_id);
+
+-- Changes from the feed that failed validation. A later valid change of the record removes the row.
+CREATE TABLE invalid_records (
+    account_id INTEGER NOT NULL REFERENCES accounts,
+    local_id BLOB NOT NULL,
+    collection TEXT NOT NULL,
+    version INTEGER NOT NULL,
+    detail TEXT NOT NULL,
+    PRIMARY KEY (account_id, local_id)
+) STRICT, WITHOUT ROWID;

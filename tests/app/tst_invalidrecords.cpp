@@ -1,0 +1,50 @@
+#include "app/application.h"
+#include "sync/sql/statement.h"
+#include "sync/store/database.h"
+#include "tests/app/windowdriver.h"
+#include "tests/support/testing.h"
+#include "ui/diagnostics/invalidrecordsbanner.h"
+
+#include <QTemporaryDir>
+#include <QTreeWidget>
+
+namespace daybook::tst_invalidrecords {
+
+using namespace Qt::StringLiterals;
+
+class TestInvalidRecords : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void bannerOpensDiagnostics()
+    {
+        const QTemporaryDir folder;
+        qputenv("XDG_CONFIG_HOME", folder.path().toUtf8());
+        const ProfilePaths paths(folder.filePath(u"data"_s));
+        Application application(paths);
+        QVERIFY(application.start());
+        const auto *banner = application.window().findChild<InvalidRecordsBanner *>();
+        QVERIFY(!banner->isVisible());
+
+        const auto connection = openDatabase(paths.databasePath(), daybookSchema());
+        QVERIFY(connection);
+        QVERIFY(execute(**connection,
+                        u"INSERT INTO invalid_records (account_id, local_id, collection, version, detail) "
+                        "VALUES (?, randomblob(16), 'entries', 1, 'label is too long')"_s,
+                        application.sessions().session()->account().id));
+        WindowDriver(application).addEntry(u"1"_s); // Any change updates the view state.
+        WAIT_VERIFY(banner->isVisible());
+
+        banner->findChild<QPushButton *>()->click();
+        QVERIFY(application.window().diagnostics().isVisible());
+        const auto *tree = application.window().diagnostics().findChild<QTreeWidget *>();
+        WAIT_COMPARE(tree->findItems(u"Label is too long"_s, Qt::MatchRecursive).size(), 1);
+    }
+};
+
+DAYBOOK_TEST(TestInvalidRecords)
+
+} // namespace daybook::tst_invalidrecords
+
+#include "tst_invalidrecords.moc"

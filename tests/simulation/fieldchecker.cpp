@@ -1,0 +1,124 @@
+#include "tests/simulation/fieldchecker.h"
+
+#include "tests/simulation/release.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace daybook {
+
+namespace {
+
+const QString keptCase = u"unknown field: %1 is kept by an update"_s;
+const QString outdatedCase = u"unknown field: %1 is outdated in an update"_s;
+const QString restoredCase = u"unknown field: restored with a deleted record"_s;
+const QString mergeGroupCase = u"merge group: concurrent edits of different members"_s;
+
+} // namespace
+
+FieldChecker::FieldChecker(const SimulatedServer &server, const FieldGenerator &generator, Trace &trace,
+                           Coverage &coverage)
+    : m_server(server),
+      m_generator(generator),
+      m_trace(trace),
+      m_coverage(coverage)
+{
+    for (const Collection &collection : schemaOf(Release::WithGoals).collections) {
+        for (const QString &field : unknownFieldNames(collection)) {
+            coverage.expect(keptCase.arg(field));
+            coverage.expect(outdatedCase.arg(field));
+        }
+    }
+    coverage.expect(restoredCase);
+    coverage.expect(mergeGroupCase);
+}
+
+void FieldChecker::recordServerState(UserName user, const RecordId &id)
+{
+    const std::optional<ServerSideRecord> record = m_server.find(user, id);
+    const State state = record && !record->deleted ? State(record->fields) : std::nullopt;
+    m_histories[id].states.append(state);
+    checkMergeGroup(id, state);
+}
+
+void FieldChecker::recordServerBackup()
+{
+    for (auto &[id, history] : m_histories)
+        history.backedUpCount = history.states.size();
+}
+
+void FieldChecker::recordServerLoss(UserName user, const RecordId &id)
+{
+    History &history = m_histories[id];
+    history.lost += history.states.sliced(history.backedUpCount);
+    recordServerState(user, id);
+    history.restored = history.states.last();
+}
+
+void FieldChecker::checkMergeGroup(const RecordId &id, const std::optional<Fields> &fields)
+{
+    if (fields && m_generator.hasMixedMergeGroup(*fields))
+        m_trace.fail(u"%1 has a mixed merge group: %2"_s.arg(id.toString(), describe(fields)));
+}
+
+void FieldChecker::checkSent(const Operation &operation, const Collection &known)
+{
+    checkMergeGroup(operation.recordId, operation.fields);
+    const State remote = m_histories[operation.recordId].states.last();
+    if (!operation.fields || !operation.base || !remote)
+        return;
+    const Fields local = withLatestTypes(operation.collection, *operation.fields);
+    for (const QString &field : unknownFieldNames(known)) {
+        if (local.value(field) != remote->value(field))
+            m_coverage.count(outdatedCase.arg(field));
+    }
+    const auto changesOnly = [&base = *operation.base](const Fields &fields, const QString &changed,
+                                                       const QString &unchanged) {
+        return fields.value(changed) != base.value(changed) &&
+               fields.value(unchanged) == base.value(unchanged);
+    };
+    const QString minimum = u"minimum"_s;
+    const QString maximum = u"maximum"_s;
+    if ((changesOnly(local, minimum, maximum) && changesOnly(*remote, maximum, minimum)) ||
+        (changesOnly(local, maximum, minimum) && changesOnly(*remote, minimum, maximum)))
+        m_coverage.count(mergeGroupCase);
+}
+
+/// Returns the states whose value of \p field a device that does not know the field may write next.
+///
+/// Normally this is only the current state. If a restore has set the field back, the device may also resend a
+/// later value that the server has lost. A tombstone has no fields, so a device that brings back a deleted
+/// record cannot know the last value, and must send a value that the record has had.
+QList<FieldChecker::State> FieldChecker::History::permittedSources(const QString &field) const
+{
+    const State &current = states.last();
+    if (!current)
+        return states;
+    const bool hasRestoredValue = restored && restored->value(field) == current->value(field);
+    return hasRestoredValue ? lost + QList{current} : QList{current};
+}
+
+void FieldChecker::checkExecution(UserName user, const Operation &operation, const Collection &known)
+{
+    const History previous = m_histories[operation.recordId];
+    recordServerState(user, operation.recordId);
+    const State before = previous.states.last();
+    const State after = m_histories[operation.recordId].states.last();
+    const bool isNewRecord = previous.states.size() == 1;
+    if (!after || isNewRecord)
+        return;
+    for (const QString &field : unknownFieldNames(known)) {
+        const QList<State> permitted = previous.permittedSources(field);
+        const auto hasSameValue = [&](const State &state) {
+            return state && state->value(field) == after->value(field);
+        };
+        if (std::none_of(permitted.begin(), permitted.end(), hasSameValue))
+            m_trace.fail(u"operation %1 changes the unknown field %2: from %3 to %4"_s.arg(
+                operation.id.toString(), field, describe(before), describe(after)));
+        if (after->contains(field))
+            m_coverage.count(before ? keptCase.arg(field) : restoredCase);
+    }
+}
+
+} // namespace daybook

@@ -1,0 +1,81 @@
+#pragma once
+
+#include "models/entry/entry.h"
+
+namespace daybook {
+
+/// Returns a second collection that has every field type, a merge group and a rule that involves two fields.
+///
+/// `minHours` and `maxHours` are merged as a unit. A task that has `doneAt` must be `done`.
+inline const Collection &taskCollection()
+{
+    using namespace Qt::StringLiterals;
+    static const Collection collection{
+        .name = u"tasks"_s,
+        .fields = {{.name = u"title"_s, .isRequired = true, .maximumCodePoints = 100},
+                   {.name = u"done"_s, .type = FieldType::Boolean},
+                   {.name = u"doneAt"_s, .type = FieldType::Time},
+                   {.name = u"tags"_s, .type = FieldType::Json},
+                   {.name = u"minHours"_s, .type = FieldType::Decimal, .mergeGroup = 1},
+                   {.name = u"maxHours"_s, .type = FieldType::Decimal, .mergeGroup = 1}},
+        .indexes = {{u"doneAt"_s}},
+        .validate = [](const Fields &fields) -> Result<void> {
+            if (fields.contains(u"doneAt"_s) && !fields.get<bool>(u"done"_s))
+                return Error{ErrorKind::InvalidArgument, u"doneAt requires done"_s};
+            return {};
+        }};
+    return collection;
+}
+
+/// Returns \p collection as an older client describes it: without the fields \p names, their indexes and the
+/// `validate` function.
+inline Collection withoutFields(Collection collection, const QStringList &names)
+{
+    collection.fields.removeIf([&](const FieldSpec &field) { return names.contains(field.name); });
+    for (const QString &name : names)
+        collection.indexes.removeIf([&](const QStringList &index) { return index.contains(name); });
+    collection.validate = nullptr;
+    return collection;
+}
+
+/// Returns a schema with entries and tasks.
+inline const Schema &entryAndTaskSchema()
+{
+    static const Schema schema{{entryCollection(), taskCollection()}};
+    return schema;
+}
+
+/// Returns entryAndTaskSchema() of an older client. Its entries have no `label`, and its tasks have only
+/// `title` and `done`.
+inline const Schema &olderEntryAndTaskSchema()
+{
+    using namespace Qt::StringLiterals;
+    static const Schema schema{
+        {withoutFields(entryCollection(), {u"label"_s}),
+         withoutFields(taskCollection(), {u"doneAt"_s, u"tags"_s, u"minHours"_s, u"maxHours"_s})}};
+    return schema;
+}
+
+/// Returns a task that has only a title.
+inline Fields taskFields(const QString &title) { return {{QStringLiteral("title"), title}}; }
+
+/// Returns a finished task that has a value in every field.
+inline Fields fullTaskFields(const QString &title)
+{
+    using namespace Qt::StringLiterals;
+    return {
+        {u"title"_s, title},
+        {u"done"_s, true},
+        {u"doneAt"_s, OffsetDateTime{fromEpochMilliseconds(1'768'291'200'000), std::chrono::minutes(540)}},
+        {u"tags"_s, JsonText{R"(["home",{"rank":1}])"}},
+        {u"minHours"_s, *Decimal::fromThousandths(1500)},
+        {u"maxHours"_s, *Decimal::fromThousandths(4000)}};
+}
+
+/// Returns a copy of \p fields in which the field \p name has \p value. The default value removes the field.
+inline Fields withField(Fields fields, const char *name, const FieldValue &value = {})
+{
+    return fields.set(QString::fromLatin1(name), value);
+}
+
+} // namespace daybook
