@@ -1,6 +1,7 @@
 #include "sync/client/syncsession.h"
 
 #include "sync/client/syncservice.h"
+#include "sync/protocol/messages.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/accountrepository.h"
 #include "sync/store/accounttransfer.h"
@@ -56,6 +57,13 @@ void SyncSession::signIn(const QString &server, const QString &username, const Q
 
 void SyncSession::signUp(const QString &server, const QString &username, const QString &password)
 {
+    // The server checks the same rules, but its error message is written for developers.
+    for (const Result<void> &checked : {checkUsername(username), checkNewPassword(password)}) {
+        if (!checked) {
+            QTimer::singleShot(0, this, [this, checked] { reportFailure(checked); });
+            return;
+        }
+    }
     m_signUpPassword = password;
     m_authClient.signUp(server, username, password, {});
 }

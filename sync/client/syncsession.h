@@ -17,7 +17,8 @@ class SyncService;
 /// way to use the library; see resources/docs/tutorial-offline-app.md.
 ///
 /// Until the user signs in, store() belongs to the local-only account. A sign-in moves the records of that
-/// account into the user's account and starts to sync. The account stays signed in across restarts.
+/// account into the user's account and starts to sync. The account stays signed in across restarts if its
+/// tokens can be stored; see TokenFallback.
 ///
 /// Use the object only in the main thread, which must run an event loop. An application that needs more
 /// control, for example to ask before records are moved, can use AuthClient, RecordStore and SyncService

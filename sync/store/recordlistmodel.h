@@ -23,7 +23,7 @@ class RecordStore;
 /// | Boolean | bool; views show a check box |
 ///
 /// The model keeps all records in memory and reads them in the thread of the store. A collection with more
-/// than some ten thousand records needs a model that loads pages.
+/// than about 10,000 records needs a model that loads pages.
 class RecordListModel : public QAbstractTableModel
 {
     Q_OBJECT
@@ -33,7 +33,7 @@ public:
     enum Role {
         RecordIdRole = Qt::UserRole, ///< `recordId`: the RecordId as text
         SyncStateRole,               ///< `syncState`: the SyncState as an int
-        IsDeletedRole,               ///< `isDeleted`: true if the row shows a deletion that has failed
+        IsDeletedRole, ///< `isDeleted`: true for a deletion that is in conflict or needs attention
         /// `FirstFieldRole + n` has the name of the field in column n, and its Qt::EditRole value. QML
         /// delegates use these roles.
         FirstFieldRole,

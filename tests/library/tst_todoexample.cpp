@@ -40,10 +40,8 @@ struct Device
     QTableView &list() const { return *window.findChild<QTableView *>(); }
     QGroupBox &signInForm() const { return *window.findChild<QGroupBox *>(); }
     void setOffline(bool offline) const { window.findChild<QCheckBox *>()->setChecked(offline); }
-    bool showsError() const
-    {
-        return window.findChild<QLabel *>({}, Qt::FindDirectChildrenOnly)->text().startsWith(u"Error");
-    }
+    QString message() const { return window.findChild<QLabel *>({}, Qt::FindDirectChildrenOnly)->text(); }
+    bool showsError() const { return message().startsWith(u"Error"); }
 
     /// Returns the rows in a form such as `[x] Milk (synced)`.
     QString items() const
@@ -261,6 +259,8 @@ private Q_SLOTS:
         QVERIFY(!phone->showsError());
         phone->signIn(u"Sign In"_s, m_username, u"wrong password"_s);
         WAIT_VERIFY(phone->showsError());
+        phone->signIn(u"Create Account"_s, u"grace"_s, u"short"_s);
+        WAIT_VERIFY(phone->message() == u"Error: the password must have at least 8 characters");
         QCOMPARE(phone->items(), u"Tea (local)");
     }
 };

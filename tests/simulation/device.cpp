@@ -118,11 +118,11 @@ std::unique_ptr<Device::Client> Device::launch(std::chrono::seconds longPollTime
     client->user = m_currentUser;
     const AccountId account = accountId(m_currentUser);
     const std::shared_ptr<SimulatedProcess> process = client->process;
-    const QString leaseOwner = QStringLiteral("%1/%2").arg(name).arg(++m_launchCount);
+    process->leaseOwner = QStringLiteral("%1/%2").arg(name).arg(++m_launchCount);
     const auto isOnline = [this] { return isConnected; };
     client->store = unwrap(RecordStore::open(path(), schema(), account, clock, m_random));
     client->worker = std::make_unique<SyncWorker>(SyncWorker::Dependencies{
-        unwrap(SyncStore::open(path(), schema(), account, leaseOwner, clock, m_random)),
+        unwrap(SyncStore::open(path(), schema(), account, process->leaseOwner, clock, m_random)),
         m_network.createTransport(process, isOnline), m_network.createTransport(process, isOnline),
         m_network.createTransport(process, isOnline),
         std::make_unique<MemoryTokenStore>(m_accounts.at(m_currentUser).tokens),

@@ -20,6 +20,8 @@ struct SimulatedCrash
 class SimulatedProcess
 {
 public:
+    QString leaseOwner; ///< The leases of this process have this name after the installation ID.
+
     bool isAlive() const { return m_isAlive; }
     bool isSuspended() const { return m_isSuspended; }
     void kill() { m_isAlive = false; }

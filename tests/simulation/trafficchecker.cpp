@@ -9,6 +9,18 @@
 
 namespace daybook {
 
+namespace {
+
+/// A lease that ends more than leaseDuration from \p now counts as expired, because the clock was set back.
+bool isLeasedByOther(const Operation &operation, const SimulatedProcess &process, Instant now)
+{
+    return operation.state == OperationState::Sending &&
+           !operation.leaseOwner.endsWith(u'/' + process.leaseOwner) && operation.leaseExpiresAt > now &&
+           operation.leaseExpiresAt <= now + leaseDuration;
+}
+
+} // namespace
+
 TrafficChecker::TrafficChecker(Trace &trace, ExpectedState &expectedState, FieldChecker &fieldChecker,
                                Coverage &coverage)
     : m_trace(trace),
@@ -144,6 +156,7 @@ void TrafficChecker::checkDelivery(const SimulatedProcess &process, const Delive
     const bool isForeign =
         delivery.fault == NetworkFault::ForeignReply || delivery.fault == NetworkFault::GatewayError;
     std::vector<Operation> before;
+    std::vector<Operation> leasedByOthers;
     for (const OperationExchange &exchange : splitExchanges(delivery.request, delivery.reply)) {
         const std::optional<TrackedOperation> trackedOperation = find(exchange.key);
         if (!trackedOperation)
@@ -155,8 +168,17 @@ void TrafficChecker::checkDelivery(const SimulatedProcess &process, const Delive
         if (delivery.fault == NetworkFault::Rejection)
             m_expectedState[trackedOperation->user][trackedOperation->operation.recordId].wasRejected = true;
         before.push_back(trackedOperation->operation);
+        if (isLeasedByOther(trackedOperation->operation, process, trackedOperation->device.clock.now()))
+            leasedByOthers.push_back(trackedOperation->operation);
     }
     handle();
+    for (const Operation &operation : leasedByOthers) {
+        // An acknowledgment is valid without a lease, and the acknowledged operation can be purged.
+        const std::optional<TrackedOperation> after = find(operation.id.toString().toLatin1());
+        if (after && after->operation.state != OperationState::Done &&
+            after->operation.leaseOwner != operation.leaseOwner)
+            m_trace.fail(QStringLiteral("a late response ended the lease of another process"));
+    }
     for (const Operation &operation : isForeign ? before : std::vector<Operation>()) {
         const OperationState state = find(operation.id.toString().toLatin1())->operation.state;
         const bool isFinal = state == OperationState::PermanentFailed || state == OperationState::Done;

@@ -10,7 +10,8 @@ namespace daybook {
 /// Observes all traffic and checks the protocol invariants.
 ///
 /// Each operation must execute at most once, in queue order and for the right account, and must not overwrite
-/// a value that its device has not seen. Clients must not trust foreign responses.
+/// a value that its device has not seen. Clients must not trust foreign responses, and must respect the
+/// leases of other processes.
 class TrafficChecker
 {
 public:

@@ -25,13 +25,11 @@ constexpr int exitCodeFirstFailpoint = 2;
 constexpr std::array failpointsAfterCommit = {Failpoint::SaveCommitted, Failpoint::LeaseCommitted,
                                               Failpoint::ReconcileCommitted};
 
-/// Returns all rows of all tables except the search index.
+/// Returns all rows of all tables.
 QStringList contents(Connection &connection)
 {
     const auto tables = unwrap(selectAll(
-        connection,
-        QStringLiteral("SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE '%search%'"),
-        readText));
+        connection, QStringLiteral("SELECT name FROM sqlite_schema WHERE type = 'table'"), readText));
     QStringList rows;
     for (const QString &table : tables) {
         const QString columns =
