@@ -76,10 +76,10 @@ struct ChangeFeed::Poll
             deadline = std::chrono::steady_clock::now() + parsed->wait;
     }
 
-    ChangeQuery query()
+    Decoded<FeedRequest> currentParameters()
     {
         const std::lock_guard lock(cursorMutex);
-        return std::get<FeedRequest>(parameters).query;
+        return parameters;
     }
 
     /// Continues after an empty page, so that the next check skips the changes in other collections.
@@ -119,12 +119,16 @@ void ChangeFeed::handle(const ServerRequest &request, ResponseCallback respond)
 void ChangeFeed::check(const PollPointer &poll, Pass pass)
 {
     const auto hasResult = std::make_shared<bool>(true);
-    const auto findPage = [this, poll, pass, hasResult](Transaction &transaction, const Actor &actor) {
-        if (const auto *problem = std::get_if<Problem>(&poll->parameters))
+    // Read the cursor before the transaction starts. An overlapping check could otherwise advance it beyond
+    // this check's snapshot, which would look like a restored database.
+    const auto findPage = [this, poll, pass, hasResult, parameters = poll->currentParameters()](
+                              Transaction &transaction, const Actor &actor) {
+        if (const auto *problem = std::get_if<Problem>(&parameters))
             return problemResponse(*problem);
         if (pass == Pass::First)
             poll->accountId = actor.account.accountId.toLatin1();
-        const auto changes = findChanges(transaction, m_schema, actor, poll->query(), m_clock.now());
+        const auto changes =
+            findChanges(transaction, m_schema, actor, std::get<FeedRequest>(parameters).query, m_clock.now());
         if (const auto *problem = std::get_if<Problem>(&changes))
             return problemResponse(*problem);
         const auto &page = std::get<ChangePage>(changes);

@@ -42,7 +42,9 @@ ChangePage pageAfter(ChangeCursor cursor, const RecordRepository &records, const
         for (const StoredRecord &record : changed.records)
             page.changes.push_back({record.collection, record.resource, record.deleted});
         page.hasMore = changed.hasMore;
-        cursor.number = page.hasMore ? changed.records.back().changeNumber : latest;
+        // A PostgreSQL write transaction has no snapshot, so the page can include changes after `latest`.
+        const qint64 lastReturned = changed.records.empty() ? 0 : changed.records.back().changeNumber;
+        cursor.number = page.hasMore ? lastReturned : std::max(lastReturned, latest);
         cursor.operationHash =
             shortHashString(records.operationOfChange(cursor.number).value_or(QByteArray()));
     }

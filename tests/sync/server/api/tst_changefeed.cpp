@@ -15,6 +15,7 @@ private Q_SLOTS:
     void returnsChangesInCommitOrder();
     void pageContainsCurrentState();
     void pagingReturnsEveryChange();
+    void cursorCoversConcurrentChange();
     void limitsPageSizeInBytes();
     void validatesQuery_data();
     void validatesQuery();
@@ -81,6 +82,18 @@ void TestChangeFeed::pageContainsCurrentState()
     m_service->runSteps({remove("k2", "\"1\"").expect(204, "\"2\"", "false")});
     const QByteArray tombstone = "{\"clientEntryId\":\"" + entryOne + "\",\"version\":2,\"deleted\":true}";
     QVERIFY(m_service->send(changesRequest({})).body.startsWith("{\"changes\":[" + tombstone + "],"));
+}
+
+/// Simulates a change that commits after the feed has read the account's last change number.
+void TestChangeFeed::cursorCoversConcurrentChange()
+{
+    m_service->runSteps({create("k1", "1").expect(201, "\"1\"", "false"),
+                         create("k2", "2", entryTwo).expect(201, "\"1\"", "false")});
+    m_service->executeSql(QStringLiteral("UPDATE accounts SET last_change = 1 WHERE last_change = 2"));
+    const ChangePage page = fetchPage({});
+    QCOMPARE(page.changes.size(), size_t(2));
+    m_service->executeSql(QStringLiteral("UPDATE accounts SET last_change = 2 WHERE last_change = 1"));
+    QVERIFY(fetchPage(page.nextCursor).changes.empty());
 }
 
 void TestChangeFeed::pagingReturnsEveryChange()
