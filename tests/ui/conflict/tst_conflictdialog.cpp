@@ -57,7 +57,7 @@ private Q_SLOTS:
         conflict.remote = Fields(*conflict.base).set(u"label"_s, u"evening"_s).set(u"unknown"_s, true);
         open(conflict);
         QCOMPARE(optionTexts(), (QStringList{u"fasting"_s, u"evening"_s}));
-        QVERIFY(labels().contains(u"Label"_s));
+        QVERIFY(labels().contains(fieldTitle(u"label"_s)));
         QTest::mouseClick(findOption("fasting"), Qt::LeftButton);
         QCOMPARE(save().fields, std::optional(Fields(*conflict.local).set(u"unknown"_s, true)));
     }

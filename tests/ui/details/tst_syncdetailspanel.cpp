@@ -1,4 +1,4 @@
-#include "models/entry/entry.h"
+#include "models/entry/fieldtext.h"
 #include "ui/details/syncdetailspanel.h"
 
 #include "tests/support/fakeclock.h"
@@ -90,7 +90,8 @@ private Q_SLOTS:
         for (const char *name : {"label", "untitled", "unknown"})
             m_details.record.fields.set(QLatin1StringView(name), QStringLiteral("x"));
         m_panel->setDetails(m_details);
-        QCOMPARE(labelText("fieldsLabel"), QStringLiteral("Label: x\nuntitled: x"));
+        QCOMPARE(labelText("fieldsLabel"),
+                 fieldTitle(QStringLiteral("label")) + QStringLiteral(": x\nuntitled: x"));
     }
 
     void showsSelectionHint()
@@ -239,7 +240,8 @@ private Q_SLOTS:
         QCOMPARE(edit.fields, previous);
         QTest::mouseClick(button("copyRevisionButton"), Qt::LeftButton);
         QVERIFY(QGuiApplication::clipboard()->text().endsWith(
-            QStringLiteral("\nNote: as it was\nLabel: fasting")));
+            QStringLiteral("\n%1: as it was\n%2: fasting")
+                .arg(fieldTitle(QStringLiteral("note")), fieldTitle(QStringLiteral("label")))));
         QTest::keyClick(revisionView, Qt::Key_Up);
         QVERIFY(!button("restoreButton")->isEnabled());
         m_details.revisions.clear();

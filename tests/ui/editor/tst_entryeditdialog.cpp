@@ -1,3 +1,4 @@
+#include "models/entry/fieldtext.h"
 #include "ui/editor/entryeditdialog.h"
 
 #include "tests/support/fakeclock.h"
@@ -185,7 +186,7 @@ private Q_SLOTS:
         label->setText(QString(65, u'x'));
         save();
         QCOMPARE(m_saved->size(), 0);
-        VERIFY_CONTAINS(error()->text(), "Label", "65", "64");
+        VERIFY_CONTAINS(error()->text(), fieldTitle(QStringLiteral("label")), "65", "64");
         QVERIFY(label->hasFocus());
     }
 
