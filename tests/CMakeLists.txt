@@ -112,6 +112,9 @@ foreach(name blackboxcollections blackboxidempotency blackboxvalidation)
   endforeach()
 endforeach()
 
+# These tests depend on the cost of password hashing, which the test presets lower.
+set_tests_properties(tst_service tst_sessions PROPERTIES ENVIRONMENT_MODIFICATION DAYBOOK_TEST_FAST_PASSWORD_HASH=unset:)
+
 daybook_rapidcheck_parameters("max_success=10" tst_importer)
 daybook_rapidcheck_parameters("max_success=60 max_size=12" tst_idempotencyproperties tst_idempotencyproperties_postgresql)
 

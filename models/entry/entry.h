@@ -2,7 +2,6 @@
 
 #include "sync/record/record.h"
 
-#include <QMetaType>
 #include <QString>
 
 #include <optional>
@@ -49,6 +48,3 @@ struct Entry
 };
 
 } // namespace daybook
-
-Q_DECLARE_METATYPE(daybook::EntryFields)
-Q_DECLARE_METATYPE(daybook::Entry)

@@ -63,5 +63,3 @@ private:
 };
 
 } // namespace daybook
-
-Q_DECLARE_METATYPE(daybook::Trend)

@@ -38,6 +38,3 @@ struct ImportReport
 };
 
 } // namespace daybook
-
-Q_DECLARE_METATYPE(daybook::ImportRequest)
-Q_DECLARE_METATYPE(daybook::ImportReport)

@@ -3,7 +3,6 @@
 #include "sync/core/clock.h"
 #include "sync/core/servercertificate.h"
 
-#include <QMetaType>
 #include <QString>
 
 #include <optional>
@@ -40,5 +39,3 @@ struct ServiceStatus
 };
 
 } // namespace daybook
-
-Q_DECLARE_METATYPE(daybook::ServiceStatus)

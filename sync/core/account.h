@@ -3,7 +3,6 @@
 #include "sync/core/clock.h"
 #include "sync/core/ids.h"
 
-#include <QMetaType>
 #include <QString>
 
 #include <optional>
@@ -63,6 +62,3 @@ struct QueueSummary
 };
 
 } // namespace daybook
-
-Q_DECLARE_METATYPE(daybook::Account)
-Q_DECLARE_METATYPE(daybook::QueueSummary)

@@ -3,7 +3,6 @@
 #include "sync/core/clock.h"
 
 #include <QHashFunctions>
-#include <QMetaType>
 #include <QString>
 #include <QUuid>
 
@@ -72,6 +71,3 @@ private:
 };
 
 } // namespace daybook
-
-Q_DECLARE_METATYPE(daybook::RecordId)
-Q_DECLARE_METATYPE(daybook::OperationId)

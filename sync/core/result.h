@@ -3,9 +3,9 @@
 #include <QString>
 
 #include <cstdlib>
+#include <optional>
 #include <type_traits>
 #include <utility>
-#include <variant>
 
 namespace daybook {
 
@@ -48,20 +48,14 @@ template<typename T>
 class [[nodiscard]] Result
 {
 public:
-    Result(T value) : m_state(std::in_place_index<0>, std::move(value)) {}
-    Result(Error error) : m_state(std::in_place_index<1>, std::move(error)) {}
+    Result(T value) : m_value(std::in_place, std::move(value)) {}
+    Result(Error error) : m_error(std::move(error)) {}
 
-    bool has_value() const { return m_state.index() == 0; }
+    bool has_value() const { return m_value.has_value(); }
     explicit operator bool() const { return has_value(); }
 
-    const T &value() const &
-    {
-        return has_value() ? *std::get_if<0>(&m_state) : (std::abort(), *std::get_if<0>(&m_state));
-    }
-    T &value() &
-    {
-        return has_value() ? *std::get_if<0>(&m_state) : (std::abort(), *std::get_if<0>(&m_state));
-    }
+    const T &value() const & { return m_value ? *m_value : (std::abort(), *m_value); }
+    T &value() & { return m_value ? *m_value : (std::abort(), *m_value); }
     T value() && { return std::move(value()); }
     const T &operator*() const & { return value(); }
     T &operator*() & { return value(); }
@@ -69,13 +63,13 @@ public:
     const T *operator->() const { return &value(); }
     T *operator->() { return &value(); }
 
-    const Error &error() const
-    {
-        return has_value() ? (std::abort(), *std::get_if<1>(&m_state)) : *std::get_if<1>(&m_state);
-    }
+    const Error &error() const { return m_value ? (std::abort(), m_error) : m_error; }
 
 private:
-    std::variant<T, Error> m_state;
+    // std::variant<T, Error> would instantiate several times as many functions for each T, and slow down
+    // builds.
+    std::optional<T> m_value;
+    Error m_error;
 };
 
 /// The result of a function that returns no value on success. A default-constructed object means success.

@@ -1,7 +1,6 @@
 #pragma once
 
 #include <QByteArray>
-#include <QMetaType>
 #include <QString>
 
 namespace daybook {
@@ -17,5 +16,3 @@ struct ServerCertificate
 };
 
 } // namespace daybook
-
-Q_DECLARE_METATYPE(daybook::ServerCertificate)

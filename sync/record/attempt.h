@@ -3,7 +3,6 @@
 #include "sync/core/clock.h"
 #include "sync/core/ids.h"
 
-#include <QMetaType>
 #include <QString>
 
 #include <optional>
@@ -77,5 +76,3 @@ QLatin1StringView name(AttemptTrigger trigger);
 QLatin1StringView name(AttemptResult result);
 
 } // namespace daybook
-
-Q_DECLARE_METATYPE(daybook::Attempt)

@@ -33,5 +33,3 @@ struct ConflictResolution
 };
 
 } // namespace daybook
-
-Q_DECLARE_METATYPE(daybook::ConflictResolution)

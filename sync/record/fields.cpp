@@ -18,4 +18,10 @@ Fields &Fields::set(const QString &name, const FieldValue &value)
     return *this;
 }
 
+FieldValue Fields::value(const QString &name) const { return m_values.value(name); }
+
+QStringList Fields::names() const { return m_values.keys(); }
+
+bool operator==(const Fields &a, const Fields &b) { return a.m_values == b.m_values; }
+
 } // namespace daybook

@@ -4,7 +4,6 @@
 #include "sync/core/offsetdatetime.h"
 
 #include <QMap>
-#include <QMetaType>
 #include <QString>
 #include <QStringList>
 
@@ -41,7 +40,7 @@ public:
 
     /// Sets the field \p name. Removes it if \p value is std::monostate or empty text.
     Fields &set(const QString &name, const FieldValue &value);
-    FieldValue value(const QString &name) const { return m_values.value(name); }
+    FieldValue value(const QString &name) const;
 
     /// Returns the field \p name, or a default-constructed value if it is absent or has another type.
     template<typename T>
@@ -54,18 +53,16 @@ public:
 
     bool contains(const QString &name) const { return m_values.contains(name); }
     bool isEmpty() const { return m_values.isEmpty(); }
-    QStringList names() const { return m_values.keys(); } ///< in ascending order
+    QStringList names() const; ///< in ascending order
 
     auto begin() const { return m_values.constKeyValueBegin(); }
     auto end() const { return m_values.constKeyValueEnd(); }
 
     /// Also compares the UTC offsets of times. See differingFields().
-    friend bool operator==(const Fields &a, const Fields &b) { return a.m_values == b.m_values; }
+    friend bool operator==(const Fields &a, const Fields &b);
 
 private:
     QMap<QString, FieldValue> m_values;
 };
 
 } // namespace daybook
-
-Q_DECLARE_METATYPE(daybook::Fields)

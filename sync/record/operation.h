@@ -94,5 +94,3 @@ inline bool isPendingDeletion(const Operation &operation)
 }
 
 } // namespace daybook
-
-Q_DECLARE_METATYPE(daybook::Operation)

@@ -55,5 +55,3 @@ struct InvalidRecord
 };
 
 } // namespace daybook
-
-Q_DECLARE_METATYPE(daybook::Record)

@@ -93,5 +93,3 @@ struct UndoState
 };
 
 } // namespace daybook
-
-Q_DECLARE_METATYPE(daybook::RecordDetails)

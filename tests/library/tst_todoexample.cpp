@@ -250,6 +250,18 @@ private Q_SLOTS:
         WAIT_COMPARE(m_laptop->items(), u"Milk (synced), Bread (synced)");
     }
 
+    void explainsPendingItems()
+    {
+        const auto *problem = m_laptop->window.findChild<QLabel *>(u"problem"_s);
+        QCOMPARE(problem->text(), QString());
+        m_server.kill();
+        m_laptop->add(u"Bread"_s);
+        WAIT_VERIFY(!problem->text().isEmpty());
+        QVERIFY(m_server.start());
+        WAIT_COMPARE(m_laptop->items(), u"Milk (synced), Bread (synced)");
+        WAIT_COMPARE(problem->text(), QString());
+    }
+
     void showsErrors()
     {
         const auto phone = startDevice(u"phone"_s);

@@ -26,9 +26,6 @@ public:
     {
         qputenv("TZ", "UTC");
         QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
-        qRegisterMetaType<EntryFields>();
-        qRegisterMetaType<RecordEdit>();
-        qRegisterMetaType<RecordId>();
     }
 
     explicit WindowFixture(std::unique_ptr<EntrySource> entries, QSize size = {1000, 640})

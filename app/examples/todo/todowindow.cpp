@@ -39,9 +39,18 @@ TodoWindow::TodoWindow(SyncSession &session, const QString &server)
     auto *offline = new QCheckBox(u"Work &offline"_s);
     connect(offline, &QCheckBox::toggled, &session, &SyncSession::setWorkingOffline);
 
+    auto *problem = new QLabel;
+    problem->setObjectName("problem");
+    problem->setTextFormat(Qt::PlainText);
+    problem->setWordWrap(true);
+    connect(&session, &SyncSession::statusChanged, problem, [this, problem] {
+        const QString detail = m_session.status().lastErrorDetail;
+        problem->setText(detail.isEmpty() ? QString() : u"The last sync attempt failed: %1"_s.arg(detail));
+    });
+
     QWidget *signInForm = createSignInForm(server);
     auto *layout = new QVBoxLayout(this);
-    for (QWidget *widget : QWidgetList{signInForm, input, createList(), m_message, offline})
+    for (QWidget *widget : QWidgetList{signInForm, input, createList(), m_message, offline, problem})
         layout->addWidget(widget);
     signInForm->setVisible(session.needsSignIn());
     connect(&session, &SyncSession::statusChanged, this,

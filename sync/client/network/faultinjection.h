@@ -70,5 +70,3 @@ private:
 };
 
 } // namespace daybook
-
-Q_DECLARE_METATYPE(daybook::FaultHit)

@@ -16,6 +16,16 @@ QByteArray passwordBytes(const QString &password)
     return password.normalized(QString::NormalizationForm_C).toUtf8();
 }
 
+/// Returns the Argon2id memory cost in bytes. Only builds with failpoints let tests lower it.
+std::size_t passwordHashMemory()
+{
+#ifdef DAYBOOK_CRASH_POINTS
+    if (qEnvironmentVariableIntValue("DAYBOOK_TEST_FAST_PASSWORD_HASH") != 0)
+        return crypto_pwhash_MEMLIMIT_MIN;
+#endif
+    return crypto_pwhash_MEMLIMIT_INTERACTIVE;
+}
+
 QByteArray randomKeyBytes()
 {
     QByteArray bits(32, Qt::Uninitialized);
@@ -35,7 +45,7 @@ QByteArray hashPassword(const QString &password)
     std::array<char, crypto_pwhash_STRBYTES> hash{};
     const int failed =
         crypto_pwhash_str(hash.data(), bytes.constData(), static_cast<unsigned long long>(bytes.size()),
-                          crypto_pwhash_OPSLIMIT_INTERACTIVE, crypto_pwhash_MEMLIMIT_INTERACTIVE);
+                          crypto_pwhash_OPSLIMIT_INTERACTIVE, passwordHashMemory());
     return failed != 0 ? QByteArray() : QByteArray(hash.data());
 }
 

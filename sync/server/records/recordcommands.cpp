@@ -142,8 +142,8 @@ OperationResult rejectOperation(const Collection &collection, OperationType type
                               (isFlat ? u"An entry"_s : u"A record"_s) +
                                   " with this ID and different content already exists."_L1,
                               *record);
-    return rejectedResult(ProblemCode::VersionConflict,
-                          subject + " has changed since the version in If-Match."_L1, *record);
+    return rejectedResult(ProblemCode::VersionConflict, subject + " has been changed on the server."_L1,
+                          *record);
 }
 
 ServerResponse readRecord(const RecordRepository &records, const Collection &collection, const RecordId &id)

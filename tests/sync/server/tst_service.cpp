@@ -278,7 +278,7 @@ void TestService::databaseFilesAreOwnerOnly()
 
 void TestService::storesOnlyHashesOfSecrets()
 {
-    QVERIFY(m_seed.database.contains("$argon2id$"));
+    QVERIFY(m_seed.database.contains("$argon2id$v=19$m=65536,t=2,"));
     for (const QByteArray &secret :
          {QByteArray("a long secret"), m_seed.accounts[Ann].accessToken, m_seed.accounts[Ann].refreshToken})
         QVERIFY(!m_seed.database.contains(secret));

@@ -96,5 +96,3 @@ protected:
 };
 
 } // namespace daybook::server
-
-Q_DECLARE_METATYPE(daybook::server::Step)

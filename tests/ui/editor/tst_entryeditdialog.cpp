@@ -31,7 +31,6 @@ private Q_SLOTS:
     {
         qputenv("TZ", "Europe/London");
         QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
-        qRegisterMetaType<RecordEdit>();
     }
 
     void init()

@@ -28,7 +28,6 @@ private Q_SLOTS:
     {
         qputenv("TZ", "UTC");
         QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
-        qRegisterMetaType<EntryFields>();
     }
 
     void init()

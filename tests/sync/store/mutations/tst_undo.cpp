@@ -479,9 +479,10 @@ void TestUndo::limitsHistorySize()
 {
     UndoHistory history;
     const auto changes = [this](qsizetype count) {
+        const Fields fields = fieldsWith(1);
         QList<RecordChange> result;
         while (result.size() < count)
-            result.append({RecordId::random(fixture().random), fieldsWith(1), {}, entryCollection().name});
+            result.append({RecordId::random(fixture().random), fields, {}, entryCollection().name});
         return result;
     };
     const auto drainHistory = [&history] {
