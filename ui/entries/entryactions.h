@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/entry/entry.h"
 #include "sync/record/conflict.h"
 
 #include <QObject>
