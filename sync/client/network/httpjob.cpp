@@ -67,9 +67,9 @@ HttpJob::HttpJob(QNetworkAccessManager &network, const TrustedCertificates &trus
             [this](qint64 sent, qint64) { m_mayHaveBeenSent = m_mayHaveBeenSent || sent > 0; });
     connect(m_reply, &QNetworkReply::readyRead, this, [this] {
         if (isOversized())
-            failOversized();
+            Q_EMIT finished();
     });
-    connect(m_reply, &QNetworkReply::finished, &m_timeoutTimer, &QTimer::stop);
+    connect(this, &HttpJob::finished, &m_timeoutTimer, &QTimer::stop);
     connect(m_reply, &QNetworkReply::finished, this, &HttpJob::finished);
     m_timeoutTimer.setSingleShot(true);
     m_timeoutTimer.setTimerType(Qt::PreciseTimer); // A coarse timer can fire 5% early.
@@ -124,6 +124,8 @@ Completion HttpJob::failureCompletion() const
 
 void HttpJob::deliver()
 {
+    if (!m_reply)
+        return;
     if (isOversized())
         return failOversized();
     const QNetworkReply::NetworkError error = m_reply->error();
@@ -148,9 +150,9 @@ void HttpJob::deliver()
 void HttpJob::finish(const TransportReply &reply)
 {
     m_timeoutTimer.stop();
-    m_reply->disconnect(this);
-    if (m_reply->error() == QNetworkReply::NoError) // Qt warns if a reply that has failed is aborted.
-        m_reply->abort();
+    // Deleting the reply aborts the request. After abort(), an error that is already queued would cause a
+    // warning.
+    delete std::exchange(m_reply, nullptr);
     deleteLater();
     if (const Transport::Handler handler = std::exchange(m_handler, nullptr))
         handler(reply);

@@ -25,11 +25,12 @@ public:
 
     /// Aborts the request without calling the handler.
     void cancel();
-    /// Passes the response to the handler. Call this after finished() has been emitted.
+    /// Passes the response to the handler. Call this after finished() has been emitted, but not from a
+    /// slot that is directly connected to it. Does nothing if the job has already ended.
     void deliver();
 
 Q_SIGNALS:
-    /// Emitted when the network reply has finished and deliver() can be called.
+    /// Emitted when the network reply has finished, and whenever it grows beyond the size limit.
     void finished();
 
 private:
@@ -41,7 +42,7 @@ private:
     void finish(const TransportReply &reply);
 
     Transport::Handler m_handler;
-    QNetworkReply *m_reply; ///< a child of this object
+    QNetworkReply *m_reply; ///< a child of this object; null after the job has ended
     QTimer m_timeoutTimer;
     std::optional<ServerCertificate> m_untrustedCertificate;
     bool m_mayHaveBeenSent = false; ///< data was written to a socket at least once

@@ -1,10 +1,12 @@
 #include "sync/client/network/httpjob.h"
 #include "sync/client/network/networktransport.h"
+#include "tests/support/reservedport.h"
 #include "tests/support/scriptedserver.h"
 #include "tests/support/testing.h"
 
 #include <QJsonDocument>
 #include <QSet>
+#include <QThread>
 #include <QTimer>
 
 namespace daybook::tst_httpjob {
@@ -63,6 +65,7 @@ private Q_SLOTS:
     void timeoutBeforeSendingIsNotConnected();
     void timesOutOnSlowBody();
     void destroyingCallAbortsRequest();
+    void cancelDiscardsQueuedError();
     void handlerCanDestroyCall();
     void callCanOutliveTransport();
     void doesNotStoreCookies();
@@ -299,6 +302,20 @@ void TestHttpJob::destroyingCallAbortsRequest()
     sentRequest.call.reset();
     WAIT_COMPARE(server.connectionCount(), 0);
     QCOMPARE(sentRequest.completionCount, 0);
+}
+
+/// Qt warns if an aborted reply receives an error, and the warning would fail this test.
+void TestHttpJob::cancelDiscardsQueuedError()
+{
+    NetworkTransport transport;
+    const QUrl closedPort(QStringLiteral("http://127.0.0.1:%1/").arg(reserveLoopbackPort()));
+    SentRequest canceled(transport, requestTo(closedPort, "GET"));
+    QThread::msleep(200); // Lets Qt's HTTP thread queue the error for this thread.
+    canceled.call.reset();
+    SentRequest next(transport, requestTo(closedPort, "GET"));
+    QCoreApplication::sendPostedEvents();
+    WAIT_COMPARE(next.completionCount, 1);
+    QCOMPARE(canceled.completionCount, 0);
 }
 
 void TestHttpJob::handlerCanDestroyCall()
