@@ -253,13 +253,13 @@ private Q_SLOTS:
     void explainsPendingItems()
     {
         const auto *problem = m_laptop->window.findChild<QLabel *>(u"problem"_s);
-        QCOMPARE(problem->text(), QString());
+        QVERIFY(!problem->isVisible());
         m_server.kill();
         m_laptop->add(u"Bread"_s);
-        WAIT_VERIFY(!problem->text().isEmpty());
+        WAIT_VERIFY(problem->isVisible());
         QVERIFY(m_server.start());
         WAIT_COMPARE(m_laptop->items(), u"Milk (synced), Bread (synced)");
-        WAIT_COMPARE(problem->text(), QString());
+        WAIT_VERIFY(!problem->isVisible());
     }
 
     void showsErrors()

@@ -43,9 +43,11 @@ TodoWindow::TodoWindow(SyncSession &session, const QString &server)
     problem->setObjectName("problem");
     problem->setTextFormat(Qt::PlainText);
     problem->setWordWrap(true);
+    problem->hide();
     connect(&session, &SyncSession::statusChanged, problem, [this, problem] {
         const QString detail = m_session.status().lastErrorDetail;
-        problem->setText(detail.isEmpty() ? QString() : u"The last sync attempt failed: %1"_s.arg(detail));
+        problem->setText(u"The last sync attempt failed: %1"_s.arg(detail));
+        problem->setVisible(!detail.isEmpty());
     });
 
     QWidget *signInForm = createSignInForm(server);
