@@ -26,6 +26,9 @@ add_library(daybook_application STATIC
   accountcontroller.cpp accountcontroller.h
   accountsession.cpp accountsession.h
   application.cpp application.h
+  backupcontroller.cpp backupcontroller.h
+  dataremovalcontroller.cpp dataremovalcontroller.h
+  comparisoncontroller.cpp comparisoncontroller.h
   entrycontroller.cpp entrycontroller.h
   preferences.cpp preferences.h
   recoveryflow.cpp recoveryflow.h

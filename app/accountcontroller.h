@@ -1,5 +1,6 @@
 #pragma once
 
+#include "app/dataremovalcontroller.h"
 #include "app/jobs/accounttransferjob.h"
 #include "app/profile/profilepaths.h"
 #include "sync/core/account.h"
@@ -27,7 +28,7 @@ public:
     AccountController(ProfilePaths paths, Preferences &preferences, SessionController &sessions,
                       MainWindow &window, QObject *parent = nullptr);
 
-    /// Starts purging expired data in the background.
+    /// Starts purging expired data and resuming interrupted account removals in the background.
     void startMaintenance();
     /// Updates the session and the local entry count after another process has signed in, signed out or moved
     /// local entries.
@@ -57,6 +58,9 @@ private:
     void signOutAndDiscard(AccountId id, const QList<Record> &unsynced, bool isExported);
     void handleSignOutError(const Error &error);
     void promptAboutLocalData();
+    void offerToReplaceAccounts(AccountId previous);
+    void warnAboutPreviousAddress();
+    void moveLocalEntries(std::optional<AccountId> onlySource = {});
     const Account &account() const;
 
     ProfilePaths m_paths;
@@ -64,7 +68,9 @@ private:
     SessionController &m_sessions;
     MainWindow &m_window;
     AccountTransferJob m_transfer;
+    DataRemovalController m_removal;
     qint64 m_localEntryCount = 0;
+    QList<SignedOutAccountSummary> m_signedOutAccounts; ///< Updated together with the local entry count.
 };
 
 } // namespace daybook

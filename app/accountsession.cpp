@@ -129,6 +129,9 @@ ViewState AccountSession::viewState() const
     state.untrustedCertificate = status.untrustedCertificate;
     state.isBusy = status.isBusy;
     state.receivedCount = status.receivedCount;
+    state.isRepairing = status.isRepairing;
+    state.repairCount = status.repairCount;
+    state.reuploadedCount = status.reuploadedCount;
     state.lastSyncedAt = status.lastSyncedAt ? status.lastSyncedAt : state.queue.lastAcknowledgedAt;
     state.nextAttemptAt = status.nextAttemptAt;
     if (!status.lastErrorCode.isEmpty())

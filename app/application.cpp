@@ -19,7 +19,9 @@ Application::Application(ProfilePaths paths, QObject *parent)
       m_trendLoader(m_paths.databasePath()),
       m_window(m_clock),
       m_accounts(m_paths, m_preferences, m_sessions, m_window),
-      m_entries(m_paths, m_window)
+      m_comparison(m_paths, m_window),
+      m_entries(m_paths, m_window),
+      m_backups(m_paths.databasePath(), m_clock, m_window)
 {
     connectControllers();
     connectPreferences();
@@ -45,6 +47,7 @@ Result<void> Application::start()
     m_window.restoreUiState(m_preferences.windowState());
     m_window.show();
     m_accounts.startMaintenance();
+    m_backups.startSnapshots();
     return {};
 }
 
@@ -57,6 +60,8 @@ void Application::connectControllers()
     connect(&m_entries, &EntryController::failed, this, &Application::showError);
     connect(&m_accounts, &AccountController::localEntryCountUpdated, this, &Application::updateViewState);
     connect(&m_accounts, &AccountController::failed, this, &Application::showError);
+    connect(&m_backups, &BackupController::recordsChanged, this,
+            [this] { m_entries.reload(AttemptTrigger::NewOperation); });
     connect(&m_accounts, &AccountController::entriesMoved, this,
             [this] { m_entries.reload(AttemptTrigger::NewOperation); });
 }
@@ -144,6 +149,8 @@ void Application::attachSession()
         m_window.networkLab().addLogEntry(hit.at, hit.request, hit.operationId, hit.fault);
     });
     m_entries.setSession(session);
+    m_backups.setAccount(session->account());
+    m_comparison.setSession(session);
     m_accounts.updateLocalEntryCount();
     m_trendLoader.setAccount(session->account().id);
     if (m_window.diagnostics().isVisible())
@@ -155,7 +162,9 @@ void Application::detachSession()
 {
     m_trendLoader.setAccount(std::nullopt);
     m_diagnostics.abandonAccountJobs();
+    m_comparison.setSession(nullptr);
     m_entries.setSession(nullptr);
+    m_backups.setAccount({});
 }
 
 void Application::showError(const Error &error)

@@ -1,6 +1,8 @@
 #pragma once
 
 #include "app/accountcontroller.h"
+#include "app/backupcontroller.h"
+#include "app/comparisoncontroller.h"
 #include "app/entrycontroller.h"
 #include "app/jobs/diagnostics.h"
 #include "app/jobs/trendloader.h"
@@ -75,7 +77,9 @@ private:
     // session.
     MainWindow m_window;
     AccountController m_accounts;
+    ComparisonController m_comparison;
     EntryController m_entries;
+    BackupController m_backups;
 };
 
 } // namespace daybook

@@ -68,6 +68,7 @@ void EntryController::connectCommands()
     connect(&m_window, &MainWindow::deleteEntriesRequested, this, &EntryController::deleteEntries);
     connect(&m_window, &MainWindow::retryRequested, this, &EntryController::retryEntry);
     connect(&m_window, &MainWindow::retryCauseRequested, this, &EntryController::retryRejectedChanges);
+    connect(&m_window, &MainWindow::discardCauseRequested, this, &EntryController::discardRejectedChanges);
     connect(&m_window, &MainWindow::undoDeletionRequested, this,
             [this](const RecordId &id) { reportIfFailed(store().undoDeletion(id)); });
     connect(&m_window, &MainWindow::sendAsNewRequested, this,
@@ -164,6 +165,15 @@ void EntryController::retryRejectedChanges(const QString &errorCode)
     applyEdit(m_session->viewState().entryCounts.needAttention,
               [errorCode](EntryStore &target) -> Result<void> {
                   TRY(target.retryRejectedChanges(errorCode));
+                  return {};
+              });
+}
+
+void EntryController::discardRejectedChanges(const QString &errorCode)
+{
+    applyEdit(m_session->viewState().entryCounts.needAttention,
+              [errorCode](EntryStore &target) -> Result<void> {
+                  TRY(target.discardRejectedChanges(errorCode));
                   return {};
               });
 }

@@ -51,6 +51,7 @@ private:
     void deleteEntries(const QList<RecordId> &ids);
     void retryEntry(const RecordId &id);
     void retryRejectedChanges(const QString &errorCode);
+    void discardRejectedChanges(const QString &errorCode);
     void applyEdit(qsizetype entryCount, const BulkEditJob::Edit &edit);
     void startImport(const ImportRequest &request);
     void finishImport(const ImportReport &report);

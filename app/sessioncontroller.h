@@ -41,20 +41,36 @@ public:
     /// Starts creating an account, then signs in to it like signIn().
     void signUp(const QString &serverOrigin, const QString &username, const QString &password,
                 const QString &displayName, bool keepSessionInFile);
+    /// Starts signing in like signIn(), and moves the account with \p serverAccountId to \p serverOrigin.
+    /// Emits differentAccountReported() if the server reports another id.
+    void changeServer(const QString &serverAccountId, const QString &serverOrigin, const QString &username,
+                      const QString &password, bool keepSessionInFile);
     /// Cancels a sign-in or sign-up, even if the tokens are already being written to the keychain.
     void cancelSignIn();
     /// Signs out without waiting for the network. Unsynced changes stay on this device.
     void signOut();
+    /// Schedules the removal of the data of \p account, and signs it out like signOut() if it is current. See
+    /// daybook::scheduleRemoval().
+    Result<void> scheduleRemoval(const Account &account, bool isLossConfirmed);
     /// Trusts \p certificate permanently. Call this after the user has confirmed its fingerprint.
     void trust(const ServerCertificate &certificate);
     /// Stops or resumes all background requests. The setting persists across restarts until the user signs
     /// out.
     void setWorkingOffline(bool offline);
+    bool isWorkingOffline() const { return m_workingOffline; }
 
 Q_SIGNALS:
     void sessionAboutToClose(); ///< Receivers must stop using the session and its model.
     void sessionOpened();
     void signedIn();
+    /// Emitted after signedIn() if the account is new to this device. \p previous was current until then.
+    void accountAdded(daybook::AccountId previous);
+    /// Ends a sign-in without effect, because the server claims to have \p account, which has another
+    /// address.
+    void serverChangeOffered(const daybook::Account &account);
+    void differentAccountReported(); ///< Ends changeServer() without effect.
+    /// Emitted after signedIn() if the address of the account has changed.
+    void serverChanged(const daybook::ServerChange &change, bool arePreviousTokensRemoved);
     void certificateUntrusted(const daybook::ServerCertificate &certificate); ///< Followed by signInFailed().
     void signInFailed(const daybook::Error &error);
     void failed(const daybook::Error &error);
@@ -62,7 +78,13 @@ Q_SIGNALS:
     void revocationFailed();   ///< The session of a signed-out account may remain valid on the server.
 
 private:
-    void storeTokens(const AuthClient::SignInResult &result);
+    Result<void> handleSignIn(const AuthClient::SignInResult &result);
+    void storeTokens(const AuthClient::SignInResult &result, bool isFileAllowed,
+                     const std::function<void()> &onStored);
+    void finishSignIn(const Account &remote, bool isNew);
+    void finishServerChange(const Account &previous, const Account &remote);
+    Result<void> activate(const Account &account);
+    void revoke(const AuthClient::SignInResult &result);
     void endSession(const Account &account);
     void finishInterruptedSignOuts();
     void saveWorkingOffline(bool offline);
@@ -79,7 +101,8 @@ private:
     /// again must reuse it.
     std::map<std::pair<QString, QString>, std::shared_ptr<TokenMemory>> m_tokenCaches;
     std::unique_ptr<AccountSession> m_session;
-    QString m_password; ///< Kept from sign-up until the sign-in that follows.
+    QString m_password;       ///< Kept from sign-up until the sign-in that follows.
+    QString m_movedAccountId; ///< The id that changeServer() expects; empty for other requests.
     bool m_keepSessionInFile = false;
     bool m_workingOffline = false;
 };

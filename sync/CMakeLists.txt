@@ -1,6 +1,7 @@
 # Value types and pure functions. Depends only on Qt Core.
 add_library(daybook_core STATIC
   core/account.h
+  core/checkpoint.cpp core/checkpoint.h
   core/clock.cpp core/clock.h
   core/decimal.cpp core/decimal.h
   core/ids.cpp core/ids.h
@@ -13,6 +14,7 @@ add_library(daybook_core STATIC
   core/servercertificate.h
   core/text.cpp core/text.h
   record/attempt.cpp record/attempt.h
+  record/backuptypes.h
   record/collection.cpp record/collection.h
   record/conflict.cpp record/conflict.h
   record/fields.cpp record/fields.h
@@ -20,6 +22,7 @@ add_library(daybook_core STATIC
   record/operation.cpp record/operation.h
   record/record.h
   record/recorddetails.h
+  record/recorddifference.h
   record/recoveryreport.h
   record/syncstate.cpp record/syncstate.h
   testhooks/failpoint.cpp testhooks/failpoint.h)
@@ -52,6 +55,7 @@ add_library(daybook_store STATIC
   sql/transaction.cpp sql/transaction.h
   queue/attemptlog.cpp queue/attemptlog.h
   queue/backoffstate.h
+  queue/historyposition.h
   queue/lease.h
   queue/operationleases.cpp queue/operationleases.h
   queue/operationqueue.cpp queue/operationqueue.h
@@ -59,8 +63,10 @@ add_library(daybook_store STATIC
   queue/queuemetrics.cpp queue/queuemetrics.h
   queue/retention.cpp queue/retention.h
   queue/statesql.h
+  store/accountremoval.cpp store/accountremoval.h
   store/accountrepository.cpp store/accountrepository.h
   store/accounttransfer.cpp store/accounttransfer.h
+  store/backup.cpp store/backup.h
   store/collectionlayout.cpp store/collectionlayout.h
   store/database.cpp store/database.h
   store/migrator.cpp store/migrator.h
@@ -72,7 +78,10 @@ add_library(daybook_store STATIC
   store/storecontext.cpp store/storecontext.h
   store/pulltypes.h
   store/secureerase.cpp store/secureerase.h
+  store/snapshots.cpp store/snapshots.h
   store/syncstore.cpp store/syncstore.h
+  store/history/checkpointlog.cpp store/history/checkpointlog.h
+  store/history/rollbackrepair.cpp store/history/rollbackrepair.h
   store/integrity/btreescanner.cpp store/integrity/btreescanner.h
   store/integrity/databaseinfo.cpp store/integrity/databaseinfo.h
   store/integrity/integritycheck.cpp store/integrity/integritycheck.h
@@ -95,12 +104,14 @@ target_include_directories(daybook_store PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/gen
 
 # The sync service, which sends queued operations and pulls changes on its own thread.
 add_library(daybook_client STATIC
+  client/changefeedreader.cpp client/changefeedreader.h
   client/connectionmonitor.cpp client/connectionmonitor.h
   client/idlepurge.cpp client/idlepurge.h
   client/leaseowner.cpp client/leaseowner.h
   client/puller.cpp client/puller.h
   client/pusher.cpp client/pusher.h
   client/requestoutcome.h
+  client/servercomparison.cpp client/servercomparison.h
   client/servicestatus.h
   client/syncphase.cpp client/syncphase.h
   client/syncservice.cpp client/syncservice.h

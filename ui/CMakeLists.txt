@@ -1,7 +1,9 @@
 # The widgets. They display values and item models, and report user actions through signals.
 add_library(daybook_ui STATIC
+  account/removedatadialog.cpp account/removedatadialog.h
   account/signindialog.cpp account/signindialog.h account/signindialog.ui
   account/signoutdialog.cpp account/signoutdialog.h account/signoutdialog.ui
+  backup/restoredialog.cpp backup/restoredialog.h
   chart/axisticks.cpp chart/axisticks.h
   chart/trendchart.cpp chart/trendchart.h
   chart/trendpanel.cpp chart/trendpanel.h
@@ -14,6 +16,7 @@ add_library(daybook_ui STATIC
   details/availableactions.cpp details/availableactions.h
   details/historyview.cpp details/historyview.h
   details/syncdetailspanel.cpp details/syncdetailspanel.h
+  diagnostics/comparisondialog.cpp diagnostics/comparisondialog.h diagnostics/comparisondialog.ui
   diagnostics/databaseerrordialog.cpp diagnostics/databaseerrordialog.h
   diagnostics/diagnosticsdialog.cpp diagnostics/diagnosticsdialog.h diagnostics/diagnosticsdialog.ui
   diagnostics/invalidrecordsbanner.cpp diagnostics/invalidrecordsbanner.h

@@ -3,6 +3,7 @@ add_executable(daybook-cli
   arguments.cpp arguments.h
   authcommands.cpp
   awaiter.h
+  backupcommands.cpp
   commands.cpp commands.h
   console.cpp console.h
   csvoptions.h

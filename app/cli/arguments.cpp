@@ -5,10 +5,10 @@
 #include "app/platform/compacthelpformatter.h"
 #include "models/entry/fieldtext.h"
 #include "models/io/datetimeparser.h"
+#include "sync/core/serveraddress.h"
 
 #include <QRegularExpression>
 #include <QSet>
-#include <QUrl>
 
 #include <CLI/CLI.hpp>
 
@@ -29,7 +29,7 @@ Exit status:
   3  Changes are still pending
   4  Changes were rejected or are in conflict, or an import has invalid rows
   5  Sign-in is required
-  6  The database is corrupt)";
+  6  The database is corrupt, or differs from the server)";
 
 constexpr const char *timeHelp =
     R"(TIME is a date (2026-05-01), a local time ("2026-05-01 09:00"), or an RFC 3339
@@ -135,13 +135,10 @@ Result<EntryOrder> parseOrder(const QString &text)
 
 Result<QString> parseServerOrigin(const QString &text)
 {
-    const QUrl url(text, QUrl::StrictMode);
-    const bool isHttp = url.scheme() == "http"_L1 || url.scheme() == "https"_L1;
-    const bool hasPath = !url.path().isEmpty() && url.path() != "/"_L1;
-    if (!url.isValid() || !isHttp || url.host().isEmpty() || hasPath || url.hasQuery() || url.hasFragment() ||
-        !url.userInfo().isEmpty())
-        return invalidArgument(u"expected a URL without a path, such as https://example.org:8640"_s);
-    return url.toString(QUrl::RemovePath);
+    if (const QString address = canonicalServerAddress(text); !address.isEmpty())
+        return address;
+    return invalidArgument(
+        u"expected a URL such as https://example.org:8640 or https://example.org/daybook"_s);
 }
 
 Result<QByteArray> parseFingerprint(const QString &text) { return QByteArray::fromHex(text.toLatin1()); }
@@ -263,6 +260,7 @@ private:
     void addFieldOptions(CLI::App *command);
     void addTimeoutOption(CLI::App *command);
     void addSessionOptions(CLI::App *command, bool isAccountRequired);
+    void addConnectionOptions(CLI::App *command);
     void addAccountSelection(CLI::App *command);
 
     Tokens tokenize(const QStringList &words) const;
@@ -366,8 +364,15 @@ void ArgumentParser::addSyncCommands()
 
     addEntryId(addCommand("resend", runResend, "Queue the local state of an entry as a new change", {"3f2a"}))
         ->required();
-    addEntryId(addCommand("discard", runDiscard, "Discard the unsynced changes of an entry", {"3f2a"}))
-        ->required();
+
+    command = addCommand("discard", runDiscard, "Discard the unsynced changes of an entry",
+                         {"3f2a", "--all --cause LOST_BY_SERVER"});
+    entryId = addEntryId(command);
+    all = command->add_flag("--all", m_arguments.all, "Discard all rejected changes with one cause")
+              ->excludes(entryId);
+    all->needs(
+        addOption(command, "--cause", "CODE", "The error code", m_arguments.filter.errorCode, parseNonEmpty)
+            ->needs(all));
 
     command = addCommand("resolve", runResolve, "Resolve a conflict", {"3f2a --keep theirs"},
                          "'mine' is the local version and 'theirs' is the server version. 'both' keeps\n"
@@ -395,17 +400,40 @@ void ArgumentParser::addAccountCommands()
                          "those of the previous sign-in.");
     addSessionOptions(command, false);
 
-    command = addCommand("sign-out", runSignOut, "Sign out", {"--sync-first", "--export unsynced.csv"},
-                         "By default, unsynced changes are kept until the account signs in again.");
+    command = addCommand("sign-out", runSignOut, "Sign out",
+                         {"--sync-first", "--export unsynced.csv", "--remove-data"},
+                         "By default, all entries and unsynced changes stay on this computer, where anyone\n"
+                         "who uses the same operating system account can read them. --remove-data first\n"
+                         "checks that the server has all entries.");
     command->add_flag("--sync-first", m_arguments.syncFirst, "Sign out only if all changes can be synced");
     addTimeoutOption(command);
     addOption(command, "--export", "FILE", "Export unsynced changes, then discard them", m_arguments.path,
               parseNonEmpty);
     command->add_flag("--discard", m_arguments.discard, "Discard unsynced changes");
     command->add_flag("--yes", m_arguments.skipConfirmation, "Do not ask for confirmation");
+    command->add_flag("--remove-data", m_arguments.removeData, "Remove the account's data from this computer")
+        ->excludes("--export", "--discard");
+    command->add_flag("--force", m_arguments.forceRemoval, "Remove it even if entries may be lost")
+        ->needs("--remove-data");
     addAccountSelection(command);
 
-    addCommand("adopt", runAdopt, "Move local entries into the current account", {"--json"});
+    command = addCommand("set-server", runSetServer, "Change the address of the account's server",
+                         {"https://example.org/daybook"},
+                         "Signs in at the new address, which must have the same account. Entries and\n"
+                         "unsynced changes are kept. The password is read from standard input.");
+    addOption(command, "URL", "", "The new address", m_arguments.account.serverOrigin, parseServerOrigin)
+        ->required();
+    addOption(command, "--username", "NAME", "Select an account by username", m_arguments.account.username,
+              parseNonEmpty);
+    addOption(command, "--account-id", "ID", "Select an account by the id from 'status'",
+              m_arguments.account.accountId, parseNonEmpty);
+    addConnectionOptions(command);
+
+    command = addCommand("adopt", runAdopt, "Move local entries into the current account",
+                         {"--json", "--server https://old.example.org"},
+                         "The options select a signed-out account with the same username as the source.\n"
+                         "Use them if that account was lost and the current account replaces it.");
+    addAccountSelection(command);
 }
 
 void ArgumentParser::addFileCommands()
@@ -437,12 +465,35 @@ void ArgumentParser::addFileCommands()
     addOption(command, "FILE", "", "A new file, or - for standard output", m_arguments.path, parseNonEmpty)
         ->required();
     addAccountSelection(command);
+
+    command =
+        addCommand("backup", runBackup, "Back up the current account to a file", {"2026-05-01.daybook"});
+    addOption(command, "FILE", "", "A new file", m_arguments.path, parseNonEmpty)->required();
+
+    command = addCommand("restore", runRestore, "Restore entries from a backup or snapshot",
+                         {"2026-05-01.daybook --dry-run", "2026-05-01.daybook"},
+                         "Adds missing entries and resets changed entries. No entry is deleted, and\n"
+                         "'daybook-cli history' lists the overwritten values.");
+    addOption(command, "FILE", "", "A backup or snapshot", m_arguments.path, parseNonEmpty)->required();
+    command->add_flag("--dry-run", m_arguments.dryRun, "Report the result without restoring");
+    command->add_flag("--from-other-account", m_arguments.allowOtherAccount,
+                      "Accept a backup of another account");
+
+    addCommand("snapshots", runSnapshots, "List the automatic snapshots", {"--json"})
+        ->add_flag("--update", m_arguments.updateSnapshots, "First write today's snapshot if it is missing");
 }
 
 void ArgumentParser::addDiagnosticCommands()
 {
     m_group = "Diagnostic commands";
-    addCommand("verify", runVerify, "Check the integrity of the database", {"--json"});
+    CLI::App *command = addCommand("verify", runVerify, "Check the database, or compare it with the server",
+                                   {"--json", "--remote", "--remote --repair"});
+    CLI::Option *remote =
+        command->add_flag("--remote", m_arguments.remote, "Also compare synced entries with the server");
+    command->add_flag("--repair", m_arguments.repair, "Repair the differences and compare again")
+        ->needs(remote);
+    addTimeoutOption(command);
+
     addCommand("rescue", runRescue, "Recover the data in a corrupt database", {"--data ~/daybook-copy"},
                "Close Daybook first. The previous file is kept in the data folder.");
     addCommand("metrics", runMetrics, "Print queue metrics in the Prometheus format", {"> daybook.prom"});
@@ -505,6 +556,11 @@ void ArgumentParser::addSessionOptions(CLI::App *command, bool isAccountRequired
         ->required(isAccountRequired);
     addOption(command, "--username", "NAME", "The username", m_arguments.account.username, parseNonEmpty)
         ->required(isAccountRequired);
+    addConnectionOptions(command);
+}
+
+void ArgumentParser::addConnectionOptions(CLI::App *command)
+{
     command->add_flag("--keep-session-in-file", m_arguments.keepSessionInFile,
                       "Use a private file if there is no keychain");
     addOption(command, "--trust", "FINGERPRINT", "Trust the certificate with this SHA-256 hash",

@@ -34,7 +34,7 @@ struct Arguments
     std::optional<QString> note;
     QMap<QString, FieldValue> additionalFields; ///< by field name; an absent value clears the field
 
-    // Options for: list, retry, resolve
+    // Options for: list, retry, discard, resolve
     EntryFilter filter;
     EntryOrder order;
     bool reverse = false;
@@ -45,7 +45,7 @@ struct Arguments
     QList<Fault> faults;
     int timeoutSeconds = 60;
 
-    // Options for: sign-up, sign-in, sign-out, export
+    // Options for: sign-up, sign-in, sign-out, set-server, adopt, export
     AccountSelector account;
     QString displayName;
     QByteArray trustedFingerprint; ///< SHA-256 of the server certificate
@@ -53,12 +53,22 @@ struct Arguments
     bool allowPlainHttp = false;
     bool syncFirst = false;
     bool discard = false;
+    bool removeData = false;
+    bool forceRemoval = false;
     bool skipConfirmation = false;
+
+    // Options for: verify
+    bool remote = false;
+    bool repair = false;
 
     // Options for: import
     CsvFormat csvFormat;
     bool dryRun = false;
     bool addDuplicates = false;
+
+    // Options for: restore, snapshots
+    bool allowOtherAccount = false;
+    bool updateSnapshots = false;
 };
 
 /// Parses \p words, which exclude the program name. Fails with InvalidArgument.

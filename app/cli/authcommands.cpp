@@ -5,7 +5,9 @@
 #include "app/platform/passwordprompt.h"
 #include "app/profile/accountregistry.h"
 #include "app/profile/signoutjob.h"
+#include "models/store/daybookschema.h"
 #include "sync/client/auth/authclient.h"
+#include "sync/client/servercomparison.h"
 #include "sync/core/serveraddress.h"
 #include "sync/core/text.h"
 
@@ -86,11 +88,22 @@ Result<AuthClient::SignInResult> requestSession(const CommandContext &context, A
     return awaiter.wait();
 }
 
-Result<void> storeSession(const CommandContext &context, const AuthClient::SignInResult &session)
+/// Ends a new session that will not be stored. A failure is harmless, because the tokens are then lost.
+void revokeSession(const CommandContext &context, const AuthClient::SignInResult &session)
+{
+    QEventLoop loop;
+    AuthClient client(TrustedCertificates(context.paths.certificatesPath()));
+    QObject::connect(&client, &AuthClient::signedOut, &loop, &QEventLoop::quit);
+    QObject::connect(&client, &AuthClient::failed, &loop, &QEventLoop::quit);
+    client.signOut(session.account.serverOrigin, session.tokens);
+    loop.exec();
+}
+
+Result<void> storeSession(const CredentialScope &scope, const TokenPair &tokens)
 {
     Awaiter<Result<void>> awaiter;
-    CredentialStore credentials(context.credentialScope(session.account));
-    credentials.store(session.tokens, awaiter.callback());
+    CredentialStore credentials(scope);
+    credentials.store(tokens, awaiter.callback());
     TRY(awaiter.wait());
     if (!credentials.isPersistent())
         return Error{ErrorKind::Credentials,
@@ -120,8 +133,67 @@ void warnIfNotRevoked(Console &console, const Account &account, const SignOutJob
                                                    : u"its tokens were not found"_s));
 }
 
-/// Obtains and stores a session, makes its account current, and ends the sessions of previous accounts.
-Result<ExitCode> authenticate(const CommandContext &context, AuthMode mode, const AccountSelector &login)
+/// Stores \p session and makes its account current. Fails if the account is known only at another address.
+Result<Account> startSession(const CommandContext &context, const AuthClient::SignInResult &session)
+{
+    TRY_ASSIGN(const auto previous, accountAtOtherAddress(context.paths, session.account));
+    TRY_ASSIGN(const bool isKnown, isKnownAccount(context.paths, session.account));
+    if (previous && !isKnown) {
+        revokeSession(context, session);
+        return Error{
+            ErrorKind::InvalidArgument,
+            u"The server reports the same account as %1 at %2. Nothing was changed. If the server has "
+            "moved, and you trust the new address with the entries of that account, run '%3'."_s.arg(
+                toSingleLine(previous->username), previous->serverOrigin,
+                toSingleLine(serverChangeCommandLine(context.paths, session.account)))};
+    }
+    TRY(storeSession(context.credentialScope(session.account), session.tokens));
+    return setCurrentAccount(context.paths, session.account);
+}
+
+/// Moves the \p expected account to the address of \p session, and replaces its tokens.
+Result<Account> startSessionAtNewAddress(const CommandContext &context,
+                                         const AuthClient::SignInResult &session, const Account &expected)
+{
+    if (session.account.serverAccountId != expected.serverAccountId) {
+        revokeSession(context, session);
+        return Error{
+            ErrorKind::Rejected,
+            u"The account at %1 is not the account that this computer uses at %2. Nothing was changed. "
+            "Check the address. If the server lost its database and the account was created again, "
+            "run 'daybook-cli sign-in' with the new address. It shows how to upload the entries."_s.arg(
+                session.account.serverOrigin, expected.serverOrigin)};
+    }
+    TRY_ASSIGN(const auto previous, accountAtOtherAddress(context.paths, session.account));
+    if (!previous)
+        return startSession(context, session);
+
+    CredentialStore previousCredentials(context.credentialScope(*previous));
+    CredentialScope scope = context.credentialScope(session.account);
+    scope.isFileAllowed = scope.isFileAllowed || previousCredentials.usesFile();
+    TRY(storeSession(scope, session.tokens));
+    // The previous tokens are not revoked, because someone else may now control the previous address.
+    Awaiter<Result<void>> awaiter;
+    previousCredentials.clear(awaiter.callback());
+    if (!awaiter.wait())
+        context.console.printWarning(
+            u"The session for %1 could not be removed from this computer. Daybook no longer uses it."_s.arg(
+                previous->serverOrigin));
+    TRY_ASSIGN(const ServerChange change, changeServerAddress(context.paths, previous->id, session.account));
+    if (change.duplicate) {
+        // After a failure, the result of the command refers to 'adopt'.
+        const auto moved = moveLocalEntries(
+            context.paths, change.account.id, [] { return true; }, change.duplicate);
+        if (!moved)
+            context.console.printWarning(moved.error().detail);
+    }
+    return change.account;
+}
+
+/// Obtains and stores a session, makes its account current, and ends the sessions of previous accounts. If
+/// \p movedAccount is set, the session must belong to that account, whose address is then changed.
+Result<ExitCode> authenticate(const CommandContext &context, AuthMode mode, const AccountSelector &login,
+                              const std::optional<Account> &movedAccount = {})
 {
     Console &console = context.console;
     TRY(checkLogin(login, context.arguments.allowPlainHttp));
@@ -130,13 +202,20 @@ Result<ExitCode> authenticate(const CommandContext &context, AuthMode mode, cons
     if (!password)
         return console.printError(password.error(), ExitCode::SignInRequired);
     TRY_ASSIGN(const auto session, requestSession(context, mode, login, *password));
-    TRY(storeSession(context, session));
-    TRY_ASSIGN(const Account account, setCurrentAccount(context.paths, session.account));
+    TRY_ASSIGN(const Account account, movedAccount ? startSessionAtNewAddress(context, session, *movedAccount)
+                                                   : startSession(context, session));
     context.notifyDataChanged();
 
     // The user is now signed in, so the remaining steps must not fail the command.
     const auto profile = profileSummary(context.paths);
     const qint64 localEntryCount = profile ? profile->localEntryCount : 0;
+    QString hints = adoptionHint(localEntryCount);
+    if (profile) {
+        for (const SignedOutAccountSummary &summary : profile->signedOutAccounts) {
+            if (!summary.transferCommand.isEmpty())
+                hints += toText(summary);
+        }
+    }
     if (const auto previousAccounts = accountsWithPendingSignOut(context.paths)) {
         for (const Account &previous : *previousAccounts) {
             const SignOutJob::Outcome outcome = endSession(context, previous);
@@ -150,8 +229,7 @@ Result<ExitCode> authenticate(const CommandContext &context, AuthMode mode, cons
          {u"accountId"_s, account.serverAccountId},
          {u"server"_s, account.serverOrigin},
          {u"localEntries"_s, localEntryCount}},
-        u"Signed in as %1 at %2.\n"_s.arg(toSingleLine(account.username), account.serverOrigin) +
-            adoptionHint(localEntryCount));
+        u"Signed in as %1 at %2.\n"_s.arg(toSingleLine(account.username), account.serverOrigin) + hints);
     return ExitCode::Success;
 }
 
@@ -206,10 +284,78 @@ Result<ExitCode> signOutAccount(const CommandContext &context, const Account &ac
     if (const qint64 failed = queue.needAttention() + queue.conflict; failed > 0)
         text += u"After the next sign-in, %1 will need attention because of a rejection or conflict.\n"_s.arg(
             formatChangeCount(failed));
+    TRY_ASSIGN(const QString removal, removalCommandLine(context.paths, account));
+    text += u"The entries stay on this computer, where anyone who uses the same operating system account\n"
+            "can read them. To remove them: %1\n"_s.arg(toSingleLine(removal));
     context.console.printResult({{u"username"_s, account.username},
                                  {u"sessionRevoked"_s, outcome.isRevoked},
-                                 {u"unsynced"_s, queue.unfinished()}},
+                                 {u"unsynced"_s, queue.unfinished()},
+                                 {u"dataRemoved"_s, false}},
                                 text);
+    return ExitCode::Success;
+}
+
+/// Returns Success if the server has all records of \p account. Otherwise prints why the data is not removed.
+ExitCode checkServerHasAllData(const CommandContext &context, const Account &account)
+{
+    Console &console = context.console;
+    const auto refuse = [&console](Error error, const QString &advice, std::optional<ExitCode> code = {}) {
+        error.detail += u". Nothing was removed. %1 To remove the data anyway and lose any entries that only "
+                        "this computer has, add --force."_s.arg(advice);
+        return console.printError(error, code);
+    };
+    if (!account.signedIn)
+        return refuse({ErrorKind::Credentials, u"Cannot check that the server has all entries, because %1 is "
+                                               "signed out"_s.arg(toSingleLine(account.username))},
+                      u"Sign in first, or export the entries."_s);
+    const auto comparison = compareWithServer(
+        context.paths.databasePath(), daybookSchema(), account.id, context.credentialScope(account),
+        TrustedCertificates(context.paths.certificatesPath()), [&console](qint64 count) {
+            console.showProgress(u"Comparing with the server: %1"_s.arg(formatEntryCount(count)));
+            return true;
+        });
+    if (!comparison) {
+        Error error = comparison.error();
+        if (error.detail.endsWith(u'.'))
+            error.detail.chop(1);
+        error.detail.prepend("Cannot check that the server has all entries: "_L1);
+        return refuse(error, u"Try again later, or export the entries."_s);
+    }
+    const qint64 count = comparison->unconfirmedCount();
+    if (count == 0)
+        return ExitCode::Success;
+    const bool isOnlyUnsynced = count == comparison->unsyncedCount;
+    return refuse({ErrorKind::Rejected, u"%1 did not match the server"_s.arg(formatEntryCount(count))},
+                  isOnlyUnsynced ? u"Run 'daybook-cli sync' first."_s
+                                 : u"Run 'daybook-cli verify --remote' to see the differences."_s,
+                  isOnlyUnsynced ? ExitCode::ChangesPending : ExitCode::NeedsAttention);
+}
+
+/// Signs \p account out if necessary, erases it from the data folder, and prints the result.
+Result<ExitCode> removeAccountData(const CommandContext &context, const Account &account)
+{
+    const bool isForced = context.arguments.forceRemoval;
+    if (const auto code = isForced ? ExitCode::Success : checkServerHasAllData(context, account);
+        code != ExitCode::Success)
+        return code;
+    TRY(scheduleRemoval(context.paths, account.id, isForced));
+    context.notifyDataChanged(); // Makes the desktop application close the account.
+    context.console.showProgress(u"Removing the data..."_s);
+    const auto removed = finishRemovals(context.paths);
+    context.notifyDataChanged();
+    const SignOutJob::Outcome outcome = endSession(context, account);
+    if (account.signedIn || outcome.hadTokens)
+        warnIfNotRevoked(context.console, account, outcome);
+    if (!removed)
+        return incompleteRemovalError(removed.error());
+    TRY(outcome.removal);
+    context.console.printResult({{u"username"_s, account.username},
+                                 {u"sessionRevoked"_s, outcome.isRevoked},
+                                 {u"unsynced"_s, 0},
+                                 {u"dataRemoved"_s, true}},
+                                u"Signed out %1 and removed the account's data from this computer.\n"
+                                "Exports and backups that you saved yourself were not changed.\n"_s.arg(
+                                    toSingleLine(account.username)));
     return ExitCode::Success;
 }
 
@@ -236,11 +382,11 @@ Result<ExitCode> runSignOut(const CommandContext &context)
     if (account.isLocalOnly())
         return notSignedInError();
     const bool shouldDiscard = arguments.discard || !arguments.path.isEmpty();
-    if (!account.signedIn && (!shouldDiscard || arguments.syncFirst))
-        return Error{
-            ErrorKind::InvalidArgument,
-            u"The account %1 is already signed out. To remove its unsynced changes, use --export FILE or --discard."_s
-                .arg(account.username)};
+    if (!account.signedIn && ((!shouldDiscard && !arguments.removeData) || arguments.syncFirst))
+        return Error{ErrorKind::InvalidArgument,
+                     u"The account %1 is already signed out. To remove its unsynced changes, use --export "
+                     u"FILE or --discard. "
+                     "To remove all of its data, use --remove-data."_s.arg(account.username)};
     if (shouldDiscard && arguments.path.isEmpty() && !arguments.skipConfirmation)
         TRY(confirmDiscard(context, account));
     if (arguments.syncFirst) {
@@ -250,7 +396,22 @@ Result<ExitCode> runSignOut(const CommandContext &context)
             return code;
         }
     }
-    return signOutAccount(context, account, shouldDiscard);
+    return arguments.removeData ? removeAccountData(context, account)
+                                : signOutAccount(context, account, shouldDiscard);
+}
+
+Result<ExitCode> runSetServer(const CommandContext &context)
+{
+    const AccountSelector &login = context.arguments.account;
+    const AccountSelector selector{login.username, {}, login.accountId};
+    TRY_ASSIGN(const auto accounts, serverAccounts(context.paths));
+    for (const Account &account : accounts) {
+        if (selector.matches(account))
+            return authenticate(context, AuthMode::SignIn, {account.username, login.serverOrigin, {}},
+                                account);
+    }
+    return Error{ErrorKind::Credentials,
+                 u"No matching account has been used with this data folder. Run 'daybook-cli sign-in'."_s};
 }
 
 Result<ExitCode> runAdopt(const CommandContext &context)
@@ -258,14 +419,22 @@ Result<ExitCode> runAdopt(const CommandContext &context)
     TRY_ASSIGN(const Account account, currentAccount(context.paths));
     if (account.isLocalOnly())
         return notSignedInError();
+    std::optional<AccountId> onlySource;
+    if (!context.arguments.account.isEmpty()) {
+        TRY_ASSIGN(const Account source, selectAccount(context.paths, context.arguments.account));
+        TRY(markReplaced(context.paths, source.id, account.id));
+        onlySource = source.id;
+    }
     context.console.showProgress(u"Moving entries..."_s);
-    TRY_ASSIGN(const qint64 count, moveLocalEntries(context.paths, account.id, [] { return true; }));
+    TRY_ASSIGN(const qint64 count, moveLocalEntries(
+                                       context.paths, account.id, [] { return true; }, onlySource));
     context.notifyDataChanged();
-    context.console.printResult(
-        {{u"adopted"_s, count}},
-        account.signedIn
-            ? u"Moved %1 into the account.\n"_s.arg(formatEntryCount(count))
-            : u"No entries were moved because you are signed out. Run 'daybook-cli sign-in' first.\n"_s);
+    QString text = u"Moved %1 into the account.\n"_s.arg(formatEntryCount(count));
+    TRY_ASSIGN(const qint64 postponed, remainingEntryCount(context.paths, onlySource));
+    if (postponed > 0)
+        text += u"Postponed %1 with unsynced changes in this account. Sync, resolve any conflicts, and run "
+                "the command again.\n"_s.arg(formatEntryCount(postponed));
+    context.console.printResult({{u"adopted"_s, count}, {u"postponed"_s, postponed}}, text);
     return ExitCode::Success;
 }
 

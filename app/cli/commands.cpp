@@ -23,6 +23,14 @@ CredentialScope CommandContext::credentialScope(const Account &account) const
 
 void CommandContext::notifyDataChanged() const { notifyInstance(paths, InstanceMessage::DataChanged); }
 
+Error incompleteRemovalError(Error cause)
+{
+    cause.detail = QStringLiteral("Some data of the removed account may still be readable: %1. The next "
+                                  "command continues the removal.")
+                       .arg(cause.detail);
+    return cause;
+}
+
 Error notSignedInError()
 {
     return {ErrorKind::Credentials,

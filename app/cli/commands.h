@@ -26,6 +26,8 @@ struct CommandContext
 
 /// Returns the error for a command that requires a signed-in account.
 Error notSignedInError();
+/// Returns the error for an account removal that \p cause has interrupted.
+Error incompleteRemovalError(Error cause);
 
 // entrycommands.cpp
 Result<ExitCode> runAdd(const CommandContext &context);
@@ -44,17 +46,27 @@ Result<ExitCode> runResolve(const CommandContext &context);
 Result<ExitCode> runSync(const CommandContext &context);
 /// Syncs like runSync(), but prints no summary and succeeds even if the pull is incomplete.
 Result<ExitCode> syncBeforeSignOut(const CommandContext &context);
+/// Requests a repair and syncs without printing a summary. See RecordStore::requestRepair().
+Result<ExitCode> repairAndSync(const CommandContext &context);
 Result<ExitCode> runStatus(const CommandContext &context);
 
 // authcommands.cpp
 Result<ExitCode> runSignUp(const CommandContext &context);
 Result<ExitCode> runSignIn(const CommandContext &context);
 Result<ExitCode> runSignOut(const CommandContext &context);
+Result<ExitCode> runSetServer(const CommandContext &context);
 Result<ExitCode> runAdopt(const CommandContext &context);
 
 // filecommands.cpp
 Result<ExitCode> runImport(const CommandContext &context);
 Result<ExitCode> runExport(const CommandContext &context);
+
+// backupcommands.cpp
+Result<ExitCode> runBackup(const CommandContext &context);
+Result<ExitCode> runRestore(const CommandContext &context);
+Result<ExitCode> runSnapshots(const CommandContext &context);
+/// Writes the daily snapshot if it is due. Prints a failure as a warning.
+void updateDailySnapshot(const CommandContext &context);
 
 // diagnosticcommands.cpp
 Result<ExitCode> runVerify(const CommandContext &context);

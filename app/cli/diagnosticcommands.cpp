@@ -1,11 +1,14 @@
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
+#include "app/profile/accountregistry.h"
 #include "app/profile/supportreport.h"
 #include "models/store/daybookschema.h"
+#include "sync/client/servercomparison.h"
 #include "sync/store/accountrepository.h"
 #include "sync/store/database.h"
 #include "sync/store/integrity/integritycheck.h"
 #include "sync/store/integrity/recovery.h"
+#include "sync/store/snapshots.h"
 
 #include <QJsonArray>
 
@@ -41,6 +44,40 @@ QString describeIntegrity(const IntegrityReport &report)
     return text;
 }
 
+Result<ServerComparison> compareCurrentAccount(const CommandContext &context)
+{
+    TRY_ASSIGN(const Account account, currentAccount(context.paths));
+    if (account.isLocalOnly() || !account.signedIn)
+        return notSignedInError();
+    return compareWithServer(context.paths.databasePath(), daybookSchema(), account.id,
+                             context.credentialScope(account),
+                             TrustedCertificates(context.paths.certificatesPath()), [&context](qint64 count) {
+                                 context.console.showProgress(u"Comparing: %1 received"_s.arg(count));
+                                 return true;
+                             });
+}
+
+/// Runs the remote part of `verify`, and appends its results to \p json and \p text.
+Result<ExitCode> verifyRemote(const CommandContext &context, QJsonObject &json, QString &text)
+{
+    TRY_ASSIGN(ServerComparison comparison, compareCurrentAccount(context));
+    ExitCode syncCode = ExitCode::Success;
+    if (context.arguments.repair && !comparison.differences.isEmpty()) {
+        json[u"beforeRepair"_s] = toJson(comparison);
+        text += toText(comparison) + u"After the repair:\n"_s;
+        TRY_ASSIGN(syncCode, repairAndSync(context));
+        TRY_ASSIGN(comparison, compareCurrentAccount(context));
+    }
+    json[u"remote"_s] = toJson(comparison);
+    text += toText(comparison);
+    if (syncCode == ExitCode::NeedsAttention)
+        text += u"Some entries need your decision. Run 'daybook-cli list --show unsynced'.\n"_s;
+    if (comparison.mismatchCount() == 0)
+        return syncCode;
+    text += u"Run 'daybook-cli verify --remote --repair' to repair the mismatches.\n"_s;
+    return ExitCode::CorruptDatabase;
+}
+
 } // namespace
 
 Result<ExitCode> runVerify(const CommandContext &context)
@@ -50,17 +87,28 @@ Result<ExitCode> runVerify(const CommandContext &context)
     for (const Violation &violation : report.violations)
         violations.append(
             QJsonObject{{u"invariant"_s, violation.invariant}, {u"detail"_s, violation.detail}});
-    context.console.printResult({{u"entries"_s, report.records},
-                                 {u"operations"_s, report.operations},
-                                 {u"attempts"_s, report.attempts},
-                                 {u"found"_s, countViolations(report)},
-                                 {u"findings"_s, violations}},
-                                describeIntegrity(report));
-    return report.isClean() ? ExitCode::Success : ExitCode::CorruptDatabase;
+    QJsonObject json{{u"entries"_s, report.records},
+                     {u"operations"_s, report.operations},
+                     {u"attempts"_s, report.attempts},
+                     {u"found"_s, countViolations(report)},
+                     {u"findings"_s, violations}};
+    QString text = describeIntegrity(report);
+    ExitCode code = report.isClean() ? ExitCode::Success : ExitCode::CorruptDatabase;
+    if (context.arguments.remote && report.isClean()) { // A repair must not upload corrupt records.
+        TRY_ASSIGN(code, verifyRemote(context, json, text));
+    }
+    context.console.printResult(json, text);
+    return code;
 }
 
 Result<ExitCode> runRescue(const CommandContext &context)
 {
+    const QList<Snapshot> snapshots = listSnapshots(context.paths.databasePath());
+    // Print this first, because the snapshots matter most if the recovery fails.
+    if (!snapshots.isEmpty() && !context.console.isJson())
+        context.console.print(u"The latest snapshot is from %1. If entries are missing afterwards, list the "
+                              "snapshots with 'daybook-cli snapshots' and use 'daybook-cli restore'.\n"_s.arg(
+                                  formatInstant(snapshots.first().createdAt)));
     context.console.showProgress(u"Recovering the database..."_s);
     TRY_ASSIGN(const auto recovery,
                recoverDatabase(context.paths.databasePath(), daybookSchema(), context.clock, context.random));
@@ -76,6 +124,7 @@ Result<ExitCode> runRescue(const CommandContext &context)
                                  {u"unsynced"_s, recovery.unsyncedCount},
                                  {u"lost"_s, recovery.lostCount ? *recovery.lostCount : QJsonValue()},
                                  {u"kept"_s, recovery.damagedFilePath},
+                                 {u"snapshot"_s, snapshots.isEmpty() ? QJsonValue() : snapshots.first().path},
                                  {u"isSound"_s, report.isClean()}},
                                 describeIntegrity(report));
     return report.isClean() ? ExitCode::Success : ExitCode::CorruptDatabase;

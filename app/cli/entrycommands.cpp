@@ -101,6 +101,16 @@ Result<ExitCode> retryAllRejected(const CommandContext &context)
     return ExitCode::Success;
 }
 
+Result<ExitCode> discardAllRejected(const CommandContext &context)
+{
+    TRY_ASSIGN(const auto store, context.openStore());
+    TRY_ASSIGN(const qint64 count, store->discardRejectedChanges(*context.arguments.filter.errorCode));
+    context.notifyDataChanged();
+    context.console.printResult({{u"discarded"_s, count}},
+                                u"Discarded %1.\n"_s.arg(formatChangeCount(count)));
+    return ExitCode::Success;
+}
+
 } // namespace
 
 Result<ExitCode> runAdd(const CommandContext &context)
@@ -141,6 +151,10 @@ Result<ExitCode> runResend(const CommandContext &context)
 
 Result<ExitCode> runDiscard(const CommandContext &context)
 {
+    if (context.arguments.all)
+        return discardAllRejected(context);
+    if (context.arguments.entryId.isEmpty())
+        return Error{ErrorKind::InvalidArgument, u"Specify an ENTRY-ID, or --all and --cause."_s};
     return mutateEntry(context, &EntryStore::discardChange);
 }
 
@@ -228,6 +242,11 @@ Result<ExitCode> runShow(const CommandContext &context)
         json[u"conflict"_s] = toJson(*conflict);
         text += toText(*conflict);
     }
+    if (details &&
+        details->record.sync == SyncStatus{SyncState::NeedsAttention, clientcode::lostByServer, {}})
+        text +=
+            u"  The server has this deleted entry again. The restore may have been meant to bring it back.\n"
+            "  'retry' deletes the entry again, and 'discard' keeps it.\n"_s;
     QJsonArray operationArray;
     for (const Operation &operation : operations) {
         TRY_ASSIGN(const auto attempts, store->attempts(operation));

@@ -18,6 +18,7 @@ QJsonValue toJsonOrNull(const std::optional<qint64> &number) { return number ? *
 
 /// The text output lists at most this many invalid records.
 constexpr qsizetype maxListedInvalidRecords = 10;
+constexpr qsizetype maxListedDifferences = 50;
 
 /// Returns the described fields. Additional fields are omitted if they are absent, and other fields are
 /// empty.
@@ -69,6 +70,17 @@ QLatin1StringView reasonName(RevisionReason reason)
     case RevisionReason::ChangedRemotely: return "changed_remotely"_L1;
     case RevisionReason::Discarded: return "discarded"_L1;
     case RevisionReason::ConflictResolved: return "conflict_resolved"_L1;
+    }
+    return {};
+}
+
+QLatin1StringView differenceName(RecordDifference::Kind kind)
+{
+    switch (kind) {
+    case RecordDifference::Kind::MissingOnServer: return "missing_on_server"_L1;
+    case RecordDifference::Kind::DifferentContent: return "different_content"_L1;
+    case RecordDifference::Kind::MissingLocally: return "missing_locally"_L1;
+    case RecordDifference::Kind::NotDownloaded: return "not_downloaded"_L1;
     }
     return {};
 }
@@ -266,12 +278,51 @@ QString toText(const RecordConflict &conflict)
     const auto describe = [&conflict](const std::optional<Fields> &fields, const QString &fallback) {
         return fields ? formatFields(conflict.collection, *fields) : fallback;
     };
-    return u"  conflict:\n"
-           "    merge base:       %1\n"
-           "    mine (local):     %2\n"
-           "    theirs (server):  %3\n"_s.arg(describe(conflict.base, u"unknown"_s),
+    const QString cause =
+        conflict.isRaisedByRepair ? u" the server no longer has the version that was synced"_s : QString();
+    return u"  conflict:%1\n"
+           "    merge base:       %2\n"
+           "    mine (local):     %3\n"
+           "    theirs (server):  %4\n"_s.arg(cause, describe(conflict.base, u"unknown"_s),
                                               describe(conflict.local, u"deleted"_s),
                                               describe(conflict.remote, u"deleted"_s));
+}
+
+QJsonObject toJson(const ServerComparison &comparison)
+{
+    QJsonArray differences;
+    for (const auto &[kind, collection, id, local, remote] : comparison.differences)
+        differences.append(QJsonObject{{u"kind"_s, differenceName(kind)},
+                                       {u"collection"_s, collection.name},
+                                       {u"id"_s, id.toString()},
+                                       {u"mine"_s, local ? toJson(collection, *local) : QJsonValue()},
+                                       {u"theirs"_s, remote ? toJson(collection, *remote) : QJsonValue()}});
+    return {{u"compared"_s, comparison.comparedCount},
+            {u"unsynced"_s, comparison.unsyncedCount},
+            {u"mismatches"_s, comparison.mismatchCount()},
+            {u"notDownloaded"_s, comparison.count(RecordDifference::Kind::NotDownloaded)},
+            {u"differences"_s, differences}};
+}
+
+QString toText(const ServerComparison &comparison)
+{
+    QString text = u"compared with the server: %1, mismatches: %2, not downloaded yet: %3, unsynced: %4\n"_s
+                       .arg(comparison.comparedCount)
+                       .arg(comparison.mismatchCount())
+                       .arg(comparison.count(RecordDifference::Kind::NotDownloaded))
+                       .arg(comparison.unsyncedCount);
+    for (const auto &[kind, collection, id, local, remote] :
+         comparison.differences.mid(0, maxListedDifferences)) {
+        text += u"  %1  %2\n"_s.arg(QString(differenceName(kind)).leftJustified(17), id.toString());
+        if (local)
+            text += u"    mine (local):     %1\n"_s.arg(formatFields(collection, *local));
+        if (kind != RecordDifference::Kind::MissingOnServer)
+            text += u"    theirs (server):  %1\n"_s.arg(remote ? formatFields(collection, *remote)
+                                                               : u"deleted"_s);
+    }
+    if (comparison.differences.size() > maxListedDifferences)
+        text += u"  Use --json to list all differences.\n"_s;
+    return text;
 }
 
 QJsonArray toJson(const QList<InvalidRecord> &records)
@@ -305,6 +356,19 @@ QString formatInstant(Instant instant) { return OffsetDateTime{instant, {}}.toRf
 QString formatEntryCount(qint64 count) { return (count == 1 ? u"%1 entry"_s : u"%1 entries"_s).arg(count); }
 
 QString formatChangeCount(qint64 count) { return (count == 1 ? u"%1 change"_s : u"%1 changes"_s).arg(count); }
+
+QString toText(const SignedOutAccountSummary &summary)
+{
+    QString text =
+        u"on this computer: %1 of %2 at %3 (%4), %5 unsynced\n  export without signing in: %6\n"_s.arg(
+            formatEntryCount(summary.recordCount), toSingleLine(summary.account.username),
+            summary.account.serverOrigin,
+            summary.isReplaced ? u"the account no longer exists"_s : u"signed out"_s,
+            QString::number(summary.unsyncedCount), toSingleLine(summary.exportCommand));
+    if (!summary.transferCommand.isEmpty())
+        text += u"  if the current account replaces it: %1\n"_s.arg(toSingleLine(summary.transferCommand));
+    return text;
+}
 
 QString adoptionHint(qint64 localEntryCount)
 {

@@ -4,6 +4,7 @@
 #include "sync/core/account.h"
 #include "sync/queue/queuemetrics.h"
 #include "sync/record/conflict.h"
+#include "sync/record/recorddifference.h"
 
 #include <QJsonArray>
 #include <QJsonObject>
@@ -19,12 +20,14 @@ QJsonArray toJson(const QList<InvalidRecord> &records);
 QJsonObject toJson(const QueueSummary &summary);
 QJsonObject toJson(const QueueMetrics &metrics);
 QJsonObject toJson(const FaultHit &hit);
+QJsonObject toJson(const ServerComparison &comparison);
 
 // Text output. Each result ends with a line feed.
 QString toLine(const Record &entry);
 QString toLine(const Collection &collection, const Revision &revision);
 QString toLine(const FaultHit &hit);
 QString toText(const RecordConflict &conflict);
+QString toText(const ServerComparison &comparison);
 QString toText(const QList<InvalidRecord> &records); ///< empty if there are no records
 QString toText(const Operation &operation, const QList<Attempt> &attempts);
 
@@ -38,5 +41,7 @@ QString formatEntryCount(qint64 count);
 QString formatChangeCount(qint64 count);
 /// Returns a line that suggests the `adopt` command, or an empty string if \p localEntryCount is 0.
 QString adoptionHint(qint64 localEntryCount);
+/// Describes the entries of a signed-out account, and the commands that give access to them.
+QString toText(const SignedOutAccountSummary &summary);
 
 } // namespace daybook

@@ -1,5 +1,6 @@
 #include "app/cli/commands.h"
 #include "app/platform/platform.h"
+#include "app/profile/accountregistry.h"
 #include "models/store/daybookschema.h"
 #include "sync/core/outputcheck.h"
 #include "sync/queue/retention.h"
@@ -11,13 +12,14 @@ using namespace daybook;
 
 namespace {
 
-/// Purges expired data after `add`, `edit`, `delete` and `sync`, because the CLI has no idle time in which to
-/// do so. A failure is only a warning, since the command itself has completed.
-void purgeAfterCommand(const CommandContext &context, ExitCode code)
+/// Purges expired data and writes the daily snapshot after a command that changes entries, because the CLI
+/// has no idle time in which to do so. A failure is only a warning, since the command itself has completed.
+void runMaintenance(const CommandContext &context, ExitCode code)
 {
     const CommandHandler handler = context.arguments.handler;
     const bool changesEntries =
-        handler == runAdd || handler == runEdit || handler == runDelete || handler == runSync;
+        handler == runAdd || handler == runEdit || handler == runDelete || handler == runSync ||
+        ((handler == runImport || handler == runRestore) && !context.arguments.dryRun);
     const bool hasCommandCompleted =
         code == ExitCode::Success || code == ExitCode::ChangesPending || code == ExitCode::NeedsAttention;
     if (!changesEntries || !hasCommandCompleted)
@@ -27,6 +29,16 @@ void purgeAfterCommand(const CommandContext &context, ExitCode code)
         !purged)
         context.console.printWarning(
             QStringLiteral("Cannot purge expired data: %1").arg(purged.error().detail));
+    updateDailySnapshot(context);
+}
+
+/// Completes an interrupted `sign-out --remove-data`, unless the command expects a damaged database.
+void resumeRemovalsBeforeCommand(const CommandContext &context)
+{
+    if (context.arguments.handler == runVerify || context.arguments.handler == runRescue)
+        return;
+    if (const auto resumed = resumeRemovals(context.paths); !resumed)
+        context.console.printWarning(incompleteRemovalError(resumed.error()).detail);
 }
 
 Result<ExitCode> runCommandLine(int argc, char **argv, Console &console)
@@ -44,8 +56,9 @@ Result<ExitCode> runCommandLine(int argc, char **argv, Console &console)
     SystemClock clock;
     SystemRandom random;
     const CommandContext context{arguments, paths, console, clock, random};
+    resumeRemovalsBeforeCommand(context);
     TRY_ASSIGN(const ExitCode code, arguments.handler(context));
-    purgeAfterCommand(context, code);
+    runMaintenance(context, code);
     return code;
 }
 

@@ -24,7 +24,15 @@ struct SyncRun
     QueueSummary queue;
     RecordCounts entries;
     QList<InvalidRecord> invalidRecords;
+    qint64 lostDeletionCount = 0;
 };
+
+Result<qint64> countLostDeletions(const EntryStore &store)
+{
+    TRY_ASSIGN(const auto groups, store.failureGroups());
+    const auto lost = std::ranges::find(groups, QString(clientcode::lostByServer), &FailureGroup::errorCode);
+    return lost == groups.end() ? 0 : lost->recordCount;
+}
 
 /// Syncs the current account, ignoring any backoff, until the service is idle or the timeout expires.
 Result<SyncRun> syncOnce(const CommandContext &context)
@@ -56,7 +64,9 @@ Result<SyncRun> syncOnce(const CommandContext &context)
     };
     const auto showProgress = [&context](const ServiceStatus &status) {
         context.console.showProgress(
-            u"Syncing: %1 sent, %2 received"_s.arg(status.totalSent).arg(status.totalReceived));
+            u"%1: %2 sent, %3 received"_s.arg(status.isRepairing ? "Repairing"_L1 : "Syncing"_L1)
+                .arg(status.totalSent)
+                .arg(status.totalReceived));
     };
     QObject::connect(&service, &SyncService::statusChanged, &loop, showProgress);
     QObject::connect(&service, &SyncService::statusChanged, &loop, [&run](const ServiceStatus &status) {
@@ -84,6 +94,7 @@ Result<SyncRun> syncOnce(const CommandContext &context)
     TRY_ASSIGN(run.queue, store->queueSummary());
     TRY_ASSIGN(run.entries, store->recordCounts());
     TRY_ASSIGN(run.invalidRecords, store->invalidRecords());
+    TRY_ASSIGN(run.lostDeletionCount, countLostDeletions(*store));
     return run;
 }
 
@@ -138,6 +149,27 @@ QString describeAccount(const Account &account)
                                                 : u" (no stored session; run 'daybook-cli sign-in')"_s);
 }
 
+QString describeServerRestore(const ServiceStatus &status)
+{
+    if (status.repairCount == 0)
+        return {};
+    const qint64 count = status.reuploadedCount;
+    return u"The server was restored from a backup. %1 uploaded again.\n"_s.arg(
+        count == 0 ? u"No changes had to be"_s
+                   : formatChangeCount(count) + (count == 1 ? " was"_L1 : " were"_L1));
+}
+
+QString describeLostDeletions(qint64 count)
+{
+    if (count == 0)
+        return {};
+    return u"deleted, but on the server again: %1 (the restore may have been meant to bring %2 back)\n"
+           "  list:          daybook-cli list --show attention --cause %3\n"
+           "  delete again:  daybook-cli retry --all --cause %3\n"
+           "  keep:          daybook-cli discard --all --cause %3\n"_s.arg(
+               formatEntryCount(count), count == 1 ? "it"_L1 : "them"_L1, clientcode::lostByServer);
+}
+
 QString describeQueue(const QueueSummary &queue)
 {
     QString text =
@@ -159,15 +191,6 @@ QString describeQueue(const QueueSummary &queue)
     return text;
 }
 
-QString describeUnsyncedAccount(const UnsyncedAccountSummary &summary)
-{
-    return u"unsynced: %1 of %2 at %3 (%4)\n  export without signing in: %5\n"_s.arg(
-        formatEntryCount(summary.unsyncedCount), toSingleLine(summary.account.username),
-        summary.account.serverOrigin,
-        summary.isReplaced ? u"the account no longer exists"_s : u"signed out"_s,
-        toSingleLine(summary.exportCommand));
-}
-
 } // namespace
 
 Result<ExitCode> runSync(const CommandContext &context)
@@ -177,18 +200,22 @@ Result<ExitCode> runSync(const CommandContext &context)
     QJsonObject json = toJson(run.queue);
     json[u"sent"_s] = status.totalSent;
     json[u"received"_s] = status.totalReceived;
+    json[u"serverRestored"_s] = status.repairCount > 0;
+    json[u"reuploaded"_s] = status.reuploadedCount;
+    json[u"lostDeletions"_s] = run.lostDeletionCount;
     json[u"faultHits"_s] = run.faultHits;
     json[u"invalidRecords"_s] = toJson(run.invalidRecords);
     json[u"clockDifferenceSeconds"_s] =
         status.clockOffset ? std::chrono::duration<double>(*status.clockOffset).count() : QJsonValue();
     context.console.printResult(
-        json,
-        u"sent: %1, received: %2\npending: %3, needs attention: %4, conflicts: %5\n"_s.arg(status.totalSent)
-                .arg(status.totalReceived)
-                .arg(run.queue.queued())
-                .arg(run.queue.needAttention())
-                .arg(run.queue.conflict) +
-            toText(run.invalidRecords));
+        json, describeServerRestore(status) +
+                  u"sent: %1, received: %2\npending: %3, needs attention: %4, conflicts: %5\n"_s
+                      .arg(status.totalSent)
+                      .arg(status.totalReceived)
+                      .arg(run.queue.queued())
+                      .arg(run.queue.needAttention())
+                      .arg(run.queue.conflict) +
+                  describeLostDeletions(run.lostDeletionCount) + toText(run.invalidRecords));
 
     TRY_ASSIGN(const ExitCode code, checkQueue(context.console, run));
     const bool isUpToDate =
@@ -207,33 +234,50 @@ Result<ExitCode> syncBeforeSignOut(const CommandContext &context)
     return checkQueue(context.console, run);
 }
 
+Result<ExitCode> repairAndSync(const CommandContext &context)
+{
+    TRY_ASSIGN(const auto store, context.openStore());
+    TRY(store->requestRepair());
+    TRY_ASSIGN(const SyncRun run, syncOnce(context));
+    return checkQueue(context.console, run);
+}
+
 Result<ExitCode> runStatus(const CommandContext &context)
 {
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const QueueSummary queue, store->queueSummary());
     TRY_ASSIGN(const auto invalidRecords, store->invalidRecords());
+    TRY_ASSIGN(const qint64 lostDeletionCount, countLostDeletions(*store));
     TRY_ASSIGN(const ProfileSummary profile, profileSummary(context.paths));
     Account account = store->account();
     account.signedIn = account.signedIn && hasStoredSession(context, account);
 
     QJsonObject accountJson = accountIdentityJson(account);
     accountJson[u"signedIn"_s] = account.signedIn;
-    QString text =
-        u"account: %1\n"_s.arg(describeAccount(account)) + describeQueue(queue) + toText(invalidRecords);
+    QString text = u"account: %1\n"_s.arg(describeAccount(account)) + describeQueue(queue) +
+                   describeLostDeletions(lostDeletionCount) + toText(invalidRecords);
+    QJsonArray signedOutAccounts;
     QJsonArray unsyncedAccounts;
-    for (const UnsyncedAccountSummary &summary : profile.unsyncedAccounts) {
+    for (const SignedOutAccountSummary &summary : profile.signedOutAccounts) {
         QJsonObject json = accountIdentityJson(summary.account);
         json[u"replaced"_s] = summary.isReplaced;
         json[u"entries"_s] = summary.unsyncedCount;
-        unsyncedAccounts.append(json);
-        text += describeUnsyncedAccount(summary);
+        if (summary.unsyncedCount > 0)
+            unsyncedAccounts.append(json);
+        json[u"entries"_s] = summary.recordCount;
+        json[u"unsynced"_s] = summary.unsyncedCount;
+        signedOutAccounts.append(json);
+        TRY_ASSIGN(const QString removal, removalCommandLine(context.paths, summary.account));
+        text += toText(summary) + u"  remove from this computer: %1\n"_s.arg(toSingleLine(removal));
     }
     if (!account.isLocalOnly())
         text += adoptionHint(profile.localEntryCount);
     context.console.printResult({{u"account"_s, accountJson},
                                  {u"queue"_s, toJson(queue)},
                                  {u"invalidRecords"_s, toJson(invalidRecords)},
+                                 {u"lostDeletions"_s, lostDeletionCount},
                                  {u"kept"_s, unsyncedAccounts},
+                                 {u"signedOutAccounts"_s, signedOutAccounts},
                                  {u"localEntries"_s, profile.localEntryCount}},
                                 text);
     return ExitCode::Success;

@@ -45,7 +45,7 @@ class ExportFormatter
 {
 public:
     /// If \p includesSyncState is true, each entry also has its change type, error code and version.
-    /// \p additionalColumns names the fields that a CSV file has after all other columns.
+    /// \p additionalColumns names the optional fields for which a CSV file has a column.
     ExportFormatter(bool isJson, bool includesSyncState, QStringList additionalColumns)
         : m_isJson(isJson),
           m_includesSyncState(includesSyncState),
@@ -62,6 +62,8 @@ public:
             names += ",change,problem,clientEntryId,version";
         for (const QString &name : m_additionalColumns)
             names += ',' + name.toUtf8();
+        if (!m_includesSyncState) // The id is last, so that scripts find the other columns where they were.
+            names += ",clientEntryId";
         return names + "\r\n";
     }
     QByteArray format(const QList<Record> &entries)
@@ -104,6 +106,8 @@ private:
                   << QString::number(serverVersion(entry));
         for (const QString &name : m_additionalColumns)
             cells += toCsvCell(entry.fields.value(name));
+        if (!m_includesSyncState)
+            cells += entry.id.toString();
         return cells;
     }
 

@@ -197,13 +197,12 @@ private:
             const EntryFields &fields = std::get<EntryFields>(parsed);
             previousTime = fields.recordedAt.instant;
             ImportedEntry entry{fields};
-            const auto cell = [&](const char *name) {
-                return row.cells.value(columnNames.indexOf(QLatin1StringView(name)));
+            const auto cell = [&](QLatin1StringView name) {
+                return row.cells.value(columnNames.indexOf(name));
             };
-            if (m_report.format.isDaybookExport && cell("change") == QLatin1StringView("changed")) {
-                entry.id = RecordId::fromString(cell("clientEntryId"));
-                entry.baseVersion = cell("version").toLongLong();
-            }
+            entry.id = RecordId::fromString(cell(entryIdColumnName).trimmed());
+            if (entry.id && cell(QLatin1StringView("change")) == QLatin1StringView("changed"))
+                entry.baseVersion = cell(QLatin1StringView("version")).toLongLong();
             append(entry);
         });
         if (isComplete)

@@ -62,19 +62,23 @@ void AccountTransferJob::discardUnsynced(AccountId account, const QList<Record> 
                 });
 }
 
-void AccountTransferJob::moveLocalEntries(AccountId account)
+void AccountTransferJob::moveLocalEntries(AccountId account, std::optional<AccountId> onlySource)
 {
-    if (m_moveTarget == account && !m_move.isFinished() && !m_move.isCanceled())
+    if (m_moveTarget == account && m_moveSource == onlySource && !m_move.isFinished() && !m_move.isCanceled())
         return;
     cancelMove();
     m_retentionPurge.cancel();
     m_moveTarget = account;
+    m_moveSource = onlySource;
     m_move = m_queue.run(
-        [paths = m_paths, account](JobPromise &promise) {
-            return daybook::moveLocalEntries(paths, account, [&promise] {
-                promise.addResult(JobProgress{});
-                return !promise.isCanceled();
-            });
+        [paths = m_paths, account, onlySource](JobPromise &promise) {
+            return daybook::moveLocalEntries(
+                paths, account,
+                [&promise] {
+                    promise.addResult(JobProgress{});
+                    return !promise.isCanceled();
+                },
+                onlySource);
         },
         [this](const Result<qint64> &count, bool isCanceled) {
             if (!count && !isCanceled)

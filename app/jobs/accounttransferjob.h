@@ -41,7 +41,7 @@ public:
     /// Moves all local entries into \p account. See daybook::moveLocalEntries().
     ///
     /// Cancels a move into another account. Emits entriesMoved(), and failed() on error.
-    void moveLocalEntries(AccountId account);
+    void moveLocalEntries(AccountId account, std::optional<AccountId> onlySource = {});
     /// Stops moving after the current batch. The remaining entries stay in their source account.
     void cancelMove() { m_move.cancel(); }
 
@@ -61,6 +61,7 @@ private:
     JobFuture m_export;
     JobFuture m_move;
     AccountId m_moveTarget;
+    std::optional<AccountId> m_moveSource;
     JobFuture m_retentionPurge;
     JobQueue m_queue;
 };

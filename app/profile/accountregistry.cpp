@@ -4,14 +4,19 @@
 #include "app/profile/accountselector.h"
 #include "app/profile/profilepaths.h"
 #include "models/store/daybookschema.h"
+#include "sync/core/logging.h"
 #include "sync/sql/transaction.h"
+#include "sync/store/accountremoval.h"
 #include "sync/store/accountrepository.h"
 #include "sync/store/accounttransfer.h"
 #include "sync/store/database.h"
 #include "sync/store/secureerase.h"
 #include "sync/testhooks/failpoint.h"
 
+#include <QFileInfo>
 #include <QThread>
+
+#include <algorithm>
 
 namespace daybook {
 
@@ -43,6 +48,45 @@ Result<Account> setCurrentAccount(const ProfilePaths &paths, const Account &acco
     });
 }
 
+Result<std::optional<Account>> accountAtOtherAddress(const ProfilePaths &paths, const Account &remote)
+{
+    TRY_ASSIGN(const auto connection, openDatabase(paths.databasePath(), daybookSchema()));
+    return AccountRepository(*connection).atOtherAddress(remote);
+}
+
+Result<bool> isKnownAccount(const ProfilePaths &paths, const Account &remote)
+{
+    TRY_ASSIGN(const auto connection, openDatabase(paths.databasePath(), daybookSchema()));
+    const AccountRepository repository(*connection);
+    TRY_ASSIGN(const auto accounts, repository.serverAccounts());
+    TRY_ASSIGN(const auto moved, repository.atOtherAddress(remote));
+    TRY_ASSIGN(const auto merged, moved ? repository.transferSources(moved->id) : QList<AccountId>());
+    const AccountSelector selector{{}, remote.serverOrigin, remote.serverAccountId};
+    return std::ranges::any_of(accounts, [&](const Account &account) {
+        return selector.matches(account) && !merged.contains(account.id);
+    });
+}
+
+Result<ServerChange> changeServerAddress(const ProfilePaths &paths, AccountId id, const Account &remote)
+{
+    TRY_ASSIGN(const auto connection, openDatabase(paths.databasePath(), daybookSchema()));
+    return runInTransaction(*connection, [&](Transaction &transaction) -> Result<ServerChange> {
+        AccountRepository accounts(*connection);
+        TRY_ASSIGN(const auto duplicate,
+                   accounts.changeServer(transaction, daybookSchema(), id, remote.serverOrigin));
+        TRY_ASSIGN(const auto account, accounts.signIn(transaction, remote));
+        return ServerChange{account, duplicate};
+    });
+}
+
+Result<void> markReplaced(const ProfilePaths &paths, AccountId source, AccountId target)
+{
+    TRY_ASSIGN(const auto connection, openDatabase(paths.databasePath(), daybookSchema()));
+    return runInTransaction(*connection, [&](Transaction &transaction) {
+        return AccountRepository(*connection).markReplaced(transaction, source, target);
+    });
+}
+
 Result<Account> markSignedOut(const ProfilePaths &paths, AccountId id)
 {
     TRY_ASSIGN(const auto connection, openDatabase(paths.databasePath(), daybookSchema()));
@@ -68,18 +112,55 @@ Result<QList<Account>> accountsWithPendingSignOut(const ProfilePaths &paths)
     return AccountRepository(*connection).pendingRevocations();
 }
 
+Result<void> scheduleRemoval(const ProfilePaths &paths, AccountId id, bool isLossConfirmed)
+{
+    TRY_ASSIGN(const auto connection, openDatabase(paths.databasePath(), daybookSchema()));
+    TRY(runInTransaction(*connection, [&](Transaction &transaction) {
+        return AccountRepository(*connection)
+            .scheduleRemoval(transaction, daybookSchema(), id, isLossConfirmed);
+    }));
+    failpoint(Failpoint::SignedOutLocally);
+    return {};
+}
+
+Result<void> finishRemovals(const ProfilePaths &paths)
+{
+    return finishPendingRemovals(paths.databasePath(), daybookSchema());
+}
+
+Result<void> resumeRemovals(const ProfilePaths &paths)
+{
+    if (!QFileInfo::exists(paths.databasePath()))
+        return {};
+    const auto connection = openDatabase(paths.databasePath(), daybookSchema());
+    if (!connection)
+        return {};
+    const auto pending = AccountRepository(**connection).pendingRemovals();
+    if (pending && !pending->isEmpty())
+        return finishRemovals(paths);
+    if (const auto truncated = finishPostponedTruncation(**connection); !truncated)
+        qCInfo(lcStore) << "cannot truncate the WAL:" << truncated.error().detail;
+    return {};
+}
+
 Result<ProfileSummary> profileSummary(const ProfilePaths &paths)
 {
     TRY_ASSIGN(const auto connection, openDatabase(paths.databasePath(), daybookSchema()));
     const AccountRepository accounts(*connection);
     TRY_ASSIGN(const auto knownAccounts, accounts.serverAccounts());
-    TRY_ASSIGN(auto unsyncedAccounts, accounts.unsyncedSummaries());
-    for (UnsyncedAccountSummary &summary : unsyncedAccounts)
-        summary.exportCommand = cliCommandLine(paths, QStringLiteral("export entries.csv"),
-                                               selectorFor(summary.account, knownAccounts));
+    TRY_ASSIGN(const auto current, accounts.current());
+    TRY_ASSIGN(auto signedOutAccounts, accounts.signedOutSummaries(daybookSchema()));
+    for (SignedOutAccountSummary &summary : signedOutAccounts) {
+        const AccountSelector selector = selectorFor(summary.account, knownAccounts);
+        summary.exportCommand = cliCommandLine(paths, QStringLiteral("export entries.csv"), selector);
+        if (summary.account.serverAccountId == current.serverAccountId)
+            summary.transferCommand = serverChangeCommandLine(paths, current);
+        else if (AccountRepository::canReplace(summary.account, current))
+            summary.transferCommand = cliCommandLine(paths, QStringLiteral("adopt"), selector);
+    }
     TRY_ASSIGN(const auto localEntryCount, accounts.transferableRecordCount(daybookSchema()));
     TRY_ASSIGN(const auto lastAccount, accounts.lastSignedIn());
-    return ProfileSummary{unsyncedAccounts, localEntryCount, lastAccount};
+    return ProfileSummary{signedOutAccounts, localEntryCount, lastAccount};
 }
 
 Result<QList<Record>> exportUnsynced(const ProfilePaths &paths, AccountId id, const QString &exportPath,
@@ -108,15 +189,24 @@ Result<void> discardUnsynced(const ProfilePaths &paths, AccountId id, const QLis
     return {};
 }
 
+Result<qint64> remainingEntryCount(const ProfilePaths &paths, std::optional<AccountId> onlySource)
+{
+    TRY_ASSIGN(const auto connection, openDatabase(paths.databasePath(), daybookSchema()));
+    const AccountRepository accounts(*connection);
+    return onlySource ? accounts.recordCount(daybookSchema(), *onlySource)
+                      : accounts.transferableRecordCount(daybookSchema());
+}
+
 Result<qint64> moveLocalEntries(const ProfilePaths &paths, AccountId id,
-                                const std::function<bool()> &shouldContinue)
+                                const std::function<bool()> &shouldContinue,
+                                std::optional<AccountId> onlySource)
 {
     SystemClock clock;
     SystemRandom random;
     TRY_ASSIGN(const auto transfer,
                AccountTransfer::open(paths.databasePath(), daybookSchema(), id, clock, random));
     for (qint64 adopted = 0;;) {
-        TRY_ASSIGN(const auto batchSize, transfer->transferBatch());
+        TRY_ASSIGN(const auto batchSize, transfer->transferBatch(onlySource));
         adopted += batchSize;
         if (batchSize == 0 || !shouldContinue())
             return adopted;

@@ -95,4 +95,17 @@ QString cliCommandLine(const ProfilePaths &paths, const QString &command, const 
     return text + command + QLatin1Char(' ') + selector.toOptions();
 }
 
+QString serverChangeCommandLine(const ProfilePaths &paths, const Account &remote)
+{
+    return cliCommandLine(paths, QStringLiteral("set-server ") + shellQuoted(remote.serverOrigin),
+                          {{}, {}, remote.serverAccountId});
+}
+
+Result<QString> removalCommandLine(const ProfilePaths &paths, const Account &account)
+{
+    TRY_ASSIGN(const auto knownAccounts, serverAccounts(paths));
+    return cliCommandLine(paths, QStringLiteral("sign-out --remove-data"),
+                          selectorFor(account, knownAccounts));
+}
+
 } // namespace daybook

@@ -4,6 +4,6 @@ target_link_libraries(daybook_server_options
   PUBLIC daybook_entry daybook_server_http daybook_server_core
   PRIVATE CLI11::CLI11)
 
-add_executable(daybook-server main.cpp ../platform/passwordprompt.cpp ../platform/passwordprompt.h)
+add_executable(daybook-server main.cpp backup.cpp backup.h ../platform/passwordprompt.cpp ../platform/passwordprompt.h)
 target_link_libraries(daybook-server PRIVATE daybook_server_options)
 daybook_use_pch(core daybook_server_options daybook-server)

@@ -1,4 +1,5 @@
 #include "app/platform/passwordprompt.h"
+#include "app/server/backup.h"
 #include "app/server/serveroptions.h"
 #include "sync/core/outputcheck.h"
 #include "sync/core/text.h"
@@ -95,6 +96,11 @@ int serve(const ServerOptions &options, const Clock &clock)
     const auto service = openService(options, clock);
     if (!service)
         return fail(GeneralFailure, service.error());
+    // The service connects on demand. This connection keeps SQLite's file locks, which `restore` checks.
+    const QString &location = options.service.databaseLocation;
+    const auto lockHolder = isPostgres(location) ? std::unique_ptr<Database>() : Database::open(location);
+    if (!lockHolder)
+        return fail(GeneralFailure, withDatabaseName(lockHolder.error(), location));
 
     Metrics &metrics = (*service)->metrics();
     const auto handle = [&](const ServerRequest &request, ResponseCallback respond) {
@@ -208,6 +214,36 @@ int checkDatabase(const ServiceOptions &options)
     return violations->isEmpty() ? report({}, "No problems were found.") : GeneralFailure;
 }
 
+bool isTerminationPending()
+{
+    sigset_t pending;
+    sigpending(&pending);
+    return sigismember(&pending, SIGTERM) == 1 || sigismember(&pending, SIGINT) == 1;
+}
+
+int backUpOrRestore(const ServerOptions &options, const Clock &clock)
+{
+    blockTerminationSignals(); // Cancel between steps instead, so that the temporary files are removed.
+    const bool isRestore = options.command == ServerOptions::Command::Restore;
+    const QString &path = options.backupPath;
+    const auto result = isRestore ? restoreDatabase(options.service, path, clock, isTerminationPending)
+                                  : backUpDatabase(options.service, path, isTerminationPending);
+    if (!result)
+        return fail(GeneralFailure, result.error());
+    for (const QString &violation : result->violations)
+        std::fprintf(stderr, "daybook-server: Warning: %s\n", qPrintable(violation));
+    const QString &database = options.service.databaseLocation;
+    if (!isRestore)
+        return report(QStringList(QStringLiteral("Backed up %1 to %2.").arg(database, path)));
+    QStringList lines(QStringLiteral("Restored %1 from %2.").arg(database, path));
+    if (!result->replacedPath.isEmpty())
+        lines.append(QStringLiteral("The replaced database is now %1.").arg(result->replacedPath));
+    lines.append(
+        QStringLiteral("Accounts, passwords and sessions are as they were at the time of the backup. "
+                       "Repeat any later password changes and account removals."));
+    return report(lines);
+}
+
 } // namespace
 
 int main(int argc, char *argv[])
@@ -229,6 +265,8 @@ int main(int argc, char *argv[])
     case ServerOptions::Command::ListWebhooks:
     case ServerOptions::Command::RemoveWebhook: return manageWebhooks(*options, clock);
     case ServerOptions::Command::Check: return checkDatabase(options->service);
+    case ServerOptions::Command::BackUp:
+    case ServerOptions::Command::Restore: return backUpOrRestore(*options, clock);
     case ServerOptions::Command::Purge:
     case ServerOptions::Command::BeginEpoch: return runMaintenance(*options, clock);
     case ServerOptions::Command::ShowHelp: std::fputs(qPrintable(options->helpText), stdout); return Success;

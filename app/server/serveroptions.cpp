@@ -241,12 +241,28 @@ const QList<CommandSpec> commands = {
      {},
      "Exits with status 1 if it finds a problem.\n\n"
      "Example:\n  daybook-server check --database sqlite:///srv/backup/server.sqlite"},
+    {Command::BackUp,
+     nullptr,
+     "backup",
+     "Write a verified copy of an SQLite database",
+     {},
+     "The server may be running. For PostgreSQL, use pg_dump.\n\n"
+     "Example:\n  daybook-server backup /srv/backup/daybook-2026-05-01.sqlite"},
+    {Command::Restore,
+     nullptr,
+     "restore",
+     "Replace an SQLite database with a backup",
+     {},
+     "Stop the server first. The replaced database is kept under a new name.\n"
+     "For PostgreSQL, use pg_restore.\n\n"
+     "Example:\n  daybook-server restore /srv/backup/daybook-2026-05-01.sqlite"},
     {Command::BeginEpoch,
      nullptr,
      "restored",
-     "Record that the database was restored from a backup",
+     "Announce a restore or failover to Daybook 0.1 clients",
      {},
-     "Run this after every restore, before serve. Clients then download all entries again.\n\n"
+     "Makes all clients download their entries again. Current clients detect a restore\n"
+     "without this command, and \"restore\" includes it.\n\n"
      "Example:\n  daybook-server restored"},
 };
 
@@ -294,6 +310,10 @@ void describeCommandLine(CLI::App &app)
             subcommand->add_option("URL")->description("HTTPS URL of the receiver")->required();
         if (command.command == Command::RemoveWebhook)
             subcommand->add_option("NUMBER")->description("Number shown by \"webhook list\"")->required();
+        if (command.command == Command::BackUp)
+            subcommand->add_option("FILE")->description("File to create; must not exist")->required();
+        if (command.command == Command::Restore)
+            subcommand->add_option("FILE")->description("Backup to restore")->required();
         for (const OptionSpec &spec : commandOptions)
             if (command.options.contains(spec.name))
                 addOption(*subcommand, spec);
@@ -354,13 +374,17 @@ Result<CommandSpec> selectedCommand(const CLI::App &app)
         return usageError(u"A command is required: account add, account passwd or account remove."_s);
     if (app.got_subcommand("webhook"))
         return usageError(u"A command is required: webhook add, webhook list or webhook remove."_s);
-    return usageError(u"A command is required: serve, account, webhook, purge, check or restored."_s);
+    return usageError(
+        u"A command is required: serve, account, webhook, purge, check, backup, restore or restored."_s);
 }
 
 Result<void> applyCommand(ServerOptions &options, const CommandSpec &command, const OptionValues &values)
 {
     options.command = command.command;
     options.webhook = values.value(u"URL"_s, values.value(u"NUMBER"_s));
+    options.backupPath = values.value(u"FILE"_s);
+    if (values.contains(u"FILE"_s) && (options.backupPath.isEmpty() || options.backupPath == "-"_L1))
+        return invalidValue(options.backupPath, "the path of a file");
     for (const OptionSpec &spec : commandOptions) {
         if (!values.contains(spec.name))
             continue;

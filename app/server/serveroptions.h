@@ -31,6 +31,8 @@ struct ServerOptions
         RemoveWebhook,
         Purge,
         Check,
+        BackUp,
+        Restore,
         BeginEpoch,
         ShowHelp,
         ShowVersion
@@ -47,6 +49,7 @@ struct ServerOptions
     QString displayName;
     bool isConfirmed = false; ///< `--yes`
     QString webhook;          ///< the URL to add or the number to remove
+    QString backupPath;       ///< the file to write or restore
     QString helpText;         ///< for ShowHelp
 };
 

@@ -24,6 +24,8 @@ enum class ColumnRole {
 };
 constexpr size_t columnRoleCount = 6;
 constexpr int noColumn = -1;
+/// The column of a Daybook export that holds the RecordId.
+constexpr QLatin1StringView entryIdColumnName("clientEntryId");
 
 /// Describes how to parse a CSV file.
 ///

@@ -155,7 +155,7 @@ int CsvSniffer::findColumn(ColumnRole role, const CsvFormat &assigned) const
     const bool isText = role >= ColumnRole::Category; // A matching header is sufficient for text columns.
     int firstMatch = noColumn;
     for (int i = 0; i < m_columns.size(); ++i) {
-        if (isAssignedColumn(assigned, i))
+        if (isAssignedColumn(assigned, i) || m_columnNames.value(i) == entryIdColumnName)
             continue;
         const bool matches = m_columns[i].matchesRole(role);
         if (isColumnNameForRole(role, m_columnNames.value(i)) && (matches || isText))

@@ -3,6 +3,7 @@
 #include "models/entry/entry.h"
 #include "models/store/daybookschema.h"
 #include "sync/protocol/fieldcodec.h"
+#include "sync/queue/payload.h"
 #include "sync/sql/connection.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
@@ -14,6 +15,17 @@
 #include <utility>
 
 namespace daybook {
+
+namespace {
+
+/// Returns true if the local state of \p record is the server state with \p version.
+bool hasServerVersion(const Record &record, qint64 version)
+{
+    return !record.deleted && record.server && record.server->version == version &&
+           record.server->fields == record.fields;
+}
+
+} // namespace
 
 Result<std::unique_ptr<ImportWriter>> ImportWriter::open(const QString &databasePath, AccountId account,
                                                          bool skipDuplicates, Clock &clock, Random &random)
@@ -43,42 +55,41 @@ Result<qint64> ImportWriter::add(const QList<ImportedEntry> &entries)
     TRY(loadRevisions());
     MutationWriter writer(*m_context);
     QList<RecordChange> changes;
-    TRY_ASSIGN(
-        const auto added,
-        runInTransaction(*m_context->connection, [&](Transaction &transaction) -> Result<qint64> {
-            qint64 notUndoable = 0;
-            for (const ImportedEntry &entry : entries) {
-                TRY_ASSIGN(const auto existing, entryToEdit(entry));
-                if (existing) {
-                    const Fields &before = existing->fields;
-                    TRY(writer.edit(transaction, {existing->id, before, entry.baseVersion, entry.fields}));
-                    changes.append({existing->id, before,
-                                    entryCollection().withUnknownFields(entry.fields, before),
-                                    entryCollection().name});
-                    addRevision(existing->id, before, entry.fields, RevisionReason::Edited);
-                    continue;
-                }
-                TRY_ASSIGN(const auto id, idToAdd(entry));
-                if (!id)
-                    continue;
-                const bool isNewId = id->isNull();
-                const RecordId target =
-                    isNewId ? RecordId::timeOrdered(m_context->random, m_context->clock.now()) : *id;
-                TRY_ASSIGN(const auto restored,
-                           isNewId ? Result<bool>(false) : restore(transaction, target, entry.fields));
-                if (!restored)
-                    TRY(writer.add(transaction, entryCollection(), target, entry.fields, !isNewId));
-                // If the server already has this id, undoing the import would delete an entry that predates
-                // it.
-                if (isNewId || restored || m_context->account.isLocalOnly())
-                    changes.append({target, std::nullopt, entry.fields, entryCollection().name});
-                else
-                    ++notUndoable;
-            }
-            return changes.size() + notUndoable;
-        }));
-    m_editCount += std::count_if(changes.begin(), changes.end(),
-                                 [](const RecordChange &change) { return change.before.has_value(); });
+    qint64 editCount = 0;
+    TRY_ASSIGN(const auto added,
+               runInTransaction(*m_context->connection, [&](Transaction &transaction) -> Result<qint64> {
+                   qint64 notUndoable = 0;
+                   for (const ImportedEntry &entry : entries) {
+                       TRY_ASSIGN(const auto existing, entryToEdit(entry));
+                       if (existing) {
+                           TRY_ASSIGN(const auto change, applyEdit(transaction, *existing, entry));
+                           if (change)
+                               changes.append(*change);
+                           else
+                               ++notUndoable;
+                           ++editCount;
+                           continue;
+                       }
+                       TRY_ASSIGN(const auto id, idToAdd(entry));
+                       if (!id)
+                           continue;
+                       const bool isNewId = id->isNull();
+                       const RecordId target =
+                           isNewId ? RecordId::timeOrdered(m_context->random, m_context->clock.now()) : *id;
+                       TRY_ASSIGN(const auto restored,
+                                  isNewId ? Result<bool>(false) : restore(transaction, target, entry.fields));
+                       if (!restored)
+                           TRY(writer.add(transaction, entryCollection(), target, entry.fields, !isNewId));
+                       // If the server already has this id, undoing the import would delete an entry that
+                       // predates it.
+                       if (isNewId || restored || m_context->account.isLocalOnly())
+                           changes.append({target, std::nullopt, entry.fields, entryCollection().name});
+                       else
+                           ++notUndoable;
+                   }
+                   return changes.size() + notUndoable;
+               }));
+    m_editCount += editCount;
     if (m_undoableChanges.size() <= UndoHistory::maxChanges)
         m_undoableChanges += changes;
     return added;
@@ -112,7 +123,7 @@ Result<qint64> ImportWriter::count(const QList<ImportedEntry> &entries)
 }
 
 /// Returns the stored entry to which the exported edit \p entry applies. Returns an empty value if the row is
-/// not an edit or the stored entry has changed since.
+/// not an edit, the entry does not exist, or an earlier import has applied the edit.
 Result<std::optional<Record>> ImportWriter::entryToEdit(const ImportedEntry &entry)
 {
     if (!m_skipDuplicates || !entry.id || !entry.baseVersion)
@@ -121,14 +132,41 @@ Result<std::optional<Record>> ImportWriter::entryToEdit(const ImportedEntry &ent
     if (!stored)
         return stored;
     const Record &current = *stored;
-    const bool isUnchanged =
-        !current.deleted && current.server && current.server->version == *entry.baseVersion &&
-        current.server->fields == current.fields &&
-        current.fields != entryCollection().withUnknownFields(entry.fields, current.fields);
-    if (!isUnchanged)
+    const bool isApplied =
+        current.fields == entryCollection().withUnknownFields(entry.fields, current.fields) ||
+        (!hasServerVersion(current, *entry.baseVersion) &&
+         m_revisions.value(contentKey(entry.fields)).notDiscarded.contains(current.id));
+    if (isApplied || (current.deleted && current.sync.state != SyncState::Conflict))
         return std::optional<Record>();
     countOccurrence(entry.fields); // The edited entry must not also match a later row as a duplicate.
     return stored;
+}
+
+/// Applies the exported edit \p entry to \p stored. Returns the change if it can be undone.
+Result<std::optional<RecordChange>> ImportWriter::applyEdit(Transaction &transaction, const Record &stored,
+                                                            const ImportedEntry &entry)
+{
+    const Collection &collection = entryCollection();
+    const Fields fields = collection.withUnknownFields(entry.fields, stored.fields);
+    if (stored.sync.state == SyncState::Conflict) { // A conflict has only one local side.
+        TRY(m_context->revisions.append(transaction, {collection, stored.id, fields}, RevisionReason::Merged,
+                                        m_context->clock.now()));
+        addRevision(stored.id, fields, stored.fields, RevisionReason::Merged);
+        return std::optional<RecordChange>();
+    }
+    addRevision(stored.id, stored.fields, fields, RevisionReason::Edited);
+    if (stored.sync.state != SyncState::Synced || hasServerVersion(stored, *entry.baseVersion))
+        return MutationWriter(*m_context)
+            .edit(transaction, {stored.id, stored.fields, serverVersion(stored), fields});
+    // The entry has changed on the server, and the export has no merge base. The server responds to a create
+    // with a conflict, so the user sees both sides.
+    TRY(m_context->updateLocalState(transaction, stored, fields, RevisionReason::Edited));
+    Operation create = makeOperation(collection, OperationType::Create, stored.id, fields, std::nullopt,
+                                     std::nullopt, m_context->random, m_context->clock.now());
+    create.mayExistOnServer = true;
+    TRY(m_context->queue.append(transaction, create));
+    TRY(m_context->updateSyncStatus(transaction, stored.id, RevisionReason::Edited));
+    return std::optional<RecordChange>();
 }
 
 qint64 ImportWriter::countOccurrence(const Fields &fields)
@@ -172,11 +210,16 @@ Result<bool> ImportWriter::restore(Transaction &transaction, const RecordId &id,
     std::optional<Record> deleted = stored;
     if (!deleted) {
         TRY_ASSIGN(const auto operations, m_context->queue.operationsOf(id));
-        const auto tombstone = tombstoneOf(operations);
-        if (!tombstone)
+        const auto isOwnDeletion = [](const Operation &operation) {
+            return operation.type == OperationType::Delete && operation.state == OperationState::Done;
+        };
+        const auto deletion = std::find_if(operations.rbegin(), operations.rend(), isOwnDeletion);
+        if (deletion == operations.rend())
             return false;
-        deleted = Record{entryCollection(), id, tombstone->fields, true, tombstone, {}};
-        TRY(m_context->records.insert(transaction, *deleted));
+        TRY_ASSIGN(deleted, m_context->records.insertFromTombstone(transaction, entryCollection(), id,
+                                                                   deletion->base.value_or(fields)));
+        if (!deleted)
+            return false;
     }
     MutationWriter writer(*m_context);
     TRY_ASSIGN(const auto pending, writer.pendingOperations(id));

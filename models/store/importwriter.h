@@ -19,7 +19,7 @@ class Transaction;
 struct ImportedEntry
 {
     Fields fields;                ///< valid for entryCollection()
-    std::optional<RecordId> id{}; ///< the exported id; empty for CSV rows
+    std::optional<RecordId> id{}; ///< the exported id, if the file has one
     /// For an exported unsynced edit, the server version that it is based on, or 0 if that is unknown.
     std::optional<qint64> baseVersion{};
 };
@@ -45,7 +45,7 @@ public:
     /// should be short.
     ///
     /// Entries keep their exported ids; see "Importing an export" in queue.md. An exported unsynced edit is
-    /// applied again if its entry has not changed since.
+    /// applied again, and becomes a conflict if its entry has changed on the server since.
     Result<qint64> add(const QList<ImportedEntry> &entries);
     /// Writes all added entries to disk. Until then, a power failure can lose the entries added since the
     /// last durable commit of any connection.
@@ -73,6 +73,8 @@ private:
     Result<bool> restore(Transaction &transaction, const RecordId &id, const Fields &fields);
     Result<bool> isDuplicate(const ImportedEntry &entry);
     Result<std::optional<Record>> entryToEdit(const ImportedEntry &entry);
+    Result<std::optional<RecordChange>> applyEdit(Transaction &transaction, const Record &stored,
+                                                  const ImportedEntry &entry);
     Result<qint64> countStoredEntries(const Fields &fields) const;
     Result<void> loadRevisions();
     void addRevision(const RecordId &id, const Fields &revision, const Fields &current,

@@ -284,10 +284,10 @@ const char *const v8Tables[] = {
 
 const char *const v9CopyRows[] = {
     "INSERT OR REPLACE INTO meta SELECT * FROM old_meta", "DELETE FROM accounts",
-    "INSERT INTO accounts SELECT * FROM old_accounts",
+    "INSERT INTO accounts SELECT *, NULL FROM old_accounts",
     // New row ids take fewer bytes than positions, in the table and in every index.
     R"(INSERT INTO entries (account_id, local_id, deleted, sync_state, sync_error, next_attempt_at, server_id,
-    version, server_epoch, server_deleted, value, recorded_at, recorded_at_offset, category, note)
+    version, server_serial, server_deleted, value, recorded_at, recorded_at_offset, category, note)
 SELECT account_id, local_id, deleted, sync_state, sync_error, next_attempt_at, server_id,
     version, server_epoch, version IS NOT NULL AND ifnull(server_deleted, deleted),
     value, recorded_at, recorded_offset, category, note

@@ -22,6 +22,54 @@
     </message>
 </context>
 <context>
+    <name>daybook::BackupController</name>
+    <message numerus="yes">
+        <source>%Ln entry(s) backed up to %1.</source>
+        <translation>
+            <numerusform>%Ln entry backed up to %1.</numerusform>
+            <numerusform>%Ln entries backed up to %1.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::ComparisonDialog</name>
+    <message numerus="yes">
+        <source>%Ln synced entry(s) compared with the server.</source>
+        <translation>
+            <numerusform>%Ln synced entry was compared with the server.</numerusform>
+            <numerusform>%Ln synced entries were compared with the server.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) must be repaired.</source>
+        <translation>
+            <numerusform>%Ln entry must be repaired.</numerusform>
+            <numerusform>%Ln entries must be repaired.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The next sync will download %Ln change(s).</source>
+        <translation>
+            <numerusform>The next sync will download %Ln change.</numerusform>
+            <numerusform>The next sync will download %Ln changes.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) with a pending change, an error or a conflict skipped.</source>
+        <translation>
+            <numerusform>%Ln entry with a pending change, an error or a conflict was skipped.</numerusform>
+            <numerusform>%Ln entries with a pending change, an error or a conflict were skipped.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Comparing… %Ln entry(s) read from the server.</source>
+        <translation>
+            <numerusform>Comparing… %Ln entry has been read from the server.</numerusform>
+            <numerusform>Comparing… %Ln entries have been read from the server.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>daybook::DatabaseErrorDialog</name>
     <message numerus="yes">
         <source>%Ln entry(s) recovered (%1 not synced yet).</source>
@@ -108,6 +156,13 @@
             <numerusform>%Ln entries also changed on another device. Choose which version to keep.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln deleted entry(s) reappeared on the server. The restore from a backup may have been meant to bring them back. Retry deletes them again, and Discard keeps them.</source>
+        <translation>
+            <numerusform>%Ln deleted entry reappeared on the server. The restore from a backup may have been meant to bring it back. Retry deletes it again, and Discard keeps it.</numerusform>
+            <numerusform>%Ln deleted entries reappeared on the server. The restore from a backup may have been meant to bring them back. Retry deletes them again, and Discard keeps them.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>daybook::ImportDialog</name>
@@ -191,10 +246,51 @@
 <context>
     <name>daybook::MainWindow</name>
     <message numerus="yes">
-        <source>This device has %Ln unsynced entry(s) from an earlier account “%1” that no longer exists on the server. Choose Account &gt; Switch Account to see how to export the data.</source>
+        <source>The server was restored from a backup. %Ln change(s) were uploaded again.</source>
         <translation>
-            <numerusform>This device has %Ln unsynced entry from an earlier account “%1” that no longer exists on the server. Choose Account &gt; Switch Account to see how to export the data.</numerusform>
-            <numerusform>This device has %Ln unsynced entries from an earlier account “%1” that no longer exists on the server. Choose Account &gt; Switch Account to see how to export the data.</numerusform>
+            <numerusform>The server was restored from a backup. %Ln change was uploaded again.</numerusform>
+            <numerusform>The server was restored from a backup. %Ln changes were uploaded again.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>If that server lost its database, you can upload the %Ln entry(s) on this device to %1. Otherwise, cancel to keep the accounts separate.</source>
+        <translation>
+            <numerusform>If that server lost its database, you can upload the %Ln entry on this device to %1. Otherwise, cancel to keep the accounts separate.</numerusform>
+            <numerusform>If that server lost its database, you can upload the %Ln entries on this device to %1. Otherwise, cancel to keep the accounts separate.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This device has %Ln entry(s) of an earlier account “%1” at %2. Choose Account &gt; Switch Account to see how to upload or export them.</source>
+        <translation>
+            <numerusform>This device has %Ln entry of an earlier account “%1” at %2. Choose Account &gt; Switch Account to see how to upload or export it.</numerusform>
+            <numerusform>This device has %Ln entries of an earlier account “%1” at %2. Choose Account &gt; Switch Account to see how to upload or export them.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This device has %Ln unsynced entry(s) for the address %1. If the server has moved from there, choose Account &gt; Change Server Address and confirm the current address.</source>
+        <translation>
+            <numerusform>This device has %Ln unsynced entry for the address %1. If the server has moved from there, choose Account &gt; Change Server Address and confirm the current address.</numerusform>
+            <numerusform>This device has %Ln unsynced entries for the address %1. If the server has moved from there, choose Account &gt; Change Server Address and confirm the current address.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::RemoveDataDialog</name>
+    <message numerus="yes">
+        <source>%Ln entry(s) on this device did not match the server.</source>
+        <translation>
+            <numerusform>%Ln entry on this device does not match the server.</numerusform>
+            <numerusform>%Ln entries on this device do not match the server.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::RestoreDialog</name>
+    <message numerus="yes">
+        <source>%Ln entry(s) restored.</source>
+        <translation>
+            <numerusform>%Ln entry restored.</numerusform>
+            <numerusform>%Ln entries restored.</numerusform>
         </translation>
     </message>
 </context>
@@ -219,6 +315,14 @@
         <translation>
             <numerusform>%1: %Ln entry</numerusform>
             <numerusform>%1: %Ln entries</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln not synced</source>
+        <extracomment>%1 is an account and its number of entries.</extracomment>
+        <translation>
+            <numerusform>%1, %Ln not synced</numerusform>
+            <numerusform>%1, %Ln not synced</numerusform>
         </translation>
     </message>
 </context>
@@ -337,6 +441,13 @@ Select a single entry to see its sync details.</numerusform>
         <translation>
             <numerusform>%Ln entry checked</numerusform>
             <numerusform>%Ln entries checked</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The server lost %Ln deletion(s).</source>
+        <translation>
+            <numerusform>The server lost %Ln deletion.</numerusform>
+            <numerusform>The server lost %Ln deletions.</numerusform>
         </translation>
     </message>
 </context>

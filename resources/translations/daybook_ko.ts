@@ -167,6 +167,10 @@
         <source>Manual sync</source>
         <translation>수동 동기화</translation>
     </message>
+    <message>
+        <source>Lost by the server</source>
+        <translation>서버에서 유실됨</translation>
+    </message>
 </context>
 <context>
     <name>DateTimeFormat</name>
@@ -442,6 +446,34 @@
     <message>
         <source>A field contains too much text. Shorten it and try again.</source>
         <translation>입력한 텍스트가 너무 깁니다. 줄인 뒤 다시 시도하세요.</translation>
+    </message>
+    <message>
+        <source>The backup cannot be saved there. Check the permissions and the free space, or choose another location.</source>
+        <translation>이 위치에 백업을 저장할 수 없습니다. 권한과 여유 공간을 확인하거나 다른 위치를 선택하세요.</translation>
+    </message>
+    <message>
+        <source>The file cannot be read. Check its permissions, or choose another file.</source>
+        <translation>파일을 읽을 수 없습니다. 파일의 권한을 확인하거나 다른 파일을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>The file is damaged or is not a Daybook backup. Choose another file.</source>
+        <translation>파일이 손상되었거나 Daybook 백업이 아닙니다. 다른 파일을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>The backup was created by a newer version of Daybook. Install the latest version.</source>
+        <translation>더 새로운 버전의 Daybook에서 만든 백업입니다. 최신 버전을 설치하세요.</translation>
+    </message>
+    <message>
+        <source>The backup belongs to another account. Sign in to that account, or copy its entries to the current account.</source>
+        <translation>다른 계정의 백업입니다. 그 계정으로 로그인하거나 기록을 현재 계정으로 복사하세요.</translation>
+    </message>
+    <message>
+        <source>The backup contains no entries of the current account. Sign in to the account that it belongs to, or choose another backup.</source>
+        <translation>이 백업에는 현재 계정의 기록이 없습니다. 백업한 계정으로 로그인하거나 다른 백업을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Your session has expired. Sign in again.</source>
+        <translation>세션이 만료되었습니다. 다시 로그인하세요.</translation>
     </message>
 </context>
 <context>
@@ -1011,6 +1043,38 @@
         <source>Move entries that have no account, or whose account was replaced, to this account</source>
         <translation>계정이 없거나 계정이 대체된 기록을 이 계정으로 이동합니다</translation>
     </message>
+    <message>
+        <source>&amp;Back Up…</source>
+        <translation>백업(&amp;B)…</translation>
+    </message>
+    <message>
+        <source>Save a backup of the current account</source>
+        <translation>현재 계정의 백업을 저장합니다</translation>
+    </message>
+    <message>
+        <source>&amp;Restore…</source>
+        <translation>복원(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>Restore entries from a backup or snapshot</source>
+        <translation>백업이나 스냅샷에서 기록을 복원합니다</translation>
+    </message>
+    <message>
+        <source>&amp;Compare with Server…</source>
+        <translation>서버와 비교(&amp;C)…</translation>
+    </message>
+    <message>
+        <source>Check that the server has all synced entries</source>
+        <translation>동기화된 모든 항목이 서버에 있는지 확인</translation>
+    </message>
+    <message>
+        <source>Change Server &amp;Address…</source>
+        <translation>서버 주소 변경(&amp;A)…</translation>
+    </message>
+    <message>
+        <source>Keep syncing this account after its server has moved</source>
+        <translation>서버가 이전된 후에도 이 계정을 계속 동기화합니다</translation>
+    </message>
 </context>
 <context>
     <name>ProblemText</name>
@@ -1223,14 +1287,6 @@
         <translation>서버 저장소를 일시적으로 사용할 수 없습니다</translation>
     </message>
     <message>
-        <source>the server lost this change when it was restored from a backup</source>
-        <translation>서버가 백업에서 복원되면서 이 변경 사항이 유실되었습니다</translation>
-    </message>
-    <message>
-        <source>Retry to send the change again, or discard it to keep the server version.</source>
-        <translation>변경 사항을 재전송하려면 다시 시도하고, 서버 버전을 유지하려면 폐기하세요.</translation>
-    </message>
-    <message>
         <source>the server did not respond</source>
         <translation>서버가 응답하지 않습니다</translation>
     </message>
@@ -1273,6 +1329,18 @@
     <message>
         <source>the account has too many kinds of data</source>
         <translation>계정에 데이터 종류가 너무 많습니다</translation>
+    </message>
+    <message>
+        <source>the server was restored from a backup</source>
+        <translation>서버가 백업에서 복원되었습니다</translation>
+    </message>
+    <message>
+        <source>Daybook repairs the differences automatically.</source>
+        <translation>Daybook이 차이를 자동으로 복구합니다.</translation>
+    </message>
+    <message>
+        <source>the server lost this change</source>
+        <translation>서버에서 이 변경 사항이 유실되었습니다</translation>
     </message>
 </context>
 <context>
@@ -1407,6 +1475,22 @@
         <source>The change could not be synced: %1.</source>
         <translation>변경 사항을 동기화하지 못했습니다. %1.</translation>
     </message>
+    <message>
+        <source>The entry was deleted, but the server has it again after a restore from a backup.</source>
+        <translation>삭제한 항목이지만 서버가 백업에서 복원되면서 서버에 다시 생겼습니다.</translation>
+    </message>
+    <message>
+        <source>The restore may have been meant to bring it back. Retry to delete the entry again, or discard the change to keep the entry.</source>
+        <translation>이 항목을 되살리려고 복원했을 수도 있습니다. 항목을 다시 삭제하려면 다시 시도하고, 유지하려면 변경 사항을 폐기하세요.</translation>
+    </message>
+    <message>
+        <source>The server no longer has the version that this device synced, possibly because it was restored from a backup.</source>
+        <translation>이 기기가 동기화한 버전이 더 이상 서버에 없습니다. 서버가 백업에서 복원되었을 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Resolve the conflict.</source>
+        <translation>충돌을 해결하세요.</translation>
+    </message>
 </context>
 <context>
     <name>TimeText</name>
@@ -1461,6 +1545,39 @@ Last error: %2</source>
     </message>
 </context>
 <context>
+    <name>daybook::BackupController</name>
+    <message>
+        <source>The daily snapshot was not saved because the database is damaged. Choose Sync &gt; Diagnostics and click Verify.</source>
+        <translation>데이터베이스가 손상되어 일일 스냅샷을 저장하지 못했습니다. 동기화 &gt; 진단을 선택하고 검사를 클릭하세요.</translation>
+    </message>
+    <message>
+        <source>The daily snapshot was not saved. Check the free space and the permissions of %1.</source>
+        <translation>일일 스냅샷을 저장하지 못했습니다. 여유 공간과 %1 폴더의 권한을 확인하세요.</translation>
+    </message>
+    <message>
+        <source>Back Up Entries</source>
+        <translation>기록 백업</translation>
+    </message>
+    <message>
+        <source>Daybook backups (*.daybook)</source>
+        <translation>Daybook 백업 (*.daybook)</translation>
+    </message>
+    <message>
+        <source>Backing up…</source>
+        <translation>백업 중…</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>중지</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) backed up to %1.</source>
+        <translation>
+            <numerusform>기록 %Ln개를 %1 파일에 백업했습니다.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>daybook::Chip</name>
     <message>
         <source>%1 (%2)</source>
@@ -1488,6 +1605,107 @@ Last error: %2</source>
     <message>
         <source>&amp;Descending</source>
         <translation>내림차순(&amp;D)</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::ComparisonDialog</name>
+    <message>
+        <source>Compare with Server</source>
+        <translation>서버와 비교</translation>
+    </message>
+    <message>
+        <source>Comparison progress</source>
+        <translation>비교 진행률</translation>
+    </message>
+    <message>
+        <source>Differences</source>
+        <translation>차이</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <translation>차이</translation>
+    </message>
+    <message>
+        <source>On This Device</source>
+        <translation>이 기기</translation>
+    </message>
+    <message>
+        <source>On the Server</source>
+        <translation>서버</translation>
+    </message>
+    <message>
+        <source>Repair uploads and downloads the missing entries. If an entry has different versions, you can choose which to keep.</source>
+        <translation>복구하면 누락된 항목을 업로드하고 다운로드합니다. 버전이 서로 다른 항목은 유지할 버전을 선택할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Compare &amp;Again</source>
+        <translation>다시 비교(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Repair</source>
+        <translation>복구(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Missing on the server</source>
+        <translation>서버에 없음</translation>
+    </message>
+    <message>
+        <source>Different content</source>
+        <translation>내용이 다름</translation>
+    </message>
+    <message>
+        <source>Missing on this device</source>
+        <translation>이 기기에 없음</translation>
+    </message>
+    <message>
+        <source>Not downloaded yet</source>
+        <translation>아직 다운로드되지 않음</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln synced entry(s) compared with the server.</source>
+        <translation>
+            <numerusform>동기화된 항목 %Ln개를 서버와 비교했습니다.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) must be repaired.</source>
+        <translation>
+            <numerusform>항목 %Ln개를 복구해야 합니다.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No repair is needed.</source>
+        <translation>복구할 필요가 없습니다.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The next sync will download %Ln change(s).</source>
+        <translation>
+            <numerusform>다음 동기화에서 변경 사항 %Ln개를 다운로드합니다.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) with a pending change, an error or a conflict skipped.</source>
+        <translation>
+            <numerusform>대기 중인 변경 사항, 오류 또는 충돌이 있는 항목 %Ln개는 건너뛰었습니다.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Only the first %L1 differences are listed.</source>
+        <translation>처음 %L1개의 차이만 표시됩니다.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Comparing… %Ln entry(s) read from the server.</source>
+        <translation>
+            <numerusform>비교 중… 서버에서 항목 %Ln개를 읽었습니다.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Repairing… The repair continues if you close this dialog.</source>
+        <translation>복구 중… 이 대화 상자를 닫아도 복구는 계속됩니다.</translation>
+    </message>
+    <message>
+        <source>The entries could not be compared with the server.</source>
+        <translation>항목을 서버와 비교할 수 없습니다.</translation>
     </message>
 </context>
 <context>
@@ -1555,6 +1773,10 @@ Last error: %2</source>
     <message>
         <source>The entry will be saved as “%1”. The other values remain in its history.</source>
         <translation>기록이 “%1” 내용으로 저장됩니다. 나머지 값은 변경 이력에 남습니다.</translation>
+    </message>
+    <message>
+        <source>The server no longer has the version that this device synced, possibly because it was restored from a backup. Choose which version to keep.</source>
+        <translation>이 기기가 동기화한 버전이 더 이상 서버에 없습니다. 서버가 백업에서 복원되었을 수 있습니다. 유지할 버전을 선택하세요.</translation>
     </message>
 </context>
 <context>
@@ -1792,6 +2014,10 @@ Last error: %2</source>
 %1</source>
         <translation>손상된 데이터베이스는 다음 위치에 보관되었습니다.
 %1</translation>
+    </message>
+    <message>
+        <source>If entries are missing after the recovery, choose File &gt; Restore to get them from an automatic snapshot or a backup.</source>
+        <translation>복구 후 빠진 기록이 있으면 파일 &gt; 복원을 선택하여 자동 스냅샷이나 백업에서 가져오세요.</translation>
     </message>
 </context>
 <context>
@@ -2046,6 +2272,10 @@ Last error: %2</source>
             <numerusform>기록 %Ln개를 한 번에 복사할 수 없습니다. %1개 이하로 선택하거나 파일 &gt; 내보내기를 사용하세요.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>The deletion will be discarded, and the entry will be kept.</source>
+        <translation>삭제가 폐기되고 항목이 유지됩니다.</translation>
+    </message>
 </context>
 <context>
     <name>daybook::EntryBrowser</name>
@@ -2207,6 +2437,28 @@ Sign in to sync your entries with other devices.</source>
         <translation>
             <numerusform>기록 %Ln개가 다른 기기에서도 변경되었습니다. 유지할 버전을 선택하세요.</numerusform>
         </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln deleted entry(s) reappeared on the server. The restore from a backup may have been meant to bring them back. Retry deletes them again, and Discard keeps them.</source>
+        <translation>
+            <numerusform>삭제한 항목 %Ln개가 서버에 다시 생겼습니다. 이 항목을 되살리려고 백업에서 복원했을 수도 있습니다. 다시 시도하면 다시 삭제되고, 폐기하면 항목이 유지됩니다.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Delete all of these entries again</source>
+        <translation>이 항목을 모두 다시 삭제</translation>
+    </message>
+    <message>
+        <source>Discard the deletions and keep all of these entries</source>
+        <translation>삭제를 폐기하고 이 항목을 모두 유지</translation>
+    </message>
+    <message>
+        <source>Discard all: %1</source>
+        <translation>모두 폐기: %1</translation>
+    </message>
+    <message>
+        <source>Discard All</source>
+        <translation>모두 폐기</translation>
     </message>
 </context>
 <context>
@@ -2782,10 +3034,6 @@ Sign in to sync your entries with other devices.</source>
         <translation>동기화되지 않은 변경 사항이 있는지 확인할 수 없어 로그아웃하지 않았습니다. 동기화 &gt; 진단에서 데이터베이스를 검사하세요.</translation>
     </message>
     <message>
-        <source>Signing in again requires a connection to the server. You will not see the entries of this account until then.</source>
-        <translation>다시 로그인하려면 서버에 연결되어 있어야 합니다. 그때까지 이 계정의 기록을 볼 수 없습니다.</translation>
-    </message>
-    <message>
         <source>Your session has expired. Changes are saved on this device and will be synced after you sign in.</source>
         <translation>세션이 만료되었습니다. 변경 사항은 이 기기에 저장되며 로그인하면 동기화됩니다.</translation>
     </message>
@@ -2793,15 +3041,69 @@ Sign in to sync your entries with other devices.</source>
         <source>Track measurements and expenses, online or offline.</source>
         <translation>온라인에서도 오프라인에서도 측정값과 지출을 기록하세요.</translation>
     </message>
-    <message numerus="yes">
-        <source>This device has %Ln unsynced entry(s) from an earlier account “%1” that no longer exists on the server. Choose Account &gt; Switch Account to see how to export the data.</source>
-        <translation>
-            <numerusform>서버에 더 이상 없는 이전 “%1” 계정의 동기화되지 않은 기록이 이 기기에 %Ln개 있습니다. 내보내는 방법은 계정 &gt; 계정 전환에서 확인하세요.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The entry was saved, but the current filter hides it.</source>
         <translation>기록을 저장했지만 현재 필터 때문에 표시되지 않습니다.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The server was restored from a backup. %Ln change(s) were uploaded again.</source>
+        <translation>
+            <numerusform>서버가 백업에서 복원되었습니다. 변경 사항 %Ln개를 다시 업로드했습니다.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The server was restored from a backup. No changes had to be uploaded again.</source>
+        <translation>서버가 백업에서 복원되었습니다. 다시 업로드할 변경 사항은 없었습니다.</translation>
+    </message>
+    <message>
+        <source>Choose View &gt; Needs Attention to review the remaining entries.</source>
+        <translation>보기 &gt; 조치 필요를 선택하여 나머지 항목을 검토하세요.</translation>
+    </message>
+    <message>
+        <source>Does this account replace “%1” at %2?</source>
+        <translation>이 계정이 %2의 “%1” 계정을 대체합니까?</translation>
+    </message>
+    <message numerus="yes">
+        <source>If that server lost its database, you can upload the %Ln entry(s) on this device to %1. Otherwise, cancel to keep the accounts separate.</source>
+        <translation>
+            <numerusform>해당 서버의 데이터베이스가 손실되었다면 이 기기의 기록 %Ln개를 %1에 업로드할 수 있습니다. 그렇지 않다면 취소하여 계정을 따로 유지하세요.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Upload Entries</source>
+        <translation>기록 업로드</translation>
+    </message>
+    <message numerus="yes">
+        <source>This device has %Ln entry(s) of an earlier account “%1” at %2. Choose Account &gt; Switch Account to see how to upload or export them.</source>
+        <translation>
+            <numerusform>이 기기에 %2의 이전 계정 “%1”의 기록 %Ln개가 있습니다. 업로드하거나 내보내는 방법을 보려면 계정 &gt; 계정 전환을 선택하세요.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This device has %Ln unsynced entry(s) for the address %1. If the server has moved from there, choose Account &gt; Change Server Address and confirm the current address.</source>
+        <translation>
+            <numerusform>이 기기에 %1 주소의 동기화되지 않은 기록 %Ln개가 있습니다. 서버가 그 주소에서 이전되었다면 계정 &gt; 서버 주소 변경을 선택하고 현재 주소를 확인하세요.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This server has a different account, so the address was not changed. If the server lost its database, sign in with Account &gt; Switch Account to upload your entries.</source>
+        <translation>이 서버의 계정이 달라 주소를 변경하지 않았습니다. 서버의 데이터베이스가 손실되었다면 계정 &gt; 계정 전환으로 로그인하여 기록을 업로드하세요.</translation>
+    </message>
+    <message>
+        <source>The server address is now %1.</source>
+        <translation>서버 주소를 %1(으)로 변경했습니다.</translation>
+    </message>
+    <message>
+        <source>The server address is now %1. The previous session is no longer used, but could not be removed from this device.</source>
+        <translation>서버 주소를 %1(으)로 변경했습니다. 이전 세션은 더 이상 사용되지 않지만 이 기기에서 제거하지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>Change the server address now?</source>
+        <translation>지금 서버 주소를 변경하시겠습니까?</translation>
+    </message>
+    <message>
+        <source>&amp;Change Address</source>
+        <translation>주소 변경(&amp;C)</translation>
     </message>
 </context>
 <context>
@@ -2981,6 +3283,196 @@ Sign in to sync your entries with other devices.</source>
     </message>
 </context>
 <context>
+    <name>daybook::RemoveDataDialog</name>
+    <message>
+        <source>Type %1 to confirm:</source>
+        <translation>확인을 위해 %1 입력:</translation>
+    </message>
+    <message>
+        <source>Remove Account Data</source>
+        <translation>계정 데이터 제거</translation>
+    </message>
+    <message>
+        <source>Remove Data</source>
+        <translation>데이터 제거</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>다시 시도</translation>
+    </message>
+    <message>
+        <source>Checking that the server has all entries…</source>
+        <translation>서버에 모든 기록이 있는지 확인하는 중…</translation>
+    </message>
+    <message>
+        <source>Checking that the server has all entries… (%L1)</source>
+        <translation>서버에 모든 기록이 있는지 확인하는 중… (%L1)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) on this device did not match the server.</source>
+        <translation>
+            <numerusform>이 기기의 기록 %Ln개가 서버와 일치하지 않습니다.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>To keep these entries, cancel, then sync and compare with the server, or export them.</source>
+        <translation>이 기록을 보존하려면 취소한 다음 동기화하고 서버와 비교하거나 기록을 내보내세요.</translation>
+    </message>
+    <message>
+        <source>Daybook could not check that the server has all entries.</source>
+        <translation>서버에 모든 기록이 있는지 확인하지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>To be safe, cancel, then try again later or export the entries.</source>
+        <translation>안전을 위해 취소한 다음 나중에 다시 시도하거나 기록을 내보내세요.</translation>
+    </message>
+    <message>
+        <source>Daybook cannot check that the server has all entries while you work offline.</source>
+        <translation>오프라인으로 작업하는 동안에는 서버에 모든 기록이 있는지 확인할 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>To be safe, cancel and turn off Work Offline.</source>
+        <translation>안전을 위해 취소하고 ‘오프라인으로 작업’을 끄세요.</translation>
+    </message>
+    <message>
+        <source>Daybook cannot check that the server has all entries, because %1 is signed out.</source>
+        <translation>%1 계정이 로그아웃되어 있어 서버에 모든 기록이 있는지 확인할 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>To be safe, cancel, sign in as %1, and remove the data when you sign out.</source>
+        <translation>안전을 위해 취소하고 %1 계정으로 로그인한 다음 로그아웃할 때 데이터를 제거하세요.</translation>
+    </message>
+    <message>
+        <source>If you remove the data of %1, entries and changes that only this device has are lost permanently.</source>
+        <translation>%1 계정의 데이터를 제거하면 이 기기에만 있는 기록과 변경 사항이 영구적으로 사라집니다.</translation>
+    </message>
+    <message>
+        <source>Removing the account&apos;s data from this device…</source>
+        <translation>이 기기에서 계정 데이터를 제거하는 중…</translation>
+    </message>
+    <message>
+        <source>The account&apos;s data was removed from this device. Exports and backups that you saved yourself were not changed.</source>
+        <translation>이 기기에서 계정 데이터를 제거했습니다. 직접 저장한 내보내기 파일과 백업은 변경되지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>No data was removed.</source>
+        <translation>데이터를 제거하지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>Some data of the removed account may still be readable on this device. Daybook tries again at the next start.</source>
+        <translation>제거한 계정의 일부 데이터를 이 기기에서 아직 읽을 수 있을 수도 있습니다. 다음에 시작할 때 다시 시도합니다.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::RestoreDialog</name>
+    <message>
+        <source>The backup contains entries that were created without an account.</source>
+        <translation>이 백업에는 계정 없이 만든 기록이 들어 있습니다.</translation>
+    </message>
+    <message>
+        <source>The backup contains the entries of %1 at %2.</source>
+        <translation>이 백업에는 %2 서버의 %1 계정 기록이 들어 있습니다.</translation>
+    </message>
+    <message>
+        <source>Entries to add: %1</source>
+        <translation>추가할 기록: %1</translation>
+    </message>
+    <message>
+        <source>Entries to change: %1</source>
+        <translation>변경할 기록: %1</translation>
+    </message>
+    <message>
+        <source>Unchanged entries: %1</source>
+        <translation>변경되지 않는 기록: %1</translation>
+    </message>
+    <message>
+        <source>Entries that are not in the backup and are kept: %1</source>
+        <translation>백업에 없지만 유지되는 기록: %1</translation>
+    </message>
+    <message>
+        <source>Entries that are skipped because of a conflict: %1</source>
+        <translation>충돌 때문에 건너뛰는 기록: %1</translation>
+    </message>
+    <message>
+        <source>The current values of changed entries remain under Earlier Versions.</source>
+        <translation>변경되는 기록의 현재 값은 이전 버전에 남습니다.</translation>
+    </message>
+    <message>
+        <source>Choose &amp;File…</source>
+        <translation>파일 선택(&amp;F)…</translation>
+    </message>
+    <message>
+        <source>Copy the entries to the current &amp;account</source>
+        <translation>기록을 현재 계정으로 복사(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Restore</source>
+        <translation>복원(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Restore Entries</source>
+        <translation>기록 복원</translation>
+    </message>
+    <message>
+        <source>%1 (daily snapshot)</source>
+        <translation>%1 (일일 스냅샷)</translation>
+    </message>
+    <message>
+        <source>%1 (snapshot before an upgrade)</source>
+        <translation>%1 (업그레이드 전 스냅샷)</translation>
+    </message>
+    <message>
+        <source>&amp;Backup to restore:</source>
+        <translation>복원할 백업(&amp;B):</translation>
+    </message>
+    <message>
+        <source>Backups and snapshots</source>
+        <translation>백업 및 스냅샷</translation>
+    </message>
+    <message>
+        <source>There are no snapshots yet.</source>
+        <translation>아직 스냅샷이 없습니다.</translation>
+    </message>
+    <message>
+        <source>Restore progress</source>
+        <translation>복원 진행률</translation>
+    </message>
+    <message>
+        <source>Choose Backup</source>
+        <translation>백업 선택</translation>
+    </message>
+    <message>
+        <source>Daybook backups (*.daybook *.sqlite)</source>
+        <translation>Daybook 백업 (*.daybook *.sqlite)</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>모든 파일 (*)</translation>
+    </message>
+    <message>
+        <source>Comparing…</source>
+        <translation>비교 중…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) restored.</source>
+        <translation>
+            <numerusform>기록 %Ln개를 복원했습니다.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The restore is incomplete. Click Restore to restore the remaining entries.</source>
+        <translation>복원이 완료되지 않았습니다. 나머지 기록을 복원하려면 복원을 클릭하세요.</translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation>중지(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>닫기(&amp;C)</translation>
+    </message>
+</context>
+<context>
     <name>daybook::SignInDialog</name>
     <message>
         <source>&amp;Create a new account on this server</source>
@@ -3009,10 +3501,6 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>Sign In</source>
         <translation>로그인</translation>
-    </message>
-    <message>
-        <source>Not synced:</source>
-        <translation>동기화 안 됨:</translation>
     </message>
     <message>
         <source>&amp;Server address:</source>
@@ -3053,10 +3541,6 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>Create Account</source>
         <translation>계정 만들기</translation>
-    </message>
-    <message>
-        <source>Sign in as %1 at %2 to sync these entries</source>
-        <translation>이 기록을 동기화하려면 %2의 %1 계정으로 로그인하세요</translation>
     </message>
     <message>
         <source>Cannot Sign In?</source>
@@ -3110,6 +3594,55 @@ Sign in to sync your entries with other devices.</source>
         <source>The password must be between %1 and %2 characters long.</source>
         <translation>비밀번호는 %1자 이상 %2자 이하여야 합니다.</translation>
     </message>
+    <message>
+        <source>On this device:</source>
+        <translation>이 기기의 계정:</translation>
+    </message>
+    <message>
+        <source>Change Address</source>
+        <translation>주소 변경</translation>
+    </message>
+    <message>
+        <source>Change Server Address</source>
+        <translation>서버 주소 변경</translation>
+    </message>
+    <message>
+        <source>Your entries and unsynced changes are kept, and will be synced with the server at this address.</source>
+        <translation>기록과 동기화되지 않은 변경 사항은 유지되며 이 주소의 서버와 동기화됩니다.</translation>
+    </message>
+    <message>
+        <source>Has the server moved from %1 to %2?</source>
+        <translation>서버가 %1에서 %2(으)로 이전되었습니까?</translation>
+    </message>
+    <message>
+        <source>The server claims to have your account “%1”. Change the address only if you trust this server, because it will receive the entries on this device.</source>
+        <translation>이 서버는 “%1” 계정이 있다고 응답했습니다. 이 기기의 기록이 전송되므로 신뢰할 수 있는 서버인 경우에만 주소를 변경하세요.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln not synced</source>
+        <extracomment>%1 is an account and its number of entries.</extracomment>
+        <translation>
+            <numerusform>%1, %Ln개 동기화 안 됨</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Sign in as %1 at %2 to open these entries</source>
+        <translation>이 기록을 열려면 %2에 %1(으)로 로그인하세요</translation>
+    </message>
+    <message>
+        <source>Remove…</source>
+        <translation>제거…</translation>
+    </message>
+    <message>
+        <source>Remove the data of %1 from this device</source>
+        <translation>이 기기에서 %1 계정의 데이터 제거</translation>
+    </message>
+    <message>
+        <source>If the current account replaces it, upload its entries with this command:
+%1</source>
+        <translation>현재 계정이 해당 계정을 대체한다면 다음 명령으로 기록을 업로드하세요:
+%1</translation>
+    </message>
 </context>
 <context>
     <name>daybook::SignOutDialog</name>
@@ -3134,10 +3667,6 @@ Sign in to sync your entries with other devices.</source>
         <translation>동기화 진행률</translation>
     </message>
     <message>
-        <source>&amp;Keep changes on this device for %1</source>
-        <translation>%1 계정의 변경 사항을 이 기기에 보관(&amp;K)</translation>
-    </message>
-    <message>
         <source>&amp;Sync before signing out</source>
         <translation>동기화 후 로그아웃(&amp;S)</translation>
     </message>
@@ -3152,10 +3681,6 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>Type %1 to confirm:</source>
         <translation>확인을 위해 %1 입력:</translation>
-    </message>
-    <message>
-        <source>You need a connection to the server to sign in again.</source>
-        <translation>다시 로그인하려면 서버에 연결할 수 있어야 합니다.</translation>
     </message>
     <message>
         <source>The changes are synced when %1 signs in again.</source>
@@ -3242,6 +3767,30 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>Save unsynced changes to a file, then discard them. Unconfirmed changes are kept until %1 signs in again.</source>
         <translation>동기화되지 않은 변경 사항을 파일로 저장한 후 폐기합니다. 응답 대기 중인 변경 사항은 %1 계정으로 다시 로그인할 때까지 보관됩니다.</translation>
+    </message>
+    <message>
+        <source>&amp;Keep the data of %1 on this device</source>
+        <translation>%1 계정의 데이터를 이 기기에 보관(&amp;K)</translation>
+    </message>
+    <message>
+        <source>&amp;Remove the account&apos;s data from this device</source>
+        <translation>이 기기에서 계정 데이터 제거(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Anyone who uses the same operating system account can read the data that stays on this device. You need a connection to the server to sign in again.</source>
+        <translation>같은 운영 체제 계정을 사용하는 사람은 누구나 이 기기에 남은 데이터를 읽을 수 있습니다. 다시 로그인하려면 서버에 연결할 수 있어야 합니다.</translation>
+    </message>
+    <message>
+        <source>The entries are not downloaded again when %1 signs in.</source>
+        <translation>%1 계정으로 로그인할 때 기록을 다시 다운로드하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Daybook first checks that the server has all entries.</source>
+        <translation>먼저 서버에 모든 기록이 있는지 확인합니다.</translation>
+    </message>
+    <message>
+        <source>All changes are synced.</source>
+        <translation>모든 변경 사항이 동기화되었습니다.</translation>
     </message>
 </context>
 <context>
@@ -3515,6 +4064,20 @@ Select a single entry to see its sync details.</source>
         <translation>
             <numerusform>기록 %Ln개 확인</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Repairing…</source>
+        <translation>복구 중…</translation>
+    </message>
+    <message numerus="yes">
+        <source>The server lost %Ln deletion(s).</source>
+        <translation>
+            <numerusform>서버에서 삭제 기록 %Ln개가 유실되었습니다.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Daybook is comparing all entries with the server and repairing the differences.</source>
+        <translation>모든 항목을 서버와 비교하고 차이를 복구하는 중입니다.</translation>
     </message>
 </context>
 <context>

@@ -12,25 +12,19 @@ namespace {
 
 using Kind = ClassifiedResponse::Kind;
 
-/// The delay after a page was discarded because a push response or another process changed the checkpoint.
+/// The delay after a page was discarded because a push response or another process made it outdated.
 constexpr Milliseconds stalePageRetryDelay = std::chrono::seconds(1);
-
-std::optional<ChangePage> parseChangePage(const Schema &schema, const TransportReply &reply)
-{
-    const bool isSuccess = reply.completion == TransportReply::Completion::Complete && reply.status == 200;
-    auto page = isSuccess && hasProtocolHeader(reply) ? decodeChangePage(schema, reply.body) : std::nullopt;
-    const bool makesNoProgress =
-        page && (page->nextCursor.isEmpty() || (page->hasMore && page->changes.empty()));
-    return makesNoProgress ? std::nullopt : std::move(page);
-}
 
 QList<RemoteRecord> toRemoteRecords(const ChangePage &page)
 {
     QList<RemoteRecord> records;
     records.reserve(static_cast<qsizetype>(page.changes.size()));
-    for (const auto &[collection, record, deleted, error] : page.changes)
-        records.append(
-            {collection, record.id, {record.serverId, record.version, record.fields, deleted}, error});
+    for (const auto &[collection, record, deleted, error, changeNumber] : page.changes)
+        records.append({collection,
+                        record.id,
+                        {record.serverId, record.version, record.fields, deleted},
+                        error,
+                        changeNumber});
     return records;
 }
 
@@ -60,16 +54,18 @@ Result<void> Puller::fetch(const QString &accessToken)
 {
     if (timeUntilDue() != Milliseconds(0))
         return {};
-    TRY_ASSIGN(const auto checkpoint, m_store.pullCheckpoint());
+    TRY_ASSIGN(const auto position, m_store.pullPosition());
+    m_isCatchingUp |= position.history.isRepairing;
     m_isLongPoll = !m_isCatchingUp && m_longPollTimeout.count() > 0;
     m_requestStartedAt = m_clock.steady();
     m_sentAt = m_clock.now();
     const auto timeout = m_isLongPoll ? m_longPollTimeout : std::chrono::seconds(0);
-    m_call = m_transport.sendForAccount(
-        changesRequest(m_store.account(), m_store.schema(), checkpoint.cursor, timeout, accessToken),
-        [this, checkpoint, accessToken](const TransportReply &reply) {
-            handleReply(checkpoint, accessToken, reply);
-        });
+    m_call = m_transport.sendForAccount(withHistory(changesRequest(m_store.account(), m_store.schema(),
+                                                                   position.cursor, timeout, accessToken),
+                                                    position.history),
+                                        [this, position, accessToken](const TransportReply &reply) {
+                                            handleReply(position, accessToken, reply);
+                                        });
     return {};
 }
 
@@ -89,12 +85,12 @@ std::optional<Milliseconds> Puller::timeUntilDue() const
     return std::max(m_dueAt - m_clock.steady(), Milliseconds(0));
 }
 
-void Puller::handleReply(const PullCheckpoint &checkpoint, const QString &accessToken,
+void Puller::handleReply(const PullPosition &position, const QString &accessToken,
                          const TransportReply &reply)
 {
     const auto finishedCall = std::move(m_call); // Keep the call alive, because it owns the calling lambda.
     ClassifiedResponse response;
-    const auto changed = processReply(checkpoint, reply, response);
+    const auto changed = processReply(position, reply, response);
     const RequestOutcome outcome{
         {response}, reply, m_isLongPoll ? m_clock.now() : m_sentAt, accessToken, changed};
     // A dropped long poll does not indicate an outage. Check with a regular request.
@@ -107,23 +103,25 @@ void Puller::handleReply(const PullCheckpoint &checkpoint, const QString &access
     m_handler(outcome);
 }
 
-Result<ChangedRecords> Puller::processReply(const PullCheckpoint &checkpoint, const TransportReply &reply,
+Result<ChangedRecords> Puller::processReply(const PullPosition &position, const TransportReply &reply,
                                             ClassifiedResponse &response)
 {
     const std::optional<ChangePage> page = parseChangePage(m_store.schema(), reply);
     if (!page) {
         response = classifyFailure(reply, m_clock.now());
-        return response.kind == Kind::Rejected ? handleRejection(checkpoint, response) : ChangedRecords();
+        const bool isRejected = response.kind == Kind::Rejected || response.kind == Kind::HistoryDiverged;
+        return isRejected ? handleRejection(position, reply, response) : ChangedRecords();
     }
     response.kind = Kind::Acknowledged;
     const QList<RemoteRecord> records = toRemoteRecords(*page);
-    if (!m_isCatchingUp && records.isEmpty()) {
+    const Checkpoint checkpoint = responseCheckpoint(reply);
+    if (!m_isCatchingUp && records.isEmpty() && position.history.unverifiableBy(checkpoint).isEmpty()) {
         markCaughtUp(false);
         return ChangedRecords();
     }
     m_isCatchingUp = true;
     TRY_ASSIGN(const auto pulled,
-               m_store.applyChanges(checkpoint, records, page->nextCursor, !page->hasMore));
+               m_store.applyChanges(position, records, page->nextCursor, !page->hasMore, checkpoint));
     // Delay the retry of a discarded page only in long polling mode. Otherwise the caller is waiting for the
     // pull to complete.
     if (!pulled.isApplied && m_longPollTimeout.count() > 0)
@@ -134,21 +132,24 @@ Result<ChangedRecords> Puller::processReply(const PullCheckpoint &checkpoint, co
     return pulled.changed;
 }
 
-/// Starts a full resync if the server rejects the cursor, which happens after its database is restored. Other
-/// rejections only postpone the next pull.
-Result<ChangedRecords> Puller::handleRejection(const PullCheckpoint &checkpoint,
+/// Begins a repair if the server rejects a checkpoint or the cursor. Other rejections only postpone the next
+/// pull.
+Result<ChangedRecords> Puller::handleRejection(const PullPosition &position, const TransportReply &reply,
                                                const ClassifiedResponse &response)
 {
     const QString &code = response.outcome.errorCode;
-    const bool isCursorInvalid = code == problemInfo(ProblemCode::CursorExpired).name ||
-                                 code == problemInfo(ProblemCode::InvalidCursor).name;
-    if (!isCursorInvalid || checkpoint.cursor.isEmpty()) {
+    const bool isCursorInvalid =
+        !position.cursor.isEmpty() && (code == problemInfo(ProblemCode::CursorExpired).name ||
+                                       code == problemInfo(ProblemCode::InvalidCursor).name);
+    const QList<Checkpoint> lost = response.kind == Kind::HistoryDiverged
+                                       ? lostCheckpoints(position.history, reply)
+                                       : QList<Checkpoint>();
+    if (!isCursorInvalid && lost.isEmpty()) {
         m_dueAt = m_clock.steady() + pollInterval;
         return ChangedRecords();
     }
-    qCWarning(lcSync) << "the server rejected the cursor; starting a full resync";
     restart();
-    TRY(m_store.beginFullResync(checkpoint));
+    TRY(m_store.beginRepair(position.history, lost));
     return ChangedRecords();
 }
 

@@ -23,7 +23,7 @@ public:
            RequestOutcome::Handler handler);
     Q_DISABLE_COPY_MOVE(Puller)
 
-    /// Requests the next page if a pull is due and no request is in flight. Fails if the checkpoint cannot be
+    /// Requests the next page if a pull is due and no request is in flight. Fails if the position cannot be
     /// read.
     Result<void> fetch(const QString &accessToken);
     void abort() { m_call.reset(); }
@@ -50,11 +50,10 @@ public:
     qint64 receivedCount() const { return m_isCatchingUp ? m_receivedCount : 0; }
 
 private:
-    void handleReply(const PullCheckpoint &checkpoint, const QString &accessToken,
-                     const TransportReply &reply);
-    Result<ChangedRecords> processReply(const PullCheckpoint &checkpoint, const TransportReply &reply,
+    void handleReply(const PullPosition &position, const QString &accessToken, const TransportReply &reply);
+    Result<ChangedRecords> processReply(const PullPosition &position, const TransportReply &reply,
                                         ClassifiedResponse &response);
-    Result<ChangedRecords> handleRejection(const PullCheckpoint &checkpoint,
+    Result<ChangedRecords> handleRejection(const PullPosition &position, const TransportReply &reply,
                                            const ClassifiedResponse &response);
     void markCaughtUp(bool hadChanges);
 

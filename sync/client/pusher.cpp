@@ -102,12 +102,14 @@ void Pusher::send(Request request)
         : request.isReceipt       ? receiptRequest(account, first.id, request.accessToken)
                                   : operationRequest(account, first, request.accessToken);
     request.sentAt = m_clock.now();
+    const HistoryPosition history = request.leases.constFirst().history;
     const auto slot = m_requests.insert(m_requests.end(), std::move(request));
-    slot->call = m_transport.sendForAccount(message, [this, slot](const TransportReply &reply) {
-        const Request finished = std::move(*slot); // Keeps the call alive, because it owns this lambda.
-        m_requests.erase(slot);
-        handleReply(finished, reply);
-    });
+    slot->call =
+        m_transport.sendForAccount(withHistory(message, history), [this, slot](const TransportReply &reply) {
+            const Request finished = std::move(*slot); // Keeps the call alive, because it owns this lambda.
+            m_requests.erase(slot);
+            handleReply(finished, reply);
+        });
 }
 
 void Pusher::handleReply(const Request &request, const TransportReply &reply)
@@ -128,7 +130,10 @@ void Pusher::handleReply(const Request &request, const TransportReply &reply)
         return send({request.leases, request.accessToken, true});
 
     QList<Lease> nextLeases;
-    const auto changed = m_store.inTransaction([&] { return commit(request.leases, responses, nextLeases); });
+    const auto changed = m_store.inTransaction([&]() -> Result<ChangedRecords> {
+        TRY(checkHistory(request.leases, reply, responses));
+        return commit(request.leases, responses, nextLeases);
+    });
     if (changed) {
         distribute(nextLeases, request.accessToken);
         adjustBatchSize(responses, reply);
@@ -136,6 +141,32 @@ void Pusher::handleReply(const Request &request, const TransportReply &reply)
         responses.clear();
     }
     m_handler({responses, reply, request.sentAt, request.accessToken, changed});
+}
+
+/// Stores the checkpoint of \p reply, or begins a repair. Must run in SyncStore::inTransaction().
+///
+/// If a repair has begun since the request, replaces \p responses, because their states may be lost.
+Result<void> Pusher::checkHistory(const QList<Lease> &leases, const TransportReply &reply,
+                                  QList<ClassifiedResponse> &responses)
+{
+    const HistoryPosition &sent = leases.first().history;
+    if (responses.first().kind == Kind::HistoryDiverged)
+        return m_store.beginRepair(sent, lostCheckpoints(sent, reply));
+    const auto revealsState = [](const ClassifiedResponse &response) {
+        return response.serverState || response.kind == Kind::Conflict;
+    };
+    if (std::ranges::none_of(responses, revealsState))
+        return {};
+    // A server without checkpoints reveals a rollback only through a version below the base version.
+    for (qsizetype i = 0; i < leases.size(); ++i)
+        if (const ClassifiedResponse &response = responses.at(i);
+            response.kind == Kind::Conflict && !response.outcome.replayed && response.serverState &&
+            response.serverState->version < leases[i].operation.baseVersion)
+            TRY(m_store.beginRepair(sent));
+    TRY_ASSIGN(const bool isAccepted, m_store.acceptResponse(sent, responseCheckpoint(reply)));
+    if (!isAccepted)
+        responses.fill(classifyFailure({TransportReply::Completion::Aborted, 0, {}, {}, {}}, m_clock.now()));
+    return {};
 }
 
 /// Records the \p responses to the \p leases of one request. Must run in SyncStore::inTransaction().
@@ -202,6 +233,7 @@ Result<ChangedRecords> Pusher::recordFailure(const Lease &lease, ClassifiedRespo
     case Kind::AlreadyDeleted:
     case Kind::ReceiptRequired:
     case Kind::DependencyFailed:
+    case Kind::HistoryDiverged:
     case Kind::BatchRejected:
     case Kind::SessionExpired:
     case Kind::AccountMismatch:

@@ -45,6 +45,8 @@ private:
     void distribute(const QList<Lease> &leases, const QString &accessToken);
     void send(Request request);
     void handleReply(const Request &request, const TransportReply &reply);
+    Result<void> checkHistory(const QList<Lease> &leases, const TransportReply &reply,
+                              QList<ClassifiedResponse> &responses);
     Result<ChangedRecords> commit(const QList<Lease> &leases, QList<ClassifiedResponse> &responses,
                                   QList<Lease> &nextLeases);
     Result<ChangedRecords> recordFailure(const Lease &lease, ClassifiedResponse &response, bool isInBatch);

@@ -34,6 +34,10 @@ struct ServiceStatus
     bool isPullComplete = false;             ///< the change feed has been read to its end
     qint64 totalSent = 0;     ///< operations that the server acknowledged since the service started
     qint64 totalReceived = 0; ///< record changes that pulls applied since the service started
+    bool isRepairing = false; ///< all records are being compared with the server, typically after a rollback
+    /// Increases when a repair after a server rollback has finished and its changes have been sent.
+    int repairCount = 0;
+    qint64 reuploadedCount = 0; ///< the lost changes that the latest repair has uploaded again
 
     bool operator==(const ServiceStatus &) const = default;
 };

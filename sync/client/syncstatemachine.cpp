@@ -50,6 +50,7 @@ void SyncStateMachine::handleResponse(const ClassifiedResponse &response, Instan
     case ClassifiedResponse::Kind::AlreadyDeleted:
     case ClassifiedResponse::Kind::Conflict:
     case ClassifiedResponse::Kind::Rejected:
+    case ClassifiedResponse::Kind::HistoryDiverged:
     case ClassifiedResponse::Kind::BatchRejected:
     case ClassifiedResponse::Kind::ServerTooOld:
     case ClassifiedResponse::Kind::InProgress: return handleSuccess();

@@ -129,12 +129,32 @@ void SyncWorker::push()
     if (!hasLeased)
         return handleStoreError(hasLeased.error());
     if (*hasLeased) {
+        m_isRepairing = false;
         m_isIdleSignalPending = true;
         m_stateMachine.handleEvent(SyncEvent::Leased);
     } else if (m_pusher.isIdle()) {
         checkStoreResult(m_backoffStore.load());
         m_stateMachine.handleEvent(SyncEvent::Drained);
+        checkStoreResult(updateRepairStatus());
     }
+}
+
+/// Makes the puller run a repair that a push or another process has begun, and reports a finished repair.
+Result<void> SyncWorker::updateRepairStatus()
+{
+    TRY_ASSIGN(const HistoryPosition history, m_store.historyPosition());
+    m_isRepairing = history.isRepairing;
+    if (m_isRepairing && m_puller.isComplete())
+        m_puller.restart();
+    if (m_isRepairing || !history.reuploadedCount)
+        return {};
+    TRY_ASSIGN(const QueueSummary summary, m_store.summary());
+    if (summary.queued() > 0)
+        return {};
+    TRY(m_store.clearReuploadedCount());
+    ++m_repairCount;
+    m_reuploadedCount = *history.reuploadedCount;
+    return {};
 }
 
 void SyncWorker::handlePushOutcome(const RequestOutcome &outcome)
@@ -299,7 +319,7 @@ std::optional<Instant> SyncWorker::computeNextRunTime()
         handleStoreError(readyAt.error());
         return m_stateMachine.backoffEndsAt();
     }
-    if (!*readyAt && m_pusher.isIdle())
+    if (!*readyAt && m_pusher.isIdle() && !m_isRepairing)
         m_connectionMonitor.recordEmptyQueue(now());
     return *readyAt && **readyAt <= now() ? now() + leaseRaceDelay : *readyAt;
 }
@@ -311,6 +331,9 @@ void SyncWorker::publishStatus(std::optional<Instant> runAt)
     status.isPullComplete = m_puller.isComplete();
     status.totalSent = m_totalSent;
     status.totalReceived = m_totalReceived;
+    status.isRepairing = m_isRepairing;
+    status.repairCount = m_repairCount;
+    status.reuploadedCount = m_reuploadedCount;
     status.receivedCount = m_puller.receivedCount();
     if (!status.isBusy && m_stateMachine.phase() != SyncPhase::RefreshingSession)
         status.nextAttemptAt = runAt;

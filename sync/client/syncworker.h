@@ -64,6 +64,7 @@ private:
     void handleTimeout();
     void run();
     void push();
+    Result<void> updateRepairStatus();
     void handlePushOutcome(const RequestOutcome &outcome);
     void processResponse(const ClassifiedResponse &response, const RequestOutcome &outcome);
     bool canPull() const;
@@ -109,6 +110,9 @@ private:
     ServiceStatus m_status; ///< the last published status
     qint64 m_totalSent = 0;
     qint64 m_totalReceived = 0;
+    bool m_isRepairing = false;
+    int m_repairCount = 0;
+    qint64 m_reuploadedCount = 0;
     bool m_isIdleSignalPending = false;
     bool m_mayHaveOrphanedLeases = false; ///< a store failure may have left finished attempts leased
 };

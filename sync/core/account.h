@@ -17,7 +17,7 @@ constexpr int maximumPasswordCodePoints = 256;
 struct Account
 {
     AccountId id;
-    QString serverOrigin;    ///< scheme, host and port, such as `https://example.org`
+    QString serverOrigin;    ///< see canonicalServerAddress(); may include a path
     QString serverAccountId; ///< sent in the Daybook-Account header
     QString username;
     QString displayName;
@@ -27,15 +27,18 @@ struct Account
     bool operator==(const Account &) const = default;
 };
 
-/// Describes the unsynced records of an account that is not signed in.
-struct UnsyncedAccountSummary
+/// Describes the records that this device keeps for an account that is not signed in.
+struct SignedOutAccountSummary
 {
     Account account;
     qint64 unsyncedCount = 0; ///< records with changes that the server has not acknowledged
     bool isReplaced = false; ///< the username now belongs to another server account, so sign-in is impossible
     QString exportCommand{}; ///< shell command that exports all records of the account
+    qint64 recordCount = 0;  ///< synced and unsynced records, without deleted records
+    /// Shell command that moves the records into the current account; empty if that is not allowed.
+    QString transferCommand{};
 
-    bool operator==(const UnsyncedAccountSummary &) const = default;
+    bool operator==(const SignedOutAccountSummary &) const = default;
 };
 
 /// Counts the unfinished operations of one account by state.

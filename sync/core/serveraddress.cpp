@@ -4,6 +4,21 @@
 
 namespace daybook {
 
+QString canonicalServerAddress(const QString &text)
+{
+    QUrl url(text.trimmed(), QUrl::StrictMode);
+    const bool isHttps = url.scheme() == QLatin1String("https");
+    if (!url.isValid() || !(isHttps || url.scheme() == QLatin1String("http")) || url.host().isEmpty() ||
+        !url.userInfo().isEmpty() || url.hasQuery() || url.hasFragment())
+        return {};
+    if (url.port() == (isHttps ? 443 : 80))
+        url.setPort(-1);
+    QString address = url.toString(QUrl::FullyEncoded | QUrl::RemoveUserInfo | QUrl::NormalizePathSegments);
+    while (address.endsWith(u'/'))
+        address.chop(1);
+    return address;
+}
+
 bool hasLoopbackHost(const QUrl &url)
 {
     // QUrl normalizes valid IP addresses. Any other spelling, such as 127.0.0.256, is a DNS name.

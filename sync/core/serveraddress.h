@@ -4,6 +4,13 @@
 
 namespace daybook {
 
+/// Returns the form of the URL \p text that identifies a server, such as `https://example.org/daybook`:
+/// without the default port, dot segments and trailing slashes.
+///
+/// Returns an empty string if \p text is not an HTTP or HTTPS URL, or has user information, a query or a
+/// fragment.
+QString canonicalServerAddress(const QString &text);
+
 /// Returns true if the host of \p url is a loopback address, `localhost` or a subdomain of `localhost`
 /// (RFC 6761, section 6.3). Does not resolve names.
 bool hasLoopbackHost(const QUrl &url);

@@ -13,6 +13,7 @@ namespace {
 constexpr QLatin1StringView changes("changes");
 constexpr QLatin1StringView nextCursor("nextCursor");
 constexpr QLatin1StringView hasMore("hasMore");
+constexpr QLatin1StringView changeNumberMember("changeNumber");
 constexpr QLatin1StringView collectionMember("collection");
 
 RemoteChange readChange(const Schema &schema, const JsonValue &element)
@@ -27,6 +28,8 @@ RemoteChange readChange(const Schema &schema, const JsonValue &element)
     } else {
         change.record = readResource(members, change.collection);
     }
+    if (members.has(changeNumberMember))
+        change.changeNumber = members.integer(changeNumberMember, 1);
 
     if (!known) {
         change.error = QStringLiteral("the collection is unknown");
@@ -54,6 +57,8 @@ QByteArray encodeChange(const RemoteChange &change)
             .number(member::version, change.record.version);
     else
         writeResource(writer, change.collection, change.record);
+    if (change.changeNumber > 0)
+        writer.number(changeNumberMember, change.changeNumber);
     return writer.boolean(member::deleted, change.deleted).object();
 }
 

@@ -15,6 +15,7 @@ struct RemoteChange
     /// Set by decodeChangePage() if the change is malformed or violates the descriptor. The id and the
     /// version are then valid only if they could be read.
     QString error = {};
+    qint64 changeNumber = 0; ///< 0 unless the request asks for it
 
     bool operator==(const RemoteChange &) const = default;
 };

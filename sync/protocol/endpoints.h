@@ -40,6 +40,8 @@ inline QByteArray record(const Collection &collection, const RecordId &id)
 namespace header {
 inline constexpr const char *protocol = "Daybook-Protocol"; ///< present in every response
 inline constexpr const char *account = "Daybook-Account";
+inline constexpr const char *checkpoint = "Daybook-Checkpoint";
+inline constexpr const char *lostCheckpoints = "Daybook-Lost-Checkpoints";
 inline constexpr const char *idempotencyKey = "Idempotency-Key";
 inline constexpr const char *idempotentReplayed = "Idempotent-Replayed";
 inline constexpr const char *idempotencyExpires = "Idempotency-Expires";

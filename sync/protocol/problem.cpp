@@ -44,6 +44,7 @@ constexpr auto problems = std::to_array<ProblemInfo>({
     {OperationInProgress, "OPERATION_IN_PROGRESS"_L1, 409, "The operation is still running"_L1, true},
     {ClientEntryIdTaken, "CLIENT_ENTRY_ID_TAKEN"_L1, 409,
      "The entry already exists with different content"_L1, false},
+    {HistoryDiverged, "HISTORY_DIVERGED"_L1, 409, "The server has been rolled back"_L1, false},
     {EntryDeleted, "ENTRY_DELETED"_L1, 410, "The entry is deleted"_L1, false},
     {CursorExpired, "CURSOR_EXPIRED"_L1, 410, "The cursor has expired"_L1, false},
     {OperationResultExpired, "OPERATION_RESULT_EXPIRED"_L1, 410,

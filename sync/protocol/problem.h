@@ -35,6 +35,7 @@ enum class ProblemCode {
     UsernameTaken,
     OperationInProgress,
     ClientEntryIdTaken,
+    HistoryDiverged,
     EntryDeleted,
     CursorExpired,
     OperationResultExpired,

@@ -36,11 +36,6 @@ Result<Attempt> readAttempt(const Statement &row)
     return attempt;
 }
 
-Result<DeliveryStatus> readDeliveryStatus(const Statement &row)
-{
-    return DeliveryStatus{row.flag(0), row.flag(1)};
-}
-
 constexpr std::chrono::hours attentionFailureDuration(24);
 constexpr qint64 attentionAttemptCount = 8;
 
@@ -125,18 +120,18 @@ Result<qint64> AttemptLog::backoffAttemptCount(const Operation &operation) const
                      readNumber, operation.sequence, operation.id, m_account);
 }
 
-Result<DeliveryStatus> AttemptLog::deliveryStatus(const Operation &operation) const
+Result<bool> AttemptLog::mayHaveArrived(const Operation &operation) const
 {
     // A gateway's response is no evidence about the server behind it, and a 500 may follow a successful
     // commit.
     return selectOne(
         m_connection,
-        QStringLiteral("SELECT max(result IN (?, ?)), max(attempt_no > ifnull((SELECT max(attempt_no) "
+        QStringLiteral("SELECT max(attempt_no > ifnull((SELECT max(attempt_no) "
                        "FROM operation_attempts WHERE operation_seq = ? AND result = ?), 0) "
                        "AND (result IS NULL OR result IN (?, ?, ?, ?, ?) OR error_code IN (?, ?))) "
                        "FROM operation_attempts WHERE %1")
             .arg(ofOperationSql),
-        readDeliveryStatus, AttemptResult::Acknowledged, AttemptResult::Conflict, operation.sequence,
+        [](const Statement &row) -> Result<bool> { return row.flag(0); }, operation.sequence,
         AttemptResult::NotExecuted, AttemptResult::Unknown, AttemptResult::Unexpected,
         AttemptResult::ServerError, AttemptResult::Aborted, AttemptResult::LeaseExpired,
         clientcode::unexpectedReply, problemInfo(ProblemCode::OperationInProgress).name, operation.sequence,

@@ -15,13 +15,6 @@ struct AttemptOutcome;
 struct Acknowledgment;
 struct Operation;
 
-/// Describes whether an operation has reached the server, as derived from its attempts.
-struct DeliveryStatus
-{
-    bool hasFinalResponse = false; ///< the server acknowledged it or reported a conflict
-    bool mayHaveArrived = false;   ///< the server may have executed an inconclusive attempt
-};
-
 /// Returns the sync status of the record whose first unfinished operation is \p head.
 ///
 /// \p backoffAttempts is the number of attempts that count toward its backoff. After at least 8 such attempts
@@ -48,7 +41,8 @@ public:
     /// Returns the account's \p limit most recently started attempts. Scans the whole table.
     Result<QList<Attempt>> latest(int limit) const;
     Result<qint64> backoffAttemptCount(const Operation &operation) const;
-    Result<DeliveryStatus> deliveryStatus(const Operation &operation) const;
+    /// Returns true if the server may have executed an attempt of \p operation whose outcome is inconclusive.
+    Result<bool> mayHaveArrived(const Operation &operation) const;
 
 private:
     Connection &m_connection;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sync/core/clock.h"
+#include "sync/queue/historyposition.h"
 #include "sync/record/attempt.h"
 #include "sync/record/operation.h"
 
@@ -22,6 +23,7 @@ struct Lease
 {
     Operation operation; ///< in state Sending, with this attempt counted
     int attemptNumber = 0;
+    HistoryPosition history = {}; ///< read together with the operation, so it covers the base version
 };
 
 /// The classified result of an attempt, as stored in the attempt log.

@@ -26,6 +26,13 @@ AttemptOutcome outcomeWithoutResponse(AttemptResult result, QLatin1StringView co
     return outcome;
 }
 
+/// Returns false if the \p stored account was signed out, or moved to another address, after a worker read it
+/// as \p opened.
+bool maySend(const Account &stored, const Account &opened)
+{
+    return stored.signedIn && stored.serverOrigin == opened.serverOrigin;
+}
+
 } // namespace
 
 Result<LeaseResult> OperationLeases::acquire(Transaction &transaction, int limit, AttemptTrigger trigger,
@@ -33,7 +40,8 @@ Result<LeaseResult> OperationLeases::acquire(Transaction &transaction, int limit
 {
     const Instant now = m_context.clock.now();
     TRY_ASSIGN(const auto paused, isPaused(now));
-    if (paused)
+    TRY_ASSIGN(const auto history, m_context.checkpoints.position());
+    if (paused || history.isRepairing)
         return LeaseResult();
     TRY_ASSIGN(const auto expired, recoverExpired(transaction, now));
     TRY_ASSIGN(const auto orphaned, recoverFromDeadOwners(transaction));
@@ -61,7 +69,10 @@ Result<LeaseResult> OperationLeases::acquire(Transaction &transaction, int limit
     TRY_ASSIGN(const auto reclaimed,
                leaseOperations(transaction, abandoned, AttemptTrigger::LeaseRecovered, now));
     TRY_ASSIGN(const auto acquired, leaseOperations(transaction, others, trigger, now));
-    return LeaseResult{reclaimed + acquired, changed.values()};
+    QList<Lease> leases = reclaimed + acquired;
+    for (Lease &lease : leases)
+        lease.history = history;
+    return LeaseResult{leases, changed.values()};
 }
 
 Result<bool> OperationLeases::isPaused(Instant now) const
@@ -69,7 +80,7 @@ Result<bool> OperationLeases::isPaused(Instant now) const
     const AccountRepository accounts(*m_context.connection);
     TRY_ASSIGN(const auto account, accounts.byId(m_context.account.id));
     TRY_ASSIGN(const auto backoff, accounts.backoffState(m_context.account.id));
-    return !account.signedIn || backoff.isThrottled(now);
+    return !maySend(account, m_context.account) || backoff.isThrottled(now);
 }
 
 Result<std::optional<Instant>> OperationLeases::nextReadyAt() const
@@ -81,7 +92,8 @@ Result<std::optional<Instant>> OperationLeases::nextReadyAt() const
     const AccountRepository accounts(*m_context.connection);
     TRY_ASSIGN(const auto account, accounts.byId(m_context.account.id));
     TRY_ASSIGN(const auto backoff, accounts.backoffState(m_context.account.id));
-    if (!account.signedIn)
+    TRY_ASSIGN(const auto history, m_context.checkpoints.position());
+    if (!maySend(account, m_context.account) || history.isRepairing)
         return std::optional<Instant>();
     Instant next = *readyAt;
     if (m_isOwnerDead) {
@@ -183,13 +195,19 @@ Result<void> OperationLeases::finishAttempt(Transaction &transaction, const Oper
     return transition(transaction, operation, next);
 }
 
+Result<void> OperationLeases::abortAttempt(Transaction &transaction, const Operation &operation)
+{
+    return finishAttempt(transaction, operation,
+                         outcomeWithoutResponse(AttemptResult::Aborted, clientcode::aborted),
+                         OperationState::Pending);
+}
+
 Result<ChangedRecords> OperationLeases::release(Transaction &transaction)
 {
     TRY_ASSIGN(const auto leased, m_context.queue.leasedBy(m_owner));
     ChangedRecords changed;
     for (const Operation &operation : leased) {
-        const AttemptOutcome aborted = outcomeWithoutResponse(AttemptResult::Aborted, clientcode::aborted);
-        TRY(finishAttempt(transaction, operation, aborted, OperationState::Pending));
+        TRY(abortAttempt(transaction, operation));
         changed.append(operation.recordId);
     }
     return changed;

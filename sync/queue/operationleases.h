@@ -29,7 +29,8 @@ public:
         Batchable, ///< only operations that may be part of a batch
     };
 
-    /// Leases up to \p limit ready operations. Returns no leases if the account is signed out or throttled.
+    /// Leases up to \p limit ready operations. Returns no leases if the account is signed out, throttled or
+    /// being repaired.
     Result<LeaseResult> acquire(Transaction &transaction, int limit, AttemptTrigger trigger,
                                 Selection selection);
     /// Returns when the next operation can be leased, or an empty value if no operation will become ready.
@@ -41,6 +42,8 @@ public:
     /// RetryWaiting.
     Result<void> finishAttempt(Transaction &transaction, const Operation &operation,
                                const AttemptOutcome &outcome, OperationState state, Milliseconds delay = {});
+    /// Makes the leased \p operation pending again and records its attempt as aborted.
+    Result<void> abortAttempt(Transaction &transaction, const Operation &operation);
     /// Releases all leases of this owner and records their attempts as aborted.
     Result<ChangedRecords> release(Transaction &transaction);
     /// Makes up to \p limit backing-off operations due immediately.

@@ -9,7 +9,7 @@ namespace daybook {
 
 namespace {
 
-/// Stores Operation::mayExistOnServer in base_json, which a create does not otherwise use.
+/// Stores Operation::mayExistOnServer at the start of base_json. The merge base, if any, follows it.
 constexpr char mayExistMarker[] = R"({"mayExistOnServer":true})";
 
 QString selectOperationsSql(QLatin1StringView condition)
@@ -81,10 +81,12 @@ Result<Operation> readOperation(const Schema &schema, const Statement &row)
     if (!collection || !isKnownPayload(operation))
         return operation;
     operation.fields = decodePayload(operation);
-    if (operation.type == OperationType::Create)
-        operation.mayExistOnServer = !row.isNull(8) && row.bytes(8) == mayExistMarker;
-    else if (!row.isNull(8))
-        operation.base = decodeBase(*collection, row.bytes(8));
+    QByteArray base = row.isNull(8) ? QByteArray() : row.bytes(8);
+    operation.mayExistOnServer = base.startsWith(mayExistMarker);
+    if (operation.mayExistOnServer)
+        base.remove(0, qsizetype(qstrlen(mayExistMarker)));
+    if (operation.type != OperationType::Create && !base.isEmpty())
+        operation.base = decodeBase(*collection, base);
     return operation;
 }
 
@@ -146,10 +148,10 @@ Result<std::optional<Operation>> OperationQueue::head(const RecordId &id) const
 Result<void> OperationQueue::append(Transaction &, const Operation &operation)
 {
     std::optional<QByteArray> base;
-    if (operation.mayExistOnServer)
-        base = QByteArray(mayExistMarker);
-    else if (operation.base)
+    if (operation.base)
         base = encodeBase(operation.collection, *operation.base);
+    if (operation.mayExistOnServer)
+        base = mayExistMarker + base.value_or(QByteArray());
     return execute(
         m_connection,
         QStringLiteral(
@@ -162,6 +164,13 @@ Result<void> OperationQueue::append(Transaction &, const Operation &operation)
         operation.id, m_account, operation.collection.name, operation.recordId, operation.type,
         operation.payloadVersion, operation.payload, operation.fingerprint, operation.baseVersion, base,
         operation.state, operation.lastErrorCode, operation.createdAt, m_account, operation.recordId);
+}
+
+Result<void> OperationQueue::remove(Transaction &, const Operation &operation)
+{
+    return execute(m_connection,
+                   QStringLiteral("DELETE FROM offline_operations WHERE seq = ? AND account_id = ?"),
+                   operation.sequence, m_account);
 }
 
 Result<bool> OperationQueue::transition(Transaction &, const Operation &from, const Operation &to)

@@ -49,6 +49,8 @@ public:
 
     /// Appends \p operation to the queue. The database assigns its sequence number.
     Result<void> append(Transaction &, const Operation &operation);
+    /// Deletes the finished \p operation and its attempts.
+    Result<void> remove(Transaction &, const Operation &operation);
 
     /// Writes the mutable fields of \p to as a compare-and-swap.
     /// \returns false if the stored state, attempt count, lease owner or cancel flag differs from \p from.

@@ -48,7 +48,7 @@ inline constexpr QLatin1StringView aborted{"ABORTED"}; ///< the client aborted t
 inline constexpr QLatin1StringView cancelRequested{
     "GIVEN_UP"}; ///< canceled by the user; the server has not confirmed that yet
 inline constexpr QLatin1StringView lostByServer{
-    "LOST_BY_SERVER"}; ///< missing on the server after its database was restored from a backup
+    "LOST_BY_SERVER"}; ///< a deletion that a server rollback has undone, or a conflict that it has caused
 inline constexpr QLatin1StringView serverTooOld{
     "SERVER_TOO_OLD"}; ///< the server does not support the collection or the schema version yet
 } // namespace clientcode

@@ -12,6 +12,7 @@ std::optional<RecordConflict> findConflict(const RecordDetails &details)
     if (head == details.operations.end() || head->operation.state != OperationState::Conflict)
         return {};
     RecordConflict conflict{details.record.id, head->operation.base, {}, {}, {}, details.record.collection};
+    conflict.isRaisedByRepair = head->operation.lastErrorCode == clientcode::lostByServer;
     if (!details.record.deleted)
         conflict.local = details.record.fields;
     if (const std::optional<ServerState> &server = details.record.server) {

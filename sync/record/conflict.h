@@ -13,6 +13,7 @@ struct RecordConflict
     std::optional<Fields> remote;        ///< empty if the record no longer exists on the server
     std::optional<qint64> serverVersion; ///< empty if the server has no version of the record
     Collection collection = {};
+    bool isRaisedByRepair = false; ///< the server lost a state that this device had synced
 
     bool operator==(const RecordConflict &) const = default;
 };

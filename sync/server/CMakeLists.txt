@@ -30,6 +30,7 @@ add_library(daybook_server_core STATIC
   common/response.cpp common/response.h
   common/responsebudget.cpp common/responsebudget.h
   common/timerthread.cpp common/timerthread.h
+  records/accounthistory.cpp records/accounthistory.h
   records/changecursor.cpp records/changecursor.h
   records/idempotencygate.cpp records/idempotencygate.h
   records/outbox.cpp records/outbox.h

@@ -86,7 +86,7 @@ Service::Private::Private(const ServiceOptions &serviceOptions, const Clock &ser
       clock(serviceClock),
       authenticator(clock, options.accessTokenLifetime, options.requestsPerMinute),
       executor(std::move(opened)),
-      changes(*executor, options.schema, authenticator, clock, timer),
+      changes(*executor, options.schema, authenticator, timer),
       recordController(*executor, options.schema, authenticator, clock,
                        {options.responseRetention, options.tombstoneRetention}, metrics, timer, changes),
       accounts(*executor, clock, options.accessTokenLifetime),

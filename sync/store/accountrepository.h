@@ -37,6 +37,18 @@ public:
     /// otherwise the account is added.
     /// \returns the stored account.
     Result<Account> signIn(Transaction &transaction, const Account &account);
+    /// Returns the account that has the server account id of \p remote but another address, if there is one.
+    /// Prefers the most recent sign-in.
+    ///
+    /// Any server can claim an id, so the user must confirm a call of changeServer().
+    Result<std::optional<Account>> atOtherAddress(const Account &remote) const;
+    /// Changes the address of account \p id to \p serverOrigin, and keeps its records, queue and sync state.
+    ///
+    /// Older releases added a second account if the user signed in at the new address. Such a duplicate is
+    /// signed out and reduced to its unsynced records, and becomes one of the transferSources() of \p id.
+    /// \returns the duplicate, if there is one.
+    Result<std::optional<AccountId>> changeServer(Transaction &transaction, const Schema &schema,
+                                                  AccountId id, const QString &serverOrigin);
     /// Signs out the account. Its records and operations are kept, but no operation is sent until it signs in
     /// again.
     Result<void> signOut(Transaction &transaction, AccountId id);
@@ -46,16 +58,41 @@ public:
     /// Records that the session of account \p id has been revoked.
     Result<void> clearPendingRevocation(Transaction &transaction, AccountId id);
 
-    /// Returns the number of unsynced records of each signed-out account that has any, most recent sign-in
-    /// first. Omits replaced accounts that transferSources() offers. The caller fills in `exportCommand`.
-    Result<QList<UnsyncedAccountSummary>> unsyncedSummaries() const;
+    /// Signs out the account and marks it for finishPendingRemovals(). If the account signs in again before
+    /// its rows are deleted, the removal is canceled.
+    ///
+    /// Fails with Stale if the account has unfinished operations, unless \p isLossConfirmed is true.
+    Result<void> scheduleRemoval(Transaction &transaction, const Schema &schema, AccountId id,
+                                 bool isLossConfirmed);
+    /// Returns the accounts whose removal is scheduled or incomplete. The server account id replaces the
+    /// username, which may already be erased.
+    Result<QList<Account>> pendingRemovals() const;
+    /// Deletes the row of account \p id and returns true, if the row exists and its removal is scheduled.
+    ///
+    /// The caller must delete the account's other rows in the same transaction. The id is never used again,
+    /// because another process may still hold it. A pending revocation is kept.
+    Result<bool> removeIfScheduled(Transaction &transaction, AccountId id);
+    /// Records that account \p id has been erased from all files.
+    Result<void> clearPendingRemoval(Transaction &transaction, AccountId id);
+
+    /// Describes each signed-out account that has records or unsynced changes, most recent sign-in first.
+    /// Omits the transferSources() of the current account. The caller fills in the commands.
+    Result<QList<SignedOutAccountSummary>> signedOutSummaries(const Schema &schema) const;
+    /// Adds \p source to the transferSources() of \p target. Call this only if the user has confirmed that
+    /// \p target replaces \p source. Fails with InvalidArgument unless canReplace() is true.
+    Result<void> markReplaced(Transaction &transaction, AccountId source, AccountId target);
+    /// Returns true if \p target is signed in, and \p source is another account with the same username.
+    static bool canReplace(const Account &source, const Account &target);
     /// Returns the accounts whose records may be transferred to \p target.
     ///
-    /// These are the local-only account and every account that was still signed in when \p target signed in
-    /// with the same username. Such an account no longer exists on the server.
+    /// These are the local-only account, the accounts passed to markReplaced(), and every account that was
+    /// still signed in when \p target signed in with the same address and username. Such an account no longer
+    /// exists on the server.
     Result<QList<AccountId>> transferSources(AccountId target) const;
     /// Returns the number of records that can be transferred to the current account.
     Result<qint64> transferableRecordCount(const Schema &schema) const;
+    /// Returns the number of records of account \p id, without deleted records.
+    Result<qint64> recordCount(const Schema &schema, AccountId id) const;
 
     Result<BackoffState> backoffState(AccountId id) const;
     Result<void> setBackoffState(Transaction &transaction, AccountId id, const BackoffState &state);
@@ -65,6 +102,8 @@ public:
 
 private:
     Result<void> signOutWhere(const QString &condition);
+    Result<void> setReplacement(AccountId source, AccountId target);
+    Result<void> retireDuplicate(const Schema &schema, AccountId duplicate, AccountId kept);
 
     Connection &m_connection;
 };

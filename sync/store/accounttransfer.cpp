@@ -6,9 +6,11 @@
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/accountrepository.h"
+#include "sync/store/history/rollbackrepair.h"
 #include "sync/store/storecontext.h"
 #include "sync/testhooks/failpoint.h"
 
+#include <limits>
 #include <span>
 #include <utility>
 
@@ -26,7 +28,7 @@ AccountTransfer::AccountTransfer(std::unique_ptr<StoreContext> context) : m_cont
 
 AccountTransfer::~AccountTransfer() = default;
 
-Result<qint64> AccountTransfer::transferBatch()
+Result<qint64> AccountTransfer::transferBatch(std::optional<AccountId> onlySource)
 {
     if (m_context->account.isLocalOnly())
         return Error{ErrorKind::Credentials,
@@ -39,9 +41,12 @@ Result<qint64> AccountTransfer::transferBatch()
             return 0;
         TRY_ASSIGN(const auto accounts, repository.transferSources(target.id));
         for (const AccountId source : accounts) {
+            if (onlySource && source != *onlySource)
+                continue;
             TRY_ASSIGN(const auto transferred, transferBatch(transaction, source));
             if (transferred > 0)
                 return transferred;
+            TRY(transferDeletions(transaction, source));
         }
         return 0;
     });
@@ -49,15 +54,21 @@ Result<qint64> AccountTransfer::transferBatch()
 
 Result<qint64> AccountTransfer::transferBatch(Transaction &transaction, AccountId source)
 {
+    // A record of a replaced account is postponed while this account has an unsynced change of it. A conflict
+    // has only one local side, so one of the two versions would be reduced to a revision.
+    TRY_ASSIGN(const auto sourceAccount, AccountRepository(*m_context->connection).byId(source));
     for (const CollectionTable &table : m_context->records.tables()) {
-        TRY_ASSIGN(const auto batch,
-                   selectAll(
-                       *m_context->connection,
-                       QStringLiteral("SELECT %1 FROM %2 WHERE account_id = ? AND deleted = 0 "
-                                      "ORDER BY local_id LIMIT ?")
-                           .arg(table.recordColumns(), table.name()),
-                       [&table](const Statement &row) { return table.readRecord(row); }, source,
-                       qint64(recordsPerTransaction)));
+        TRY_ASSIGN(
+            const auto batch,
+            selectAll(
+                *m_context->connection,
+                QStringLiteral("SELECT %1 FROM %2 WHERE account_id = ? AND deleted = 0 "
+                               "AND (? OR NOT EXISTS (SELECT 1 FROM offline_operations WHERE account_id = ? "
+                               "AND local_entity_id = local_id AND state " SQL_IS_UNFINISHED ")) "
+                               "ORDER BY local_id LIMIT ?")
+                    .arg(table.recordColumns(), table.name()),
+                [&table](const Statement &row) { return table.readRecord(row); }, source,
+                sourceAccount.isLocalOnly(), m_context->account.id, qint64(recordsPerTransaction)));
         for (const Record &record : batch)
             TRY(transferRecord(transaction, source, record));
         if (!batch.isEmpty())
@@ -77,6 +88,7 @@ Result<void> AccountTransfer::transferRecord(Transaction &transaction, AccountId
                 source, record.id));
     RecordTable sourceRecords(*m_context->connection, m_context->schema, source);
     TRY(sourceRecords.clearServerState(transaction, record.id));
+    TRY(sourceRecords.removeTombstone(transaction, record.id));
     // An import or a restored data folder can put the same record in both accounts. If the account's copy is
     // being deleted, different content needs a new id to survive the deletion.
     const bool isSameRecord = duplicate && duplicate->collection.name == record.collection.name &&
@@ -112,6 +124,40 @@ Result<void> AccountTransfer::transferRecord(Transaction &transaction, AccountId
     operation.mayExistOnServer = id == record.id;
     TRY(m_context->queue.append(transaction, operation));
     return m_context->records.setStatus(transaction, id, deriveSyncStatus(std::span(&operation, 1), false));
+}
+
+/// Turns the deletions of a replaced account into lost deletions, because a device that has missed them may
+/// upload their records.
+Result<void> AccountTransfer::transferDeletions(Transaction &transaction, AccountId source)
+{
+    Connection &connection = *m_context->connection;
+    TRY_ASSIGN(
+        const auto ids,
+        selectAll(
+            connection,
+            QStringLiteral("SELECT local_id FROM record_tombstones WHERE account_id = ? AND version > 0 "
+                           "UNION SELECT local_id FROM %1 WHERE account_id = ? AND deleted = 1")
+                .arg(allRecordsSql(m_context->schema, QStringLiteral("account_id, local_id, deleted"))),
+            [](const Statement &row) -> Result<RecordId> { return row.id<RecordId>(0); }, source, source));
+    RecordTable sourceRecords(connection, m_context->schema, source);
+    for (const RecordId &id : ids) {
+        TRY(sourceRecords.remove(transaction, id));
+        TRY_ASSIGN(const auto record, m_context->records.find(id));
+        // No version exceeds this one, and the serial precedes every repair, so the deletion counts as lost.
+        if (!record)
+            TRY(execute(connection,
+                        QStringLiteral("INSERT OR IGNORE INTO record_tombstones VALUES (?, ?, ?, -1)"),
+                        m_context->account.id, id, std::numeric_limits<qint64>::max()));
+        else if (record->sync.state == SyncState::Synced)
+            TRY(RollbackRepair(*m_context).enqueueLostDeletion(transaction, *record));
+    }
+    // Postponed records keep their operations.
+    TRY(execute(connection,
+                QStringLiteral("DELETE FROM offline_operations WHERE account_id = ? "
+                               "AND local_entity_id NOT IN (SELECT local_id FROM %1 WHERE account_id = ?)")
+                    .arg(allRecordsSql(m_context->schema, QStringLiteral("account_id, local_id"))),
+                source, source));
+    return execute(connection, QStringLiteral("DELETE FROM record_tombstones WHERE account_id = ?"), source);
 }
 
 QStringList AccountTransfer::preparedStatements() const

@@ -29,8 +29,9 @@ public:
     ///
     /// The records, their revisions and their new create operations are written in one transaction. See
     /// queue.md for ids that the account already has.
-    /// \returns the number of transferred records; 0 if none is left or the account is signed out.
-    Result<qint64> transferBatch();
+    /// If \p onlySource is set, the other sources are ignored.
+    /// \returns the number of transferred records; 0 if none can be moved now or the account is signed out.
+    Result<qint64> transferBatch(std::optional<AccountId> onlySource = {});
 
     /// Returns the SQL executed so far. Tests use this to inspect query plans.
     QStringList preparedStatements() const;
@@ -39,6 +40,7 @@ private:
     explicit AccountTransfer(std::unique_ptr<StoreContext> context);
     Result<qint64> transferBatch(Transaction &transaction, AccountId source);
     Result<void> transferRecord(Transaction &transaction, AccountId source, const Record &record);
+    Result<void> transferDeletions(Transaction &transaction, AccountId source);
 
     std::unique_ptr<StoreContext> m_context;
 };

@@ -18,7 +18,7 @@ constexpr QLatin1StringView commonColumnDefinitions(
     "NULL, "
     "deleted INTEGER NOT NULL, sync_state INTEGER NOT NULL, sync_error TEXT NOT NULL, next_attempt_at "
     "INTEGER, "
-    "server_id TEXT, version INTEGER, server_epoch INTEGER NOT NULL DEFAULT 0, "
+    "server_id TEXT, version INTEGER, server_serial INTEGER NOT NULL DEFAULT 0, "
     "server_deleted INTEGER NOT NULL DEFAULT 0, server_fields TEXT, extra_fields TEXT");
 
 constexpr QLatin1StringView stateColumns(
@@ -66,6 +66,7 @@ Result<void> CollectionTable::check() const
 {
     static const QRegularExpression reservedTable(uR"(\A(meta|collections|accounts|offline_operations|)"
                                                   R"(operation_attempts|record_history|invalid_records|)"
+                                                  R"(server_checkpoints|record_tombstones|)"
                                                   R"(history_of_record|operations_.*|sqlite_.*)\z)"_s);
     if (reservedTable.match(m_collection.name).hasMatch())
         return Error{

@@ -1,7 +1,9 @@
 #include "sync/store/database.h"
 
+#include "sync/core/logging.h"
 #include "sync/store/collectiontable.h"
 #include "sync/store/migrator.h"
+#include "sync/store/snapshots.h"
 
 namespace daybook {
 
@@ -13,7 +15,12 @@ Result<std::unique_ptr<Connection>> openDatabase(const QString &path, const Sche
     TRY_ASSIGN(auto connection, Connection::openOrCreate(path, latestSchemaVersion, [&](Connection &created) {
                    return createDatabase(created, schema);
                }));
-    TRY(migrate(*connection, schema));
+    TRY(migrate(*connection, schema, [&] {
+        // The migration is atomic, so a missing snapshot does not justify locking the user out.
+        if (const auto created = createMigrationSnapshot(*connection, path, SystemClock().now()); !created)
+            qCWarning(lcStore).noquote()
+                << "cannot write a snapshot before the upgrade:" << created.error().detail;
+    }));
     return connection;
 }
 

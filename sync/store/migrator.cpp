@@ -19,12 +19,13 @@ namespace {
 
 enum class SchemaPart { Tables, Indexes };
 
-Result<void> executeSchemaSql(Connection &connection, SchemaPart part)
+/// Executes the statements of \p part that contain \p filter.
+Result<void> executeSchemaSql(Connection &connection, SchemaPart part, const QString &filter = {})
 {
     static const QRegularExpression createsIndex(u"^CREATE (UNIQUE )?INDEX "_s,
                                                  QRegularExpression::MultilineOption);
     for (const QString &statement : QString::fromUtf8(schemaSql).split(";\n"_L1, Qt::SkipEmptyParts))
-        if (statement.contains(createsIndex) == (part == SchemaPart::Indexes))
+        if (statement.contains(createsIndex) == (part == SchemaPart::Indexes) && statement.contains(filter))
             TRY(execute(connection, statement));
     return {};
 }
@@ -37,6 +38,31 @@ Result<void> upgradeLegacyDatabase(Connection &connection, Transaction &transact
     for (int version = from + 1; version <= to; ++version)
         TRY(schema.upgradeLegacy(connection, transaction, version));
     return {};
+}
+
+/// Upgrades version 9, which counted server restores instead of storing checkpoints.
+Result<void> addCheckpoints(Connection &connection)
+{
+    for (const auto change :
+         {"RENAME server_epoch TO repair_serial"_L1, "RENAME compared_epoch TO repaired_serial"_L1,
+          "RENAME removals TO response_serial"_L1, "ADD reuploaded_count INTEGER"_L1})
+        TRY(execute(connection, "ALTER TABLE accounts "_L1 + change));
+    TRY_ASSIGN(const auto collections, selectAll(connection, u"SELECT name FROM collections"_s, readText));
+    for (const QString &name : collections)
+        TRY(execute(connection, u"ALTER TABLE \"%1\" RENAME server_epoch TO server_serial"_s.arg(name)));
+    TRY(executeSchemaSql(connection, SchemaPart::Tables, u"CREATE TABLE server_checkpoints"_s));
+    return executeSchemaSql(connection, SchemaPart::Tables, u"CREATE TABLE record_tombstones"_s);
+}
+
+Result<void> upgradeDatabase(Connection &connection, Transaction &transaction, const Schema &schema, int from)
+{
+    TRY(from < firstCollectionsVersion
+            ? upgradeLegacyDatabase(connection, transaction, schema, from, firstCollectionsVersion)
+            : addCheckpoints(connection));
+    // An earlier version may have missed a rollback, so the first sync compares all records.
+    TRY(execute(connection, u"UPDATE accounts SET change_cursor = '', repair_serial = repair_serial + 1, "
+                            "response_serial = repair_serial + 1 WHERE server_origin <> ''"_s));
+    return connection.setUserVersion(latestSchemaVersion);
 }
 
 /// Rebuilds the file without free pages. A failure is only logged, because the database remains usable and
@@ -74,19 +100,20 @@ Result<void> createIndexes(Connection &connection, Transaction &, const QList<Co
 Result<void> createDatabase(Connection &connection, const Schema &schema, int version)
 {
     return runInTransaction(connection, [&](Transaction &transaction) -> Result<void> {
-        if (version < latestSchemaVersion) {
+        if (version < firstCollectionsVersion) {
             TRY(upgradeLegacyDatabase(connection, transaction, schema, 0, version));
-        } else {
-            // VACUUM also creates tables before indexes, so a new and a migrated database have the same root
-            // pages. recoverDatabase() uses this if the schema pages are lost.
-            TRY(createTables(connection, transaction, schema.collections));
-            TRY(createIndexes(connection, transaction, schema.collections));
+            return connection.setUserVersion(version);
         }
-        return connection.setUserVersion(version);
+        // VACUUM also creates tables before indexes, so a new and a migrated database have the same root
+        // pages. recoverDatabase() uses this if the schema pages are lost.
+        TRY(createTables(connection, transaction, schema.collections));
+        TRY(createIndexes(connection, transaction, schema.collections));
+        return connection.setUserVersion(latestSchemaVersion);
     });
 }
 
-Result<void> migrate(Connection &connection, const Schema &schema)
+Result<void> migrate(Connection &connection, const Schema &schema,
+                     const std::function<void()> &onAboutToMigrate)
 {
     TRY_ASSIGN(int version, connection.userVersion());
     if (version == latestSchemaVersion) {
@@ -94,15 +121,15 @@ Result<void> migrate(Connection &connection, const Schema &schema)
         if (isCurrent)
             return {};
     }
+    if (onAboutToMigrate)
+        onAboutToMigrate();
     // A 64 MiB cache halves the time to rewrite a large table.
     TRY(execute(connection, u"PRAGMA cache_size = -65536"_s));
     TRY(runInTransaction(connection, [&](Transaction &transaction) -> Result<void> {
         // Read again under the write lock, because another process may have migrated the file.
         TRY_ASSIGN(version, connection.userVersion());
-        if (version < latestSchemaVersion) {
-            TRY(upgradeLegacyDatabase(connection, transaction, schema, version, latestSchemaVersion));
-            TRY(connection.setUserVersion(latestSchemaVersion));
-        }
+        if (version < latestSchemaVersion)
+            TRY(upgradeDatabase(connection, transaction, schema, version));
         return adaptLayouts(connection, transaction, schema);
     }));
     if (version < latestSchemaVersion)

@@ -10,23 +10,24 @@ struct RemoteRecord
     Collection collection;
     RecordId id;
     ServerState server;
-    QString error = {}; ///< if not empty, the item is invalid; see InvalidRecord
+    QString error = {};      ///< if not empty, the item is invalid; see InvalidRecord
+    qint64 changeNumber = 0; ///< the position of the change in the feed; 0 unless a repair has requested it
 };
 
 /// The position from which the next page of changes is requested.
-struct PullCheckpoint
+struct PullPosition
 {
-    QString cursor;           ///< opaque; empty for the start of the feed
-    qint64 deletionCount = 0; ///< number of responses so far that reported a deletion
+    QString cursor; ///< opaque; empty for the start of the feed
+    HistoryPosition history = {};
 
-    bool operator==(const PullCheckpoint &) const = default;
+    bool operator==(const PullPosition &) const = default;
 };
 
 /// The result of applying a page of changes.
 struct PullResult
 {
     ChangedRecords changed;
-    bool isApplied = true;   ///< false if the page was ignored because the checkpoint had changed
+    bool isApplied = true;   ///< false if the page was outdated and must be requested again
     bool isUpToDate = false; ///< true if no further page or scan step is needed
 };
 

@@ -172,27 +172,56 @@ Result<void> RecordStore::sendAsNew(const RecordId &id)
     return save(id, [&](Transaction &transaction) { return d->failedOperations.sendAsNew(transaction, id); });
 }
 
-Result<qint64> RecordStore::retryRejectedChanges(const QString &errorCode)
+template<typename Work>
+Result<qint64> RecordStore::forEachRejected(const QString &errorCode, const Work &work)
 {
     using Ids = QList<RecordId>;
     TRY_ASSIGN(const auto rejected, d->context->records.needingAttentionFor(errorCode));
-    const auto retryBatch = [&](Transaction &transaction, const Ids &batch) -> Result<Ids> {
-        Ids retried;
+    const auto changeBatch = [&](Transaction &transaction, const Ids &batch) -> Result<Ids> {
+        Ids changed;
         for (const RecordId &id : batch) {
-            TRY_ASSIGN(const auto wasRetried, d->failedOperations.retryIfErrorIs(transaction, id, errorCode));
-            if (wasRetried)
-                retried.append(id);
+            TRY_ASSIGN(const bool isStillRejected, d->failedOperations.hasFailedWith(id, errorCode));
+            if (!isStillRejected)
+                continue;
+            TRY(work(transaction, id));
+            changed.append(id);
         }
-        return retried;
+        return changed;
     };
-    Ids retried;
+    Ids changed;
     const auto result = inBatches(
-        *d->context->connection, rejected, retryBatch,
-        [&retried](const Ids &, const Ids &batch) { retried += batch; }, d->shouldContinue);
-    if (!retried.isEmpty())
-        notifyChanged(retried);
+        *d->context->connection, rejected, changeBatch,
+        [&changed](const Ids &, const Ids &batch) { changed += batch; }, d->shouldContinue);
+    if (!changed.isEmpty())
+        notifyChanged(changed);
     TRY(result);
-    return retried.size();
+    return changed.size();
+}
+
+Result<qint64> RecordStore::retryRejectedChanges(const QString &errorCode)
+{
+    return forEachRejected(errorCode, [this](Transaction &transaction, const RecordId &id) {
+        return d->failedOperations.retry(transaction, id);
+    });
+}
+
+Result<qint64> RecordStore::discardRejectedChanges(const QString &errorCode)
+{
+    takeUndoHistory(); // See resolveConflict().
+    return forEachRejected(errorCode, [this](Transaction &transaction, const RecordId &id) {
+        return d->failedOperations.discard(transaction, id);
+    });
+}
+
+Result<void> RecordStore::requestRepair()
+{
+    CheckpointLog &checkpoints = d->context->checkpoints;
+    TRY(runInTransaction(*d->context->connection, [&](Transaction &transaction) -> Result<void> {
+        TRY_ASSIGN(const auto position, checkpoints.position());
+        return checkpoints.beginRepair(transaction, position);
+    }));
+    Q_EMIT operationQueued();
+    return {};
 }
 
 template<typename Work>
@@ -252,11 +281,8 @@ Result<void> RecordStore::revert(UndoHistory::Direction direction)
     QList<RecordId> changed;
     for (const RecordChange &change : std::as_const(total.changes))
         changed.append(change.id);
-    modifyUndoHistory(*this, [&] {
-        for (const auto &[from, to] : std::as_const(total.renamed))
-            d->history.rename(from, to);
-        d->history.markReverted(direction, total.changes, changes.mid(processed));
-    });
+    modifyUndoHistory(*this,
+                      [&] { d->history.markReverted(direction, total.changes, changes.mid(processed)); });
     if (!changed.isEmpty())
         notifyChanged(changed);
     return result ? total.toResult(changes.size()) : result;

@@ -88,6 +88,11 @@ public:
     ///
     /// Works in batches, so some records may have been retried when an error is returned.
     Result<qint64> retryRejectedChanges(const QString &errorCode);
+    /// Works like retryRejectedChanges(), but calls discardChange().
+    Result<qint64> discardRejectedChanges(const QString &errorCode);
+    /// Makes the next sync compare all records with the server and repair the differences, as it does after a
+    /// server rollback. No operation is sent until then.
+    Result<void> requestRepair();
 
     /// Reverts the last mutation made through this object.
     ///
@@ -151,6 +156,8 @@ private:
     struct Private;
     template<typename Work>
     Result<void> save(const RecordId &id, const Work &work);
+    template<typename Work>
+    Result<qint64> forEachRejected(const QString &errorCode, const Work &work);
     void notifyChanged(const QList<RecordId> &ids);
     Result<void> revert(UndoHistory::Direction direction);
 

@@ -15,10 +15,13 @@ namespace daybook {
 
 namespace {
 
-/// Selects the server epoch of the account that is bound to its parameter. The epoch increases when the
-/// server's database is restored. Versions from different epochs are not comparable.
+// Each expression selects a serial of the account that is bound to its parameter.
+/// The serial of the response that is being stored.
 constexpr QLatin1StringView
-    currentEpochSql("(SELECT server_epoch FROM accounts WHERE accounts.account_id = ?)");
+    responseSerialSql("(SELECT response_serial FROM accounts WHERE accounts.account_id = ?)");
+/// A server state with a lower serial may be lost, so its version cannot be compared with a new one.
+constexpr QLatin1StringView
+    repairSerialSql("(SELECT repair_serial FROM accounts WHERE accounts.account_id = ?)");
 
 /// Returns the value of the column `server_fields`, which is NULL if the server state equals \p local.
 QVariant serverFieldsColumn(const std::optional<ServerState> &server, const Fields &local)
@@ -94,6 +97,14 @@ Result<QList<RecordId>> RecordTable::needingAttentionFor(const QString &errorCod
     return ids;
 }
 
+Result<qint64> RecordTable::serverSerial(const Record &record) const
+{
+    return selectOne(m_connection,
+                     u"SELECT server_serial FROM %1 WHERE account_id = ? AND local_id = ?"_s.arg(
+                         table(record.collection).name()),
+                     readNumber, m_account, record.id);
+}
+
 Result<void> RecordTable::insert(Transaction &, const Record &record)
 {
     const CollectionTable &target = table(record.collection);
@@ -113,8 +124,8 @@ Result<void> RecordTable::insert(Transaction &, const Record &record)
         target.fieldValues(record.fields);
     return execute(
         m_connection,
-        u"INSERT INTO %1 (server_epoch, account_id, %2) VALUES (%3%4)"_s.arg(
-            target.name(), target.recordColumns(), currentEpochSql, u", ?"_s.repeated(values.size() - 1)),
+        u"INSERT INTO %1 (server_serial, account_id, %2) VALUES (%3%4)"_s.arg(
+            target.name(), target.recordColumns(), responseSerialSql, u", ?"_s.repeated(values.size() - 1)),
         values);
 }
 
@@ -164,16 +175,17 @@ Result<bool> RecordTable::updateServerState(Transaction &, const RecordId &id, c
         return false;
     return updateOne(m_connection,
                      u"UPDATE %1 SET server_id = ifnull(nullif(?, ''), server_id), version = ?, "
-                     "server_fields = ?, server_deleted = ?, server_epoch = %2 "
+                     "server_fields = ?, server_deleted = ?, server_serial = %2 "
                      "WHERE account_id = ? AND local_id = ? "
-                     "AND (ifnull(version, -1) < ? OR server_epoch < %2 OR ?)"_s.arg(
-                         table(record->collection).name(), currentEpochSql),
+                     "AND (ifnull(version, -1) < ? OR server_serial < %3 OR ?)"_s.arg(
+                         table(record->collection).name(), responseSerialSql, repairSerialSql),
                      server.serverId, server.version, serverFieldsColumn(server, record->fields),
                      server.deleted, m_account, m_account, id, server.version, m_account,
                      completesServerState(*record, server));
 }
 
-Result<QSet<RecordId>> RecordTable::markSynced(Transaction &, const QList<Acknowledgment> &acknowledgments)
+Result<QSet<RecordId>> RecordTable::markSynced(Transaction &, const QList<Acknowledgment> &acknowledgments,
+                                               qint64 unverifiedSerial)
 {
     QSet<RecordId> syncedIds;
     for (const CollectionTable &target : std::as_const(m_tables)) {
@@ -189,19 +201,20 @@ Result<QSet<RecordId>> RecordTable::markSynced(Transaction &, const QList<Acknow
             selectAll(
                 m_connection,
                 u"UPDATE %1 AS record SET server_id = ifnull(nullif(known.server_id, ''), record.server_id), "
-                "version = known.version, server_fields = NULL, server_deleted = 0, server_epoch = %2, "
+                "version = known.version, server_fields = NULL, server_deleted = 0, server_serial = %2, "
                 "sync_state = 0, sync_error = '', next_attempt_at = NULL "
                 "FROM (SELECT local_entity_id, item.value ->> 2 AS version, item.value ->> 3 AS server_id "
                 "FROM json_each(?) AS item JOIN offline_operations ON seq = item.value ->> 0 "
                 "AND attempt_count = item.value ->> 1 AND lower(hex(operation_id)) = item.value ->> 4 "
                 "WHERE state " SQL_IS_SENDING " AND discard_wanted = 0) AS known "
                 "WHERE account_id = ? AND local_id = known.local_entity_id AND deleted = 0 "
-                "AND (ifnull(record.version, -1) < known.version OR record.server_epoch < %2) "
+                "AND (record.version IS NULL OR (record.version < known.version AND record.server_serial < "
+                "?)) "
                 "AND NOT EXISTS (SELECT 1 FROM offline_operations AS other WHERE other.account_id = ? "
                 "AND other.local_entity_id = record.local_id AND other.state " SQL_IS_UNFINISHED
                 " AND other.state " SQL_IS_NOT_SENDING ") "
-                "RETURNING local_id"_s.arg(target.name(), currentEpochSql),
-                readRecordId, m_account, rows, m_account, m_account, m_account));
+                "RETURNING local_id"_s.arg(target.name(), responseSerialSql),
+                readRecordId, m_account, rows, m_account, unverifiedSerial, m_account));
         syncedIds.unite(QSet(ids.begin(), ids.end()));
     }
     return syncedIds;
@@ -235,6 +248,69 @@ Result<void> RecordTable::setSending(Transaction &, const QList<Operation> &oper
             SyncState::Sending, m_account, numbers));
     }
     return {};
+}
+
+// --- Tombstones ------------------------------------------------------------------------------------------
+
+Result<void> RecordTable::replaceWithTombstone(Transaction &transaction, const RecordId &id)
+{
+    // If the restoration of a record is discarded before it is sent, the earlier deletion still applies.
+    for (const CollectionTable &source : std::as_const(m_tables))
+        TRY(execute(
+            m_connection,
+            u"INSERT INTO record_tombstones SELECT account_id, local_id, ifnull(version, 0), server_serial "
+            "FROM %1 WHERE account_id = ? AND local_id = ? ON CONFLICT DO UPDATE SET version = "
+            "excluded.version, "
+            "server_serial = excluded.server_serial WHERE excluded.version > 0"_s.arg(source.name()),
+            m_account, id));
+    return remove(transaction, id);
+}
+
+Result<std::optional<Tombstone>> RecordTable::tombstone(const RecordId &id) const
+{
+    return selectFirst(
+        m_connection,
+        u"SELECT version, server_serial FROM record_tombstones WHERE account_id = ? AND local_id = ?"_s,
+        [](const Statement &row) -> Result<Tombstone> {
+            return Tombstone{row.number(0), row.number(1)};
+        },
+        m_account, id);
+}
+
+Result<bool> RecordTable::hasTombstones() const
+{
+    TRY_ASSIGN(const auto row,
+               selectFirst(m_connection, u"SELECT 1 FROM record_tombstones WHERE account_id = ? LIMIT 1"_s,
+                           readNumber, m_account));
+    return row.has_value();
+}
+
+Result<void> RecordTable::updateTombstone(Transaction &, const RecordId &id, qint64 version)
+{
+    return execute(m_connection,
+                   u"INSERT OR REPLACE INTO record_tombstones VALUES (?, ?, ?, %1)"_s.arg(responseSerialSql),
+                   m_account, id, version, m_account);
+}
+
+Result<void> RecordTable::removeTombstone(Transaction &, const RecordId &id)
+{
+    return execute(m_connection, u"DELETE FROM record_tombstones WHERE account_id = ? AND local_id = ?"_s,
+                   m_account, id);
+}
+
+Result<std::optional<Record>> RecordTable::insertFromTombstone(Transaction &transaction,
+                                                               const Collection &collection,
+                                                               const RecordId &id, const Fields &fields)
+{
+    TRY_ASSIGN(const auto stored, tombstone(id));
+    TRY_ASSIGN(const auto repairSerial,
+               selectOne(m_connection, "SELECT "_L1 + QString(repairSerialSql), readNumber, m_account));
+    if (!stored || stored->version <= 0 || stored->serial < repairSerial)
+        return std::optional<Record>();
+    const Record record{collection, id, fields, true, ServerState{{}, stored->version, fields, true}};
+    TRY(insert(transaction, record));
+    TRY(update(id, u"server_serial = ?"_s, {stored->serial}));
+    return std::optional(record);
 }
 
 } // namespace daybook

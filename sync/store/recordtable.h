@@ -15,6 +15,18 @@ class Transaction;
 struct Acknowledgment;
 struct Operation;
 
+/// The trace of a removed record. It has no content.
+struct Tombstone
+{
+    /// The version of a deletion that found no record on the server. Another device may upload it later.
+    static constexpr qint64 missingVersion = -1;
+
+    qint64 version = 0; ///< the version of the deletion; 0 if the server never acknowledged the record
+    qint64 serial = 0;  ///< the response that reported the deletion; see HistoryPosition
+
+    ServerState toServerState() const { return {{}, version, {}, true}; }
+};
+
 /// Reads and writes the records of one account in the tables of all collections. Use it only in the thread of
 /// its connection.
 class RecordTable
@@ -32,6 +44,8 @@ public:
     Result<QList<Record>> all(const Collection &collection) const;
     /// Returns the records that need attention because of \p errorCode.
     Result<QList<RecordId>> needingAttentionFor(const QString &errorCode) const;
+    /// Returns the serial of the response that delivered the server state of \p record; see HistoryPosition.
+    Result<qint64> serverSerial(const Record &record) const;
 
     Result<void> insert(Transaction &, const Record &record);
     Result<void> remove(Transaction &, const RecordId &id);
@@ -43,14 +57,30 @@ public:
     /// Marks records as synced and adopts their local state as the server state.
     ///
     /// A record qualifies if the acknowledged operation still holds its lease and is the record's only
-    /// unfinished operation.
+    /// unfinished operation, and if it has no server state from \p unverifiedSerial or later.
     /// \returns the ids of the records that qualified.
-    Result<QSet<RecordId>> markSynced(Transaction &, const QList<Acknowledgment> &acknowledgments);
+    Result<QSet<RecordId>> markSynced(Transaction &, const QList<Acknowledgment> &acknowledgments,
+                                      qint64 unverifiedSerial);
     /// Records that the record does not exist on the server.
     Result<void> clearServerState(Transaction &, const RecordId &id);
     Result<void> setStatus(Transaction &, const RecordId &id, const SyncStatus &status);
     /// Marks the records of \p operations as being sent. Keeps the error code of the previous attempt.
     Result<void> setSending(Transaction &, const QList<Operation> &operations);
+
+    /// Removes the record and keeps a tombstone with the version and serial of its server state.
+    Result<void> replaceWithTombstone(Transaction &, const RecordId &id);
+    /// Returns the tombstone from the last removal of record \p id.
+    Result<std::optional<Tombstone>> tombstone(const RecordId &id) const;
+    Result<bool> hasTombstones() const;
+    /// Stores a tombstone that the latest response has reported with \p version.
+    Result<void> updateTombstone(Transaction &, const RecordId &id, qint64 version);
+    Result<void> removeTombstone(Transaction &, const RecordId &id);
+    /// Inserts a deleted record with \p fields whose server state is its tombstone, so that an update can
+    /// restore it.
+    ///
+    /// Returns an empty value and inserts nothing unless the server is known to have the tombstone.
+    Result<std::optional<Record>> insertFromTombstone(Transaction &, const Collection &collection,
+                                                      const RecordId &id, const Fields &fields);
 
 private:
     /// Applies the SQL \p assignments, with the parameters \p values, to the record \p id in any table.

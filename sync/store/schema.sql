@@ -14,7 +14,7 @@
 --   next_attempt_at  INTEGER
 --   server_id        TEXT
 --   version          INTEGER  the server version; NULL before the first acknowledgment
---   server_epoch     INTEGER  the account's epoch when the version was received
+--   server_serial    INTEGER  the serial of the response that delivered the server state
 --   server_deleted   INTEGER  1 if the server state is a tombstone
 --   server_fields    TEXT     the server state as JSON; NULL if it equals the local state
 --   extra_fields     TEXT     as JSON, the local fields that have no column; NULL if there are none
@@ -45,10 +45,11 @@ CREATE TABLE accounts (
     blocked_until INTEGER, -- end of a backoff that the server imposed on the account
     blocked_reason TEXT NOT NULL DEFAULT '',
     probe_step INTEGER NOT NULL DEFAULT 0, -- consecutive probes that could not reach the server
-    server_epoch INTEGER NOT NULL DEFAULT 0, -- number of detected server restores
-    compared_epoch INTEGER NOT NULL DEFAULT 0, -- the last epoch whose full resync is complete
-    removals INTEGER NOT NULL DEFAULT 0, -- number of responses that reported a deletion
+    repair_serial INTEGER NOT NULL DEFAULT 0, -- server states with a lower serial must be compared with the server
+    repaired_serial INTEGER NOT NULL DEFAULT 0, -- the repair_serial of the last finished repair
+    response_serial INTEGER NOT NULL DEFAULT 0, -- numbers the stored responses
     blocked_at INTEGER,
+    reuploaded_count INTEGER, -- changes that a repair has uploaded again; NULL if there is nothing to report
     UNIQUE (server_origin, server_account_id)
 ) STRICT;
 
@@ -134,5 +135,25 @@ CREATE TABLE invalid_records (
     collection TEXT NOT NULL,
     version INTEGER NOT NULL,
     detail TEXT NOT NULL,
+    PRIMARY KEY (account_id, local_id)
+) STRICT, WITHOUT ROWID;
+
+-- The checkpoints that the server has sent. A row applies to the responses from its serial up to the next row.
+CREATE TABLE server_checkpoints (
+    account_id INTEGER NOT NULL REFERENCES accounts,
+    serial INTEGER NOT NULL,
+    covered_serial INTEGER NOT NULL, -- the server verified all checkpoints up to this serial before it responded
+    change_number INTEGER NOT NULL,
+    tag INTEGER NOT NULL, -- 0 if the server keeps no history
+    lost INTEGER NOT NULL, -- 1 if the server has been rolled back to an earlier point
+    PRIMARY KEY (account_id, serial)
+) STRICT, WITHOUT ROWID;
+
+-- The ids of removed records, so that a server rollback cannot bring them back unnoticed.
+CREATE TABLE record_tombstones (
+    account_id INTEGER NOT NULL REFERENCES accounts,
+    local_id BLOB NOT NULL,
+    version INTEGER NOT NULL, -- 0 if the server never acknowledged the record
+    server_serial INTEGER NOT NULL,
     PRIMARY KEY (account_id, local_id)
 ) STRICT, WITHOUT ROWID;

@@ -7,6 +7,7 @@
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/mutations/failedoperations.h"
+#include "sync/store/snapshots.h"
 #include "sync/store/storecontext.h"
 
 #include <QDeadlineTimer>
@@ -18,30 +19,73 @@ namespace daybook {
 
 namespace {
 
-/// Truncates the WAL, which still contains deleted data. Retries until the busy timeout expires while a
-/// reader prevents it.
+/// The `meta` key that marks the WAL as containing discarded data.
+constexpr QLatin1StringView postponedTruncationKey("wal_to_truncate");
+
+/// Removes the records \p ids of \p account from the snapshot of \p connection, with their synced states.
+Result<void> removeFromSnapshot(Connection &connection, const Schema &schema, const Account &account,
+                                const QList<RecordId> &ids)
+{
+    return runInTransaction(connection, [&](Transaction &) -> Result<void> {
+        // The local-only account is included, because the records may have been adopted since the snapshot.
+        const QString isOwned = QStringLiteral(
+            "account_id IN (SELECT account_id FROM accounts WHERE server_account_id IN ('', ?))");
+        QStringList conditions = {
+            QStringLiteral("offline_operations WHERE state " SQL_IS_UNFINISHED " AND local_entity_id = ?"),
+            QStringLiteral("offline_operations WHERE state " SQL_IS_FINISHED " AND local_entity_id = ?"),
+            QStringLiteral("record_history WHERE local_id = ?")};
+        for (const Collection &collection : schema.collections)
+            conditions += CollectionTable(collection).name() + QStringLiteral(" WHERE local_id = ?");
+        for (const QString &condition : std::as_const(conditions)) {
+            const QString sql = QStringLiteral("DELETE FROM %1 AND %2").arg(condition, isOwned);
+            for (const RecordId &id : ids)
+                TRY(execute(connection, sql, id, account.serverAccountId));
+        }
+        // If the snapshot ever replaces the database, the synced states must be downloaded again.
+        return execute(connection, QStringLiteral("UPDATE accounts SET change_cursor = '' WHERE ") + isOwned,
+                       account.serverAccountId);
+    });
+}
+
+} // namespace
+
 Result<void> truncateWal(Connection &connection)
 {
     const QDeadlineTimer deadline(connection.busyTimeout());
     for (;;) {
         TRY_ASSIGN(const auto isBusy,
                    selectOne(connection, QStringLiteral("PRAGMA wal_checkpoint(TRUNCATE)"), readNumber));
-        if (isBusy == 0 || deadline.hasExpired())
+        if (isBusy == 0)
             return {};
+        if (deadline.hasExpired())
+            return Error{ErrorKind::StoreBusy,
+                         QStringLiteral("another process is using the database; close that process")};
         QThread::msleep(10); // The checkpoint takes the write lock, so let other connections write.
     }
 }
 
-} // namespace
+Result<void> finishPostponedTruncation(Connection &connection)
+{
+    TRY_ASSIGN(const auto marker, selectFirst(connection, QStringLiteral("SELECT 1 FROM meta WHERE key = ?"),
+                                              readNumber, postponedTruncationKey));
+    if (!marker)
+        return {};
+    TRY(truncateWal(connection));
+    return execute(connection, QStringLiteral("DELETE FROM meta WHERE key = ?"), postponedTruncationKey);
+}
 
 Result<std::unique_ptr<SecureErase>> SecureErase::open(const QString &databasePath, const Schema &schema,
                                                        AccountId account, Clock &clock, Random &random)
 {
     TRY_ASSIGN(auto context, StoreContext::open(databasePath, schema, account, clock, random));
-    return std::unique_ptr<SecureErase>(new SecureErase(std::move(context)));
+    return std::unique_ptr<SecureErase>(new SecureErase(databasePath, std::move(context)));
 }
 
-SecureErase::SecureErase(std::unique_ptr<StoreContext> context) : m_context(std::move(context)) {}
+SecureErase::SecureErase(QString databasePath, std::unique_ptr<StoreContext> context)
+    : m_databasePath(std::move(databasePath)),
+      m_context(std::move(context))
+{
+}
 
 SecureErase::~SecureErase() = default;
 
@@ -74,9 +118,12 @@ Result<QList<Record>> SecureErase::unsyncedRecords() const
 Result<qint64> SecureErase::discard(const QList<Record> &records, InFlightPolicy policy)
 {
     FailedOperations failedOperations(*m_context);
-    qint64 discarded = 0;
-    const auto discardBatch = [&](Transaction &transaction, const QList<Record> &batch) -> Result<qint64> {
-        qint64 count = 0;
+    QList<RecordId> discarded;
+    const auto discardBatch = [&](Transaction &transaction,
+                                  const QList<Record> &batch) -> Result<QList<RecordId>> {
+        TRY(execute(*m_context->connection, QStringLiteral("INSERT OR IGNORE INTO meta VALUES (?, '')"),
+                    postponedTruncationKey));
+        QList<RecordId> ids;
         for (const Record &listed : batch) {
             TRY_ASSIGN(const auto record, m_context->records.find(listed.id));
             const bool isUnchanged =
@@ -93,14 +140,21 @@ Result<qint64> SecureErase::discard(const QList<Record> &records, InFlightPolicy
                 continue;
             TRY(done);
             TRY(eraseUnsentData(transaction, listed.id));
-            ++count;
+            ids.append(listed.id);
         }
-        return count;
+        return ids;
     };
     TRY(inBatches(*m_context->connection, records, discardBatch,
-                  [&discarded](const QList<Record> &, qint64 count) { discarded += count; }));
-    TRY(truncateWal(*m_context->connection));
-    return discarded;
+                  [&discarded](const QList<Record> &, const QList<RecordId> &ids) { discarded += ids; }));
+    if (!discarded.isEmpty()) {
+        TRY(eraseFromSnapshots(m_databasePath, m_context->schema, [&](Connection &snapshot) {
+            return removeFromSnapshot(snapshot, m_context->schema, m_context->account, discarded);
+        }));
+    }
+    const auto truncated = finishPostponedTruncation(*m_context->connection);
+    if (!truncated && truncated.error().kind != ErrorKind::StoreBusy)
+        return truncated.error();
+    return discarded.size();
 }
 
 QStringList SecureErase::preparedStatements() const { return m_context->connection->preparedStatements(); }

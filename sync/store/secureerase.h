@@ -10,8 +10,15 @@
 
 namespace daybook {
 
+class Connection;
 class Transaction;
 struct StoreContext;
+
+/// Truncates the WAL, which still contains deleted data. Fails with StoreBusy if another connection prevents
+/// that for the whole busy timeout.
+Result<void> truncateWal(Connection &connection);
+/// Calls truncateWal() if SecureErase::discard() was interrupted or could not truncate the WAL.
+Result<void> finishPostponedTruncation(Connection &connection);
 
 /// Discards the unsynced changes of an account at sign-out and erases their data from the database file.
 ///
@@ -34,21 +41,22 @@ public:
         Cancel, ///< cancels it like RecordStore::discardChange()
         Keep    ///< keeps it queued, so that an exported change is not reverted on the server
     };
-    /// Discards the unsynced changes of \p records and erases their data from the database file. Records that
-    /// have changed since they were listed are skipped.
+    /// Discards the unsynced changes of \p records and erases their data from the database file and its
+    /// snapshots. Records that have changed since they were listed are skipped.
     ///
     /// Waits up to the busy timeout for readers that prevent truncating the WAL. If they are still active,
-    /// the data stays in the WAL until it is overwritten or the last connection closes. \returns the number
-    /// of discarded records.
+    /// the data stays in the WAL until finishPostponedTruncation() succeeds.
+    /// \returns the number of discarded records.
     Result<qint64> discard(const QList<Record> &records, InFlightPolicy policy = InFlightPolicy::Cancel);
 
     /// Returns the SQL executed so far. Tests use this to inspect query plans.
     QStringList preparedStatements() const;
 
 private:
-    explicit SecureErase(std::unique_ptr<StoreContext> context);
+    SecureErase(QString databasePath, std::unique_ptr<StoreContext> context);
     Result<void> eraseUnsentData(Transaction &transaction, const RecordId &id);
 
+    QString m_databasePath;
     std::unique_ptr<StoreContext> m_context;
 };
 

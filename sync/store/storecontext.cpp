@@ -38,7 +38,8 @@ StoreContext::StoreContext(std::unique_ptr<Connection> sqlConnection, Schema col
       records(*connection, schema, account.id),
       queue(*connection, schema, account.id),
       attempts(*connection, account.id),
-      revisions(*connection, schema, account.id)
+      revisions(*connection, schema, account.id),
+      checkpoints(*connection, account.id)
 {
 }
 
@@ -72,15 +73,17 @@ Result<void> StoreContext::applyServerState(Transaction &transaction, const Reco
     TRY(updateLocalState(transaction, record,
                          existsRemotely ? std::optional(record.server->fields) : std::nullopt, reason));
     return existsRemotely ? records.setStatus(transaction, record.id, deriveSyncStatus({}, false))
-                          : records.remove(transaction, record.id);
+                          : records.replaceWithTombstone(transaction, record.id);
 }
 
 Result<void> StoreContext::revertLocalState(Transaction &transaction, const Operation &canceled,
                                             const Record &record, RevisionReason reason)
 {
-    TRY_ASSIGN(const auto operations, queue.operationsOf(record.id));
-    return updateLocalState(transaction, record,
-                            stateWithout(canceled, record.server, tombstoneOf(operations)), reason);
+    TRY_ASSIGN(const auto tombstone, records.tombstone(record.id));
+    const bool isRestoration =
+        tombstone && tombstone->version > 0 && canceled.baseVersion == tombstone->version;
+    return updateLocalState(transaction, record, stateWithout(canceled, record.server, isRestoration),
+                            reason);
 }
 
 Result<void> StoreContext::updateLocalState(Transaction &transaction, const Record &record,

@@ -5,6 +5,7 @@
 #include "sync/queue/attemptlog.h"
 #include "sync/queue/operationqueue.h"
 #include "sync/record/recorddetails.h"
+#include "sync/store/history/checkpointlog.h"
 #include "sync/store/recordtable.h"
 #include "sync/store/revisionlog.h"
 
@@ -61,6 +62,7 @@ struct StoreContext
     OperationQueue queue;
     AttemptLog attempts;
     RevisionLog revisions;
+    CheckpointLog checkpoints;
 
 private:
     StoreContext(std::unique_ptr<Connection> sqlConnection, Schema collections, Account owner, Clock &clock,

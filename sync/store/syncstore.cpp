@@ -121,6 +121,13 @@ Result<ChangedRecords> SyncStore::inTransaction(const std::function<Result<Chang
 
 // --- Attempt outcomes ------------------------------------------------------------------------------------
 
+Result<bool> SyncStore::acceptResponse(const HistoryPosition &sent, const Checkpoint &current)
+{
+    return d->write([&](Transaction &transaction) {
+        return d->context->checkpoints.acceptResponse(transaction, sent, current);
+    });
+}
+
 /// An acknowledgment is valid even if the lease has been lost.
 Result<ChangedRecords> SyncStore::recordAcknowledged(const QList<Acknowledgment> &acknowledgments)
 {
@@ -198,6 +205,9 @@ Result<ChangedRecords> SyncStore::Private::handleConflict(Transaction &transacti
         return ChangedRecords();
     if (operation->cancelRequested)
         return finishCanceled(transaction, *operation, outcome);
+    TRY_ASSIGN(const bool isPostponed, Reconciler(*context).postponeIfUnordered(transaction, lease, server));
+    if (isPostponed)
+        return ChangedRecords{operation->recordId};
     TRY(context->attempts.finish(transaction, lease.operation, lease.attemptNumber, outcome,
                                  context->clock.now()));
     TRY(Reconciler(*context).handleConflict(transaction, *operation, outcome, server));
@@ -272,25 +282,41 @@ Result<QueueSummary> SyncStore::summary() const
 
 // --- Pulling changes -------------------------------------------------------------------------------------
 
-Result<PullCheckpoint> SyncStore::pullCheckpoint() const { return d->changeApplier.checkpoint(); }
+Result<PullPosition> SyncStore::pullPosition() const { return d->changeApplier.position(); }
 
-Result<PullResult> SyncStore::applyChanges(const PullCheckpoint &checkpoint, const QList<RemoteRecord> &page,
-                                           const QString &cursor, bool isLast)
+Result<PullResult> SyncStore::applyChanges(const PullPosition &position, const QList<RemoteRecord> &page,
+                                           const QString &cursor, bool isLast, const Checkpoint &current)
 {
-    auto result = d->write([&](Transaction &transaction) {
-        return d->changeApplier.apply(transaction, checkpoint, page, cursor, isLast);
+    const PullResult notApplied{{}, false, false};
+    const auto result = d->write([&](Transaction &transaction) -> Result<PullResult> {
+        TRY_ASSIGN(const bool isAccepted,
+                   d->context->checkpoints.acceptResponse(transaction, position.history, current));
+        return isAccepted ? d->changeApplier.apply(transaction, position, page, cursor, isLast) : notApplied;
     });
-    if (result)
+    if (result) {
         failpoint(Failpoint::PullCommitted);
-    else
-        d->changeApplier.resetScan();
-    return result;
+        return result;
+    }
+    d->changeApplier.resetScan();
+    return result.error().kind == ErrorKind::Stale ? notApplied : result;
 }
 
-Result<void> SyncStore::beginFullResync(const PullCheckpoint &checkpoint)
+// --- Server rollback -------------------------------------------------------------------------------------
+
+Result<void> SyncStore::beginRepair(const HistoryPosition &sent, const QList<Checkpoint> &lost)
 {
-    return d->write(
-        [&](Transaction &transaction) { return d->changeApplier.beginFullResync(transaction, checkpoint); });
+    return d->write([&](Transaction &transaction) {
+        return d->context->checkpoints.beginRepair(transaction, sent, lost);
+    });
+}
+
+Result<HistoryPosition> SyncStore::historyPosition() const { return d->context->checkpoints.position(); }
+
+Result<void> SyncStore::clearReuploadedCount()
+{
+    return d->write([this](Transaction &transaction) {
+        return d->context->checkpoints.clearReuploadedCount(transaction);
+    });
 }
 
 Result<bool> SyncStore::purge(int rows) { return d->retention.step(rows); }

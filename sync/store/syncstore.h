@@ -39,7 +39,7 @@ public:
     /// each.
     ///
     /// Expired leases are reclaimed, and unreadable operations are quarantined. Returns no leases if nothing
-    /// is ready or the account is signed out or throttled.
+    /// is ready or the account is signed out, throttled or being repaired.
     Result<LeaseResult> lease(int limit, AttemptTrigger trigger);
     /// Works like lease(), but skips operations that need their own request: cancellations, and operations
     /// whose last response was unexpected.
@@ -49,6 +49,11 @@ public:
     /// committed atomically.
     Result<ChangedRecords> inTransaction(const std::function<Result<ChangedRecords>()> &work);
 
+    /// Stores the checkpoint \p current of a response to a request at \p sent. Call this in inTransaction(),
+    /// before recording the server states that the response contains.
+    ///
+    /// \returns false if those states must be ignored, because a repair has begun since the request.
+    Result<bool> acceptResponse(const HistoryPosition &sent, const Checkpoint &current);
     /// Marks the operations as done and stores the server state if it is newer.
     ///
     /// The record's next operation gets its base version. If there is none, the record becomes synced. The
@@ -89,15 +94,19 @@ public:
     Result<std::optional<Instant>> nextReadyAt() const;
     Result<QueueSummary> summary() const;
 
-    Result<PullCheckpoint> pullCheckpoint() const;
-    /// Applies a \p page that was requested at \p checkpoint and advances to \p cursor. Unsynced local
+    Result<PullPosition> pullPosition() const;
+    /// Applies a \p page that was requested at \p position and advances to \p cursor. Unsynced local
     /// changes are kept, and invalid changes are set aside. \p isLast is true if the server has no further
-    /// changes.
-    Result<PullResult> applyChanges(const PullCheckpoint &checkpoint, const QList<RemoteRecord> &page,
-                                    const QString &cursor, bool isLast);
-    /// Resets the cursor and starts a new server epoch. Call this if the server rejects the
-    /// checkpoint's cursor because its database was restored.
-    Result<void> beginFullResync(const PullCheckpoint &checkpoint);
+    /// changes. \p current is the checkpoint of the response.
+    Result<PullResult> applyChanges(const PullPosition &position, const QList<RemoteRecord> &page,
+                                    const QString &cursor, bool isLast, const Checkpoint &current = {});
+
+    /// Stops leasing operations until the whole feed has been compared with the records. Call this if the
+    /// server has rejected the cursor, or the checkpoints \p lost, of a request at \p sent.
+    Result<void> beginRepair(const HistoryPosition &sent, const QList<Checkpoint> &lost = {});
+    Result<HistoryPosition> historyPosition() const;
+    /// Clears HistoryPosition::reuploadedCount after the user has been notified.
+    Result<void> clearReuploadedCount();
 
     /// Runs one Retention step over about \p rows operations and attempts. Returns true if more work remains.
     Result<bool> purge(int rows);

@@ -168,7 +168,7 @@ void TestApplication::discardCompletesBeforeExit()
     driver().discardAndSignOut();
     m_application.reset();
     QVERIFY(currentAccount(paths())->isLocalOnly());
-    QVERIFY(profileSummary(paths())->unsyncedAccounts.isEmpty());
+    QVERIFY(profileSummary(paths())->signedOutAccounts.isEmpty());
 }
 
 void TestApplication::lateResponseAffectsOnlyItsAccount()

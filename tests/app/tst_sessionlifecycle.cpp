@@ -1,8 +1,10 @@
 #include "app/application.h"
 #include "app/profile/signoutjob.h"
 #include "tests/app/applicationhelpers.h"
+#include "tests/support/filesearch.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
+#include "ui/account/removedatadialog.h"
 #include "ui/widgets/inlinemessage.h"
 
 #include <QSignalSpy>
@@ -109,6 +111,45 @@ private Q_SLOTS:
             QString(), Qt::FindDirectChildrenOnly);
         QVERIFY(message);
         QCOMPARE(message->isVisible(), isServerDown);
+    }
+
+    void removalAsksOnlyIfComparisonFails_data() { signOutWarnsOnlyIfRevocationFails_data(); }
+
+    void removalAsksOnlyIfComparisonFails()
+    {
+        QFETCH(bool, isServerDown);
+        addEntry(*m_application, u"confidential"_s);
+        WAIT_COMPARE(viewState().queue.unfinished(), 0);
+        if (isServerDown)
+            m_server->kill();
+        const WindowDriver driver(*m_application);
+        driver.trigger("signOutAction");
+        childNamed<QAbstractButton>(*driver.dialog<SignOutDialog>(), "removeRadioButton")->click();
+        childNamed<QAbstractButton>(*driver.dialog<SignOutDialog>(), "signOutButton")->click();
+        const auto *dialog = driver.dialog<RemoveDataDialog>();
+        QVERIFY(dialog);
+        if (isServerDown) {
+            auto *removeButton = childNamed<QAbstractButton>(*dialog, "removeButton");
+            WAIT_VERIFY(removeButton->isVisible());
+            QVERIFY(!removeButton->isEnabled() && viewState().account.signedIn);
+            childNamed<QLineEdit>(*dialog, "confirmationEdit")->setText(u"ana"_s);
+            removeButton->click();
+        }
+        WAIT_VERIFY(childNamed<QAbstractButton>(*dialog, "closeButton")->isVisible());
+        QVERIFY(viewState().account.isLocalOnly());
+        QCOMPARE(filesContaining(dataFolder().path(), "confidential"), QStringList());
+    }
+
+    void resumesRemovalAtStart()
+    {
+        addEntry(*m_application, u"confidential"_s);
+        const AccountId id = viewState().account.id;
+        m_application.reset();
+        QVERIFY(scheduleRemoval(dataFolder(), id, true));
+        QVERIFY(restart());
+        WAIT_VERIFY(accountsWithPendingSignOut(dataFolder()).value().isEmpty());
+        m_application.reset(); // Waits for the removal.
+        QCOMPARE(filesContaining(dataFolder().path(), "confidential"), QStringList());
     }
 
 private:

@@ -541,8 +541,8 @@ void TestAccountLifecycle::exportsEntriesOfReplacedAccount()
     QVERIFY(succeeded(m_system->sync())); // The new account is still signed in.
     const QStringList serverIds = m_system->serverEntries().keys();
     QCOMPARE(serverIds.size(), 5);
-    for (const QString &id : syncedEntryIds + unsyncedEntryIds) // Only the JSON export has ids.
-        QCOMPARE(serverIds.contains(id), unsyncedEntryIds.contains(id));
+    for (const QString &id : syncedEntryIds + unsyncedEntryIds)
+        QVERIFY(serverIds.contains(id));
 }
 
 void TestAccountLifecycle::exportsUnsyncedEntriesWithoutServer()

@@ -93,7 +93,7 @@ void TestCli::rejectsInvalidInput_data()
     row("sign-out without account", words("sign-out"), 5, "sign-in");
     row("adopt without account", words("adopt"), 5, "daybook-cli sign-in");
     row("no server", words("sign-in --username ana"), 2, "--server");
-    row("server with a path", words("sign-in --server http://127.0.0.1:1/x --username ana"), 2, "--server");
+    row("server with a query", words("sign-in --server http://127.0.0.1:1?x --username ana"), 2, "--server");
     row("no username", words("sign-in --server http://127.0.0.1:1"), 2, "--username");
     row("unreachable server", words("sign-in --server http://127.0.0.1:1 --username ana"), 1, "127.0.0.1:1");
 }

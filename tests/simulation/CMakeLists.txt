@@ -14,7 +14,9 @@ add_executable(daybook-simulation
   fieldgenerator.cpp fieldgenerator.h
   main.cpp
   operationexchange.cpp operationexchange.h
+  recoverychecker.cpp recoverychecker.h
   release.cpp release.h
+  rollbackinjector.cpp rollbackinjector.h
   scheduler.h
   simulatednetwork.cpp simulatednetwork.h
   simulatedprocess.h
@@ -23,6 +25,7 @@ add_executable(daybook-simulation
   simulation.cpp simulation.h
   trace.h
   trafficchecker.cpp trafficchecker.h
+  valuelineage.cpp valuelineage.h
   weightedchoice.h)
 target_link_libraries(daybook-simulation PRIVATE
   daybook_service_fixture daybook_client daybook_entrystore daybook_protocol daybook_options Qt6::Test)

@@ -10,10 +10,12 @@
 
 namespace daybook {
 
-AccountLifecycle::AccountLifecycle(Device &device, ExpectedState &expectedState, FieldGenerator &generator,
-                                   Random &random, Coverage &coverage, Trace &trace)
+AccountLifecycle::AccountLifecycle(Device &device, ExpectedState &expectedState, RecoveryChecker &checker,
+                                   FieldGenerator &generator, Random &random, Coverage &coverage,
+                                   Trace &trace)
     : m_device(device),
       m_expectedState(expectedState),
+      m_checker(checker),
       m_generator(generator),
       m_random(random),
       m_trace(trace),
@@ -36,6 +38,20 @@ void AccountLifecycle::performRandomAction()
         adoptLocalRecords();
     else
         m_trace.log(QStringLiteral("%1: %2").arg(m_device.name, m_actions.runRandom()));
+}
+
+/// Runs the user's \p action in the app. No lifecycle action deletes a record.
+void AccountLifecycle::run(const std::function<void()> &action)
+{
+    m_checker.checkAllRecords(m_device, *m_device.app);
+    m_device.app->process->run(action);
+    m_checker.recordActionOnAllRecords(m_device, {.isDiscard = true});
+}
+
+void AccountLifecycle::wakeWorker()
+{
+    m_device.app->process->run(
+        [worker = m_device.app->worker.get()] { worker->wake(AttemptTrigger::NewOperation); });
 }
 
 std::unique_ptr<RecordStore> AccountLifecycle::openStore(AccountId account)
@@ -121,7 +137,7 @@ bool AccountLifecycle::adoptLocalRecords()
             m_trace.fail(QStringLiteral("%1 is duplicated after adoption").arg(describe(fields)));
         m_expectedState[user][id] = {fields, &m_device};
     }
-    run([worker = m_device.app->worker.get()] { worker->wake(AttemptTrigger::NewOperation); });
+    wakeWorker();
     return after.size() < before.size();
 }
 
@@ -167,8 +183,10 @@ bool AccountLifecycle::discardExported()
         ExpectedRecord &expected = m_expectedState[user][exportedRecord.id];
         expected.fields = visible;
         expected.isCancelRequested = true;
+        expected.isConcurrentlyEdited |=
+            m_checker.wasRolledBack(exportedRecord.id); // See SimulatedUser::discard().
     }
-    run([worker = m_device.app->worker.get()] { worker->wake(AttemptTrigger::NewOperation); });
+    wakeWorker();
     return true;
 }
 

@@ -4,6 +4,7 @@
 #include "tests/simulation/device.h"
 #include "tests/simulation/expectedstate.h"
 #include "tests/simulation/fieldgenerator.h"
+#include "tests/simulation/recoverychecker.h"
 #include "tests/simulation/trace.h"
 #include "tests/simulation/weightedchoice.h"
 
@@ -16,8 +17,8 @@ namespace daybook {
 class AccountLifecycle
 {
 public:
-    AccountLifecycle(Device &device, ExpectedState &expectedState, FieldGenerator &generator, Random &random,
-                     Coverage &coverage, Trace &trace);
+    AccountLifecycle(Device &device, ExpectedState &expectedState, RecoveryChecker &checker,
+                     FieldGenerator &generator, Random &random, Coverage &coverage, Trace &trace);
     Q_DISABLE_COPY_MOVE(AccountLifecycle)
 
     /// Performs one random action, unless the app is closed or suspended.
@@ -35,10 +36,12 @@ private:
     /// Returns the records that belong to no server account.
     std::map<RecordId, Fields> localOnlyRecords() const;
     std::unique_ptr<RecordStore> openStore(AccountId account);
-    void run(const std::function<void()> &action) { m_device.app->process->run(action); }
+    void run(const std::function<void()> &action);
+    void wakeWorker();
 
     Device &m_device;
     ExpectedState &m_expectedState;
+    RecoveryChecker &m_checker;
     FieldGenerator &m_generator;
     Random &m_random;
     Trace &m_trace;

@@ -72,6 +72,7 @@ void Device::installInvariantTriggers()
         // Retention may purge the history of a deleted record, which does not count as data loss.
         "CREATE TABLE IF NOT EXISTS simulation_purged AS SELECT * FROM record_history WHERE 0",
         "CREATE TABLE IF NOT EXISTS simulation_violations (message TEXT)",
+        "CREATE TABLE IF NOT EXISTS simulation_decreased_versions (local_id BLOB)",
         R"(CREATE TRIGGER IF NOT EXISTS simulation_immutable_changed AFTER UPDATE ON offline_operations
            WHEN old.operation_id <> new.operation_id OR old.account_id <> new.account_id
            OR old.local_entity_id <> new.local_entity_id OR old.seq <> new.seq
@@ -97,9 +98,8 @@ void Device::installInvariantTriggers()
     for (const Collection &collection : schema().collections) {
         unwrap(execute(*m_connection, QStringLiteral(R"(
             CREATE TRIGGER IF NOT EXISTS simulation_version_decreased_%1 AFTER UPDATE OF version ON %1
-            WHEN new.version < old.version AND new.server_epoch = old.server_epoch
-            BEGIN INSERT INTO simulation_violations
-            VALUES ('the version decreased for record ' || lower(hex(old.local_id))); END)")
+            WHEN new.version < old.version
+            BEGIN INSERT INTO simulation_decreased_versions VALUES (old.local_id); END)")
                                           .arg(collection.name)));
     }
 }

@@ -34,25 +34,18 @@ FieldChecker::FieldChecker(const SimulatedServer &server, const FieldGenerator &
     coverage.expect(mergeGroupCase);
 }
 
-void FieldChecker::recordServerState(UserName user, const RecordId &id)
+void FieldChecker::recordServerState(const RecordId &id)
 {
-    const std::optional<ServerSideRecord> record = m_server.find(user, id);
-    const State state = record && !record->deleted ? State(record->fields) : std::nullopt;
+    const std::optional<ServerSideRecord> record = m_server.find(id);
+    const State state = record ? record->liveFields() : std::nullopt;
     m_histories[id].states.append(state);
     checkMergeGroup(id, state);
 }
 
-void FieldChecker::recordServerBackup()
+void FieldChecker::recordRollback(const RecordId &id)
 {
-    for (auto &[id, history] : m_histories)
-        history.backedUpCount = history.states.size();
-}
-
-void FieldChecker::recordServerLoss(UserName user, const RecordId &id)
-{
+    recordServerState(id);
     History &history = m_histories[id];
-    history.lost += history.states.sliced(history.backedUpCount);
-    recordServerState(user, id);
     history.restored = history.states.last();
 }
 
@@ -87,22 +80,23 @@ void FieldChecker::checkSent(const Operation &operation, const Collection &known
 
 /// Returns the states whose value of \p field a device that does not know the field may write next.
 ///
-/// Normally this is only the current state. If a restore has set the field back, the device may also resend a
-/// later value that the server has lost. A tombstone has no fields, so a device that brings back a deleted
-/// record cannot know the last value, and must send a value that the record has had.
+/// Normally this is only the current state. If a rollback has set the field back, the device may also resend
+/// a lost value, and RecoveryChecker verifies that this value is the later one. A tombstone has no fields, so
+/// a device that brings back a deleted record cannot know the last value, and must send a value that the
+/// record has had.
 QList<FieldChecker::State> FieldChecker::History::permittedSources(const QString &field) const
 {
     const State &current = states.last();
     if (!current)
         return states;
     const bool hasRestoredValue = restored && restored->value(field) == current->value(field);
-    return hasRestoredValue ? lost + QList{current} : QList{current};
+    return hasRestoredValue ? states : QList{current};
 }
 
-void FieldChecker::checkExecution(UserName user, const Operation &operation, const Collection &known)
+void FieldChecker::checkExecution(const Operation &operation, const Collection &known)
 {
     const History previous = m_histories[operation.recordId];
-    recordServerState(user, operation.recordId);
+    recordServerState(operation.recordId);
     const State before = previous.states.last();
     const State after = m_histories[operation.recordId].states.last();
     const bool isNewRecord = previous.states.size() == 1;

@@ -15,17 +15,16 @@ public:
                  Coverage &coverage);
 
     /// Reads the server state of record \p id. Call this after a write from the external device.
-    void recordServerState(UserName user, const RecordId &id);
-    void recordServerBackup();
-    /// Records that a server restore has undone the changes to record \p id since the backup.
-    void recordServerLoss(UserName user, const RecordId &id);
+    void recordServerState(const RecordId &id);
+    /// Records that a rollback has changed record \p id on the server.
+    void recordRollback(const RecordId &id);
     /// Checks that a user has entered the values of the merge group in \p fields together.
     void checkMergeGroup(const RecordId &id, const std::optional<Fields> &fields);
     /// Checks an outgoing operation that a device with the descriptor \p known has queued.
     void checkSent(const Operation &operation, const Collection &known);
     /// Checks the server state after the execution of an operation that a device with the descriptor \p known
     /// has queued.
-    void checkExecution(UserName user, const Operation &operation, const Collection &known);
+    void checkExecution(const Operation &operation, const Collection &known);
 
 private:
     using State = std::optional<Fields>; ///< Empty if the record is missing or deleted.
@@ -34,9 +33,7 @@ private:
     struct History
     {
         QList<State> states = {State()}; ///< Oldest first.
-        qsizetype backedUpCount = 1;     ///< The number of states at the time of the last backup.
-        State restored;                  ///< The state after the last restore.
-        QList<State> lost;               ///< The states that restores have undone.
+        State restored;                  ///< The state after the last rollback.
 
         QList<State> permittedSources(const QString &field) const;
     };

@@ -86,7 +86,7 @@ int main(int argc, char **argv)
     const QCommandLineOption lifecycle(
         QStringList{QStringLiteral("lifecycle"), QStringLiteral("passages")},
         QStringLiteral("Also simulate records without an account, sign-out with "
-                       "discard, and restores of data folders and the server."));
+                       "discard, and restores of data folders."));
     parser.addOptions({first, count, trace, fullCoverage, lifecycle});
     parser.addHelpOption();
     parser.process(application);

@@ -60,6 +60,7 @@ struct SimulatedNetwork::Exchange
     Milliseconds sentAt{};
     QByteArrayList keys = {};
     bool isLongPollHeld = false;
+    ServerContent serverRecords = {};
 };
 
 class SimulatedNetwork::Way final : public Transport
@@ -197,6 +198,7 @@ void SimulatedNetwork::arrive(const std::shared_ptr<Exchange> &exchange)
     const TransportReply reply = m_server.handleRequest(exchange->request);
     if (holdLongPoll(exchange, reply))
         return;
+    exchange->serverRecords = m_server.content();
     switch (exchange->fault) {
     case NetworkFault::DelayRequest: return;
     case NetworkFault::LoseReply:
@@ -254,7 +256,8 @@ void SimulatedNetwork::finish(const std::shared_ptr<Exchange> &exchange, const T
     m_exchanges.erase(std::remove_if(m_exchanges.begin(), m_exchanges.end(),
                                      [](const auto &weakExchange) { return weakExchange.expired(); }),
                       m_exchanges.end());
-    onDelivered(*exchange->process, {exchange->request, reply, exchange->fault},
+    onDelivered(*exchange->process,
+                {exchange->request, reply, exchange->fault, exchange->sentAt, exchange->serverRecords},
                 [&handler, &reply] { handler(reply); });
 }
 

@@ -48,6 +48,8 @@ struct Delivery
     const TransportRequest &request;
     const TransportReply &reply;
     NetworkFault fault;
+    Milliseconds sentAt = {};
+    ServerContent serverRecords = {}; ///< The server's records when it responded.
 };
 
 /// Carries requests between the devices and the server, with random delays and faults.

@@ -91,30 +91,40 @@ void SimulatedServer::restart()
     m_fixture.start();
 }
 
-void SimulatedServer::backUp()
+SimulatedServer::Backup SimulatedServer::backUp()
 {
-    m_database.close(); // SQLite checkpoints the WAL only when the last connection closes.
-    m_fixture.stop();
-    m_backup = m_fixture.databaseBytes();
-    m_fixture.start();
-    openDatabase();
+    QSqlQuery checkpoint(QStringLiteral("PRAGMA wal_checkpoint(TRUNCATE)"), m_database);
+    if (!checkpoint.next() || checkpoint.value(0).toBool())
+        qFatal("Cannot checkpoint the server's database.");
+    return {m_fixture.databaseBytes(), m_content, m_lastChangeNumbers};
 }
 
-bool SimulatedServer::restore()
+void SimulatedServer::restore(const Backup &backup, bool isAnnounced)
 {
-    if (m_backup.isEmpty())
-        return false;
-    m_database.close();
+    m_database.close(); // SQLite removes the WAL when the last connection closes.
     m_fixture.stop();
     QFile file(m_fixture.databasePath());
-    if (!file.open(QIODevice::WriteOnly) || file.write(m_backup) != m_backup.size())
+    if (!file.open(QIODevice::WriteOnly) || file.write(backup.database) != backup.database.size())
         qFatal("%s", qUtf8Printable(file.errorString()));
     file.close();
     m_fixture.start();
-    if (!m_fixture.service().beginEpoch())
+    if (isAnnounced && !m_fixture.service().beginEpoch())
         qFatal("Cannot write to the restored database.");
     openDatabase();
-    return true;
+    m_content = backup.content;
+    m_lastChangeNumbers = backup.lastChangeNumbers;
+}
+
+void SimulatedServer::readChanges(UserName user)
+{
+    qint64 &last = m_lastChangeNumbers[user];
+    const QString condition = QStringLiteral(" AND change_number > %1 ORDER BY change_number").arg(last);
+    for (const ServerSideRecord &record : select(user, condition)) {
+        if (m_content.contains(record.id))
+            onRecordChanged(m_content.value(record.id), record);
+        m_content.insert(record.id, record);
+        last = record.changeNumber;
+    }
 }
 
 /// Simulates a crash by copying the database files. recoverFromCrash() restores the copy, which discards all
@@ -151,10 +161,13 @@ TransportReply SimulatedServer::handleRequest(const TransportRequest &request)
         recoverFromCrash();
     const bool isCommitted = !crashedAt || crashedAt == Failpoint::ServerCommitted;
     const bool isAnn = request.header(header::account) == m_snapshot.accountIds.at(UserName::Ann).toLatin1();
+    const UserName user = isAnn ? UserName::Ann : UserName::Bob;
+    if (request.method != "GET")
+        readChanges(user);
     for (const OperationExchange &exchange :
          isCommitted ? splitExchanges(request, reply) : QList<OperationExchange>()) {
         if (exchange.reply.status < 300 && exchange.reply.header(header::idempotentReplayed) == "false")
-            onExecuted(isAnn ? UserName::Ann : UserName::Bob, exchange.key);
+            onExecuted(user, exchange.key);
     }
     if (!crashedAt)
         return reply;
@@ -191,6 +204,7 @@ void SimulatedServer::writeFromExternalDevice(UserName user, const ServerSideRec
             execute(server::authenticated(request, m_snapshot.sessions.at(user).back()));
         reply.status >= 300)
         qFatal("The server rejected the external write: %s", reply.body.constData());
+    readChanges(user);
 }
 
 server::TestAccount SimulatedServer::createSession(UserName user)
@@ -198,11 +212,9 @@ server::TestAccount SimulatedServer::createSession(UserName user)
     return server::signIn(m_fixture, usernameOf(user), QLatin1String(simulationPassword));
 }
 
-std::optional<ServerSideRecord> SimulatedServer::find(UserName user, const RecordId &id) const
+std::optional<ServerSideRecord> SimulatedServer::find(const RecordId &id) const
 {
-    const std::vector<ServerSideRecord> matches =
-        select(user, QStringLiteral(" AND record_id = x'%1'").arg(id.toString().remove(u'-')));
-    return matches.empty() ? std::nullopt : std::optional(matches.front());
+    return m_content.contains(id) ? std::optional(m_content.value(id)) : std::nullopt;
 }
 
 std::vector<ServerSideRecord> SimulatedServer::records(UserName user) const
@@ -216,8 +228,8 @@ std::vector<ServerSideRecord> SimulatedServer::select(UserName user, const QStri
     query.setForwardOnly(true);
     const QString sql =
         QStringLiteral(
-            "SELECT record_id, collection, version, deleted, fields, last_operation_id FROM records "
-            "JOIN accounts a USING (actor_id) WHERE a.account_id = '%1'")
+            "SELECT record_id, collection, version, deleted, fields, last_operation_id, change_number "
+            "FROM records JOIN accounts a USING (actor_id) WHERE a.account_id = '%1'")
             .arg(m_snapshot.accountIds.at(user));
     if (!query.exec(sql + condition))
         qFatal("%s", qUtf8Printable(query.lastError().text()));
@@ -232,6 +244,7 @@ std::vector<ServerSideRecord> SimulatedServer::select(UserName user, const QStri
             record.fields =
                 unwrap(decodeFields(latestCollection(record.collection), query.value(4).toByteArray()));
         record.lastOperation = query.value(5).toByteArray();
+        record.changeNumber = query.value(6).toLongLong();
         records.push_back(std::move(record));
     }
     return records;

@@ -4,6 +4,7 @@
 #include "sync/testhooks/failpoint.h"
 #include "tests/sync/server/servicefixture.h"
 
+#include <QHash>
 #include <QSqlDatabase>
 
 #include <functional>
@@ -24,11 +25,22 @@ struct ServerSideRecord
     bool deleted = false;
     Fields fields;
     QByteArray lastOperation;
+    qint64 changeNumber = 0;
 
+    std::optional<Fields> liveFields() const { return deleted ? std::nullopt : std::optional(fields); }
     bool operator==(const ServerSideRecord &) const = default;
 };
 
 using ServerSideRecords = std::map<RecordId, ServerSideRecord>;
+/// The records of all users. Implicit sharing makes a snapshot cheap.
+using ServerContent = QHash<RecordId, ServerSideRecord>;
+
+/// Returns the fields of record \p id, or std::nullopt if it is missing or deleted.
+inline std::optional<Fields> serverFields(const ServerSideRecords &serverRecords, const RecordId &id)
+{
+    const auto it = serverRecords.find(id);
+    return it == serverRecords.end() ? std::nullopt : it->second.liveFields();
+}
 
 /// The initial server database for every run, with both accounts and their sessions. It is created once,
 /// because password hashing is slow.
@@ -42,7 +54,7 @@ struct ServerSnapshot
     std::map<UserName, std::vector<server::TestAccount>> sessions;
 };
 
-inline constexpr int sessionsPerUser = 3;
+inline constexpr int sessionsPerUser = 4;
 inline constexpr auto simulationPassword = "a long secret";
 
 /// Runs the production server on a private database. Requests are passed in directly, one at a time, without
@@ -50,15 +62,22 @@ inline constexpr auto simulationPassword = "a long secret";
 class SimulatedServer
 {
 public:
+    struct Backup
+    {
+        QByteArray database;
+        ServerContent content;
+        std::map<UserName, qint64> lastChangeNumbers;
+    };
+
     explicit SimulatedServer(const ServerSnapshot &snapshot);
     ~SimulatedServer();
 
     FakeClock &clock() { return m_fixture.clock; }
     /// Restarts the service on the same database.
     void restart();
-    void backUp();
-    /// Restores the last backup. Returns false if there is no backup.
-    bool restore();
+    Backup backUp();
+    /// Replaces the database with \p backup. If \p isAnnounced is true, also runs `daybook-server restored`.
+    void restore(const Backup &backup, bool isAnnounced);
     /// Makes the server crash the next time it reaches \p point.
     void crashAt(std::optional<Failpoint> point) { m_crashAt = point; }
     /// Called on a server thread at each failpoint.
@@ -66,6 +85,8 @@ public:
 
     /// Called for each executed operation, but not for a replay.
     std::function<void(UserName, const QByteArray &)> onExecuted;
+    /// Called with the previous and the new state after a write has changed an existing record.
+    std::function<void(const ServerSideRecord &, const ServerSideRecord &)> onRecordChanged;
     std::function<void(Failpoint)> onCrashed;
 
     TransportReply handleRequest(const TransportRequest &request);
@@ -75,19 +96,22 @@ public:
     /// Signs \p user in with the password and returns the new session.
     server::TestAccount createSession(UserName user);
 
-    std::optional<ServerSideRecord> find(UserName user, const RecordId &id) const;
+    std::optional<ServerSideRecord> find(const RecordId &id) const;
     std::vector<ServerSideRecord> records(UserName user) const; ///< Ordered by last change.
+    const ServerContent &content() const { return m_content; }
 
 private:
     TransportReply execute(const server::ServerRequest &request);
     void openDatabase();
     void recoverFromCrash();
+    void readChanges(UserName user);
     std::vector<ServerSideRecord> select(UserName user, const QString &condition) const;
 
     const ServerSnapshot &m_snapshot;
     server::ServiceFixture m_fixture;
     QSqlDatabase m_database;
-    QByteArray m_backup;
+    ServerContent m_content;
+    std::map<UserName, qint64> m_lastChangeNumbers; ///< The latest change that m_content contains.
     std::optional<Failpoint> m_crashAt;
     std::optional<Failpoint> m_crashedAt; ///< Set if the current request crashed.
 };

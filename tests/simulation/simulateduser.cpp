@@ -17,6 +17,20 @@ Fields describedFields(const Collection &collection, Fields fields)
 
 } // namespace
 
+bool isLostDeletion(const Record &record)
+{
+    return record.deleted && record.sync.state == SyncState::NeedsAttention &&
+           record.sync.errorCode == clientcode::lostByServer;
+}
+
+std::optional<Record> findRecord(const RecordStore &store, const RecordId &id)
+{
+    const auto record = store.record(id);
+    if (!record && record.error().kind != ErrorKind::NotFound)
+        qFatal("%s", qUtf8Printable(record.error().detail));
+    return record ? std::optional(*record) : std::nullopt;
+}
+
 std::optional<Fields> visibleFields(const Record &record)
 {
     return record.deleted ? std::nullopt : std::optional(withLatestTypes(record.collection, record.fields));
@@ -24,9 +38,7 @@ std::optional<Fields> visibleFields(const Record &record)
 
 std::optional<Fields> visibleFields(const RecordStore &store, const RecordId &id)
 {
-    const auto record = store.record(id);
-    if (!record && record.error().kind != ErrorKind::NotFound)
-        qFatal("%s", qUtf8Printable(record.error().detail));
+    const std::optional<Record> record = findRecord(store, id);
     return record ? visibleFields(*record) : std::nullopt;
 }
 
@@ -38,7 +50,7 @@ QList<Record> allRecords(const RecordStore &store)
     return records;
 }
 
-SimulatedUser::SimulatedUser(Device &device, ExpectedState &expectedState, TrafficChecker &checker,
+SimulatedUser::SimulatedUser(Device &device, ExpectedState &expectedState, RecoveryChecker &checker,
                              FieldGenerator &generator, Random &random, Coverage &coverage, Trace &trace)
     : m_device(device),
       m_expectedState(expectedState),
@@ -54,8 +66,8 @@ SimulatedUser::SimulatedUser(Device &device, ExpectedState &expectedState, Traff
             return id && (this->*method)(*id);
         };
     };
-    m_actions.add("add", 30, [this] { return add(); });
-    m_actions.add("add many", 2, [this] { return addMany(); });
+    m_actions.add("add", 30, [this] { return isAtRecordLimit() ? edit() : add(); });
+    m_actions.add("add many", 2, [this] { return !m_recordLimit && addMany(); });
     m_actions.add("edit", 25, [this] { return edit(); });
     m_actions.add("open editor", 8, [this] { return openEditor(); });
     m_actions.add("save open editor", 10, [this] { return saveOpenEditor(); });
@@ -84,12 +96,17 @@ bool SimulatedUser::editIfRunning()
 
 /// Runs \p action and takes the records that it changed as the new expected state. Returns false if the
 /// action failed or crashed.
-bool SimulatedUser::perform(const ActionInfo &info, const Action &action)
+bool SimulatedUser::perform(const ActionInfo &info, const Action &action, const RecoveryChecker::View &view)
 {
     const UserName user = m_device.app->user;
     m_interruptedActions[user] = info;
-    if (info.id)
+    const bool hasUnknownTarget = !info.id && !info.addsRecord;
+    if (info.id) {
+        m_checker.checkRecord(m_device, *m_device.app, *info.id);
         recordWriter(expectedRecords()[*info.id]);
+    } else if (hasUnknownTarget) {
+        m_checker.checkAllRecords(m_device, *m_device.app);
+    }
     QList<RecordId> ids;
     RecordStore &recordStore = store();
     const auto connection =
@@ -98,8 +115,13 @@ bool SimulatedUser::perform(const ActionInfo &info, const Action &action)
     Result<void> result = Error{ErrorKind::Internal, QStringLiteral("crashed")};
     m_device.app->process->run([&] { result = action(recordStore); });
     QObject::disconnect(connection);
-    if (!m_device.app->process->isAlive())
+    for (const RecordId &id : info.id ? QList{*info.id} + ids : ids)
+        m_checker.recordAction(m_device, id, view);
+    if (!m_device.app->process->isAlive()) {
+        if (hasUnknownTarget) // The crash may have prevented the signal.
+            m_checker.recordActionOnAllRecords(m_device, view);
         return false;
+    }
     m_interruptedActions.erase(user);
     if (!result && result.error().kind != ErrorKind::Stale && result.error().kind != ErrorKind::NotFound)
         m_trace.fail(QStringLiteral("an action failed: ") + result.error().detail);
@@ -120,6 +142,14 @@ bool SimulatedUser::perform(const ActionInfo &info, const Action &action)
     return true;
 }
 
+/// An edit or a deletion does not resolve such a conflict, because the user does not see the server's side.
+bool SimulatedUser::isConflictWithMergeBase(const RecordId &id)
+{
+    const std::optional<Record> record = findRecord(store(), id);
+    return record && record->sync.state == SyncState::Conflict &&
+           findConflict(unwrap(store().details(id)))->base;
+}
+
 /// Records this device as the last writer. A write to another device's record counts as a concurrent edit.
 void SimulatedUser::recordWriter(ExpectedRecord &expected)
 {
@@ -127,6 +157,8 @@ void SimulatedUser::recordWriter(ExpectedRecord &expected)
         expected.isConcurrentlyEdited || (expected.device != nullptr && expected.device != &m_device);
     expected.device = &m_device;
 }
+
+bool SimulatedUser::isAtRecordLimit() { return m_recordLimit && records().size() >= *m_recordLimit; }
 
 bool SimulatedUser::add()
 {
@@ -190,11 +222,8 @@ bool SimulatedUser::save(const Editor &editor)
     const Fields visible = record ? visibleFields(*record).value_or(base) : base;
     MergeResult mergeResult =
         mergeFields(collection, base, withLatestTypes(collection, edit.fields), visible);
-    if (!mergeResult.isConflictFree()) {
+    if (!mergeResult.isConflictFree())
         expectedRecords()[id].isConcurrentlyEdited = true;
-        if (record->sync.state == SyncState::Synced && m_checker.isLatest(id, visible))
-            m_checker.recordRemoteValues(id, base, visible);
-    }
     // An edit overrides a conflict that has no merge base, except in the fields that the device does not
     // know.
     if (record && record->sync.state == SyncState::Conflict && mergeResult.fields != visible) {
@@ -208,14 +237,16 @@ bool SimulatedUser::save(const Editor &editor)
         edit.fields = describedFields(collection, edit.fields);
     }
     return perform({id, mergeResult.fields, false, false},
-                   [&](RecordStore &recordStore) { return recordStore.update(edit); });
+                   [&](RecordStore &recordStore) { return recordStore.update(edit); },
+                   {base, !isConflictWithMergeBase(id)});
 }
 
 bool SimulatedUser::remove()
 {
     const auto id = randomRecord();
-    if (!id || !perform({*id, {}, false, false},
-                        [&](RecordStore &recordStore) { return recordStore.remove({*id}); }))
+    if (!id ||
+        !perform({*id, {}, false, false}, [&](RecordStore &recordStore) { return recordStore.remove({*id}); },
+                 {{}, !isConflictWithMergeBase(*id)}))
         return false;
     if (visibleFields(store(), *id))
         m_trace.fail(QStringLiteral("a deleted record is still visible"));
@@ -248,8 +279,11 @@ bool SimulatedUser::sendAsNew(const RecordId &id)
 /// cancellation.
 bool SimulatedUser::discard(const RecordId &id)
 {
+    // Another device may still upload the lost change that this user discards.
+    expectedRecords()[id].isConcurrentlyEdited |= m_checker.wasRolledBack(id);
     return perform({id, {}, false, true},
-                   [&](RecordStore &recordStore) { return recordStore.discardChange(id); });
+                   [&](RecordStore &recordStore) { return recordStore.discardChange(id); },
+                   {.isDiscard = true});
 }
 
 /// Keeps the server version, the local version, or both as separate records.
@@ -308,7 +342,7 @@ QList<Record> SimulatedUser::records()
 /// devices.
 std::optional<RecordId> SimulatedUser::randomRecord(bool unsyncedOnly)
 {
-    const bool includesOtherDevices = randomInt(4) == 0;
+    const bool includesOtherDevices = randomInt(m_recordLimit ? 2 : 4) == 0;
     std::vector<RecordId> ids;
     for (const Record &record : records()) {
         const bool isCandidate =
@@ -391,7 +425,9 @@ void SimulatedUser::verifyRecord(const Device::Client &client, const RecordId &i
         m_trace.fail(QStringLiteral("%1 is %2 locally, expected %3")
                          .arg(id.toString(), describe(fields), describe(expected.fields)));
     const auto record = client.store->record(id);
-    if (record && record->sync.state == SyncState::Conflict && !expected.wasRejected)
+    // After a rollback, two devices can hold different lost states of the same record.
+    if (record && record->sync.state == SyncState::Conflict && !expected.wasRejected &&
+        !m_checker.wasRolledBack(id))
         m_trace.fail(QStringLiteral("%1 has a conflict without a concurrent edit").arg(id.toString()));
 }
 

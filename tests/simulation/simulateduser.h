@@ -2,8 +2,9 @@
 
 #include "tests/simulation/device.h"
 #include "tests/simulation/expectedstate.h"
+#include "tests/simulation/fieldgenerator.h"
+#include "tests/simulation/recoverychecker.h"
 #include "tests/simulation/trace.h"
-#include "tests/simulation/trafficchecker.h"
 #include "tests/simulation/weightedchoice.h"
 
 namespace daybook {
@@ -12,10 +13,13 @@ namespace daybook {
 class SimulatedUser
 {
 public:
-    SimulatedUser(Device &device, ExpectedState &expectedState, TrafficChecker &checker,
+    SimulatedUser(Device &device, ExpectedState &expectedState, RecoveryChecker &checker,
                   FieldGenerator &generator, Random &random, Coverage &coverage, Trace &trace);
     Q_DISABLE_COPY_MOVE(SimulatedUser)
 
+    /// Makes the user edit instead of adding if the device has \p count records, so that the devices often
+    /// change the same record.
+    void setRecordLimit(int count) { m_recordLimit = count; }
     /// Performs one random action, unless the app is closed or suspended.
     void performRandomAction();
     /// Edits a random record. Returns false if the app is closed or suspended, or if nothing was saved.
@@ -50,8 +54,10 @@ private:
         Record base; ///< The record when the editor was opened.
     };
 
-    bool perform(const ActionInfo &info, const Action &action);
+    bool perform(const ActionInfo &info, const Action &action, const RecoveryChecker::View &view = {});
+    bool isConflictWithMergeBase(const RecordId &id);
     void recordWriter(ExpectedRecord &expected);
+    bool isAtRecordLimit();
     bool add();
     bool addMany();
     bool edit();
@@ -76,7 +82,7 @@ private:
 
     Device &m_device;
     ExpectedState &m_expectedState;
-    TrafficChecker &m_checker;
+    RecoveryChecker &m_checker;
     FieldGenerator &m_generator;
     Random &m_random;
     Trace &m_trace;
@@ -84,8 +90,13 @@ private:
     std::map<UserName, ActionInfo> m_interruptedActions; ///< Actions with an unknown outcome.
     std::optional<Editor> m_editor;
     RecordId m_lastRecordId;
+    std::optional<int> m_recordLimit;
 };
 
+/// Returns true if \p record is a deletion that the server has lost, and that the user must retry or discard.
+bool isLostDeletion(const Record &record);
+/// Looks up the record \p id, even if its deletion is pending.
+std::optional<Record> findRecord(const RecordStore &store, const RecordId &id);
 /// Returns the local fields of \p record with the types of the latest release, or std::nullopt if the record
 /// is deleted.
 std::optional<Fields> visibleFields(const Record &record);

@@ -23,23 +23,12 @@ using std::chrono::minutes;
 using std::chrono::seconds;
 
 constexpr int stepsPerRun = 120;
-constexpr minutes maxRetryAfter(11);                  ///< Exceeds every injected Retry-After.
 constexpr Milliseconds convergenceTimeout = hours(6); ///< Time to drain a queue without faults.
 constexpr int maxResolveRounds = 20;                  ///< Rounds of syncing and resolving failures.
 
 const QString gainedCollectionCase = QStringLiteral("upgrade: a device gains a collection");
 const QString gainedFieldCase = QStringLiteral("upgrade: a device gains fields");
 const QString queuedUpgradeCase = QStringLiteral("upgrade: the queue is not empty");
-
-/// A client detects a server restore through its change cursor, so a client without a cursor cannot detect
-/// it.
-bool hasSyncedRecordsWithoutCursor(const Device &device)
-{
-    const QString sql = QStringLiteral("SELECT count(*) FROM accounts JOIN %1 USING (account_id) "
-                                       "WHERE change_cursor = '' AND version > 0")
-                            .arg(allRecordsSql(device.schema(), QStringLiteral("account_id, version")));
-    return unwrap(selectOne(device.connection(), sql, readNumber)) > 0;
-}
 
 /// Describes each operation of the current user that is ready or in flight and is not blocked by an earlier
 /// operation.
@@ -60,13 +49,6 @@ QStringList describeSendableOperations(Device &device)
                                  "AND earlier.local_entity_id = candidate.local_entity_id "
                                  "AND earlier.seq < candidate.seq) ORDER BY seq"),
                   describe, device.accountId(device.currentUser())));
-}
-
-std::optional<Fields> serverFields(const ServerSideRecords &serverRecords, const RecordId &id)
-{
-    const auto it = serverRecords.find(id);
-    const bool exists = it != serverRecords.end() && !it->second.deleted;
-    return exists ? std::optional(it->second.fields) : std::nullopt;
 }
 
 /// Removes the versions that contain a field value that is not in \p recoverable.
@@ -96,13 +78,18 @@ Simulation::Simulation(const ServerSnapshot &snapshot, quint64 seed, Coverage &c
     m_server.onExecuted = [this](UserName user, const QByteArray &key) {
         m_checker.checkExecution(user, key);
         m_network.wakeLongPolls();
+        if (m_rollbacks)
+            m_rollbacks->handleCommit();
+    };
+    m_server.onRecordChanged = [this](const ServerSideRecord &before, const ServerSideRecord &after) {
+        m_recoveryChecker.checkServerChange(before, after);
     };
     m_server.onCrashed = [this](Failpoint point) { recordCrash(QStringLiteral("server"), point); };
     m_network.onSent = [this](const std::shared_ptr<SimulatedProcess> &process,
                               const TransportRequest &request) { handleSent(process, request); };
     m_network.onDelivered = [this](const SimulatedProcess &process, const Delivery &delivery,
                                    const std::function<void()> &handle) {
-        m_checker.checkDelivery(process, delivery, handle);
+        handleDelivery(process, delivery, handle);
     };
     setFailpointHandler([this, mainThread = std::this_thread::get_id()](Failpoint point) {
         if (std::this_thread::get_id() != mainThread)
@@ -110,6 +97,10 @@ Simulation::Simulation(const ServerSnapshot &snapshot, quint64 seed, Coverage &c
         else if (m_crashAt == point)
             throw SimulatedCrash{*std::exchange(m_crashAt, std::nullopt)};
     });
+    if (seed % 2 == 0) {
+        m_rollbacks.emplace(m_scheduler, m_random, m_server, m_network, m_checker, coverage, m_trace);
+        m_rollbacks->onRolledBack = std::bind_front(&Simulation::handleRollback, this);
+    }
     const auto &sessions = snapshot.sessions;
     const bool isDeskLatest = randomInt(2) == 0;
     const auto otherRelease = [&] {
@@ -122,7 +113,13 @@ Simulation::Simulation(const ServerSnapshot &snapshot, quint64 seed, Coverage &c
         {{UserName::Ann, sessions.at(UserName::Ann)[0]}, {UserName::Bob, sessions.at(UserName::Bob)[0]}},
         seed);
     addDevice("laptop", otherRelease(), {{UserName::Ann, sessions.at(UserName::Ann)[1]}}, seed);
-    addDevice("attic", otherRelease(), {{UserName::Bob, sessions.at(UserName::Bob)[1]}}, seed);
+    const UserName atticUser = m_rollbacks ? UserName::Ann : UserName::Bob;
+    addDevice("attic", otherRelease(), {{atticUser, sessions.at(atticUser)[2]}}, seed);
+    if (m_rollbacks && randomInt(4) > 0) {
+        const int limit = 2 + randomInt(6);
+        for (const Node &node : m_nodes)
+            node.user->setRecordLimit(limit);
+    }
     registerEvents();
     for (const QString &name : {gainedCollectionCase, gainedFieldCase, queuedUpgradeCase})
         coverage.expect(name);
@@ -143,15 +140,17 @@ void Simulation::addDevice(const char *name, Release release, const Device::Sess
     const quint64 deviceSeed = seed * 7919 + m_nodes.size();
     node.device = std::make_unique<Device>(QLatin1String(name), release, m_scheduler, m_network,
                                            m_snapshot.accountIds, sessions, deviceSeed);
-    node.user = std::make_unique<SimulatedUser>(*node.device, m_expectedState, m_checker, m_generator,
+    node.user = std::make_unique<SimulatedUser>(*node.device, m_expectedState, m_recoveryChecker, m_generator,
                                                 m_random, m_coverage, m_trace);
     if (m_withLifecycle)
-        node.lifecycle = std::make_unique<AccountLifecycle>(*node.device, m_expectedState, m_generator,
-                                                            m_random, m_coverage, m_trace);
+        node.lifecycle = std::make_unique<AccountLifecycle>(*node.device, m_expectedState, m_recoveryChecker,
+                                                            m_generator, m_random, m_coverage, m_trace);
     SimulatedUser *user = node.user.get();
-    node.device->onRecordsChanged = [this, user](const Device::Client &client, const QList<RecordId> &ids) {
+    node.device->onRecordsChanged = [this, user, device = node.device.get()](const Device::Client &client,
+                                                                             const QList<RecordId> &ids) {
         for (const RecordId &id : ids) {
             m_fieldChecker.checkMergeGroup(id, visibleFields(*client.store, id));
+            m_recoveryChecker.checkRecord(*device, client, id);
             user->verifyRecord(client, id);
         }
     };
@@ -169,11 +168,54 @@ void Simulation::handleSent(const std::shared_ptr<SimulatedProcess> &process, co
     for (const TransportRequest &operation : splitOperations(request))
         m_checker.checkSent(*process, operation,
                             m_network.countInFlight(operation.header(header::idempotencyKey)));
+    if (m_rollbacks && request.method != "GET")
+        m_rollbacks->handleSend();
     if (m_deviceToSuspend == nullptr || !m_deviceToSuspend->ownsProcess(*process))
         return;
     Device &device = *std::exchange(m_deviceToSuspend, nullptr);
     suspendFor(process, leaseDuration + Milliseconds(randomInt(randomInt(2) == 0 ? 800 : 600'000)));
     m_scheduler.postDelayed(leaseDuration, [this, &device] { syncFromOtherClient(device); });
+}
+
+void Simulation::handleDelivery(const SimulatedProcess &process, const Delivery &delivery,
+                                const std::function<void()> &handle)
+{
+    m_checker.checkDelivery(process, delivery, handle);
+    if (m_rollbacks)
+        m_rollbacks->handleDelivery(delivery);
+    const bool isFeedPage = delivery.request.url.path() == QLatin1String(path::changes) &&
+                            delivery.reply.completion == TransportReply::Completion::Complete &&
+                            delivery.reply.status == 200 && delivery.fault != NetworkFault::ForeignReply;
+    for (const Node &node : m_nodes) {
+        for (const Device::Client *client : {node.device->app.get(), node.device->cli.get()}) {
+            if (isFeedPage && client && client->process.get() == &process && client->status.isPullComplete)
+                m_recoveryChecker.checkCompletedSync(*node.device, *client, delivery);
+        }
+    }
+}
+
+void Simulation::handleRollback(const ServerContent &before, bool isAbandonedTimeline)
+{
+    ServerContent all = before;
+    all.insert(m_server.content());
+    for (const RecordId &id : all.keys()) {
+        if (before.value(id) == m_server.content().value(id))
+            continue;
+        const std::optional<ServerSideRecord> record = m_server.find(id);
+        m_trace.log(QStringLiteral("the server has %1 as %2, version %3")
+                        .arg(id.toString(), describe(record ? record->liveFields() : std::nullopt))
+                        .arg(record ? record->version : 0));
+        m_recoveryChecker.recordRollback(id);
+        m_fieldChecker.recordRollback(id);
+        // The changes of two timelines are concurrent, even if they have the same author. For example, a
+        // change that its author has discarded in one timeline may have been executed in the other.
+        for (auto &[user, records] : m_expectedState) {
+            if (isAbandonedTimeline && record && records.contains(id))
+                records[id].isConcurrentlyEdited = true;
+        }
+    }
+    if (m_withLifecycle) // After a data folder was restored, the server may have held the only copy.
+        dropUnrecoverableVersions();
 }
 
 void Simulation::run()
@@ -192,6 +234,8 @@ void Simulation::runRandomSteps()
     randomizeFaultRates();
     for (int remaining = stepsPerRun; remaining > 0 && m_trace.isPassing(); --remaining) {
         Node &node = randomNode();
+        if (m_rollbacks && randomInt(2) == 0) // Rollbacks lose rotated tokens and end many sessions.
+            signInIfRequired(*node.device);
         if (node.lifecycle && randomInt(4) == 0)
             node.lifecycle->performRandomAction();
         else if (randomInt(3) > 0)
@@ -293,10 +337,20 @@ void Simulation::registerEvents()
     m_events.add("concurrent edit", 5, [this](Device &) { return editConcurrently(randomNode()); });
     m_events.add("long absence", 1, [this](Device &) { return simulateLongAbsence(); });
     m_events.add("change fault rates", 1, [this](Device &) { return randomizeFaultRates(); });
-    if (!m_withLifecycle)
+    if (m_withLifecycle)
+        m_events.add("restore data folder", 4, [this](Device &device) { return restoreDataFolder(device); });
+    if (!m_rollbacks)
         return;
-    m_events.add("restore data folder", 4, [this](Device &device) { return restoreDataFolder(device); });
-    m_events.add("back up or restore server", 3, [this](Device &) { return backUpOrRestoreServer(); });
+    const auto inject = [this](void (RollbackInjector::*method)()) {
+        return [this, method](Device &) {
+            std::invoke(method, *m_rollbacks);
+            return true;
+        };
+    };
+    m_events.add("back up server", 5, inject(&RollbackInjector::backUp));
+    m_events.add("restore server", 3, inject(&RollbackInjector::restoreRandomBackup));
+    m_events.add("restore server on next send", 2, inject(&RollbackInjector::restoreOnNextSend));
+    m_events.add("stall replication", 4, inject(&RollbackInjector::stallReplication));
 }
 
 bool Simulation::disconnectTemporarily(bool &isAvailable)
@@ -476,7 +530,7 @@ bool Simulation::editConcurrently(Node &node)
     if (!node.user->editIfRunning())
         return false;
     const UserName user = node.device->currentUser();
-    const std::optional<ServerSideRecord> record = m_server.find(user, node.user->lastRecordId());
+    const std::optional<ServerSideRecord> record = m_server.find(node.user->lastRecordId());
     return record && writeFromExternalDevice(user, *record);
 }
 
@@ -519,10 +573,13 @@ bool Simulation::writeFromExternalDevice(UserName user, const ServerSideRecord &
     ExpectedRecord &expected = m_expectedState[user][record.id];
     if (expected.device != nullptr && expected.device->restoreCount() > 0)
         removeUnrecoverable(expected.savedVersions, recoverableValues(user, record.id, {}));
-    m_checker.recordExternalWrite(user, record.id, record.fields, fields);
+    expected.isConcurrentlyEdited = true;
+    m_trace.log(
+        QStringLiteral("the external device changes %1 to %2").arg(record.id.toString(), describe(fields)));
+    m_recoveryChecker.recordExternalWrite(record.id, record.fields, fields);
     m_server.writeFromExternalDevice(user, record, change, OperationId::random(m_random));
-    m_fieldChecker.recordServerState(user, record.id);
-    if (fields && m_server.find(user, record.id)->fields != *fields)
+    m_fieldChecker.recordServerState(record.id);
+    if (fields && m_server.find(record.id)->fields != *fields)
         m_trace.fail(QStringLiteral("the server has not stored the external change as expected"));
     m_network.wakeLongPolls();
     return true;
@@ -541,44 +598,11 @@ bool Simulation::restoreDataFolder(Device &device)
             expected.isConcurrentlyEdited = expected.isConcurrentlyEdited || expected.device == &device;
     }
     if (isRestored) {
-        m_checker.recordDeviceRestore(device);
+        m_recoveryChecker.recordDeviceRestore(device);
         dropUnrecoverableVersions();
     }
     startAllApps();
     return isRestored;
-}
-
-/// Backs up or restores the server while the clients keep running. The devices still have the changes that
-/// the server loses.
-bool Simulation::backUpOrRestoreServer()
-{
-    if (randomInt(2) == 0) {
-        m_server.backUp();
-        m_fieldChecker.recordServerBackup();
-        return true;
-    }
-    if (std::any_of(m_nodes.begin(), m_nodes.end(),
-                    [](const Node &node) { return hasSyncedRecordsWithoutCursor(*node.device); }))
-        return false;
-    std::map<UserName, ServerSideRecords> before;
-    for (const UserName user : allUsers)
-        before[user] = readServerRecords(user);
-    if (!m_server.restore())
-        return false;
-    m_isServerRestored = true;
-    m_trace.log(QStringLiteral("the server is restored"));
-    for (const UserName user : allUsers) {
-        const ServerSideRecords after = readServerRecords(user);
-        for (const auto &[id, record] : before[user]) {
-            if (const auto it = after.find(id); it != after.end() && it->second == record)
-                continue;
-            m_expectedState[user][id].isConcurrentlyEdited = true;
-            m_checker.recordServerLoss(id);
-            m_fieldChecker.recordServerLoss(user, id);
-        }
-    }
-    dropUnrecoverableVersions();
-    return true;
 }
 
 /// Stops expecting the versions that a restore has removed from every device and from the server.
@@ -591,7 +615,7 @@ void Simulation::dropUnrecoverableVersions()
     }
 }
 
-/// Stops injecting faults and lets every device sync until its queue is empty.
+/// Stops injecting faults and lets the devices sync, in random order, until their queues are empty.
 void Simulation::converge()
 {
     m_trace.log(QStringLiteral("fault injection ends"));
@@ -600,37 +624,58 @@ void Simulation::converge()
     m_crashAt.reset();
     m_deviceToSuspend = nullptr;
     m_server.crashAt(std::nullopt);
-    drainAllQueues();
-    if (m_isServerRestored) // Some devices detect the restore only during the first pass.
-        drainAllQueues();
-}
-
-void Simulation::drainAllQueues()
-{
+    if (m_rollbacks)
+        m_rollbacks->stop();
+    std::vector<std::pair<Node *, UserName>> accounts;
     for (Node &node : m_nodes) {
         node.device->isConnected = true;
         if (node.device->app && node.device->app->process->isSuspended())
             node.device->app->process->resume();
-        advance(minutes(2)); // Also lets crashed apps restart.
-        for (const UserName user : node.device->users()) {
-            if (m_trace.isPassing())
-                drainQueue(node, user);
-        }
-    }
-    advance(maxRetryAfter);
-    for (Node &node : m_nodes) {
         for (const UserName user : node.device->users())
-            catchUp(node, user);
+            accounts.emplace(accounts.begin() + randomInt(static_cast<int>(accounts.size()) + 1), &node,
+                             user);
     }
+    advance(minutes(2)); // Also lets crashed apps restart.
+    for (const auto &[node, user] : accounts)
+        drainQueue(*node, user);
+    // A lost deletion can surface only after another device has uploaded the record again.
+    for (const auto &[node, user] : accounts) {
+        catchUp(*node, user);
+        const QList<Record> records = allRecords(*node->device->app->store);
+        const auto isSettled = [](const Record &record) {
+            return record.sync.state == SyncState::Synced || isLostDeletion(record);
+        };
+        if (const auto it = std::ranges::find_if_not(records, isSettled); it != records.end())
+            m_trace.fail(QStringLiteral("guarantee 3: %1 needs a second sync for %2")
+                             .arg(node->device->name, it->id.toString()));
+        if (std::ranges::any_of(records, isLostDeletion))
+            drainQueue(*node, user);
+    }
+    for (const auto &[node, user] : accounts)
+        catchUp(*node, user);
 }
 
-/// Pulls the changes that the other devices have sent in the meantime.
+/// Restarts the app for \p user and lets it complete a sync.
 void Simulation::catchUp(Node &node, UserName user)
 {
     node.device->signIn(user);
     startApp(node);
-    for (int halfMinutes = 4; halfMinutes > 0 && m_trace.isPassing(); --halfMinutes) {
-        signInIfRequired(*node.device);
+    waitForSync(*node.device);
+    m_recoveryChecker.checkAllRecords(*node.device, *node.device->app);
+}
+
+/// Waits until the app has read the whole feed and has sent every operation that needs no user action.
+void Simulation::waitForSync(Device &device)
+{
+    const Milliseconds end = m_scheduler.now() + convergenceTimeout;
+    while (m_trace.isPassing()) {
+        const QStringList unsent = describeSendableOperations(device);
+        if (unsent.isEmpty() && device.app->status.isPullComplete)
+            return;
+        if (m_scheduler.now() >= end)
+            return m_trace.fail(QStringLiteral("%1 never completes a sync; unsent: %2")
+                                    .arg(device.name, unsent.join(QLatin1String("; "))));
+        signInIfRequired(device);
         advance(seconds(30));
     }
 }
@@ -638,21 +683,12 @@ void Simulation::catchUp(Node &node, UserName user)
 void Simulation::drainQueue(Node &node, UserName user)
 {
     Device &device = *node.device;
-    device.signIn(user);
-    startApp(node);
+    catchUp(node, user);
     for (int round = 0; round < maxResolveRounds && m_trace.isPassing(); ++round) {
-        const Milliseconds end = m_scheduler.now() + convergenceTimeout;
-        while (!describeSendableOperations(device).isEmpty() && m_scheduler.now() < end &&
-               m_trace.isPassing()) {
-            signInIfRequired(device);
-            advance(seconds(30));
-        }
-        if (const QStringList unsent = describeSendableOperations(device); !unsent.isEmpty())
-            return m_trace.fail(
-                QStringLiteral("%1 never sends %2").arg(device.name, unsent.join(QLatin1String("; "))));
         if (unwrap(device.app->store->queueSummary()).unfinished() == 0)
             return node.user->verifyAllRecords();
         node.user->resolveAll();
+        waitForSync(device);
     }
     if (m_trace.isPassing())
         m_trace.fail(
@@ -664,7 +700,9 @@ void Simulation::verifyFinalState()
     for (const UserName user : allUsers) {
         const ServerSideRecords serverRecords = readServerRecords(user);
         verifyServerState(user, serverRecords);
-        verifyNoDataLoss(user, serverRecords);
+        m_recoveryChecker.verifyAcknowledgedChanges(user, serverRecords);
+        m_recoveryChecker.verifyIdentities(user, serverRecords);
+        verifyRevisions(user, serverRecords);
         for (const Node &node : m_nodes)
             if (node.device->hasAccount(user))
                 verifyDeviceState(*node.device, user, serverRecords);
@@ -698,7 +736,7 @@ ServerSideRecords Simulation::readServerRecords(UserName user) const
     return serverRecords;
 }
 
-/// Verifies that the server has exactly the expected records.
+/// Verifies that each record with a single author has its expected state on the server, even after rollbacks.
 void Simulation::verifyServerState(UserName user, const ServerSideRecords &serverRecords)
 {
     for (const auto &[id, expected] : m_expectedState[user]) {
@@ -706,10 +744,6 @@ void Simulation::verifyServerState(UserName user, const ServerSideRecords &serve
         if (!expected.isConcurrentlyEdited && actual != expected.fields)
             m_trace.fail(QStringLiteral("%1 is %2 on the server, expected %3")
                              .arg(id.toString(), describe(actual), describe(expected.fields)));
-    }
-    for (const auto &[id, record] : serverRecords) {
-        if (m_expectedState[user].count(id) == 0)
-            m_trace.fail(QStringLiteral("the server has %1, which no user created").arg(id.toString()));
     }
 }
 
@@ -764,8 +798,9 @@ QStringList Simulation::recoverableValues(UserName user, const RecordId &id,
     return values;
 }
 
-/// Verifies that every value that a user saved is either current or in a revision history.
-void Simulation::verifyNoDataLoss(UserName user, const ServerSideRecords &serverRecords)
+/// Verifies that the revision histories keep every saved value that is no longer current. RecoveryChecker
+/// verifies that the value was replaced on purpose.
+void Simulation::verifyRevisions(UserName user, const ServerSideRecords &serverRecords)
 {
     for (const auto &[id, expected] : m_expectedState[user]) {
         const QStringList recoverable = recoverableValues(user, id, serverRecords);
@@ -789,6 +824,12 @@ void Simulation::verifyStore(const Device &device)
     for (const QString &message :
          unwrap(selectAll(connection, QStringLiteral("SELECT message FROM simulation_violations"), readText)))
         m_trace.fail(message);
+    const auto readId = [](const Statement &row) -> Result<RecordId> { return row.id<RecordId>(0); };
+    for (const RecordId &id : unwrap(selectAll(
+             connection, QStringLiteral("SELECT local_id FROM simulation_decreased_versions"), readId))) {
+        if (!m_recoveryChecker.wasRolledBack(id))
+            m_trace.fail(QStringLiteral("the version of %1 decreased without a rollback").arg(id.toString()));
+    }
     const auto readTransition = [this](const Statement &row) -> Result<bool> {
         const auto from = static_cast<OperationState>(row.number(0));
         const auto to = static_cast<OperationState>(row.number(1));

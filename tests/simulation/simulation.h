@@ -2,6 +2,7 @@
 
 #include "tests/simulation/accountlifecycle.h"
 #include "tests/simulation/failpointtargets.h"
+#include "tests/simulation/rollbackinjector.h"
 #include "tests/simulation/simulateduser.h"
 #include "tests/simulation/trafficchecker.h"
 
@@ -12,11 +13,13 @@ namespace daybook {
 /// Each user has a private device, and both share the third. The two devices of a user start with different
 /// releases. The run performs random user actions and injects faults, then stops injecting faults and
 /// verifies that the server and all devices converge to the expected state.
+///
+/// If the seed is even, the first user works on all three devices, and the server is rolled back repeatedly.
 class Simulation
 {
 public:
     /// If \p withLifecycle is true, the run also includes the AccountLifecycle actions and restores of the
-    /// devices and the server.
+    /// devices.
     Simulation(const ServerSnapshot &snapshot, quint64 seed, Coverage &coverage, bool withLifecycle = false);
     ~Simulation();
     Q_DISABLE_COPY_MOVE(Simulation)
@@ -36,6 +39,9 @@ private:
     void addDevice(const char *name, Release release, const Device::Sessions &sessions, quint64 seed);
     void registerEvents();
     void handleSent(const std::shared_ptr<SimulatedProcess> &process, const TransportRequest &request);
+    void handleDelivery(const SimulatedProcess &process, const Delivery &delivery,
+                        const std::function<void()> &handle);
+    void handleRollback(const ServerContent &before, bool isAbandonedTimeline);
     void runRandomSteps();
     void advance(Milliseconds duration);
     void restartCrashedClients();
@@ -59,7 +65,6 @@ private:
     void quitAllClients();
     void startAllApps();
     bool restoreDataFolder(Device &device);
-    bool backUpOrRestoreServer();
     void dropUnrecoverableVersions();
     bool randomizeFaultRates();
     bool editConcurrently(Node &node);
@@ -68,9 +73,9 @@ private:
 
     // Convergence and final checks.
     void converge();
-    void drainAllQueues();
     void drainQueue(Node &node, UserName user);
     void catchUp(Node &node, UserName user);
+    void waitForSync(Device &device);
     void verifyFinalState();
     void verifyGainedCollections();
     ServerSideRecords readServerRecords(UserName user) const;
@@ -78,7 +83,7 @@ private:
                                   const ServerSideRecords &serverRecords) const;
     void verifyServerState(UserName user, const ServerSideRecords &serverRecords);
     void verifyDeviceState(const Device &device, UserName user, const ServerSideRecords &serverRecords);
-    void verifyNoDataLoss(UserName user, const ServerSideRecords &serverRecords);
+    void verifyRevisions(UserName user, const ServerSideRecords &serverRecords);
     void verifyStore(const Device &device);
 
     Node &randomNode() { return m_nodes[static_cast<size_t>(randomInt(static_cast<int>(m_nodes.size())))]; }
@@ -96,10 +101,11 @@ private:
     FieldGenerator m_generator{m_random};
     FieldChecker m_fieldChecker;
     TrafficChecker m_checker;
+    RecoveryChecker m_recoveryChecker{m_expectedState, m_trace, m_scheduler};
+    std::optional<RollbackInjector> m_rollbacks;
     std::vector<Node> m_nodes;
     WeightedChoice<Device &> m_events;
     bool m_areAllClientsOff = false;
-    bool m_isServerRestored = false;
     Device *m_deviceToSuspend = nullptr;
     std::optional<Failpoint> m_crashAt;
 };

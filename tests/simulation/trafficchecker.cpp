@@ -30,106 +30,38 @@ TrafficChecker::TrafficChecker(Trace &trace, ExpectedState &expectedState, Field
 {
 }
 
-void TrafficChecker::recordExternalWrite(UserName user, const RecordId &id, const Fields &before,
-                                         const std::optional<Fields> &after)
+void TrafficChecker::recordRollback(const Executions &executions)
 {
-    m_expectedState[user][id].isConcurrentlyEdited = true;
-    m_trace.log(QStringLiteral("the external device changes %1 to %2").arg(id.toString(), describe(after)));
-    recordRemoteValues(id, before, after);
-}
-
-void TrafficChecker::recordRemoteValues(const RecordId &id, const Fields &before,
-                                        const std::optional<Fields> &after, const Device *writer)
-{
-    QList<RemoteValue> &remote = m_remoteValues[id];
-    const QStringList oldValues = fieldValues(before);
-    const QStringList newValues = after ? fieldValues(*after) : QStringList();
-    remote.resize(newValues.size());
-    for (qsizetype i = 0; i < newValues.size(); ++i) {
-        if (newValues[i] != oldValues[i])
-            remote[i] = {newValues[i], writer};
-    }
-}
-
-bool TrafficChecker::isLatest(const RecordId &id, const Fields &fields) const
-{
-    const auto it = m_remoteValues.find(id);
-    const QStringList newValues = fieldValues(fields);
-    for (qsizetype i = 0; it != m_remoteValues.end() && i < it->second.size(); ++i) {
-        const QString &value = it->second[i].value;
-        if (!value.isNull() && value != newValues.value(i))
-            return false;
-    }
-    return true;
-}
-
-void TrafficChecker::recordDeviceRestore(const Device &device)
-{
-    for (auto &[id, values] : m_remoteValues)
-        for (RemoteValue &remote : values)
-            if (remote.writer == &device)
-                remote.writer = nullptr;
-}
-
-void TrafficChecker::recordServerLoss(const RecordId &id)
-{
-    std::erase_if(m_executions, [&](const auto &execution) {
-        const std::optional<TrackedOperation> trackedOperation = find(execution.first);
-        return !trackedOperation || trackedOperation->operation.recordId == id;
-    });
-    m_lastExecuted.erase(id);
-    m_remoteValues.erase(id);
+    m_executions = executions;
+    for (const auto &[key, operation] : m_sent)
+        m_sentBeforeRollback.insert(key);
 }
 
 void TrafficChecker::checkExecution(UserName user, const QByteArray &key)
 {
     const QString name = QLatin1String(key);
     m_trace.log(QStringLiteral("the server executes ") + name);
-    if (++m_executions[key] > 1)
+    if (m_executions.keys.contains(key))
         return m_trace.fail(QStringLiteral("operation %1 was executed twice").arg(name));
-    const std::optional<TrackedOperation> trackedOperation = find(key);
-    if (!trackedOperation)
+    m_executions.keys.insert(key);
+    const std::optional<TrackedOperation> queued = find(key);
+    // A rollback also loses idempotency records, so the server executes a delayed copy of a finished request.
+    const bool isDelayedCopy =
+        m_sentBeforeRollback.contains(key) && !(queued && isUnfinished(queued->operation.state));
+    if (!queued && !isDelayedCopy)
         return m_trace.fail(
             QStringLiteral("operation %1 was executed, but is in no device's queue").arg(name));
-    if (trackedOperation->user != user)
+    const auto &[device, owner, operation] = queued ? *queued : m_sent.at(key);
+    if (owner != user)
         return m_trace.fail(QStringLiteral("operation %1 was executed for another account").arg(name));
-    const Operation &operation = trackedOperation->operation;
     // Sequence numbers are reused after a purge, so look the previous operation up again.
     const std::optional<TrackedOperation> previous =
-        find(std::exchange(m_lastExecuted[operation.recordId], key));
-    const bool isSameQueue = previous && &previous->device == &trackedOperation->device;
-    if (isSameQueue && previous->operation.sequence >= operation.sequence)
+        find(std::exchange(m_executions.lastKeyByRecord[operation.recordId], key));
+    const bool isSameQueue = previous && &previous->device == &device;
+    if (isSameQueue && !isDelayedCopy && previous->operation.sequence >= operation.sequence)
         m_trace.fail(QStringLiteral("operation %1 was executed out of order").arg(name));
     m_coverage.count(executionName(operation.collection, operation.type));
-    m_fieldChecker.checkExecution(user, operation, trackedOperation->device.collectionWhenQueued(operation));
-    checkNoLostUpdate(*trackedOperation);
-}
-
-/// Checks that the operation overwrites another device's value only if that value is in its merge base.
-void TrafficChecker::checkNoLostUpdate(const TrackedOperation &tracked)
-{
-    const Operation &operation = tracked.operation;
-    QList<RemoteValue> &remote = m_remoteValues[operation.recordId];
-    if (operation.type == OperationType::Create)
-        remote.clear(); // A create succeeds only if the record does not exist.
-    const auto convert = [&operation](const std::optional<Fields> &fields) {
-        return fields ? std::optional(withLatestTypes(operation.collection, *fields)) : std::nullopt;
-    };
-    const std::optional<Fields> base = convert(operation.base);
-    const std::optional<Fields> after = convert(operation.fields);
-    const QStringList baseValues = base ? fieldValues(*base) : QStringList();
-    const QStringList newValues = after ? fieldValues(*after) : QStringList();
-    for (qsizetype i = 0; i < remote.size(); ++i) {
-        const auto &[value, writer] = remote[i];
-        if (value.isNull() || newValues.value(i) == value)
-            continue;
-        if (baseValues.value(i) != value && writer != &tracked.device)
-            m_trace.fail(QStringLiteral("operation %1 overwrites the unseen value \"%2\"")
-                             .arg(operation.id.toString(), value));
-        remote[i] = {};
-    }
-    if (base) // The new values are unseen by all other devices.
-        recordRemoteValues(operation.recordId, *base, after, &tracked.device);
+    m_fieldChecker.checkExecution(operation, device.collectionWhenQueued(operation));
 }
 
 void TrafficChecker::checkSent(const SimulatedProcess &process, const TransportRequest &operation,
@@ -140,6 +72,7 @@ void TrafficChecker::checkSent(const SimulatedProcess &process, const TransportR
     if (!trackedOperation)
         return m_trace.fail(
             QStringLiteral("a request has the unknown operation ID %1").arg(QLatin1String(key)));
+    m_sent.try_emplace(key, *trackedOperation);
     m_trace.log(QStringLiteral("%1 sends %2, %3 %4")
                     .arg(processName(process), QLatin1String(key), QLatin1String(operation.method),
                          trackedOperation->operation.recordId.toString()));

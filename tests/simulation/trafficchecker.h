@@ -9,32 +9,27 @@ namespace daybook {
 
 /// Observes all traffic and checks the protocol invariants.
 ///
-/// Each operation must execute at most once, in queue order and for the right account, and must not overwrite
-/// a value that its device has not seen. Clients must not trust foreign responses, and must respect the
-/// leases of other processes.
+/// Each operation must execute at most once in the server's history, in queue order and for the right
+/// account. Clients must not trust foreign responses, and must respect the leases of other processes.
 class TrafficChecker
 {
 public:
+    /// The operations that the server has executed in its current history.
+    struct Executions
+    {
+        QSet<QByteArray> keys;
+        QHash<RecordId, QByteArray> lastKeyByRecord;
+    };
+
     TrafficChecker(Trace &trace, ExpectedState &expectedState, FieldChecker &fieldChecker,
                    Coverage &coverage);
 
     /// Adds \p device to the observed devices. The device must outlive the last event.
     void addDevice(Device &device) { m_devices.push_back(&device); }
 
-    /// Records that the external device changed a record from \p before to \p after. An empty \p after is a
-    /// deletion.
-    void recordExternalWrite(UserName user, const RecordId &id, const Fields &before,
-                             const std::optional<Fields> &after);
-    /// Records the values that differ between \p before and \p after as unseen by all devices except \p
-    /// writer. A null \p writer means the external device.
-    void recordRemoteValues(const RecordId &id, const Fields &before, const std::optional<Fields> &after,
-                            const Device *writer = nullptr);
-    /// Returns true if the server is not known to have values newer than \p fields.
-    bool isLatest(const RecordId &id, const Fields &fields) const;
-    /// Records that \p device was restored from a backup, so it no longer knows its own later writes.
-    void recordDeviceRestore(const Device &device);
-    /// Records that a server restore has undone the latest operations on record \p id.
-    void recordServerLoss(const RecordId &id);
+    const Executions &executions() const { return m_executions; }
+    /// Records that the server has returned to the time of \p executions.
+    void recordRollback(const Executions &executions);
     void checkExecution(UserName user, const QByteArray &key);
     /// Checks an outgoing operation. \p inFlightCount is the number of in-flight requests that contain it.
     void checkSent(const SimulatedProcess &process, const TransportRequest &operation, int inFlightCount);
@@ -53,23 +48,15 @@ private:
     };
 
     std::optional<TrackedOperation> find(const QByteArray &key) const;
-    void checkNoLostUpdate(const TrackedOperation &tracked);
 
     Trace &m_trace;
     ExpectedState &m_expectedState;
     FieldChecker &m_fieldChecker;
     Coverage &m_coverage;
     std::vector<Device *> m_devices;
-    std::map<QByteArray, int> m_executions;        ///< Execution count by operation ID.
-    std::map<RecordId, QByteArray> m_lastExecuted; ///< Last executed operation by record.
-    /// A field value that some devices may not have seen. The value is null if there is no such value. See
-    /// fieldValues().
-    struct RemoteValue
-    {
-        QString value;
-        const Device *writer = nullptr;
-    };
-    std::map<RecordId, QList<RemoteValue>> m_remoteValues;
+    Executions m_executions;
+    std::map<QByteArray, TrackedOperation> m_sent; ///< Each operation as it was first sent.
+    QSet<QByteArray> m_sentBeforeRollback;
 };
 
 } // namespace daybook

@@ -15,6 +15,7 @@ namespace {
 
 constexpr int postgresqlTimeoutMs = 30'000;
 const QString databaseOwner = QStringLiteral("daybook");
+const QString postgresqlProgramFolder = QStringLiteral("/usr/lib/postgresql/15/bin"); // Debian's location
 
 /// Returns the user to switch to, or null if no switch is needed. PostgreSQL does not run as root.
 const passwd *unprivilegedUser() { return geteuid() == 0 ? getpwnam("nobody") : nullptr; }
@@ -26,14 +27,24 @@ PostgresqlServer::PostgresqlServer(const QStringList &options)
       m_port(QString::number(reserveLoopbackPort())),
       m_options(options)
 {
-    const passwd *user = unprivilegedUser();
-    if (user != nullptr &&
-        chown(QFile::encodeName(m_folder.path()).constData(), user->pw_uid, user->pw_gid) != 0)
-        qFatal("Cannot change the owner of the PostgreSQL folder.");
+    changeFolderOwner();
     run(QStringLiteral("initdb"),
         {QStringLiteral("--pgdata"), m_dataPath, QStringLiteral("--username"), databaseOwner,
          QStringLiteral("--auth=trust"), QStringLiteral("--encoding=UTF8"), QStringLiteral("--locale=C"),
          QStringLiteral("--no-sync")});
+    start();
+}
+
+PostgresqlServer::PostgresqlServer(const PostgresqlServer *primary)
+    : m_dataPath(m_folder.filePath(QStringLiteral("data"))),
+      m_port(QString::number(reserveLoopbackPort())),
+      m_options(primary->m_options)
+{
+    changeFolderOwner();
+    primary->run(QStringLiteral("pg_basebackup"),
+                 {QStringLiteral("--pgdata"), m_dataPath, QStringLiteral("--write-recovery-conf"),
+                  QStringLiteral("--checkpoint=fast"), QStringLiteral("--no-manifest"),
+                  QStringLiteral("--no-sync")});
     start();
 }
 
@@ -43,12 +54,29 @@ PostgresqlServer::~PostgresqlServer()
     crash();
 }
 
+QProcessEnvironment PostgresqlServer::clientEnvironment() const
+{
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    environment.insert(QStringLiteral("PATH"), postgresqlProgramFolder + u':' + qEnvironmentVariable("PATH"));
+    environment.insert(QStringLiteral("PGHOST"), QStringLiteral("127.0.0.1"));
+    environment.insert(QStringLiteral("PGPORT"), m_port);
+    environment.insert(QStringLiteral("PGUSER"), databaseOwner);
+    return environment;
+}
+
+QByteArray PostgresqlServer::query(const QString &sql, const QString &database) const
+{
+    return run(QStringLiteral("psql"),
+               {QStringLiteral("--no-psqlrc"), QStringLiteral("--no-align"), QStringLiteral("--tuples-only"),
+                QStringLiteral("--command"), sql, database})
+        .trimmed();
+}
+
 QString PostgresqlServer::createDatabase(const QString &templateUrl)
 {
     const QString name = QStringLiteral("daybook%1").arg(++m_databaseCount);
     run(QStringLiteral("createdb"),
-        {QStringLiteral("--host=127.0.0.1"), QStringLiteral("--port"), m_port, QStringLiteral("--username"),
-         databaseOwner, QStringLiteral("--strategy=file_copy"), QStringLiteral("--template"),
+        {QStringLiteral("--strategy=file_copy"), QStringLiteral("--template"),
          templateUrl.isEmpty() ? QStringLiteral("template0") : templateUrl.section(QLatin1Char('/'), -1),
          name});
     return QStringLiteral("postgresql://%1@127.0.0.1:%2/%3").arg(databaseOwner, m_port, name);
@@ -98,10 +126,17 @@ void PostgresqlServer::start()
     }
 }
 
+void PostgresqlServer::changeFolderOwner() const
+{
+    const passwd *user = unprivilegedUser();
+    if (user != nullptr &&
+        chown(QFile::encodeName(m_folder.path()).constData(), user->pw_uid, user->pw_gid) != 0)
+        qFatal("Cannot change the owner of the PostgreSQL folder.");
+}
+
 void PostgresqlServer::prepare(QProcess &process, const QString &program, const QStringList &arguments) const
 {
-    process.setProgram(
-        QDir(QStringLiteral("/usr/lib/postgresql/15/bin")).filePath(program)); // Debian's location
+    process.setProgram(QDir(postgresqlProgramFolder).filePath(program));
     process.setArguments(arguments);
     process.setWorkingDirectory(m_folder.path());
     process.setChildProcessModifier([user = unprivilegedUser()] {
@@ -115,14 +150,15 @@ void PostgresqlServer::prepare(QProcess &process, const QString &program, const 
     });
 }
 
-void PostgresqlServer::run(const QString &program, const QStringList &arguments) const
+QByteArray PostgresqlServer::run(const QString &program, const QStringList &arguments) const
 {
     QProcess process;
-    process.setProcessChannelMode(QProcess::MergedChannels);
+    process.setProcessEnvironment(clientEnvironment());
     prepare(process, program, arguments);
     process.start();
     if (!process.waitForFinished(postgresqlTimeoutMs) || process.exitCode() != 0)
-        qFatal("%ls: %s", qUtf16Printable(program), process.readAll().constData());
+        qFatal("%ls: %s", qUtf16Printable(program), process.readAllStandardError().constData());
+    return process.readAllStandardOutput();
 }
 
 /// Reads the status from postmaster.pid. The process ID is compared because a crash leaves a stale file.

@@ -16,7 +16,16 @@ class PostgresqlServer
 public:
     /// Starts the server. \p options lists additional settings, such as `fsync=on`.
     explicit PostgresqlServer(const QStringList &options = {});
+    /// Starts an asynchronous streaming replica of \p primary.
+    explicit PostgresqlServer(const PostgresqlServer *primary);
     ~PostgresqlServer();
+
+    /// Returns the host and port in the form that a URL uses.
+    QString address() const { return QStringLiteral("127.0.0.1:") + m_port; }
+    /// Returns an environment in which `psql` and the other PostgreSQL tools connect to this server.
+    QProcessEnvironment clientEnvironment() const;
+    /// Runs \p sql in \p database as a superuser, and returns one line per row. Aborts the test on failure.
+    QByteArray query(const QString &sql, const QString &database = QStringLiteral("postgres")) const;
 
     /// Creates a database and returns its URL, which stays valid across restarts.
     ///
@@ -33,8 +42,9 @@ public:
     void crash() { shutDown(SIGQUIT); }
 
 private:
+    void changeFolderOwner() const;
     void prepare(QProcess &process, const QString &program, const QStringList &arguments) const;
-    void run(const QString &program, const QStringList &arguments) const;
+    QByteArray run(const QString &program, const QStringList &arguments) const;
     bool isReady() const;
     void shutDown(int signal);
 

@@ -8,7 +8,7 @@
 
 namespace daybook {
 
-/// Entry values in ascending order. Tests compare values because undo can restore an entry under a new id.
+/// Entry values in ascending order.
 using SortedValues = std::vector<qint64>;
 
 /// A minimal model of the server that executes each operation once and replays its response.

@@ -1,8 +1,11 @@
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
+#include "ui/account/removedatadialog.h"
 #include "ui/account/signindialog.h"
 #include "ui/account/signoutdialog.h"
+#include "ui/backup/restoredialog.h"
 #include "ui/conflict/conflictdialog.h"
+#include "ui/diagnostics/comparisondialog.h"
 #include "ui/diagnostics/databaseerrordialog.h"
 #include "ui/diagnostics/diagnosticsdialog.h"
 #include "ui/editor/entryeditdialog.h"
@@ -195,11 +198,11 @@ private Q_SLOTS:
         add("sign in", SignInDialog::staticMetaObject, [](WindowFixture &f) { openSignIn(f); });
         add("sign in with a deleted account", SignInDialog::staticMetaObject, [](WindowFixture &f) {
             openSignIn(f);
-            dialogs(f).signInDialog()->setUnsyncedAccounts(
+            dialogs(f).signInDialog()->setSignedOutAccounts(
                 {{WindowFixture::signedInState().account, 3, true,
                   QStringLiteral("daybook-cli export entries.csv --account-id "
                                  "0190a4f2-7f2e-4c3a-9d1e-0123456789ab")}});
-            childNamed<QPushButton>(*dialogs(f).signInDialog(), "unsyncedAccountButton")->click();
+            childNamed<QPushButton>(*dialogs(f).signInDialog(), "signedOutAccountButton")->click();
         });
         add("sign up", SignInDialog::staticMetaObject, [](WindowFixture &f) {
             openSignIn(f);
@@ -207,6 +210,11 @@ private Q_SLOTS:
         });
         add("sign out", SignOutDialog::staticMetaObject,
             [](WindowFixture &f) { dialogs(f).openSignOut(f.crowdedState()); });
+        add("remove data", RemoveDataDialog::staticMetaObject, [](WindowFixture &f) {
+            auto *dialog = new RemoveDataDialog(QStringLiteral("ana"), &f.window);
+            dialog->warnAboutSignedOutAccount();
+            dialog->open();
+        });
         add("local entries prompt", QMessageBox::staticMetaObject, [](WindowFixture &f) {
             dialogs(f).askAboutLocalEntries(WindowFixture::signedInState().account, 3, false);
         });
@@ -215,6 +223,17 @@ private Q_SLOTS:
         });
         add("certificate", QMessageBox::staticMetaObject,
             [](WindowFixture &f) { dialogs(f).askAboutCertificate({}); });
+        add("restore", RestoreDialog::staticMetaObject, [](WindowFixture &f) {
+            auto *dialog = new RestoreDialog({Snapshot()}, &f.window);
+            dialog->open();
+            dialog->setResult(Error{ErrorKind::InvalidArgument, {}, backupcode::otherAccount});
+        });
+        add("comparison", ComparisonDialog::staticMetaObject, [](WindowFixture &f) {
+            auto *dialog = new ComparisonDialog(&f.window);
+            dialog->open();
+            dialog->showResult(
+                {{{{}, entryCollection(), {}, SyntheticEntrySource::entry(1).fields, {}}}, 5, 1});
+        });
         add("database error", DatabaseErrorDialog::staticMetaObject, [](WindowFixture &f) {
             (new DatabaseErrorDialog({ErrorKind::StoreCorrupt, {}}, QStringLiteral("/data"), &f.window))
                 ->open();
@@ -274,7 +293,7 @@ private:
         Account account = WindowFixture::signedInState().account;
         account.serverOrigin = QStringLiteral("http://sync.example"); // Shows the plain HTTP warning.
         dialogs(fixture).createSignIn(account, true)->open();
-        dialogs(fixture).signInDialog()->setUnsyncedAccounts({{account, 3}});
+        dialogs(fixture).signInDialog()->setSignedOutAccounts({{account, 3}});
         dialogs(fixture).signInDialog()->showError(QStringLiteral("Wrong"));
     }
 

@@ -43,10 +43,10 @@ private Q_SLOTS:
     void signInDialogShowsUsernameLiterally()
     {
         SignInDialog dialog(Account(), false);
-        UnsyncedAccountSummary summary;
+        SignedOutAccountSummary summary;
         summary.account = m_state.account;
         summary.unsyncedCount = 1;
-        dialog.setUnsyncedAccounts({summary});
+        dialog.setSignedOutAccounts({summary});
         verifyLiteral(dialog);
     }
 

@@ -21,13 +21,7 @@ QString serverOriginFromText(const QString &text)
         address.prepend(hasLoopbackHost(QUrl(QLatin1String("http://") + address))
                             ? QLatin1String("http://")
                             : QLatin1String("https://"));
-    const QUrl url(address, QUrl::StrictMode);
-    const bool isHttp = url.scheme() == QLatin1String("http") || url.scheme() == QLatin1String("https");
-    const bool isOrigin = url.path().isEmpty() || url.path() == QLatin1String("/");
-    if (!url.isValid() || !isHttp || !isOrigin || url.host().isEmpty() || !url.userInfo().isEmpty() ||
-        url.hasQuery() || url.hasFragment())
-        return {};
-    return url.adjusted(QUrl::RemovePath).toString(QUrl::FullyEncoded);
+    return canonicalServerAddress(address);
 }
 
 SignInDialog::SignInDialog(const Account &account, bool hasLocalEntries, QWidget *parent)
@@ -40,9 +34,9 @@ SignInDialog::SignInDialog(const Account &account, bool hasLocalEntries, QWidget
     ui->serverEdit->setText(account.serverOrigin);
     ui->usernameEdit->setText(account.username);
     // Align the label with the first button.
-    ui->unsyncedLabel->setMinimumHeight(ui->serverEdit->sizeHint().height());
-    ui->unsyncedLabel->hide();
-    ui->unsyncedAccounts->hide();
+    ui->signedOutLabel->setMinimumHeight(ui->serverEdit->sizeHint().height());
+    ui->signedOutLabel->hide();
+    ui->signedOutAccounts->hide();
     ui->exportHintLabel->hide();
     ui->localEntriesHintLabel->setVisible(hasLocalEntries);
     for (QLabel *hint : {ui->keepInFileHintLabel, ui->localEntriesHintLabel})
@@ -65,7 +59,10 @@ SignInDialog::~SignInDialog() = default;
 void SignInDialog::updateMode()
 {
     const bool signUp = ui->signUpCheckBox->isChecked();
-    m_submitButton->setText(signUp ? tr("Create Account") : tr("Sign In"));
+    if (m_movedAccountId.isEmpty())
+        m_submitButton->setText(signUp ? tr("Create Account") : tr("Sign In"));
+    else
+        m_submitButton->setText(tr("Change Address"));
     ui->displayNameEdit->setVisible(signUp);
     ui->displayNameLabel->setVisible(signUp);
     ui->errorMessage->clear();
@@ -98,6 +95,42 @@ void SignInDialog::confirmPlainHttp(const QString &origin)
     box->open();
 }
 
+void SignInDialog::startServerChange(const Account &account)
+{
+    m_movedAccountId = account.serverAccountId;
+    setWindowTitle(tr("Change Server Address"));
+    ui->signUpCheckBox->hide();
+    ui->localEntriesHintLabel->setText(tr(
+        "Your entries and unsynced changes are kept, and will be synced with the server at this address."));
+    ui->localEntriesHintLabel->show();
+    ui->serverEdit->setFocus();
+    ui->serverEdit->selectAll();
+    updateMode();
+}
+
+void SignInDialog::offerServerChange(const Account &account)
+{
+    setBusy(false);
+    const QString origin = m_submittedOrigin; // The user may have edited the form since.
+    auto *box = new QMessageBox(QMessageBox::Question, windowTitle(),
+                                tr("Has the server moved from %1 to %2?").arg(account.serverOrigin, origin),
+                                QMessageBox::Cancel, this);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->setInformativeText(tr("The server claims to have your account “%1”. Change the address only if you "
+                               "trust this server, because it will receive the entries on this device.")
+                                .arg(account.username));
+    disableRichText(*box);
+    connect(box->addButton(tr("Change Address"), QMessageBox::AcceptRole), &QPushButton::clicked, this,
+            [this, account, origin] {
+                setBusy(true);
+                Q_EMIT serverChangeRequested(account.serverAccountId, origin,
+                                             ui->usernameEdit->text().trimmed(), ui->passwordEdit->text(),
+                                             ui->keepInFileCheckBox->isChecked());
+            });
+    box->setDefaultButton(QMessageBox::Cancel);
+    box->open();
+}
+
 void SignInDialog::showError(const QString &text)
 {
     setBusy(false);
@@ -105,57 +138,75 @@ void SignInDialog::showError(const QString &text)
     growToFit(*this);
 }
 
-void SignInDialog::setUnsyncedAccounts(const QList<UnsyncedAccountSummary> &summaries)
+void SignInDialog::setSignedOutAccounts(const QList<SignedOutAccountSummary> &summaries)
 {
-    delete ui->unsyncedAccounts->layout();
-    qDeleteAll(ui->unsyncedAccounts->findChildren<QWidget *>());
-    auto *column = new QVBoxLayout(ui->unsyncedAccounts);
-    column->setContentsMargins(0, 0, 0, 0);
-    const auto addButton = [column](const QString &text) {
+    delete ui->signedOutAccounts->layout();
+    qDeleteAll(ui->signedOutAccounts->findChildren<QWidget *>());
+    auto *grid = new QGridLayout(ui->signedOutAccounts);
+    grid->setContentsMargins(0, 0, 0, 0);
+    grid->setColumnStretch(0, 1);
+    const auto addButton = [grid](const QString &text, int column = 0) {
         auto *button = new QPushButton(text);
         button->setAutoDefault(false);
-        column->addWidget(button);
+        grid->addWidget(button, grid->count() / 2, column);
         button->show(); // growToFit() counts only visible widgets.
         return button;
     };
     QStringList commands;
-    for (const UnsyncedAccountSummary &summary : summaries) {
+    QStringList transferCommands;
+    for (const SignedOutAccountSummary &summary : summaries) {
         const Account &account = summary.account;
-        auto *button = addButton(unsyncedAccountText(summary, summaries));
-        button->setObjectName(QStringLiteral("unsyncedAccountButton"));
+        QString text = signedOutAccountText(summary, summaries);
+        if (summary.unsyncedCount > 0) //: %1 is an account and its number of entries.
+            text = tr("%1, %Ln not synced", nullptr, static_cast<int>(summary.unsyncedCount)).arg(text);
+        auto *button = addButton(text);
+        button->setObjectName(QStringLiteral("signedOutAccountButton"));
         if (summary.isReplaced) {
             connect(button, &QPushButton::clicked, this, &SignInDialog::showExportHint);
         } else {
             button->setToolTip(plainToolTip(
-                tr("Sign in as %1 at %2 to sync these entries").arg(account.username, account.serverOrigin)));
+                tr("Sign in as %1 at %2 to open these entries").arg(account.username, account.serverOrigin)));
             connect(button, &QPushButton::clicked, this, [this, account] { selectAccount(account); });
         }
+        auto *removeButton = addButton(tr("Remove…"), 1);
+        removeButton->setObjectName(QStringLiteral("removeAccountButton"));
+        removeButton->setAccessibleName(tr("Remove the data of %1 from this device").arg(account.username));
+        connect(removeButton, &QPushButton::clicked, this, [this, account] {
+            reject();
+            Q_EMIT removeDataRequested(account);
+        });
         commands += summary.exportCommand;
+        if (!summary.transferCommand.isEmpty())
+            transferCommands += summary.transferCommand;
     }
     m_cannotSignInButton = addButton(tr("Cannot Sign In?"));
     m_cannotSignInButton->setObjectName(QStringLiteral("cannotSignInButton"));
     m_cannotSignInButton->setFlat(true);
     connect(m_cannotSignInButton, &QPushButton::clicked, this, &SignInDialog::showExportHint);
-    ui->exportHintLabel->setText(
-        tr("If an account or its server no longer exists, export its entries with this command "
-           "and import the file into another account:\n%1")
-            .arg(commands.join(QLatin1Char('\n'))));
+    QString hint = tr("If an account or its server no longer exists, export its entries with this command "
+                      "and import the file into another account:\n%1")
+                       .arg(commands.join(QLatin1Char('\n')));
+    if (!transferCommands.isEmpty())
+        hint += QLatin1String("\n\n") +
+                tr("If the current account replaces it, upload its entries with this command:\n%1")
+                    .arg(transferCommands.join(QLatin1Char('\n')));
+    ui->exportHintLabel->setText(hint);
     ui->exportHintLabel->hide();
-    ui->unsyncedLabel->setVisible(!summaries.isEmpty());
-    ui->unsyncedAccounts->setVisible(!summaries.isEmpty());
+    ui->signedOutLabel->setVisible(!summaries.isEmpty());
+    ui->signedOutAccounts->setVisible(!summaries.isEmpty());
     growToFit(*this);
 }
 
 /// Returns the button text for \p summary. It names the server only if the username is ambiguous.
-QString SignInDialog::unsyncedAccountText(const UnsyncedAccountSummary &summary,
-                                          const QList<UnsyncedAccountSummary> &summaries) const
+QString SignInDialog::signedOutAccountText(const SignedOutAccountSummary &summary,
+                                           const QList<SignedOutAccountSummary> &summaries) const
 {
     const Account &account = summary.account;
-    const int count = static_cast<int>(summary.unsyncedCount);
+    const int count = static_cast<int>(summary.recordCount);
     if (summary.isReplaced)
         return tr("%1 (deleted account): %Ln entry(s)", nullptr, count).arg(account.username);
     const auto sameNameCount =
-        std::count_if(summaries.begin(), summaries.end(), [&account](const UnsyncedAccountSummary &other) {
+        std::count_if(summaries.begin(), summaries.end(), [&account](const SignedOutAccountSummary &other) {
             return other.account.username == account.username;
         });
     if (sameNameCount > 1)
@@ -223,7 +274,11 @@ void SignInDialog::submit()
     if (requiresPlainHttpConsent(QUrl(origin)) && origin != m_allowedPlainHttpOrigin)
         return confirmPlainHttp(origin);
     setBusy(true);
-    if (ui->signUpCheckBox->isChecked()) {
+    m_submittedOrigin = origin;
+    if (!m_movedAccountId.isEmpty()) {
+        Q_EMIT serverChangeRequested(m_movedAccountId, origin, username, ui->passwordEdit->text(),
+                                     ui->keepInFileCheckBox->isChecked());
+    } else if (ui->signUpCheckBox->isChecked()) {
         const QString displayName = ui->displayNameEdit->text().trimmed();
         Q_EMIT signUpRequested(origin, username, ui->passwordEdit->text(),
                                displayName.isEmpty() ? username : displayName,

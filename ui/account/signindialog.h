@@ -14,7 +14,8 @@ namespace Ui {
 class SignInDialog;
 }
 
-/// Asks for a server address, username and password to sign in or to create an account.
+/// Asks for a server address, username and password to sign in, to create an account, or to change the
+/// address of an account.
 ///
 /// The dialog emits a request and stays open. The owner closes it on success, or calls showError().
 class SignInDialog final : public QDialog
@@ -27,13 +28,17 @@ public:
     explicit SignInDialog(const Account &account, bool hasLocalEntries = false, QWidget *parent = nullptr);
     ~SignInDialog() override;
     void showError(const QString &text);
-    /// Lists the accounts that have unsynced entries on this device. Clicking an account prefills the form.
+    /// Lists the accounts that have entries on this device. Clicking an account prefills the form.
     /// For an account that no longer exists, the dialog explains how to export the entries.
-    void setUnsyncedAccounts(const QList<UnsyncedAccountSummary> &summaries);
+    void setSignedOutAccounts(const QList<SignedOutAccountSummary> &summaries);
     /// Prefills an empty form with the server of \p account, and with its username unless it is still signed
     /// in.
     void setLastAccount(const Account &account);
-    /// Validates the form and emits signInRequested() or signUpRequested().
+    /// Makes the dialog ask for the new address of \p account. Call this before the dialog is shown.
+    void startServerChange(const Account &account);
+    /// Asks whether \p account has moved to the entered address, and requests the change if the user agrees.
+    void offerServerChange(const Account &account);
+    /// Validates the form and emits one of the requests.
     void submit();
 
 Q_SIGNALS:
@@ -41,13 +46,18 @@ Q_SIGNALS:
                          bool keepSessionInFile);
     void signUpRequested(const QString &serverOrigin, const QString &username, const QString &password,
                          const QString &displayName, bool keepSessionInFile);
+    /// Requests to sign in at \p serverOrigin and to move the account with \p serverAccountId there.
+    void serverChangeRequested(const QString &serverAccountId, const QString &serverOrigin,
+                               const QString &username, const QString &password, bool keepSessionInFile);
+    /// Requests to remove the data of the signed-out \p account. The dialog has already closed.
+    void removeDataRequested(const daybook::Account &account);
 
 private:
     void updateMode();
     void updatePlainHttpWarning();
     void confirmPlainHttp(const QString &origin);
-    QString unsyncedAccountText(const UnsyncedAccountSummary &summary,
-                                const QList<UnsyncedAccountSummary> &summaries) const;
+    QString signedOutAccountText(const SignedOutAccountSummary &summary,
+                                 const QList<SignedOutAccountSummary> &summaries) const;
     void selectAccount(const Account &account);
     void showExportHint();
     void setBusy(bool busy);
@@ -56,9 +66,11 @@ private:
     QPushButton *m_submitButton = nullptr;
     QPushButton *m_cannotSignInButton = nullptr; ///< Hidden while the export hint is visible.
     QString m_allowedPlainHttpOrigin;
+    QString m_submittedOrigin;
+    QString m_movedAccountId; ///< Set by startServerChange().
 };
 
-/// Converts the address \p text to an origin, or returns an empty string if the address is invalid.
+/// Converts the address \p text with canonicalServerAddress(). Returns an empty string if it is invalid.
 ///
 /// The default scheme is `http` for loopback hosts and `https` for all other hosts.
 QString serverOriginFromText(const QString &text);

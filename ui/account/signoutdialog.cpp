@@ -16,6 +16,8 @@ namespace {
 
 /// How long the dialog shows sync progress after it opens.
 constexpr auto initialSyncDuration = 2s;
+/// In pixels. A wide dialog wraps fewer hints, but it must fit a small screen.
+constexpr int maxInitialWidth = 600;
 
 /// Escapes ampersands, which would otherwise mark a mnemonic.
 QString escapeMnemonics(QString name) { return name.replace(QLatin1Char('&'), QLatin1String("&&")); }
@@ -28,11 +30,12 @@ SignOutDialog::SignOutDialog(const ViewState &state, QWidget *parent)
       m_viewState(state)
 {
     ui->setupUi(this);
-    setMinimumWidth(fontMetrics().averageCharWidth() * 72);
+    setMinimumWidth(std::min(fontMetrics().averageCharWidth() * 100, maxInitialWidth));
     m_signOutButton = ui->buttonBox->button(QDialogButtonBox::Ok);
     m_signOutButton->setObjectName(QStringLiteral("signOutButton"));
     m_signOutButton->setText(tr("Sign Out"));
-    for (QLabel *hint : {ui->keepHintLabel, ui->syncHintLabel, ui->exportHintLabel, ui->discardHintLabel})
+    for (QLabel *hint : {ui->keepHintLabel, ui->syncHintLabel, ui->exportHintLabel, ui->discardHintLabel,
+                         ui->removeHintLabel})
         hint->setForegroundRole(QPalette::PlaceholderText);
 
     // The .ui file defines these texts with a %1 placeholder.
@@ -75,7 +78,9 @@ void SignOutDialog::updateHints()
     };
 
     QString keepHint;
-    if (!hasFailed)
+    if (!hasPending && !hasFailed)
+        keepHint = tr("The entries are not downloaded again when %1 signs in.");
+    else if (!hasFailed)
         keepHint = tr("The changes are synced when %1 signs in again.");
     else if (hasPending)
         keepHint =
@@ -97,6 +102,8 @@ void SignOutDialog::updateHints()
                      "until %1 signs in again on this device.")
                       .arg(name)
                 : tr("Permanently discard unsynced changes. Synced entries are not affected."));
+    setHint(ui->removeRadioButton, ui->removeHintLabel,
+            tr("Daybook first checks that the server has all entries."));
 }
 
 QString SignOutDialog::syncStatusText(bool isSyncing) const
@@ -113,6 +120,8 @@ QString SignOutDialog::syncStatusText(bool isSyncing) const
 QString SignOutDialog::countsText() const
 {
     const QueueSummary &queue = m_viewState.queue;
+    if (queue.unfinished() == 0)
+        return tr("All changes are synced.");
     const auto unconfirmed = static_cast<int>(std::min(m_viewState.unacknowledgedCount, queue.queued()));
     const auto unsent = static_cast<int>(queue.queued()) - unconfirmed;
     const auto rejected = static_cast<int>(queue.needAttention());
@@ -136,7 +145,7 @@ void SignOutDialog::setViewState(const ViewState &state)
     if (!state.isQueueKnown)
         return;
     m_viewState = state;
-    if (state.queue.unfinished() == 0) {
+    if (state.queue.unfinished() == 0 && m_phase == Phase::Syncing) {
         setPhase(Phase::SignedOut);
         Q_EMIT signOutRequested();
         return;
@@ -173,10 +182,20 @@ void SignOutDialog::updateControls()
     const SyncBlocker blocker = syncBlockerFor(m_viewState);
     ui->countsLabel->setText(countsText());
     updateHints();
-    for (QRadioButton *option : {ui->keepRadioButton, ui->exportRadioButton, ui->discardRadioButton})
+    const bool hasUnsynced = m_viewState.queue.unfinished() > 0;
+    for (QWidget *widget :
+         std::initializer_list<QWidget *>{ui->syncRadioButton, ui->syncHintLabel, ui->exportRadioButton,
+                                          ui->exportHintLabel, ui->discardRadioButton, ui->discardHintLabel})
+        widget->setVisible(hasUnsynced);
+    ui->removeHintLabel->setVisible(!hasUnsynced); // All five hints would not fit a small screen.
+    for (QRadioButton *option :
+         {ui->keepRadioButton, ui->exportRadioButton, ui->discardRadioButton, ui->removeRadioButton})
         option->setEnabled(isChoosing);
     ui->syncRadioButton->setEnabled(isChoosing && !blocker.needsUserAction && hasPending);
-    if (isChoosing && ui->syncRadioButton->isChecked() && !ui->syncRadioButton->isEnabled())
+    const bool isChoiceUnavailable =
+        hasUnsynced ? ui->syncRadioButton->isChecked() && !ui->syncRadioButton->isEnabled()
+                    : !ui->removeRadioButton->isChecked();
+    if (isChoosing && isChoiceUnavailable)
         ui->keepRadioButton->setChecked(true);
 
     const bool isSyncing = blocker.reason.isEmpty() && m_phase != Phase::Choosing && hasPending;
@@ -213,6 +232,9 @@ void SignOutDialog::submit()
         Q_EMIT syncRequested();
     } else if (ui->exportRadioButton->isChecked()) {
         chooseExportFile();
+    } else if (ui->removeRadioButton->isChecked()) {
+        accept();
+        Q_EMIT removeDataRequested(m_viewState.account);
     } else {
         setPhase(Phase::Discarding);
         Q_EMIT discardRequested({});

@@ -15,10 +15,10 @@ namespace Ui {
 class SignOutDialog;
 }
 
-/// Asks how to handle unsynced changes when the user signs out.
+/// Asks whether to keep the account's data when the user signs out, and how to handle unsynced changes.
 ///
-/// The choices are available immediately, without waiting for the network. If all changes are synced while
-/// the dialog is open, it emits signOutRequested() without user input.
+/// The choices are available immediately, without waiting for the network. If the user chooses to sync first,
+/// the dialog emits signOutRequested() as soon as all changes are synced.
 class SignOutDialog final : public QDialog
 {
     Q_OBJECT
@@ -39,6 +39,8 @@ Q_SIGNALS:
     /// Requests a sign-out that discards the unsynced changes. Unless \p exportPath is empty, the changes
     /// must be exported to that file first.
     void discardRequested(const QString &exportPath);
+    /// Requests a sign-out that removes all data of \p account. The dialog has already closed.
+    void removeDataRequested(const daybook::Account &account);
 
 protected:
     void showEvent(QShowEvent *event) override;

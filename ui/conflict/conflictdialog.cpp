@@ -73,6 +73,10 @@ void ConflictDialog::updateConflict()
         ui->keepLocalButton->setText(tr("Keep &Local Version"));
         ui->keepServerButton->setText(tr("Keep Server &Version"));
     }
+    if (m_conflict.isRaisedByRepair)
+        ui->descriptionLabel->setText(
+            tr("The server no longer has the version that this device synced, possibly because it was "
+               "restored from a backup. Choose which version to keep."));
     ui->keepBothButton->setHidden(isDeletedLocally || isDeletedOnServer);
     ui->grid->setConflict(m_conflict);
     updateControls();

@@ -182,6 +182,9 @@ QString operationSummary(const Operation &operation, Instant now)
         state = AttemptText::tr("Synced before it could be discarded");
     else if (operation.state == OperationState::Superseded && !operation.supersededBy)
         state = AttemptText::tr("No longer needed");
+    else if (operation.state == OperationState::PermanentFailed &&
+             operation.lastErrorCode == clientcode::lostByServer)
+        state = AttemptText::tr("Lost by the server");
     return AttemptText::tr("%1 %2 · %3")
         .arg(operationTypeText(operation.type), preciseTimeText(operation.createdAt, now), state);
 }

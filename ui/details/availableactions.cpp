@@ -22,7 +22,7 @@ AvailableActions availableActionsFor(const RecordDetails &details, const SyncBlo
         details.operations.rbegin(), details.operations.rend(),
         [](const OperationDetails &candidate) { return isUnfinished(candidate.operation.state); });
     return {isRejected || (!isBlocked && !blocker.needsUserAction),
-            isRejected,
+            isRejected && head->operation.lastErrorCode != clientcode::lostByServer,
             hasConflict,
             isQuarantined || (!hasConflict && !isCancelRequested),
             hasConflict || !details.record.deleted,

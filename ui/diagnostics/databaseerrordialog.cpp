@@ -18,6 +18,12 @@ struct DatabaseErrorText
     QString advice;
 };
 
+QString snapshotHint()
+{
+    return DatabaseErrorDialog::tr("If entries are missing after the recovery, choose File > Restore to get "
+                                   "them from an automatic snapshot or a backup.");
+}
+
 DatabaseErrorText databaseErrorText(ErrorKind kind, const QString &folder)
 {
     switch (kind) {
@@ -26,7 +32,8 @@ DatabaseErrorText databaseErrorText(ErrorKind kind, const QString &folder)
             DatabaseErrorDialog::tr("The database is damaged."),
             DatabaseErrorDialog::tr(
                 "Daybook can recover all readable entries, including unsynced changes, into a new database. "
-                "The damaged file is kept. Synced entries are downloaded again automatically.")};
+                "The damaged file is kept. Synced entries are downloaded again automatically.") +
+                QStringLiteral("\n\n") + snapshotHint()};
     case ErrorKind::StoreTooNew:
         return {DatabaseErrorDialog::tr("The database was created by a newer version of Daybook."),
                 DatabaseErrorDialog::tr(
@@ -108,6 +115,7 @@ QString recoveryReportText(const RecoveryReport &report)
                                          static_cast<int>(*report.lostCount));
     lines +=
         DatabaseErrorDialog::tr("Synced entries are downloaded again automatically while you are signed in.");
+    lines += snapshotHint();
     lines += DatabaseErrorDialog::tr("The damaged database was saved as:\n%1")
                  .arg(QDir::toNativeSeparators(report.damagedFilePath));
     return lines.join(QStringLiteral("\n\n"));

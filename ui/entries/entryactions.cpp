@@ -120,9 +120,10 @@ void EntryActions::discard()
     if (!entry)
         return;
     const bool existsOnServer = entry->server && !entry->server->deleted;
-    const QString outcome =
-        existsOnServer ? tr("The entry will be reverted to the version on the server.")
-                       : tr("The entry will be deleted, including any copy that has reached the server.");
+    QString outcome = tr("The entry will be deleted, including any copy that has reached the server.");
+    if (existsOnServer)
+        outcome = entry->deleted ? tr("The deletion will be discarded, and the entry will be kept.")
+                                 : tr("The entry will be reverted to the version on the server.");
     m_dialogs.confirm(tr("Discard this change?"), confirmationSummary(*entry) + QLatin1Char('\n') + outcome,
                       tr("&Discard"), [this, id = entry->id] { Q_EMIT discardRequested(id); });
 }

@@ -20,6 +20,11 @@ constexpr size_t maxVisibleCauseRows = 3;
 
 QString causeText(const FailureGroup &cause)
 {
+    if (cause.errorCode == clientcode::lostByServer)
+        return FailureSummary::tr("%Ln deleted entry(s) reappeared on the server. The restore from a backup "
+                                  "may have been meant to bring them back. Retry deletes them again, and "
+                                  "Discard keeps them.",
+                                  nullptr, static_cast<int>(cause.recordCount));
     const ProblemText description =
         cause.errorCode.isEmpty()
             ? ProblemText{FailureSummary::tr("the change was made by a newer version of Daybook"),
@@ -61,12 +66,18 @@ struct FailureSummary::Row
             widget.get(), themedIcon(QLatin1StringView("needs-attention"), Severity::Error), label);
         layout->addWidget(showButton);
         layout->addWidget(retryButton);
+        layout->addWidget(discardButton);
         label->setObjectName(QStringLiteral("causeLabel"));
         showButton->setObjectName(QStringLiteral("showCauseButton"));
         retryButton->setObjectName(QStringLiteral("retryCauseButton"));
+        discardButton->setObjectName(QStringLiteral("discardCauseButton"));
         showButton->setCheckable(true);
         showButton->setToolTip(tr("Show only the entries with this error"));
-        retryButton->setToolTip(tr("Send all entries with this error again"));
+        const bool isLostDeletion = errorCode == clientcode::lostByServer;
+        retryButton->setToolTip(isLostDeletion ? tr("Delete all of these entries again")
+                                               : tr("Send all entries with this error again"));
+        discardButton->setToolTip(tr("Discard the deletions and keep all of these entries"));
+        discardButton->setHidden(!isLostDeletion);   // Discarding other changes would lose the user's input.
         retryButton->setHidden(errorCode.isEmpty()); // Quarantined operations cannot be retried.
     }
 
@@ -78,15 +89,20 @@ struct FailureSummary::Row
         label->setText(text);
         showButton->setAccessibleName(tr("Show entries: %1").arg(text));
         retryButton->setAccessibleName(tr("Retry all: %1").arg(text));
+        discardButton->setAccessibleName(tr("Discard all: %1").arg(text));
     }
 
-    bool hasFocus() const { return showButton->hasFocus() || retryButton->hasFocus(); }
+    bool hasFocus() const
+    {
+        return showButton->hasFocus() || retryButton->hasFocus() || discardButton->hasFocus();
+    }
 
     QString errorCode;
     std::unique_ptr<QWidget> widget = std::make_unique<QWidget>();
     QLabel *label = new QLabel;
     QPushButton *showButton = createSummaryButton(tr("Show Entries"));
     QPushButton *retryButton = createSummaryButton(tr("Retry All"));
+    QPushButton *discardButton = createSummaryButton(tr("Discard All"));
 };
 
 FailureSummary::FailureSummary(QWidget *parent)
@@ -159,16 +175,19 @@ void FailureSummary::setConflictCount(qint64 count)
 void FailureSummary::addRow(const QString &errorCode)
 {
     QWidget *previousButton =
-        m_rows.empty() ? m_conflictsRow->findChild<QPushButton *>() : m_rows.back()->retryButton;
+        m_rows.empty() ? m_conflictsRow->findChild<QPushButton *>() : m_rows.back()->discardButton;
     Row &row = *m_rows.emplace_back(std::make_unique<Row>(errorCode));
     widget()->layout()->addWidget(row.widget.get());
     setTabOrder(previousButton, row.showButton);
     setTabOrder(row.showButton, row.retryButton);
+    setTabOrder(row.retryButton, row.discardButton);
     connect(row.showButton, &QPushButton::clicked, this, [this, errorCode](bool checked) {
         selectCause(checked ? std::optional(errorCode) : std::nullopt);
     });
     connect(row.retryButton, &QPushButton::clicked, this,
             [this, errorCode] { Q_EMIT retryCauseRequested(errorCode); });
+    connect(row.discardButton, &QPushButton::clicked, this,
+            [this, errorCode] { Q_EMIT discardCauseRequested(errorCode); });
 }
 
 void FailureSummary::selectCause(const std::optional<QString> &errorCode)

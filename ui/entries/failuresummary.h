@@ -36,6 +36,7 @@ public:
 Q_SIGNALS:
     void causeSelected(const std::optional<QString> &errorCode);
     void retryCauseRequested(const QString &errorCode);
+    void discardCauseRequested(const QString &errorCode); ///< Offered only for lost deletions.
     void conflictsRequested();
 
 protected:

@@ -73,6 +73,19 @@ void fitToScreen(QWidget &window)
     window.setGeometry(geometry);
 }
 
+QString serverRestoredText(const ViewState &viewState)
+{
+    const auto uploaded = static_cast<int>(viewState.reuploadedCount);
+    QString text =
+        uploaded > 0
+            ? MainWindow::tr("The server was restored from a backup. %Ln change(s) were uploaded again.",
+                             nullptr, uploaded)
+            : MainWindow::tr("The server was restored from a backup. No changes had to be uploaded again.");
+    if (viewState.lostDeletionCount() > 0 || viewState.entryCounts.conflicts > 0)
+        text += u' ' + MainWindow::tr("Choose View > Needs Attention to review the remaining entries.");
+    return text;
+}
+
 void showAndActivateDialog(QDialog &dialog)
 {
     dialog.show();
@@ -137,6 +150,8 @@ void MainWindow::setViewState(const ViewState &viewState)
     if (previous.connection == Paused && viewState.connection != Paused &&
         m_message->text() == m_syncErrorText)
         m_message->clear();
+    if (viewState.repairCount > previous.repairCount)
+        m_message->showSuccess(serverRestoredText(viewState));
     m_actions.updateForState(viewState);
     m_browser->setViewState(viewState);
     m_signInBanner->setVisible(viewState.connection == SignInNeeded);
@@ -188,10 +203,10 @@ void MainWindow::setLanguage(const QString &language)
 
 bool MainWindow::isSigningOut() const { return m_dialogs->signOutDialog() != nullptr; }
 
-void MainWindow::setUnsyncedAccounts(const QList<UnsyncedAccountSummary> &accounts)
+void MainWindow::setSignedOutAccounts(const QList<SignedOutAccountSummary> &accounts)
 {
     if (SignInDialog *dialog = m_dialogs->signInDialog())
-        dialog->setUnsyncedAccounts(accounts);
+        dialog->setSignedOutAccounts(accounts);
 }
 
 void MainWindow::setLastAccount(const Account &account)
@@ -205,13 +220,35 @@ void MainWindow::askAboutLocalEntries(qint64 count)
     m_dialogs->askAboutLocalEntries(m_viewState.account, count, false);
 }
 
-void MainWindow::showOrphanedAccountWarning(const UnsyncedAccountSummary &summary)
+void MainWindow::askAboutReplacedAccount(const SignedOutAccountSummary &summary)
 {
-    m_message->showError(
-        tr("This device has %Ln unsynced entry(s) from an earlier account “%1” that no longer exists on the "
-           "server. Choose Account > Switch Account to see how to export the data.",
-           nullptr, static_cast<int>(summary.unsyncedCount))
-            .arg(summary.account.username));
+    m_dialogs->confirm(tr("Does this account replace “%1” at %2?")
+                           .arg(summary.account.username, summary.account.serverOrigin),
+                       tr("If that server lost its database, you can upload the %Ln entry(s) on this device "
+                          "to %1. Otherwise, "
+                          "cancel to keep the accounts separate.",
+                          nullptr, static_cast<int>(summary.recordCount))
+                           .arg(m_viewState.account.serverOrigin),
+                       tr("Upload Entries"),
+                       [this, source = summary.account.id] { Q_EMIT replaceAccountRequested(source); });
+}
+
+void MainWindow::showOrphanedAccountWarning(const SignedOutAccountSummary &summary)
+{
+    m_message->showError(tr("This device has %Ln entry(s) of an earlier account “%1” at %2. Choose Account > "
+                            "Switch Account to "
+                            "see how to upload or export them.",
+                            nullptr, static_cast<int>(summary.recordCount))
+                             .arg(summary.account.username, summary.account.serverOrigin));
+}
+
+void MainWindow::showPreviousAddressWarning(const SignedOutAccountSummary &summary)
+{
+    m_message->showError(tr("This device has %Ln unsynced entry(s) for the address %1. If the server has "
+                            "moved from there, choose "
+                            "Account > Change Server Address and confirm the current address.",
+                            nullptr, static_cast<int>(summary.unsyncedCount))
+                             .arg(summary.account.serverOrigin));
 }
 
 QVariantMap MainWindow::saveUiState() const
@@ -314,6 +351,10 @@ void MainWindow::requestFailed(const Error &error)
         m_message->showError(errorText(error));
 }
 
+void MainWindow::showSuccess(const QString &text) { m_message->showSuccess(text); }
+
+void MainWindow::showWarning(const QString &text) { m_message->appendError(text); }
+
 void MainWindow::syncFailed(const Error &error)
 {
     m_syncErrorText = syncErrorText(error);
@@ -338,6 +379,30 @@ void MainWindow::signedIn()
     m_message->clear();
     if (SignInDialog *dialog = m_dialogs->signInDialog())
         dialog->accept();
+}
+
+void MainWindow::offerServerChange(const Account &account)
+{
+    if (SignInDialog *dialog = m_dialogs->signInDialog())
+        dialog->offerServerChange(account);
+}
+
+void MainWindow::showDifferentAccountError()
+{
+    if (SignInDialog *dialog = m_dialogs->signInDialog())
+        dialog->showError(
+            tr("This server has a different account, so the address was not changed. If the server "
+               "lost its database, sign in with Account > Switch Account to upload your entries."));
+}
+
+void MainWindow::showServerChanged(const QString &serverOrigin, bool arePreviousTokensRemoved)
+{
+    if (arePreviousTokensRemoved)
+        m_message->showSuccess(tr("The server address is now %1.").arg(serverOrigin));
+    else
+        m_message->showError(tr("The server address is now %1. The previous session is no longer used, but "
+                                "could not be removed from this device.")
+                                 .arg(serverOrigin));
 }
 
 void MainWindow::signOutFailed(const Error &error)
@@ -452,6 +517,8 @@ void MainWindow::connectActions()
             &ImportExportController::chooseImportFile);
     connect(m_actions.pasteEntries, &QAction::triggered, this,
             [this] { m_importExport->importText(QGuiApplication::clipboard()->text()); });
+    connect(m_actions.backUp, &QAction::triggered, this, &MainWindow::backupRequested);
+    connect(m_actions.restore, &QAction::triggered, this, &MainWindow::restoreRequested);
     connect(m_actions.exportEntries, &QAction::triggered, this,
             [this] { m_importExport->chooseExportFile(m_viewState.account.username); });
     connect(m_actions.quit, &QAction::triggered, this, &MainWindow::confirmQuit);
@@ -464,11 +531,16 @@ void MainWindow::connectActions()
             Q_EMIT syncNowRequested();
     });
     connect(m_actions.workOffline, &QAction::triggered, this, &MainWindow::workOfflineRequested);
+    connect(m_actions.compareWithServer, &QAction::triggered, this, &MainWindow::comparisonRequested);
     connect(m_actions.networkLab, &QAction::triggered, this, [this] { showAndActivateDialog(networkLab()); });
     connect(m_actions.diagnostics, &QAction::triggered, this,
             [this] { showAndActivateDialog(diagnostics()); });
     connect(m_actions.signIn, &QAction::triggered, this, [this] { signIn(m_viewState.account); });
     connect(m_actions.switchAccount, &QAction::triggered, this, [this] { signIn({}); });
+    connect(m_actions.changeServer, &QAction::triggered, this, [this] {
+        confirmLeave(tr("Change the server address now?"), tr("&Change Address"),
+                     [this] { openSignInDialog(m_viewState.account, false, true); });
+    });
     connect(m_actions.signOut, &QAction::triggered, this, [this] { signOut(); });
     connect(m_actions.moveLocalEntries, &QAction::triggered, this, [this] {
         m_dialogs->askAboutLocalEntries(m_viewState.account, m_viewState.localEntryCount, true);
@@ -538,6 +610,8 @@ void MainWindow::connectWidgets()
             [this](const Error &error) { m_message->showError(readErrorText(error)); });
     connect(&m_browser->failureSummary(), &FailureSummary::retryCauseRequested, this,
             &MainWindow::retryCauseRequested);
+    connect(&m_browser->failureSummary(), &FailureSummary::discardCauseRequested, this,
+            &MainWindow::discardCauseRequested);
     connect(&m_browser->table(), &EntryTableView::badgeClicked, this, [this] {
         if (m_browser->conflict()) {
             m_entryActions->resolveConflict();
@@ -604,15 +678,20 @@ void MainWindow::openConflictDialog(const RecordConflict &conflict)
     });
 }
 
-void MainWindow::openSignInDialog(const Account &account, bool hasLocalEntries)
+void MainWindow::openSignInDialog(const Account &account, bool hasLocalEntries, bool isServerChange)
 {
     if (m_dialogs->signInDialog())
         return;
     SignInDialog *dialog = m_dialogs->createSignIn(account, hasLocalEntries);
     connect(dialog, &SignInDialog::signInRequested, this, &MainWindow::signInRequested);
     connect(dialog, &SignInDialog::signUpRequested, this, &MainWindow::signUpRequested);
+    connect(dialog, &SignInDialog::removeDataRequested, this, &MainWindow::removeDataRequested);
     connect(dialog, &QDialog::rejected, this, &MainWindow::signInCanceled);
-    Q_EMIT unsyncedAccountsRequested(); // The response affects the size of the dialog.
+    connect(dialog, &SignInDialog::serverChangeRequested, this, &MainWindow::serverChangeRequested);
+    if (isServerChange)
+        dialog->startServerChange(account);
+    else
+        Q_EMIT signedOutAccountsRequested(); // The response affects the size of the dialog.
     dialog->open();
 }
 
@@ -624,6 +703,7 @@ void MainWindow::openSignOutDialog()
     connect(dialog, &SignOutDialog::syncRequested, this, &MainWindow::syncNowRequested);
     connect(dialog, &SignOutDialog::signOutRequested, this, &MainWindow::signOutRequested);
     connect(dialog, &SignOutDialog::discardRequested, this, &MainWindow::discardUnsyncedRequested);
+    connect(dialog, &SignOutDialog::removeDataRequested, this, &MainWindow::removeDataRequested);
 }
 
 void MainWindow::updateForWidth()
@@ -703,20 +783,10 @@ void MainWindow::signOut()
                                     "changes. Use Sync > Diagnostics to check the database."));
             return;
         }
-        if (m_viewState.queue.unfinished() == 0) {
-            const auto requestSignOut = [this] { Q_EMIT signOutRequested(); };
-            if (m_viewState.connection == ViewState::Connection::Online)
-                requestSignOut();
-            else
-                m_dialogs->confirm(tr("Sign out now?"),
-                                   tr("Signing in again requires a connection to the server. You "
-                                      "will not see the entries of this account until then."),
-                                   tr("Sign &Out"), requestSignOut);
-            return;
-        }
         openSignOutDialog();
         Q_EMIT viewStateRequested(); // The open dialog needs the unacknowledged count.
-        Q_EMIT syncNowRequested();
+        if (m_viewState.queue.unfinished() > 0)
+            Q_EMIT syncNowRequested();
     });
 }
 

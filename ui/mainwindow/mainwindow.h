@@ -68,16 +68,18 @@ public:
     void setLanguage(const QString &language);
     /// Returns true while the sign-out dialog is open. The dialog needs ViewState::unacknowledgedCount.
     bool isSigningOut() const;
-    /// Lists accounts with unsynced changes in the sign-in dialog, in response to
-    /// unsyncedAccountsRequested().
-    void setUnsyncedAccounts(const QList<UnsyncedAccountSummary> &accounts);
+    /// Lists \p accounts in the sign-in dialog, in response to signedOutAccountsRequested().
+    void setSignedOutAccounts(const QList<SignedOutAccountSummary> &accounts);
     /// Passes the most recently used account to the open sign-in dialog.
     void setLastAccount(const Account &account);
     /// Asks whether to move \p count local entries to the account that has just signed in.
     void askAboutLocalEntries(qint64 count);
-    /// Warns that this device has unsynced entries of a deleted account whose username the current account
-    /// reuses.
-    void showOrphanedAccountWarning(const UnsyncedAccountSummary &summary);
+    /// Asks whether to upload the entries of the previous account, which the current account may replace.
+    void askAboutReplacedAccount(const SignedOutAccountSummary &summary);
+    /// Warns that this device has entries of a signed-out account with the username of the current account.
+    void showOrphanedAccountWarning(const SignedOutAccountSummary &summary);
+    /// Warns that this device has unsynced changes of the current account under its previous address.
+    void showPreviousAddressWarning(const SignedOutAccountSummary &summary);
     /// Returns the window layout and desktop options as values that QSettings can store.
     QVariantMap saveUiState() const;
     /// Restores a \p state from saveUiState(). Missing and invalid values are ignored.
@@ -99,6 +101,10 @@ public Q_SLOTS:
     void conflictResolved(const daybook::RecordId &id);
     /// Shows \p error in the form that made the request, or in the window. The user's input is kept.
     void requestFailed(const daybook::Error &error);
+    /// Confirms a completed background task.
+    void showSuccess(const QString &text);
+    /// Reports a failed background task below the current message.
+    void showWarning(const QString &text);
     /// Reports that background syncing is paused by \p error. See syncErrorText().
     void syncFailed(const daybook::Error &error);
     /// Shows \p error in the sign-in dialog, or in the window if the dialog is closed.
@@ -107,6 +113,11 @@ public Q_SLOTS:
     void askAboutCertificate(const daybook::ServerCertificate &certificate);
     /// Closes the sign-in dialog.
     void signedIn();
+    /// Asks in the sign-in dialog whether \p account has moved to the entered address.
+    void offerServerChange(const daybook::Account &account);
+    /// Reports that serverChangeRequested() failed because the server has a different account.
+    void showDifferentAccountError();
+    void showServerChanged(const QString &serverOrigin, bool arePreviousTokensRemoved);
     /// Shows \p error in the sign-out dialog, or in the window if the dialog is closed.
     void signOutFailed(const daybook::Error &error);
     /// Warns that the tokens of a signed-out account may remain on this device.
@@ -124,9 +135,12 @@ Q_SIGNALS:
     void undoDeletionRequested(const daybook::RecordId &id);
     void sendAsNewRequested(const daybook::RecordId &id);
     void retryCauseRequested(const QString &errorCode);                ///< For all entries with this error.
+    void discardCauseRequested(const QString &errorCode);              ///< For all entries with this error.
     void detailsRequested(const std::optional<daybook::RecordId> &id); ///< See setDetails().
     void trendRequested(const std::optional<daybook::TrendRange> &range); ///< Empty if the chart is hidden.
     void chartSettingsChanged(bool visible, daybook::TrendSpan span);     ///< See setChart().
+    void backupRequested();
+    void restoreRequested();
     void undoRequested();
     void redoRequested();
     void faultsRequested(const QStringList &faults); ///< Replaces all active Network Lab faults.
@@ -138,20 +152,28 @@ Q_SIGNALS:
     void notificationChanged(daybook::Notification notification, const QString &text);
     void trustRequested(const daybook::ServerCertificate &certificate);
     void syncNowRequested();
+    void comparisonRequested();
     void workOfflineRequested(bool offline);
     void signInRequested(const QString &serverOrigin, const QString &username, const QString &password,
                          bool keepSessionInFile);
     void signUpRequested(const QString &serverOrigin, const QString &username, const QString &password,
                          const QString &displayName, bool keepSessionInFile);
-    void signInCanceled();            ///< The sign-in dialog was closed; abort its request.
-    void viewStateRequested();        ///< The receiver must call setViewState() before it returns.
-    void unsyncedAccountsRequested(); ///< The sign-in dialog is about to open.
-    void signOutRequested();          ///< Already confirmed by the user if there are unsynced changes.
+    /// See SignInDialog::serverChangeRequested().
+    void serverChangeRequested(const QString &serverAccountId, const QString &serverOrigin,
+                               const QString &username, const QString &password, bool keepSessionInFile);
+    void signInCanceled();             ///< The sign-in dialog was closed; abort its request.
+    void viewStateRequested();         ///< The receiver must call setViewState() before it returns.
+    void signedOutAccountsRequested(); ///< The sign-in dialog is about to open.
+    void signOutRequested();           ///< Already confirmed by the user.
     /// Requests to export the unsynced changes to \p exportPath unless it is empty, discard them, and sign
     /// out.
     void discardUnsyncedRequested(const QString &exportPath);
+    /// Requests to sign out \p account if necessary, and to remove its data from this device. The receiver
+    /// must warn the user if data would be lost.
+    void removeDataRequested(const daybook::Account &account);
     void moveLocalEntriesRequested();
-    void keepLocalEntriesRequested(); ///< Do not ask about these entries again.
+    void replaceAccountRequested(daybook::AccountId source); ///< See askAboutReplacedAccount().
+    void keepLocalEntriesRequested();                        ///< Do not ask about these entries again.
 
 protected:
     void closeEvent(QCloseEvent *event) override;
@@ -177,7 +199,7 @@ private:
 
     void openEditor(const Entry &entry);
     void openConflictDialog(const RecordConflict &conflict);
-    void openSignInDialog(const Account &account, bool hasLocalEntries);
+    void openSignInDialog(const Account &account, bool hasLocalEntries, bool isServerChange = false);
     void openSignOutDialog();
 
     /// Calls \p onAccepted, which may close the current account. Asks \p question first if that would

@@ -106,6 +106,10 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
                                  Qt::CTRL | Qt::SHIFT | Qt::Key_I)),
       exportEntries(createAction(window, "", Menus::tr("&Export…"), Menus::tr("Export all entries to a file"),
                                  Qt::CTRL | Qt::SHIFT | Qt::Key_E)),
+      backUp(createAction(window, "", Menus::tr("&Back Up…"),
+                          Menus::tr("Save a backup of the current account"))),
+      restore(createAction(window, "", Menus::tr("&Restore…"),
+                           Menus::tr("Restore entries from a backup or snapshot"))),
       quit(createAction(window, "", Menus::tr("&Quit"), Menus::tr("Quit Daybook"), Qt::CTRL | Qt::Key_Q)),
       keepRunning(createAction(window, "", Menus::tr("&Keep Running in System Tray"),
                                Menus::tr("Keep Daybook running when the window is closed"))),
@@ -155,6 +159,8 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
       notifications(
           createAction(window, "", Menus::tr("Show &Notifications"),
                        Menus::tr("Show a desktop notification when a sync problem needs attention"))),
+      compareWithServer(createAction(window, "verify", Menus::tr("&Compare with Server…"),
+                                     Menus::tr("Check that the server has all synced entries"))),
       networkLab(createAction(window, "faults", Menus::tr("Network &Lab…"),
                               Menus::tr("Simulate network faults to test syncing"),
                               Qt::CTRL | Qt::SHIFT | Qt::Key_L)),
@@ -167,6 +173,8 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
       switchAccount(createAction(
           window, "", Menus::tr("S&witch Account…"),
           Menus::tr("Sign in to another account and keep the data of this account on this device"))),
+      changeServer(createAction(window, "", Menus::tr("Change Server &Address…"),
+                                Menus::tr("Keep syncing this account after its server has moved"))),
       moveLocalEntries(createAction(
           window, "", Menus::tr("&Move Local Entries to Account…"),
           Menus::tr("Move entries that have no account, or whose account was replaced, to this account"))),
@@ -210,6 +218,8 @@ void MainWindowActions::setObjectNames() const
     newEntry->setObjectName(QStringLiteral("newEntryAction"));
     importEntries->setObjectName(QStringLiteral("importEntriesAction"));
     exportEntries->setObjectName(QStringLiteral("exportEntriesAction"));
+    backUp->setObjectName(QStringLiteral("backUpAction"));
+    restore->setObjectName(QStringLiteral("restoreAction"));
     quit->setObjectName(QStringLiteral("quitAction"));
     keepRunning->setObjectName(QStringLiteral("keepRunningAction"));
     undo->setObjectName(QStringLiteral("undoAction"));
@@ -230,11 +240,13 @@ void MainWindowActions::setObjectNames() const
     syncNow->setObjectName(QStringLiteral("syncNowAction"));
     workOffline->setObjectName(QStringLiteral("workOfflineAction"));
     notifications->setObjectName(QStringLiteral("notificationsAction"));
+    compareWithServer->setObjectName(QStringLiteral("compareWithServerAction"));
     networkLab->setObjectName(QStringLiteral("networkLabAction"));
     diagnostics->setObjectName(QStringLiteral("diagnosticsAction"));
     signIn->setObjectName(QStringLiteral("signInAction"));
     signOut->setObjectName(QStringLiteral("signOutAction"));
     switchAccount->setObjectName(QStringLiteral("switchAccountAction"));
+    changeServer->setObjectName(QStringLiteral("changeServerAction"));
     moveLocalEntries->setObjectName(QStringLiteral("moveLocalEntriesAction"));
     certificate->setObjectName(QStringLiteral("certificateAction"));
     about->setObjectName(QStringLiteral("aboutAction"));
@@ -269,7 +281,8 @@ void MainWindowActions::addMenus(QMainWindow *window) const
         }
         return menu;
     };
-    addMenu(Menus::tr("&File"), {{newEntry}, {importEntries, exportEntries}, {keepRunning, quit}});
+    addMenu(Menus::tr("&File"),
+            {{newEntry}, {importEntries, exportEntries}, {backUp, restore}, {keepRunning, quit}});
     addMenu(Menus::tr("&Edit"), {{undo, redo}, {copyEntries, pasteEntries}, {find}});
     addMenu(Menus::tr("Ent&ry"),
             {{edit, remove, undoDeletion}, {resolveConflict, retry, sendAsNew, discard}, {copyDetails}});
@@ -280,8 +293,10 @@ void MainWindowActions::addMenus(QMainWindow *window) const
     viewMenu->addMenu(columnsMenu);
     viewMenu->addMenu(Menus::tr("&Theme"))->addActions(QList<QAction *>(themes.begin(), themes.end()));
     viewMenu->addMenu(Menus::tr("Lan&guage"))->addActions(languages);
-    addMenu(Menus::tr("S&ync"), {{syncNow, workOffline}, {notifications}, {networkLab, diagnostics}});
-    addMenu(Menus::tr("&Account"), {{signIn, signOut, switchAccount}, {moveLocalEntries, certificate}});
+    addMenu(Menus::tr("S&ync"),
+            {{syncNow, workOffline}, {notifications}, {compareWithServer, networkLab, diagnostics}});
+    addMenu(Menus::tr("&Account"),
+            {{signIn, signOut, switchAccount}, {moveLocalEntries, changeServer, certificate}});
     addMenu(Menus::tr("&Help"), {{about}});
 }
 
@@ -309,12 +324,14 @@ void MainWindowActions::updateForState(const ViewState &viewState)
     syncNow->setEnabled(hasServer && !isOffline);
     workOffline->setEnabled(hasServer);
     workOffline->setChecked(isOffline);
+    compareWithServer->setEnabled(hasServer && !isOffline);
     networkLab->setEnabled(hasServer);
     for (QAction *filter : filters)
         filter->setEnabled(hasServer);
     signIn->setVisible(!hasServer || !viewState.account.signedIn || needsSignIn);
     signOut->setVisible(hasServer);
     switchAccount->setVisible(hasServer);
+    changeServer->setVisible(hasServer);
     certificate->setVisible(viewState.untrustedCertificate.has_value());
     notifications->setEnabled(hasServer);
     moveLocalEntries->setVisible(hasServer && viewState.localEntryCount > 0);

@@ -34,6 +34,8 @@ struct MainWindowActions
     QAction *newEntry;
     QAction *importEntries;
     QAction *exportEntries;
+    QAction *backUp;
+    QAction *restore;
     QAction *quit;
     QAction *keepRunning; ///< Closing the window hides it in the tray.
     QAction *undo;
@@ -55,11 +57,13 @@ struct MainWindowActions
     QAction *syncNow;
     QAction *workOffline;
     QAction *notifications;
+    QAction *compareWithServer;
     QAction *networkLab;
     QAction *diagnostics;
     QAction *signIn;
     QAction *signOut;
     QAction *switchAccount;
+    QAction *changeServer;
     QAction *moveLocalEntries;
     QAction *certificate;
     QAction *about;

@@ -53,6 +53,15 @@ QString connectionToolTip(const ViewState &viewState)
     return withAdvice(SyncStatusBar::tr("Last error: %1.").arg(error.reason), error.advice);
 }
 
+QString activityText(const ViewState &viewState)
+{
+    if (viewState.isRepairing)
+        return SyncStatusBar::tr("Repairing…");
+    if (viewState.receivedCount > 0)
+        return SyncStatusBar::tr("%Ln entry(s) checked", nullptr, static_cast<int>(viewState.receivedCount));
+    return viewState.isBusy ? SyncStatusBar::tr("Syncing…") : QString();
+}
+
 /// Counts pending operations. One entry can have several.
 QString pendingText(const QueueSummary &queue, Instant now)
 {
@@ -78,15 +87,19 @@ QString attentionText(const RecordCounts &entries)
     return texts.join(QLatin1String(", "));
 }
 
-QString attentionToolTip(const QueueSummary &queue, const RecordCounts &entries)
+QString attentionToolTip(const ViewState &viewState)
 {
-    const auto rejected = static_cast<int>(queue.permanentFailed);
+    const QueueSummary &queue = viewState.queue;
+    const auto lost = static_cast<int>(viewState.lostDeletionCount());
+    const auto rejected = static_cast<int>(queue.permanentFailed) - lost;
     const auto conflicts = static_cast<int>(queue.conflict);
     const auto quarantined = static_cast<int>(queue.quarantined);
-    const auto failing = static_cast<int>(entries.needAttention - queue.needAttention());
+    const auto failing = static_cast<int>(viewState.entryCounts.needAttention - queue.needAttention());
     QStringList sentences;
     if (rejected > 0)
         sentences << SyncStatusBar::tr("The server rejected %Ln change(s).", nullptr, rejected);
+    if (lost > 0)
+        sentences << SyncStatusBar::tr("The server lost %Ln deletion(s).", nullptr, lost);
     if (conflicts > 0)
         sentences << SyncStatusBar::tr("%Ln change(s) caused a conflict.", nullptr, conflicts);
     if (quarantined > 0)
@@ -120,7 +133,8 @@ QString accountText(const Account &account)
     if (account.isLocalOnly())
         return SyncStatusBar::tr("On this device only");
     //: %1 is the username and %2 is the server address.
-    return SyncStatusBar::tr("%1 at %2").arg(account.username, QUrl(account.serverOrigin).authority());
+    return SyncStatusBar::tr("%1 at %2")
+        .arg(account.username, account.serverOrigin.section(QLatin1String("://"), 1));
 }
 
 QString statusSummary(const ViewState &viewState)
@@ -134,7 +148,9 @@ QString statusSummary(const ViewState &viewState)
          {connectionText(viewState), attentionText(viewState.entryCounts), pendingText(queue, {})})
         if (!line.isEmpty())
             lines << line;
-    if (queue.unfinished() == 0 && viewState.isQueueKnown)
+    if (viewState.isRepairing)
+        lines << activityText(viewState);
+    else if (queue.unfinished() == 0 && viewState.isQueueKnown)
         lines << SyncStatusBar::tr("All changes synced");
     return lines.join(QLatin1Char('\n'));
 }
@@ -208,16 +224,14 @@ void SyncStatusBar::refresh()
     const QueueSummary &queue = m_viewState.queue;
     updateLabel(m_accountLabel, accountText(m_viewState.account), m_viewState.account.displayName);
     updateLabel(m_connectionLabel, connectionText(m_viewState), connectionToolTip(m_viewState));
-    updateLabel(m_activityLabel,
-                m_viewState.receivedCount > 0
-                    ? tr("%Ln entry(s) checked", nullptr, static_cast<int>(m_viewState.receivedCount))
-                : m_viewState.isBusy ? tr("Syncing…")
-                                     : QString());
+    updateLabel(m_activityLabel, activityText(m_viewState),
+                m_viewState.isRepairing
+                    ? tr("Daybook is comparing all entries with the server and repairing the differences.")
+                    : QString());
 
     updateLabel(m_queueLabel, pendingText(queue, now));
 
-    updateLabel(m_attentionLabel, attentionText(m_viewState.entryCounts),
-                attentionToolTip(queue, m_viewState.entryCounts));
+    updateLabel(m_attentionLabel, attentionText(m_viewState.entryCounts), attentionToolTip(m_viewState));
 
     const bool hasCountdown =
         !m_viewState.isBusy && m_viewState.nextAttemptAt && *m_viewState.nextAttemptAt > now;

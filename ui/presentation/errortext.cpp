@@ -1,6 +1,7 @@
 #include "ui/presentation/errortext.h"
 
 #include "sync/record/attempt.h"
+#include "sync/record/backuptypes.h"
 
 #include <QCoreApplication>
 
@@ -118,11 +119,11 @@ constexpr std::array problemTextRows = {
     ProblemTextRow{"STORAGE_UNAVAILABLE",
                    QT_TRANSLATE_NOOP("ProblemText", "the server's storage is temporarily unavailable"),
                    noAdvice},
-    ProblemTextRow{
-        "LOST_BY_SERVER",
-        QT_TRANSLATE_NOOP("ProblemText", "the server lost this change when it was restored from a backup"),
-        QT_TRANSLATE_NOOP("ProblemText",
-                          "Retry to send the change again, or discard it to keep the server version.")},
+    ProblemTextRow{"HISTORY_DIVERGED",
+                   QT_TRANSLATE_NOOP("ProblemText", "the server was restored from a backup"),
+                   QT_TRANSLATE_NOOP("ProblemText", "Daybook repairs the differences automatically.")},
+    ProblemTextRow{"LOST_BY_SERVER", QT_TRANSLATE_NOOP("ProblemText", "the server lost this change"),
+                   noAdvice},
     ProblemTextRow{
         "SERVER_TOO_OLD",
         QT_TRANSLATE_NOOP("ProblemText", "the server must be updated before this change can be sent"),
@@ -154,7 +155,7 @@ struct ErrorText
     Q_DECLARE_TR_FUNCTIONS(ErrorText)
 };
 
-/// Describes a rejected sign-in or sign-up. No other request reports a rejection as an Error.
+/// Describes a rejected request that is not an operation, such as a sign-in.
 QString rejectionText(const QString &code)
 {
     if (code.isEmpty())
@@ -169,6 +170,27 @@ QString rejectionText(const QString &code)
 QString translateProblem(const char *text)
 {
     return *text ? QCoreApplication::translate("ProblemText", text) : QString();
+}
+
+QString invalidArgumentText(const Error &error)
+{
+    if (error.code == backupcode::unwritable)
+        return ErrorText::tr("The backup cannot be saved there. Check the permissions and the free space, or "
+                             "choose another location.");
+    if (error.code == backupcode::unreadable)
+        return ErrorText::tr("The file cannot be read. Check its permissions, or choose another file.");
+    if (error.code == backupcode::invalid)
+        return ErrorText::tr("The file is damaged or is not a Daybook backup. Choose another file.");
+    if (error.code == backupcode::tooNew)
+        return ErrorText::tr(
+            "The backup was created by a newer version of Daybook. Install the latest version.");
+    if (error.code == backupcode::otherAccount)
+        return ErrorText::tr("The backup belongs to another account. Sign in to that account, or copy its "
+                             "entries to the current account.");
+    if (error.code == backupcode::noRecords)
+        return ErrorText::tr("The backup contains no entries of the current account. Sign in to the account "
+                             "that it belongs to, or choose another backup.");
+    return ErrorText::tr("The action failed: %1.").arg(error.detail);
 }
 
 } // namespace
@@ -194,7 +216,7 @@ QString errorText(const Error &error)
     case ErrorKind::InvalidArgument:
         if (error.code == QLatin1StringView("FILE_ERROR")) // The detail consists of translated sentences.
             return error.detail;
-        return ErrorText::tr("The action failed: %1.").arg(error.detail);
+        return invalidArgumentText(error);
     case ErrorKind::NotFound: return ErrorText::tr("The entry no longer exists.");
     case ErrorKind::Stale:
         if (error.code == QLatin1StringView("IN_CONFLICT"))
@@ -227,6 +249,8 @@ QString errorText(const Error &error)
             "The server did not respond. Check the address and your connection, then try again.");
     case ErrorKind::Rejected: return rejectionText(error.code);
     case ErrorKind::Credentials:
+        if (error.code == QLatin1StringView("UNAUTHENTICATED"))
+            return ErrorText::tr("Your session has expired. Sign in again.");
         return error.code.isEmpty() ? ErrorText::tr("The session cannot be saved or loaded on this device.")
                                     : ErrorText::tr("The username or password is incorrect.");
     case ErrorKind::Internal: break;

@@ -166,6 +166,16 @@ BadgeText badgeText(const SyncStatus &status, Instant now, const SyncBlocker &bl
         return {SyncBadge::tr(badgeRow(status.state).description),
                 SyncBadge::tr("Install the latest version of Daybook.")};
 
+    if (status.errorCode == clientcode::lostByServer && status.state == SyncState::NeedsAttention)
+        return {SyncBadge::tr(
+                    "The entry was deleted, but the server has it again after a restore from a backup."),
+                SyncBadge::tr("The restore may have been meant to bring it back. Retry to delete the entry "
+                              "again, or discard the change to keep the entry.")};
+    if (status.errorCode == clientcode::lostByServer && status.state == SyncState::Conflict)
+        return {SyncBadge::tr("The server no longer has the version that this device synced, possibly "
+                              "because it was restored from a backup."),
+                SyncBadge::tr("Resolve the conflict.")};
+
     const bool hasError = !status.errorCode.isEmpty() && status.errorCode != clientcode::cancelRequested;
     const ProblemText error = hasError ? problemText(status.errorCode) : ProblemText();
     if (hasError && status.state == SyncState::Conflict)

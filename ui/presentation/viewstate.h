@@ -6,6 +6,7 @@
 
 #include <QStringList>
 
+#include <algorithm>
 #include <optional>
 
 namespace daybook {
@@ -30,6 +31,9 @@ struct ViewState
     bool isBusy = false;
     bool isBulkEditRunning = false; ///< Quitting would interrupt a bulk edit.
     qint64 receivedCount = 0;       ///< Entries received so far by a pull that has more pages; otherwise 0.
+    bool isRepairing = false;       ///< The sync service is comparing all entries with the server.
+    qint64 repairCount = 0;     ///< Finished repairs after a server restore, since the account was opened.
+    qint64 reuploadedCount = 0; ///< Changes that the latest of these repairs uploaded again.
     QueueSummary queue;
     bool isQueueKnown = true;          ///< False if \c queue could not be read; its counts are then 0.
     qint64 unacknowledgedCount = 0;    ///< Changes sent without a response. Counted only during sign-out.
@@ -43,6 +47,14 @@ struct ViewState
     std::optional<Instant> nextAttemptAt;
     QString lastErrorCode; ///< Empty after a success.
     QStringList faults;    ///< The active Network Lab faults.
+
+    /// Returns the number of deleted entries that a server restore has brought back.
+    qint64 lostDeletionCount() const
+    {
+        const auto group =
+            std::ranges::find(failureGroups, QString(clientcode::lostByServer), &FailureGroup::errorCode);
+        return group == failureGroups.end() ? 0 : group->recordCount;
+    }
 
     bool operator==(const ViewState &) const = default;
 };

@@ -3,6 +3,7 @@
 #include "sync/client/network/networktransport.h"
 #include "sync/client/network/requestbuilder.h"
 #include "sync/client/retry/responseclassifier.h"
+#include "sync/core/serveraddress.h"
 #include "sync/protocol/messages.h"
 #include "sync/testhooks/failpoint.h"
 
@@ -17,21 +18,12 @@ constexpr qsizetype maxDeviceNameLength = 64;
 /// Normalizes \p input for Account::serverOrigin, so that each server has exactly one origin string.
 Result<QString> canonicalOrigin(const QString &input)
 {
-    const QUrl url(input.trimmed(), QUrl::StrictMode);
-    const bool isHttps = url.scheme() == QLatin1StringView("https");
-    const bool isHttp = url.scheme() == QLatin1StringView("http");
-    const bool isBare = url.userInfo().isEmpty() && !url.hasQuery() && !url.hasFragment() &&
-                        (url.path().isEmpty() || url.path() == QLatin1StringView("/"));
-    if (!url.isValid() || !(isHttps || isHttp) || url.host().isEmpty() || !isBare)
+    const QString address = canonicalServerAddress(input);
+    if (address.isEmpty())
         return Error{ErrorKind::InvalidArgument,
                      QStringLiteral("the server must be an address such as https://example.org or "
                                     "http://127.0.0.1:8080")};
-    QUrl origin;
-    origin.setScheme(url.scheme());
-    origin.setHost(url.host());
-    if (url.port() != (isHttps ? 443 : 80))
-        origin.setPort(url.port());
-    return origin.toString(QUrl::FullyEncoded);
+    return address;
 }
 
 Account toAccount(const QString &origin, const AccountResource &resource)

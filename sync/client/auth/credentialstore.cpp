@@ -97,7 +97,7 @@ void CredentialStore::store(const TokenPair &tokens, std::function<void(Result<v
                                    m_scope.memory->setTokens(std::nullopt);
                                    QFile::remove(m_filePath);
                                    callback({});
-                               } else if (m_scope.isFileAllowed || QFileInfo::exists(m_filePath)) {
+                               } else if (m_scope.isFileAllowed || usesFile()) {
                                    const auto stored = storeInFile(tokens);
                                    m_persistent = stored.has_value();
                                    callback(stored);
@@ -135,6 +135,8 @@ void CredentialStore::clear(std::function<void(Result<void>)> callback)
         removeRecord();
     });
 }
+
+bool CredentialStore::usesFile() const { return QFileInfo::exists(m_filePath); }
 
 void CredentialStore::createKeychainMarker() const
 {

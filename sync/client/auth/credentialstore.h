@@ -52,9 +52,15 @@ public:
     /// that is now locked or unreachable.
     void clear(std::function<void(Result<void>)> callback) override;
     QString refreshLockPath() const override;
+    bool isForServer(const QString &serverOrigin) const override
+    {
+        return serverOrigin == m_scope.serverOrigin;
+    }
 
     /// Returns true if the last store() wrote the tokens to the keychain or to a file.
     bool isPersistent() const { return m_persistent; }
+    /// Returns true if the tokens are stored in a file.
+    bool usesFile() const;
 
 private:
     Result<std::optional<TokenPair>> loadFromFile() const;

@@ -92,7 +92,7 @@ void TokenProvider::enqueue(Handler handler)
 
 void TokenProvider::process()
 {
-    if (m_hasSessionEnded)
+    if (m_hasSessionEnded || !m_tokenStore.isForServer(m_account.serverOrigin))
         endSession();
     else if (!m_tokenPair)
         loadTokens();

@@ -34,6 +34,9 @@ public:
     /// Returns the path of the lock file that serializes token refreshes across processes, or an empty string
     /// if no other process can access these tokens.
     virtual QString refreshLockPath() const = 0;
+    /// Returns true if the tokens may be sent to \p serverOrigin. Another process can change the address of
+    /// an account after its token store was created.
+    virtual bool isForServer([[maybe_unused]] const QString &serverOrigin) const { return true; }
 };
 
 /// Creates a TokenStore in the thread that will use it.

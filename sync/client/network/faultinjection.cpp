@@ -23,7 +23,7 @@ constexpr qint64 nonexistentVersion = 0;
 bool isOperationRequest(const TransportRequest &request)
 {
     return !request.header(header::idempotencyKey).isEmpty() &&
-           request.url.path() != QLatin1StringView(path::receipts);
+           !request.url.path().endsWith(QLatin1StringView(path::receipts));
 }
 
 /// Returns \p request with an If-Match version that makes the server respond with 412 and its current state.

@@ -141,6 +141,16 @@ TransportRequest readRecordRequest(const Account &account, const Collection &col
     return accountRequest(account, "GET", path::record(collection, id), accessToken);
 }
 
+TransportRequest withHistory(TransportRequest request, const HistoryPosition &history)
+{
+    if (const QByteArray checkpoints = encodeCheckpoints(history.checkpoints); !checkpoints.isEmpty())
+        request.headers.emplaceBack(header::checkpoint, checkpoints);
+    if (history.isRepairing) // No operation is sent during a repair.
+        request.url.setQuery(request.url.query(QUrl::FullyEncoded) +
+                             QLatin1StringView("&changeNumbers=true"));
+    return request;
+}
+
 TransportRequest signUpRequest(const QString &serverOrigin, const QString &username, const QString &password,
                                const QString &displayName)
 {

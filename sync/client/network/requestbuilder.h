@@ -28,6 +28,9 @@ TransportRequest changesRequest(const Account &account, const Schema &schema, co
 /// Returns a `GET` request for the record \p id.
 TransportRequest readRecordRequest(const Account &account, const Collection &collection, const RecordId &id,
                                    const QString &accessToken);
+/// Returns \p request with the checkpoints of \p history, so that a server that has lost one of them refuses
+/// it. During a repair, a request for changes also asks for their change numbers.
+TransportRequest withHistory(TransportRequest request, const HistoryPosition &history);
 
 TransportRequest signUpRequest(const QString &serverOrigin, const QString &username, const QString &password,
                                const QString &displayName);

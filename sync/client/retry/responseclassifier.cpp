@@ -112,6 +112,9 @@ ClassifiedResponse classifyErrorCode(const TransportReply &reply, const QString 
     if (code == problemInfo(ProblemCode::AccountMismatch).name)
         return withoutBackoff(
             makeResponse(Kind::AccountMismatch, AttemptResult::Rejected, reply, code, detail));
+    if (code == problemInfo(ProblemCode::HistoryDiverged).name)
+        return withoutBackoff(
+            makeResponse(Kind::HistoryDiverged, AttemptResult::Deferred, reply, code, detail));
     if (reply.status == 401)
         return withoutBackoff(
             makeResponse(Kind::SessionExpired, AttemptResult::AuthenticationFailed, reply, code, detail));
@@ -348,7 +351,30 @@ ClassifiedResponse asBatchRejected(ClassifiedResponse response)
 
 } // namespace
 
+std::optional<ChangePage> parseChangePage(const Schema &schema, const TransportReply &reply)
+{
+    const bool isSuccess = reply.completion == TransportReply::Completion::Complete && reply.status == 200;
+    auto page = isSuccess && hasProtocolHeader(reply) ? decodeChangePage(schema, reply.body) : std::nullopt;
+    const bool makesNoProgress =
+        page && (page->nextCursor.isEmpty() || (page->hasMore && page->changes.empty()));
+    return makesNoProgress ? std::nullopt : std::move(page);
+}
+
 bool hasProtocolHeader(const TransportReply &reply) { return reply.header(header::protocol).has_value(); }
+
+Checkpoint responseCheckpoint(const TransportReply &reply)
+{
+    return Checkpoint::fromText(reply.header(header::checkpoint).value_or(QByteArray()))
+        .value_or(Checkpoint());
+}
+
+QList<Checkpoint> lostCheckpoints(const HistoryPosition &sent, const TransportReply &reply)
+{
+    QList<Checkpoint> lost = decodeCheckpoints(reply.header(header::lostCheckpoints).value_or(QByteArray()))
+                                 .value_or(QList<Checkpoint>());
+    lost.removeIf([&sent](const Checkpoint &checkpoint) { return !sent.checkpoints.contains(checkpoint); });
+    return lost.isEmpty() ? sent.checkpoints : lost;
+}
 
 ClassifiedResponse classifyFailure(const TransportReply &reply, Instant now)
 {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sync/client/network/transport.h"
+#include "sync/protocol/changemessages.h"
 #include "sync/protocol/problem.h"
 #include "sync/queue/lease.h"
 
@@ -18,6 +19,7 @@ struct ClassifiedResponse
         Conflict,         ///< the server state differs; serverState is empty if the record is missing
         Rejected,         ///< rejected permanently; the user must act
         DependencyFailed, ///< not executed because an earlier operation failed; retry without backoff
+        HistoryDiverged,  ///< not executed because the server was rolled back; retry after the repair
         BatchRejected,    ///< the response applies to the whole batch; retry in a smaller batch
         InProgress,       ///< an earlier attempt is still running; retry after retryAfter
         Throttled,        ///< pause the account for retryAfter or the probe backoff
@@ -59,6 +61,16 @@ ClassifiedResponse classifyReceipt(const Operation &operation, const TransportRe
 
 /// Classifies a \p reply to any request after the caller has ruled out success. A 2xx status is Unexpected.
 ClassifiedResponse classifyFailure(const TransportReply &reply, Instant now);
+
+/// Returns the checkpoint of \p reply, or a null checkpoint if the server keeps no history.
+Checkpoint responseCheckpoint(const TransportReply &reply);
+/// Returns the checkpoints of \p sent that a HistoryDiverged \p reply reports as lost. Returns all of them if
+/// it names none.
+QList<Checkpoint> lostCheckpoints(const HistoryPosition &sent, const TransportReply &reply);
+
+/// Returns the page in the \p reply to changesRequest(), or no value if the request failed or the page does
+/// not advance the cursor.
+std::optional<ChangePage> parseChangePage(const Schema &schema, const TransportReply &reply);
 
 /// Returns true if \p reply has the Daybook-Protocol header, which distinguishes it from a proxy's response.
 bool hasProtocolHeader(const TransportReply &reply);

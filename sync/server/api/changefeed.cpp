@@ -59,6 +59,7 @@ Decoded<FeedRequest> parseFeedRequest(const ServerRequest &request)
             ProblemCode::MalformedRequest,
             QStringLiteral("The limit and wait parameters must be integers; limit must be at least 1.")};
     query.limit = *limit;
+    query.withChangeNumbers = text("changeNumbers") == QLatin1StringView("true");
     return FeedRequest{query, std::chrono::seconds(*wait)};
 }
 
@@ -99,11 +100,10 @@ struct ChangeFeed::Poll
 };
 
 ChangeFeed::ChangeFeed(TransactionExecutor &executor, const Schema &schema, Authenticator &authenticator,
-                       const Clock &clock, TimerThread &timer)
+                       TimerThread &timer)
     : m_executor(executor),
       m_schema(schema),
       m_authenticator(authenticator),
-      m_clock(clock),
       m_timer(timer)
 {
     if (isPostgres(executor.location()))
@@ -128,7 +128,7 @@ void ChangeFeed::check(const PollPointer &poll, Pass pass)
         if (pass == Pass::First)
             poll->accountId = actor.account.accountId.toLatin1();
         const auto changes =
-            findChanges(transaction, m_schema, actor, std::get<FeedRequest>(parameters).query, m_clock.now());
+            findChanges(transaction, m_schema, actor, std::get<FeedRequest>(parameters).query);
         if (const auto *problem = std::get_if<Problem>(&changes))
             return problemResponse(*problem);
         const auto &page = std::get<ChangePage>(changes);

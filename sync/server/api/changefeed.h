@@ -17,7 +17,7 @@ class ChangeFeed
 {
 public:
     ChangeFeed(TransactionExecutor &executor, const Schema &schema, Authenticator &authenticator,
-               const Clock &clock, TimerThread &timer);
+               TimerThread &timer);
 
     void handle(const ServerRequest &request, ResponseCallback respond);
     /// Wakes the long polls of \p accountId in all server processes. Call after the change has committed.
@@ -43,7 +43,6 @@ private:
     TransactionExecutor &m_executor;
     const Schema &m_schema;
     Authenticator &m_authenticator;
-    const Clock &m_clock;
     TimerThread &m_timer;
     std::mutex m_mutex;
     QMultiHash<QByteArray, PollPointer> m_longPolls; ///< by account ID

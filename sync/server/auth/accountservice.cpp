@@ -34,6 +34,8 @@ constexpr std::array batchDeleteStatements = {
     " (SELECT operation_id FROM idempotency_records WHERE actor_id = ? LIMIT 500)",
     "DELETE FROM records WHERE actor_id = ? AND record_id IN"
     " (SELECT record_id FROM records WHERE actor_id = ? LIMIT 500)",
+    "DELETE FROM history WHERE actor_id = ? AND change_number IN"
+    " (SELECT change_number FROM history WHERE actor_id = ? LIMIT 500)",
 };
 
 /// Clears the password hash, which prevents sign-in, and revokes all sessions.

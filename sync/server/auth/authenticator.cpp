@@ -1,6 +1,8 @@
 #include "sync/server/auth/authenticator.h"
 
+#include "sync/protocol/endpoints.h"
 #include "sync/server/common/response.h"
+#include "sync/server/records/accounthistory.h"
 
 namespace daybook::server {
 
@@ -31,8 +33,13 @@ TransactionalHandler Authenticator::withAuth(const ServerRequest &request, Accou
         const auto &authenticated = std::get<Actor>(actor);
         if (const auto problem = checkAccount(request, authenticated, accountHeader))
             return problemResponse(*problem);
-        return withAccountHeader(handler(transaction, authenticated),
-                                 authenticated.account.accountId.toLatin1());
+        const QByteArray accountId = authenticated.account.accountId.toLatin1();
+        AccountHistory history(transaction, authenticated.id);
+        if (const auto rejection = history.checkRequest(request))
+            return withAccountHeader(*rejection, accountId);
+        ServerResponse response = handler(transaction, authenticated);
+        response.headers.emplaceBack(header::checkpoint, history.current().toText());
+        return withAccountHeader(std::move(response), accountId);
     };
 }
 

@@ -6,8 +6,8 @@
 
 namespace daybook::server {
 
-/// Wraps request handlers with the access token check, the Daybook-Account header check and the per-account
-/// rate limit. Thread-safe.
+/// Wraps request handlers with the access token check, the checks of the Daybook-Account and
+/// Daybook-Checkpoint headers, and the per-account rate limit. Thread-safe.
 class Authenticator
 {
 public:
@@ -16,8 +16,8 @@ public:
     /// Limits each account to \p requestsPerMinute, or not at all if it is 0.
     Authenticator(const Clock &clock, std::chrono::seconds accessTokenLifetime, int requestsPerMinute);
 
-    /// Returns a handler that authenticates \p request and then runs \p handler, or responds with 400, 401 or
-    /// 403. Adds the Daybook-Account header to the response of \p handler.
+    /// Returns a handler that authenticates \p request and then runs \p handler, or responds with 400, 401,
+    /// 403 or 409. Adds both headers to the response of \p handler.
     TransactionalHandler withAuth(const ServerRequest &request, AccountHeader accountHeader,
                                   ActorHandler handler) const;
     /// Like withAuth(), but also responds with 429 if the account is over its rate limit.

@@ -12,7 +12,9 @@ struct ChangeCursor
     QString collectionsHash; ///< identifies ChangeQuery::collections; empty if that is empty
     QString epoch;
     QString accountHash;
-    QString operationHash; ///< short hash of the ID of the operation that made the change
+    /// Covers `number`, so that clients that send no checkpoints also notice a rollback. Cursors from version
+    /// 0.2 and earlier have other text here.
+    QString checkpoint;
     qint64 number = 0;
 
     QString toString() const;
@@ -26,14 +28,14 @@ struct ChangeQuery
     QStringList collections;
     std::optional<ChangeCursor> cursor; ///< empty to read from the start
     int limit = 0;
+    bool withChangeNumbers = false;
 };
 
 /// Returns the page that \p query selects. Reads from the start if the cursor belongs to other collections.
 /// The cursor of the last page is past the changes in all collections, so later calls do not scan them again.
 ///
-/// Fails with InvalidCursor for another account's cursor and with CursorExpired after a restore. If the
-/// cursor reveals a restore, starts a new epoch for the account at time \p now.
+/// Fails with InvalidCursor for another account's cursor and with CursorExpired after a rollback.
 Decoded<ChangePage> findChanges(Transaction &transaction, const Schema &schema, const Actor &actor,
-                                const ChangeQuery &query, Instant now);
+                                const ChangeQuery &query);
 
 } // namespace daybook::server

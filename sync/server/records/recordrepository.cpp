@@ -63,14 +63,6 @@ ChangedRecords RecordRepository::changedAfter(qint64 number, const QStringList &
     return changed;
 }
 
-std::optional<QByteArray> RecordRepository::operationOfChange(qint64 number) const
-{
-    Rows rows = m_transaction.execute(
-        "SELECT last_operation_id FROM records WHERE actor_id = ? AND change_number = ?",
-        {m_actorId, number});
-    return rows.next() ? std::optional(unpackKey(rows.bytes(0))) : std::nullopt;
-}
-
 bool RecordRepository::addCollection(const Collection &collection)
 {
     if (collection.flatEndpoint || m_transaction

@@ -43,9 +43,6 @@ public:
     /// Returns the records of \p collections whose change number is greater than \p number: at most \p limit,
     /// and no more than fit into a ResponseBudget.
     ChangedRecords changedAfter(qint64 number, const QStringList &collections, int limit) const;
-    /// Returns the ID of the operation that made the change \p number, or nothing if its record has changed
-    /// again.
-    std::optional<QByteArray> operationOfChange(qint64 number) const;
 
     /// Registers \p collection for the account. Returns false if it is new and the account already has
     /// maximumCollections. A collection with a FlatEndpoint does not count. Call lock() first.

@@ -134,13 +134,23 @@ constexpr const char *v5Records[] = {
 
     "ALTER TABLE outbox RENAME COLUMN client_entry_id TO record_id",
 };
+
+constexpr const char *v6History[] = {
+    // One row for each transaction that has changed the account's records; see AccountHistory.
+    "CREATE TABLE history ("
+    " actor_id INTEGER NOT NULL REFERENCES accounts,"
+    " change_number INTEGER NOT NULL,"
+    " tag INTEGER NOT NULL,"
+    " PRIMARY KEY (actor_id, change_number)) STRICT, WITHOUT ROWID",
+};
+
 /// Earlier versions have the tables that legacytables.h converts. A new database never gets them.
 constexpr int firstRecordsVersion = 5;
 
 using Migration = std::span<const char *const>;
 /// The migration at index n upgrades version n to n + 1.
-const std::array migrations = {Migration(v1Initial), Migration(v2Outbox), Migration(v3LowestVersion),
-                               Migration(v4AccountRemoval), Migration(v5Records)};
+const std::array migrations = {Migration(v1Initial),        Migration(v2Outbox),  Migration(v3LowestVersion),
+                               Migration(v4AccountRemoval), Migration(v5Records), Migration(v6History)};
 
 bool applyMigration(Database &database, Migration migration)
 {

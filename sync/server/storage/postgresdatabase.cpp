@@ -33,6 +33,7 @@ constexpr std::array dialectReplacements = {
     std::pair{"TEXT", "TEXT COLLATE \"C\""},
     std::pair{"BLOB", "BYTEA"},
     std::pair{" STRICT", ""},
+    std::pair{", WITHOUT ROWID", ""},
     // With a foreign key, each insert would lock the account row. Account removal deletes dependent rows
     // explicitly.
     std::pair{" REFERENCES accounts", ""},

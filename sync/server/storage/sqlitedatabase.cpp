@@ -143,6 +143,11 @@ Result<std::unique_ptr<Database>> SqliteDatabase::open(const QString &path, Open
         sqlite3_busy_timeout(connection, sqliteBusyTimeoutMs) != SQLITE_OK ||
         sqlite3_exec(connection, settings, nullptr, nullptr, nullptr) != SQLITE_OK)
         return openError(connection);
+    // `daybook-server restore` may have replaced the file while this connection waited for its lock.
+    int hasMoved = 0;
+    sqlite3_file_control(connection, "main", SQLITE_FCNTL_HAS_MOVED, &hasMoved);
+    if (hasMoved != 0)
+        return Error{ErrorKind::StoreBusy, QStringLiteral("The database file was replaced. Try again.")};
     return std::unique_ptr<Database>(std::move(database));
 }
 

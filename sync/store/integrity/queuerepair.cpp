@@ -26,10 +26,12 @@ WHERE NOT EXISTS (SELECT 1 FROM operation_attempts t
 constexpr QLatin1StringView clearDanglingSuccessorsSql(R"(UPDATE offline_operations SET superseded_by = NULL
 WHERE superseded_by NOT IN (SELECT operation_id FROM offline_operations))");
 
-/// Recovery resets the cursors, so a server restore could go unnoticed. A new epoch forces a comparison of
-/// all records.
-constexpr QLatin1StringView
-    incrementEpochSql("UPDATE accounts SET server_epoch = server_epoch + 1 WHERE server_origin <> ''");
+/// Checkpoints or the account's serials may be lost, so the next sync must compare all records.
+constexpr QLatin1StringView beginRepairSql(R"(UPDATE accounts SET repair_serial = next, response_serial = next
+FROM (SELECT max(serial) + 1 AS next FROM (SELECT response_serial AS serial FROM accounts
+    UNION ALL SELECT serial FROM server_checkpoints UNION ALL SELECT server_serial FROM record_tombstones
+    UNION ALL SELECT server_serial FROM %1))
+WHERE server_origin <> '')");
 
 /// Selects unsynced records without an unfinished operation, and records whose row or first operation is
 /// lost.
@@ -98,8 +100,9 @@ Result<void> repairAccount(StoreContext &context)
 Result<void> repairQueue(const QString &databasePath, const Schema &schema, Clock &clock, Random &random)
 {
     TRY_ASSIGN(const auto connection, openDatabase(databasePath, schema));
-    for (const auto &statement : {restoreAttemptsSql, clearDanglingSuccessorsSql, incrementEpochSql})
+    for (const auto &statement : {restoreAttemptsSql, clearDanglingSuccessorsSql})
         TRY(execute(*connection, statement));
+    TRY(execute(*connection, beginRepairSql.arg(allRecordsSql(schema, QStringLiteral("server_serial")))));
     TRY_ASSIGN(const auto accounts,
                selectAll(*connection,
                          QStringLiteral("SELECT account_id FROM accounts WHERE server_origin <> ''"),

@@ -11,6 +11,7 @@
 #include "sync/store/migrator.h"
 
 #include <QDateTime>
+#include <QDir>
 #include <QFile>
 #include <QFileInfo>
 #include <QSet>
@@ -153,10 +154,21 @@ Result<void> scavengeRows(Connection &connection, const QList<RecoveryTable> &ta
 Result<void> copyTable(Connection &connection, RecoveryTable &table, bool isSchemaIntact)
 {
     // The column names of a rebuilt schema may not match the rows, so those rows are copied by position.
-    const QString columns = isSchemaIntact ? u"d."_s + table.columns.join(", d."_L1) : u"*"_s;
+    QString target;
+    QString source = u"*"_s;
+    if (isSchemaIntact) { // Columns that a later schema version has added or renamed keep their defaults.
+        QStringList columns = table.columns;
+        if (const auto stored =
+                selectAll(connection, uR"(SELECT '"' || name || '"' FROM pragma_table_info(?, 'damaged'))"_s,
+                          readText, table.name);
+            stored && !stored->isEmpty())
+            columns.removeIf([&](const QString &column) { return !stored->contains(column); });
+        target = u'(' + columns.join(u',') + u')';
+        source = u"d."_s + columns.join(", d."_L1);
+    }
     const auto copied = execute(
-        connection, u"INSERT OR %1 INTO main.\"%2\" SELECT %3 FROM damaged.\"%2\" d NOT INDEXED"_s.arg(
-                        table.name == "meta"_L1 ? "REPLACE"_L1 : "IGNORE"_L1, table.name, columns));
+        connection, u"INSERT OR %1 INTO main.\"%2\" %3 SELECT %4 FROM damaged.\"%2\" d NOT INDEXED"_s.arg(
+                        table.name == "meta"_L1 ? "REPLACE"_L1 : "IGNORE"_L1, table.name, target, source));
     table.isComplete = copied && isSchemaIntact;
     return ignoreDamage(copied);
 }
@@ -247,7 +259,8 @@ Result<void> reassignOrphans(Connection &connection, const Schema &schema)
             SyncState::LocalOnly, SyncState::Synced));
         TRY(execute(connection, u"DELETE FROM %1 WHERE %2"_s.arg(table, isOrphan)));
     }
-    for (const auto table : {"offline_operations"_L1, "record_history"_L1, "invalid_records"_L1})
+    for (const auto table : {"offline_operations"_L1, "record_history"_L1, "invalid_records"_L1,
+                             "server_checkpoints"_L1, "record_tombstones"_L1})
         TRY(execute(connection, u"DELETE FROM %1 WHERE %2"_s.arg(table, isOrphan)));
     return execute(
         connection,
@@ -383,8 +396,7 @@ Result<RecoveredDatabase> copyBestEffort(const QTemporaryDir &directory, const Q
     if (copied || !canContinueAfter(copied.error()))
         return copied;
     // The schema version may be lost as well. No record or operation fits the tables of another version.
-    constexpr int lastLegacyVersion = 8;
-    for (const int version : {latestSchemaVersion, lastLegacyVersion}) {
+    for (const int version : {latestSchemaVersion, firstCollectionsVersion - 1}) {
         const QString copyPath = directory.filePath(u"copy%1"_s.arg(version));
         TRY(copyWithRebuiltSchema(damaged, copyPath, schema, version));
         auto rebuilt = copyReadable(directory.filePath(u"rebuilt%1"_s.arg(version)), copyPath, schema, false);
@@ -474,6 +486,16 @@ Result<RecoveryReport> recoverDatabase(const QString &path, const Schema &schema
     TRY_ASSIGN(const auto backupPath, replaceDatabase(path, copied.path, clock.now()));
     report.damagedFilePath = backupPath;
     return report;
+}
+
+QStringList damagedDatabaseFiles(const QString &path)
+{
+    const QFileInfo database(path);
+    QStringList paths;
+    for (const QFileInfo &file : database.dir().entryInfoList(QDir::Files))
+        if (file.fileName().startsWith(database.completeBaseName() + "-damaged-"_L1))
+            paths += file.filePath();
+    return paths;
 }
 
 } // namespace daybook

@@ -5,6 +5,8 @@
 #include "sync/core/result.h"
 #include "sync/record/recoveryreport.h"
 
+#include <QStringList>
+
 namespace daybook {
 
 struct Schema;
@@ -16,5 +18,8 @@ struct Schema;
 /// place.
 Result<RecoveryReport> recoverDatabase(const QString &path, const Schema &schema, Clock &clock,
                                        Random &random);
+
+/// Returns the paths of the damaged files, including their WALs, that recoverDatabase() has kept for \p path.
+QStringList damagedDatabaseFiles(const QString &path);
 
 } // namespace daybook

@@ -1,42 +1,30 @@
 #include "sync/store/mutations/changeapplier.h"
 
 #include "sync/core/logging.h"
-#include "sync/queue/payload.h"
 #include "sync/sql/connection.h"
+#include "sync/sql/sqlerror.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
+#include "sync/store/history/rollbackrepair.h"
 #include "sync/store/mutations/coalescing.h"
+#include "sync/store/mutations/failedoperations.h"
 #include "sync/testhooks/failpoint.h"
+
+#include <algorithm>
 
 namespace daybook {
 
 namespace {
 
-/// Limits the length of a transaction, so that it does not delay a save.
-constexpr int recordsPerScan = 1000;
+Error outdatedPageError() { return staleError(QStringLiteral("the page of changes is outdated")); }
 
-/// A record that the scan visits.
-struct ScannedRecord
+Record toSyncedRecord(const RemoteRecord &remote)
 {
-    RecordId id;
-    bool isLost = false; ///< acknowledged before the restore, and not reported since
-};
-
-Result<ScannedRecord> readScannedRecord(const Statement &row)
-{
-    return ScannedRecord{row.id<RecordId>(0), row.flag(1)};
+    return {remote.collection,          remote.id, remote.server.fields, false, remote.server,
+            deriveSyncStatus({}, false)};
 }
 
-/// Returns true if \p server, the state on a restored server, lacks a change that the server state of
-/// \p previous contains. This is assumed if the content differs although the version has not increased.
-bool hasServerLostChange(const ServerState &server, const std::optional<Record> &previous)
-{
-    return previous && previous->server && !previous->server->deleted &&
-           server.version <= previous->server->version &&
-           (server.deleted || server.fields != previous->server->fields);
-}
-
-/// Returns true if a conflict or lost change needs no resolution because another device has sent the same
+/// Returns true if a conflict or lost deletion needs no resolution because another device has sent the same
 /// state.
 bool isResolvedElsewhere(const Operation &head, const Record &record)
 {
@@ -48,86 +36,59 @@ bool isResolvedElsewhere(const Operation &head, const Record &record)
 
 } // namespace
 
-Result<PullCheckpoint> ChangeApplier::checkpoint() const
+Result<PullPosition> ChangeApplier::position() const
 {
-    const auto read = [](const Statement &row) -> Result<PullCheckpoint> {
-        return PullCheckpoint{row.text(0), row.number(1)};
-    };
-    return selectOne(*m_context.connection,
-                     QStringLiteral("SELECT change_cursor, removals FROM accounts WHERE account_id = ?"),
-                     read, m_context.account.id);
+    TRY_ASSIGN(const auto snapshot, ReadTransaction::begin(*m_context.connection));
+    TRY_ASSIGN(const auto cursor,
+               selectOne(*m_context.connection,
+                         QStringLiteral("SELECT change_cursor FROM accounts WHERE account_id = ?"), readText,
+                         m_context.account.id));
+    TRY_ASSIGN(const auto history, m_context.checkpoints.position());
+    return PullPosition{cursor, history};
 }
 
-Result<bool> ChangeApplier::advanceCursor(Transaction &, const PullCheckpoint &expected,
-                                          const QString &cursor)
-{
-    return updateOne(*m_context.connection,
-                     QStringLiteral("UPDATE accounts SET change_cursor = ? "
-                                    "WHERE account_id = ? AND change_cursor = ? AND removals = ?"),
-                     cursor, m_context.account.id, expected.cursor, expected.deletionCount);
-}
-
-/// The cursor condition prevents incrementing the epoch twice if another process has already started the
-/// resync.
-Result<void> ChangeApplier::beginFullResync(Transaction &, const PullCheckpoint &expected)
-{
-    return execute(*m_context.connection,
-                   QStringLiteral("UPDATE accounts SET change_cursor = '', server_epoch = server_epoch + 1 "
-                                  "WHERE account_id = ? AND change_cursor = ?"),
-                   m_context.account.id, expected.cursor);
-}
-
-Result<void> ChangeApplier::recordDeletion(Transaction &)
-{
-    return execute(*m_context.connection,
-                   QStringLiteral("UPDATE accounts SET removals = removals + 1 WHERE account_id = ?"),
-                   m_context.account.id);
-}
-
-Result<ChangeApplier::Epoch> ChangeApplier::resyncEpoch() const
-{
-    return selectFirst(*m_context.connection,
-                       QStringLiteral("SELECT server_epoch FROM accounts "
-                                      "WHERE account_id = ? AND server_epoch > compared_epoch"),
-                       readNumber, m_context.account.id);
-}
-
-Result<PullResult> ChangeApplier::apply(Transaction &transaction, const PullCheckpoint &expected,
+Result<PullResult> ChangeApplier::apply(Transaction &transaction, const PullPosition &position,
                                         const QList<RemoteRecord> &page, const QString &cursor, bool isLast)
 {
-    TRY_ASSIGN(const auto moved, advanceCursor(transaction, expected, cursor));
-    if (!moved)
-        return PullResult{{}, false, false};
-    TRY_ASSIGN(const auto epoch, resyncEpoch());
-    PullResult result{{}, true, isLast};
-    TRY_ASSIGN(const bool hasInvalidRecords,
+    TRY_ASSIGN(
+        const bool isMoved,
+        updateOne(*m_context.connection,
+                  QStringLiteral(
+                      "UPDATE accounts SET change_cursor = ? WHERE account_id = ? AND change_cursor = ?"),
+                  cursor, m_context.account.id, position.cursor));
+    if (!isMoved)
+        return outdatedPageError();
+    PageContext context{position.history};
+    TRY_ASSIGN(context.unverifiedSerial, m_context.checkpoints.firstUnverifiedSerial(position.history));
+    TRY_ASSIGN(context.hasTombstones, m_context.records.hasTombstones());
+    TRY_ASSIGN(context.hasInvalidRecords,
                selectOne(*m_context.connection,
                          QStringLiteral("SELECT EXISTS (SELECT 1 FROM invalid_records WHERE account_id = ?)"),
                          readNumber, m_context.account.id));
+    PullResult result{{}, true, isLast};
     for (const RemoteRecord &remote : page) {
-        if (hasInvalidRecords)
+        if (context.hasInvalidRecords)
             TRY(execute(*m_context.connection,
                         QStringLiteral("DELETE FROM invalid_records WHERE account_id = ? AND local_id = ?"),
                         m_context.account.id, remote.id));
-        TRY_ASSIGN(const auto applied, applyRecord(transaction, remote, epoch.has_value()));
+        TRY_ASSIGN(const bool isChanged, applyRecord(transaction, remote, context));
         failpoint(Failpoint::PullHalfDone);
-        if (applied)
+        if (isChanged)
             result.changed.append(remote.id);
     }
-    if (!isLast || !epoch)
-        return result;
-    TRY_ASSIGN(const auto hasMore, scanForLostRecords(transaction, *epoch, result.changed));
-    result.isUpToDate = !hasMore;
+    if (isLast && position.history.isRepairing) {
+        TRY_ASSIGN(result.isUpToDate,
+                   repairMissingRecords(transaction, position.history.repairSerial, result.changed));
+    }
     return result;
 }
 
-/// Returns false if \p remote is invalid, or not newer than the known server state.
+/// Returns false if \p remote is invalid or changes nothing.
 Result<bool> ChangeApplier::applyRecord(Transaction &transaction, const RemoteRecord &remote,
-                                        bool isResyncing)
+                                        const PageContext &page)
 {
-    RecordTable &records = m_context.records;
-    TRY_ASSIGN(const auto previous, records.find(remote.id));
-    const bool isIdTaken = previous && previous->collection.name != remote.collection.name;
+    TRY_ASSIGN(const auto stored, m_context.records.find(remote.id));
+    const bool isIdTaken = stored && stored->collection.name != remote.collection.name;
     if (isIdTaken && remote.server.deleted)
         return false;
     if (isIdTaken || !remote.error.isEmpty()) {
@@ -136,29 +97,90 @@ Result<bool> ChangeApplier::applyRecord(Transaction &transaction, const RemoteRe
                                             : remote.error));
         return false;
     }
-
-    if (!previous) {
-        if (remote.server.deleted)
-            return false;
-        TRY(records.insert(transaction, {remote.collection, remote.id, remote.server.fields, false,
-                                         remote.server, deriveSyncStatus({}, false)}));
-        if (isResyncing)
-            TRY(enqueueLostDeletion(transaction, remote));
-        return true;
+    if (stored)
+        return applyToStored(transaction, *stored, remote, page);
+    if (page.hasTombstones) {
+        TRY_ASSIGN(const auto tombstone, m_context.records.tombstone(remote.id));
+        if (tombstone)
+            return applyToRemoved(transaction, *tombstone, remote, page.history);
     }
-
-    // Most changes that the feed reports after a push are this device's own.
-    const bool isKnown = previous->server && previous->server->version >= remote.server.version &&
-                         !completesServerState(*previous, remote.server);
-    if (isKnown && !isResyncing)
+    if (remote.server.deleted)
         return false;
-    TRY_ASSIGN(const auto isNewer, records.updateServerState(transaction, remote.id, remote.server));
-    if (!isNewer)
-        return false;
-    const bool isLost = isResyncing && hasServerLostChange(remote.server, previous) &&
-                        !completesServerState(*previous, remote.server);
-    TRY(updateLocalState(transaction, remote.id, isLost));
+    TRY(m_context.records.insert(transaction, toSyncedRecord(remote)));
     return true;
+}
+
+Result<bool> ChangeApplier::applyToStored(Transaction &transaction, const Record &record,
+                                          const RemoteRecord &remote, const PageContext &page)
+{
+    const bool isCompletion = completesServerState(record, remote.server);
+    const bool isKnown = record.server && record.server->version >= remote.server.version && !isCompletion;
+    // Most changes that the feed reports after a push are this device's own. A repair skips the records whose
+    // change is invalid, so those are compared when a valid change arrives.
+    if (isKnown && !page.history.isRepairing && !page.hasInvalidRecords)
+        return false;
+    TRY_ASSIGN(const qint64 serial, m_context.records.serverSerial(record));
+    if (record.server && serial < page.history.repairSerial && !isCompletion) {
+        RollbackRepair repair(m_context);
+        TRY_ASSIGN(const auto relation, repair.compare(*record.server, serial, remote));
+        if (relation != RollbackRepair::Relation::Descendant) {
+            TRY(repair.repair(transaction, record, remote.server, relation));
+            return true;
+        }
+    } else if (record.server && !isKnown && serial >= page.unverifiedSerial) {
+        return outdatedPageError(); // A failover may have lost the state that the page would overwrite.
+    }
+    TRY_ASSIGN(const bool isStored,
+               m_context.records.updateServerState(transaction, remote.id, remote.server));
+    if (!isStored || (isKnown && record.server->fields == remote.server.fields))
+        return false;
+    TRY(updateLocalState(transaction, remote.id));
+    return true;
+}
+
+Result<bool> ChangeApplier::applyToRemoved(Transaction &transaction, const Tombstone &tombstone,
+                                           const RemoteRecord &remote, const HistoryPosition &history)
+{
+    const bool isAcknowledged = tombstone.version != 0;
+    const bool isFromBeforeRepair = tombstone.serial < history.repairSerial;
+    if (remote.server.deleted) {
+        if (isFromBeforeRepair || remote.server.version > tombstone.version)
+            TRY(m_context.records.updateTombstone(transaction, remote.id, remote.server.version));
+        return false;
+    }
+    if (isAcknowledged && tombstone.serial > history.serial) // The deletion is newer than the request.
+        return outdatedPageError();
+    const Record record = toSyncedRecord(remote);
+    TRY(m_context.records.removeTombstone(transaction, remote.id));
+    TRY(m_context.records.insert(transaction, record));
+    if (!isAcknowledged) {
+        TRY(checkCanceledCreate(transaction, record));
+    } else if (tombstone.version == Tombstone::missingVersion) {
+        TRY(RollbackRepair(m_context).enqueueLostDeletion(transaction, record));
+    } else if (isFromBeforeRepair) {
+        RollbackRepair repair(m_context);
+        TRY_ASSIGN(const auto relation, repair.compare(tombstone.toServerState(), tombstone.serial, remote));
+        if (relation != RollbackRepair::Relation::Descendant)
+            TRY(repair.enqueueLostDeletion(transaction, record));
+    }
+    return true;
+}
+
+/// Keeps \p record hidden until the server has reported whether it executed a create that this device
+/// canceled.
+Result<void> ChangeApplier::checkCanceledCreate(Transaction &transaction, const Record &record)
+{
+    TRY_ASSIGN(auto creates, m_context.queue.operationsOf(record.id));
+    creates.removeIf([](const Operation &operation) {
+        return operation.type != OperationType::Create || operation.attemptCount > 0;
+    });
+    if (creates.isEmpty())
+        return {};
+    // Each edit of an unsent create replaces it, and the content shows which one was sent.
+    const auto match = std::ranges::find(creates, std::optional(record.fields), &Operation::fields);
+    TRY(m_context.records.updateLocalState(transaction, record.id, record.fields, true));
+    return FailedOperations(m_context).cancelAgain(transaction,
+                                                   match != creates.end() ? *match : creates.first());
 }
 
 Result<void> ChangeApplier::setAside(Transaction &, const RemoteRecord &remote, const QString &reason)
@@ -182,15 +204,13 @@ Result<QList<InvalidRecord>> ChangeApplier::invalidRecords() const
                      read, m_context.account.id);
 }
 
-/// Updates the local state and the queue after the record's server state has changed. \p isLost is true if a
-/// restored server has lost the record or a change to it.
-Result<void> ChangeApplier::updateLocalState(Transaction &transaction, const RecordId &id, bool isLost)
+/// Updates the local state and the queue after the record's server state has changed.
+Result<void> ChangeApplier::updateLocalState(Transaction &transaction, const RecordId &id)
 {
     TRY_ASSIGN(const auto operations, m_context.queue.unfinishedOperations(id));
     TRY_ASSIGN(const auto record, m_context.records.find(id));
     if (operations.isEmpty())
-        return isLost ? enqueueLostRecord(transaction, *record)
-                      : m_context.applyServerState(transaction, *record, RevisionReason::ChangedRemotely);
+        return m_context.applyServerState(transaction, *record, RevisionReason::ChangedRemotely);
     if (isResolvedElsewhere(operations.first(), *record)) {
         TRY(m_context.replaceOperations(transaction, id, nullptr));
         return m_context.updateSyncStatus(transaction, id, RevisionReason::ChangedRemotely);
@@ -198,69 +218,38 @@ Result<void> ChangeApplier::updateLocalState(Transaction &transaction, const Rec
     const Operation &last = operations.last();
     if (!last.cancelRequested)
         return {};
-    // The server has lost the state that preceded the canceled operation. Resend it after the cancellation.
-    if (isLost && !record->deleted && !record->server)
-        return m_context.queue.append(transaction,
-                                      makeOperation(*record, m_context.random, m_context.clock.now()));
     return m_context.revertLocalState(transaction, last, *record, RevisionReason::ChangedRemotely);
 }
 
-/// Keeps a record deleted if this device deleted it and a server restore has brought it back.
-Result<void> ChangeApplier::enqueueLostDeletion(Transaction &transaction, const RemoteRecord &remote)
+/// Repairs one batch of the records that the server lacks. Returns true after finishing the repair.
+Result<bool> ChangeApplier::repairMissingRecords(Transaction &transaction, qint64 repairSerial,
+                                                 ChangedRecords &changed)
 {
-    TRY_ASSIGN(const auto operations, m_context.queue.operationsOf(remote.id));
-    const auto tombstone = tombstoneOf(operations);
-    if (!tombstone || remote.server.version >= tombstone->version)
-        return {};
-    const Fields &fields = remote.server.fields;
-    TRY(m_context.records.updateLocalState(transaction, remote.id, fields, true));
-    return enqueueLostRecord(transaction, {remote.collection, remote.id, fields, true, remote.server});
-}
-
-Result<void> ChangeApplier::enqueueLostRecord(Transaction &transaction, const Record &record)
-{
-    Operation operation = makeOperation(record, m_context.random, m_context.clock.now());
-    operation.state = OperationState::PermanentFailed;
-    operation.lastErrorCode = clientcode::lostByServer;
-    TRY(m_context.queue.append(transaction, operation));
-    return m_context.updateSyncStatus(transaction, operation);
-}
-
-/// Scans one batch of records and returns true if more remain.
-Result<bool> ChangeApplier::scanForLostRecords(Transaction &transaction, qint64 epoch,
-                                               ChangedRecords &changed)
-{
-    if (std::exchange(m_scanEpoch, epoch) != epoch)
+    if (std::exchange(m_scanRepairSerial, repairSerial) != repairSerial)
         m_scanPosition = {};
-    TRY_ASSIGN(
-        const auto scanned,
-        selectAll(*m_context.connection,
-                  QStringLiteral(
-                      "SELECT local_id, server_epoch < ? AND version > 0 AND NOT EXISTS "
-                      "(SELECT 1 FROM invalid_records WHERE account_id = scanned.account_id AND local_id = "
-                      "scanned.local_id) "
-                      "FROM %1 AS scanned WHERE account_id = ? AND local_id > ? ORDER BY local_id LIMIT ?")
-                      .arg(allRecordsSql(m_context.schema,
-                                         QStringLiteral("account_id, local_id, server_epoch, version"))),
-                  readScannedRecord, epoch, m_context.account.id, m_scanPosition, recordsPerScan));
-    qsizetype lostCount = 0;
-    for (const ScannedRecord &record : scanned) {
-        if (record.isLost && ++lostCount > recordsPerTransaction) // Writing is much slower than scanning.
-            return true;
-        m_scanPosition = record.id;
-        if (!record.isLost)
-            continue;
-        TRY(m_context.records.clearServerState(transaction, record.id));
-        TRY(updateLocalState(transaction, record.id, true));
-        changed.append(record.id);
+    TRY_ASSIGN(const auto missing,
+               selectAll(
+                   *m_context.connection,
+                   QStringLiteral(
+                       "SELECT local_id FROM %1 AS scanned WHERE account_id = ? AND local_id > ? "
+                       "AND server_serial < ? AND version > 0 AND NOT EXISTS (SELECT 1 FROM invalid_records "
+                       "WHERE account_id = scanned.account_id AND local_id = scanned.local_id) "
+                       "ORDER BY local_id LIMIT ?")
+                       .arg(allRecordsSql(m_context.schema,
+                                          QStringLiteral("account_id, local_id, server_serial, version"))),
+                   [](const Statement &row) -> Result<RecordId> { return row.id<RecordId>(0); },
+                   m_context.account.id, m_scanPosition, repairSerial, qint64(recordsPerTransaction)));
+    for (const RecordId &id : missing) {
+        m_scanPosition = id;
+        TRY_ASSIGN(const auto record, m_context.records.find(id));
+        TRY(RollbackRepair(m_context).repair(transaction, *record, std::nullopt,
+                                             RollbackRepair::Relation::Ancestor));
     }
-    if (scanned.size() == recordsPerScan)
-        return true;
-    m_scanEpoch.reset();
-    TRY(execute(*m_context.connection,
-                QStringLiteral("UPDATE accounts SET compared_epoch = ? WHERE account_id = ?"), epoch,
-                m_context.account.id));
-    return false;
+    changed += missing;
+    if (missing.size() == recordsPerTransaction)
+        return false;
+    TRY(m_context.checkpoints.finishRepair(transaction));
+    return true;
 }
 
 } // namespace daybook

@@ -71,12 +71,20 @@ CoalescingPlan planForFailedHead(const Mutation &mutation, const std::optional<S
         return changePlan(mutation, Supersedes::AllOperations, noVersion, mutation.base);
     if (!server)
         return createPlan(mutation, Supersedes::AllOperations);
-    if (isSatisfiedBy(mutation, *server))
+    // An upload after a rollback is needed even if the content is equal; see RollbackRepair.
+    const bool isUpload =
+        head.mayExistOnServer && head.base && !pending.hasConflict() && !mutation.isDeletion();
+    if (isSatisfiedBy(mutation, *server) && !isUpload)
         return noOperationPlan(Supersedes::AllOperations);
     if (overridesConflict(mutation, pending))
         return changePlan(mutation, Supersedes::AllOperations, server->version, server->fields);
     if (head.base) // Keep the merge base, so that an unresolved conflict is merged or reported again.
         return replacementPlan(pending.operations, mutation, Supersedes::AllOperations);
+    // The content of such a create does not descend from the server's record, so it is not a merge base.
+    if (head.mayExistOnServer && !mutation.isDeletion())
+        return head.fields == server->fields && !server->deleted
+                   ? changePlan(mutation, Supersedes::AllOperations, server->version, server->fields)
+                   : createPlan(mutation, Supersedes::AllOperations);
     // Another device has created the record, and the user has not seen its content.
     return changePlan(mutation, Supersedes::AllOperations, noVersion, mutation.base);
 }
@@ -115,6 +123,11 @@ std::optional<Fields> mergeBase(const QList<Operation> &operations)
     return base;
 }
 
+bool hasSameContent(const ServerState &a, const ServerState &b)
+{
+    return a.deleted || b.deleted ? a.deleted == b.deleted : differingFields(a.fields, b.fields).isEmpty();
+}
+
 bool matchesServerState(const Record &record)
 {
     return existsOnServer(record.server) ? !record.deleted && record.fields == record.server->fields
@@ -126,20 +139,8 @@ bool isUnsent(const Operation &operation)
     return operation.state == OperationState::Pending && !operation.firstAttemptAt;
 }
 
-/// The server increments the version by one for each change, so the tombstone's version is the base version
-/// plus one.
-std::optional<ServerState> tombstoneOf(const QList<Operation> &operations)
-{
-    const auto last = std::find_if(operations.rbegin(), operations.rend(), [](const Operation &operation) {
-        return operation.state == OperationState::Done;
-    });
-    const bool isKnown =
-        last != operations.rend() && last->type == OperationType::Delete && last->baseVersion && last->base;
-    return isKnown ? std::optional(ServerState{{}, *last->baseVersion + 1, *last->base, true}) : std::nullopt;
-}
-
 std::optional<Fields> stateWithout(const Operation &canceled, const std::optional<ServerState> &server,
-                                   const std::optional<ServerState> &tombstone)
+                                   bool isRestoration)
 {
     const std::optional<Fields> remote =
         existsOnServer(server) ? std::optional(server->fields) : std::nullopt;
@@ -148,8 +149,7 @@ std::optional<Fields> stateWithout(const Operation &canceled, const std::optiona
     const std::optional<Fields> &local = canceled.fields;
     if (!remote || !local)
         return remote;
-    const bool isCreation = !canceled.base || (tombstone && canceled.baseVersion == tombstone->version);
-    if (isCreation)
+    if (!canceled.base || isRestoration)
         return remote == *local ? std::nullopt : remote;
     return mergeFields(canceled.collection, *local, *remote, *canceled.base).fields;
 }
@@ -182,7 +182,8 @@ bool cancelsLastOperation(const Mutation &mutation, const std::optional<ServerSt
     if (mutation.isDeletion() || operations.isEmpty())
         return false;
     const Operation &last = operations.last();
-    return isUnsent(last) && last.base && stateWithoutLast(server, operations) == mutation.fields;
+    return isUnsent(last) && last.base && !last.mayExistOnServer &&
+           stateWithoutLast(server, operations) == mutation.fields;
 }
 
 CoalescingPlan coalesce(const Mutation &mutation, const std::optional<ServerState> &server,
@@ -201,7 +202,7 @@ CoalescingPlan coalesce(const Mutation &mutation, const std::optional<ServerStat
         return planForFailedHead(mutation, server, pending);
     const Operation &last = operations.last();
     // If the record may exist on the server, the change needs the version from the response to the create.
-    if (isUnsent(last) && !last.mayExistOnServer) {
+    if (isUnsent(last) && (!last.mayExistOnServer || (last.type == OperationType::Delete && !server))) {
         const bool isOnlyOperation = operations.size() == 1;
         const bool isUnknownToServer = isOnlyOperation && !server;
         if (isOnlyOperation && mutation.isDeletion() && server && server->deleted)

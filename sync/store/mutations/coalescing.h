@@ -65,14 +65,17 @@ struct CoalescingPlan
 
 /// Returns true if the server has the record and it is not a tombstone.
 inline bool existsOnServer(const std::optional<ServerState> &server) { return server && !server->deleted; }
+/// Returns true if both states are tombstones or have the same fields, regardless of UTC offsets.
+bool hasSameContent(const ServerState &a, const ServerState &b);
+inline bool isSameState(const ServerState &a, const ServerState &b)
+{
+    return a.version == b.version && hasSameContent(a, b);
+}
 /// Returns true if the local state equals the server state, or if the record exists on neither side.
 bool matchesServerState(const Record &record);
 
 /// Returns true if \p operation has never been leased, so that the server cannot know it.
 bool isUnsent(const Operation &operation);
-/// Returns the server's tombstone if the last acknowledged operation in \p operations is a deletion. Returns
-/// an empty value otherwise, for example if the deletion has been purged.
-std::optional<ServerState> tombstoneOf(const QList<Operation> &operations);
 
 /// Returns the common merge base of a record's unfinished \p operations, or an empty value if it is unknown.
 ///
@@ -83,10 +86,10 @@ std::optional<Fields> mergeBase(const QList<Operation> &operations);
 /// Returns the server state without the effect of the \p canceled operation, which that state may already
 /// include.
 ///
-/// An empty result means that the record is deleted, for example if the operation restored it from
-/// \p tombstone.
+/// An empty result means that the record is deleted, for example if the operation restored it from a
+/// tombstone, which \p isRestoration indicates.
 std::optional<Fields> stateWithout(const Operation &canceled, const std::optional<ServerState> &server,
-                                   const std::optional<ServerState> &tombstone = {});
+                                   bool isRestoration = false);
 
 /// Returns true if \p mutation may supersede the record's first operation.
 ///

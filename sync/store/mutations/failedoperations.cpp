@@ -1,10 +1,10 @@
 #include "sync/store/mutations/failedoperations.h"
 
+#include "sync/queue/lease.h"
 #include "sync/queue/payload.h"
 #include "sync/record/merge.h"
 #include "sync/sql/sqlerror.h"
 #include "sync/sql/transaction.h"
-#include "sync/store/mutations/changeapplier.h"
 
 namespace daybook {
 
@@ -17,7 +17,7 @@ bool isOnlyCancellationPending(const PendingOperations &pending)
 }
 
 /// Returns the local fields, merged with the fields that only the server changed if the record is in
-/// conflict. A server version older than the merge base comes from a restored server and is not a change.
+/// conflict.
 Fields fieldsToResend(const Record &record, const PendingOperations &pending)
 {
     const Operation &head = *pending.head();
@@ -32,17 +32,6 @@ Fields fieldsToResend(const Record &record, const PendingOperations &pending)
 bool isRetryable(const Operation &head)
 {
     return head.state == OperationState::PermanentFailed || head.state == OperationState::RetryWaiting;
-}
-
-/// Returns the merge base of \p head as a record if a restored server has lost that state, so that only this
-/// device has it. Returns an empty value in a conflict, where the user can choose the server state.
-std::optional<Record> lostMergeBase(const Operation &head, const Record &record)
-{
-    const bool isLost = !record.server || record.server->version < head.baseVersion;
-    const bool isRestored = existsOnServer(record.server) && record.server->fields == head.base;
-    if (!isLost || isRestored || !head.base || head.state == OperationState::Conflict)
-        return {};
-    return Record{record.collection, record.id, *head.base, false, record.server, {}};
 }
 
 Result<void> checkDiscardable(const PendingOperations &pending)
@@ -63,14 +52,10 @@ Result<void> FailedOperations::retry(Transaction &transaction, const RecordId &i
     return m_context.updateSyncStatus(transaction, id, RevisionReason::Edited);
 }
 
-Result<bool> FailedOperations::retryIfErrorIs(Transaction &transaction, const RecordId &id,
-                                              const QString &errorCode)
+Result<bool> FailedOperations::hasFailedWith(const RecordId &id, const QString &errorCode) const
 {
     TRY_ASSIGN(const auto head, m_context.queue.head(id));
-    if (!head || !isRetryable(*head) || head->lastErrorCode != errorCode)
-        return false;
-    TRY(retry(transaction, id));
-    return true;
+    return head && isRetryable(*head) && head->lastErrorCode == errorCode;
 }
 
 Result<void> FailedOperations::discard(Transaction &transaction, const RecordId &id)
@@ -86,11 +71,7 @@ Result<void> FailedOperations::discard(Transaction &transaction, const RecordId 
     if (pending.mayHaveArrived && !pending.isQuarantined())
         return discardPossiblyDelivered(transaction, head, *record);
     TRY(m_context.queue.finishAll(transaction, id, OperationState::Discarded, {}, m_context.clock.now()));
-    const auto lost = lostMergeBase(head, *record);
-    if (!lost)
-        return m_context.updateSyncStatus(transaction, id, RevisionReason::Discarded);
-    TRY(m_context.updateLocalState(transaction, *record, lost->fields, RevisionReason::Discarded));
-    return ChangeApplier(m_context).enqueueLostRecord(transaction, *lost);
+    return m_context.updateSyncStatus(transaction, id, RevisionReason::Discarded);
 }
 
 Result<bool> FailedOperations::mayHaveArrived(const RecordId &id) const
@@ -104,14 +85,9 @@ Result<bool> FailedOperations::mayHaveArrived(const RecordId &id) const
 Result<void> FailedOperations::discardPossiblyDelivered(Transaction &transaction, const Operation &head,
                                                         const Record &record)
 {
-    const auto lost = lostMergeBase(head, record);
-    TRY(lost ? m_context.updateLocalState(transaction, record, lost->fields, RevisionReason::Discarded)
-             : m_context.revertLocalState(transaction, head, record, RevisionReason::Discarded));
+    TRY(m_context.revertLocalState(transaction, head, record, RevisionReason::Discarded));
     TRY(m_context.queue.discardUnsent(transaction, head.recordId, m_context.clock.now()));
     TRY(m_writer.requestCancel(transaction, head));
-    if (lost) // Resend the lost state after the canceled operation.
-        TRY(m_context.queue.append(transaction,
-                                   makeOperation(*lost, m_context.random, m_context.clock.now())));
     return m_context.updateSyncStatus(transaction, head.recordId, RevisionReason::Discarded);
 }
 
@@ -145,6 +121,26 @@ Result<void> FailedOperations::cancelIfHasSuccessor(Transaction &transaction, co
         return {};
     TRY(m_writer.requestCancel(transaction, operations.first()));
     return m_context.updateSyncStatus(transaction, id, RevisionReason::Edited);
+}
+
+Result<void> FailedOperations::cancelAgain(Transaction &transaction, Operation create)
+{
+    TRY(m_context.queue.remove(transaction, create));
+    create.state = OperationState::Pending;
+    create.lastErrorCode.clear();
+    TRY(m_context.queue.append(transaction, create));
+    // Record the attempt that the lost copy of the database may have made.
+    TRY_ASSIGN(const auto queued, m_context.queue.head(create.recordId));
+    const Instant now = m_context.clock.now();
+    Operation canceled = *queued;
+    canceled.attemptCount = 1;
+    canceled.firstAttemptAt = now;
+    canceled.cancelRequested = true;
+    TRY(m_context.queue.transition(transaction, *queued, canceled));
+    TRY(m_context.attempts.begin(transaction, {canceled}, AttemptTrigger::LeaseRecovered, now));
+    TRY(m_context.attempts.finish(transaction, canceled, 1,
+                                  {AttemptResult::Unknown, 0, clientcode::noReply, {}, false, false}, now));
+    return m_context.updateSyncStatus(transaction, canceled);
 }
 
 Result<void> FailedOperations::unblockDeletion(Transaction &transaction, const RecordId &id)

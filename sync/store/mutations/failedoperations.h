@@ -14,8 +14,8 @@ public:
     explicit FailedOperations(StoreContext &context) : m_context(context), m_writer(context) {}
 
     Result<void> retry(Transaction &transaction, const RecordId &id);
-    /// Retries the record's operation if its last error is still \p errorCode; otherwise returns false.
-    Result<bool> retryIfErrorIs(Transaction &transaction, const RecordId &id, const QString &errorCode);
+    /// Returns true if the record's first operation can be retried and its last error is \p errorCode.
+    Result<bool> hasFailedWith(const RecordId &id, const QString &errorCode) const;
     Result<void> discard(Transaction &transaction, const RecordId &id);
     Result<void> sendAsNew(Transaction &transaction, const RecordId &id);
     /// Returns true if the record's first operation may have been executed without the client receiving a
@@ -27,6 +27,12 @@ public:
     /// Requests cancellation of the record's first operation if a successor is queued behind it. See
     /// queue.md.
     Result<void> cancelIfHasSuccessor(Transaction &transaction, const RecordId &id);
+    /// Queues the finished \p create as a cancellation request, because its record has appeared on the
+    /// server.
+    ///
+    /// The database may be an older copy, in which the create was still unsent. If the server has a receipt
+    /// for it, Reconciler deletes the record; otherwise the record comes from another device and is kept.
+    Result<void> cancelAgain(Transaction &transaction, Operation create);
     /// Cancels the failed first operation of a record if a deletion is queued behind it. See queue.md.
     Result<void> unblockDeletion(Transaction &transaction, const RecordId &id);
     /// Requeues quarantined operations that have become readable, and unblocks deletions.

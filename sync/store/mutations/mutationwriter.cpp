@@ -193,7 +193,9 @@ Result<void> MutationWriter::enqueue(Transaction &transaction, const Record &bef
     if (plan.operationType)
         operation = makeOperation(before.collection, *plan.operationType, before.id, mutation.fields,
                                   plan.baseVersion, plan.base, m_context.random, now);
-    if (operation && operation->type == OperationType::Create && pending.head() != nullptr)
+    const bool replacesHead =
+        plan.supersedes == CoalescingPlan::Supersedes::AllOperations && !overridesConflict(mutation, pending);
+    if (operation && pending.head() != nullptr && (operation->type == OperationType::Create || replacesHead))
         operation->mayExistOnServer = pending.head()->mayExistOnServer;
     if (plan.supersedes == CoalescingPlan::Supersedes::AllOperations)
         return m_context.replaceOperations(transaction, before.id, operation ? &*operation : nullptr);
@@ -239,8 +241,7 @@ Result<PendingOperations> MutationWriter::pendingOperations(const RecordId &id) 
     PendingOperations pending{std::move(operations), false};
     if (pending.head() == nullptr || pending.head()->attemptCount == 0 || pending.hasConflict())
         return pending;
-    TRY_ASSIGN(const auto delivery, m_context.attempts.deliveryStatus(*pending.head()));
-    pending.mayHaveArrived = delivery.mayHaveArrived;
+    TRY_ASSIGN(pending.mayHaveArrived, m_context.attempts.mayHaveArrived(*pending.head()));
     return pending;
 }
 

@@ -2,11 +2,11 @@
 
 #include "sync/protocol/fieldcodec.h"
 #include "sync/queue/lease.h"
+#include "sync/queue/operationleases.h"
 #include "sync/queue/payload.h"
 #include "sync/record/merge.h"
 #include "sync/sql/sqlerror.h"
 #include "sync/sql/transaction.h"
-#include "sync/store/mutations/changeapplier.h"
 #include "sync/store/mutations/coalescing.h"
 #include "sync/testhooks/failpoint.h"
 
@@ -53,14 +53,14 @@ bool matchesPayload(const Acknowledgment &acknowledgment)
     return !server.deleted && lease.operation.fields == server.fields;
 }
 
-/// Returns true if the server already has the state that the create or deletion \p operation requests.
-/// Returns false for an update, which merge() handles.
+/// Returns true if the server already has the state that \p operation requests. Returns false for an ordinary
+/// update, which merge() handles.
 bool isSatisfiedBy(const Operation &operation, const std::optional<ServerState> &server)
 {
     if (operation.type == OperationType::Delete)
         return !existsOnServer(server);
-    return operation.type == OperationType::Create && existsOnServer(server) &&
-           operation.fields == server->fields;
+    return (operation.type == OperationType::Create || operation.mayExistOnServer) &&
+           existsOnServer(server) && operation.fields == server->fields;
 }
 
 /// Returns \p fields plus the nested fields of \p server that \p operation did not send. A request of the
@@ -95,7 +95,9 @@ Result<QSet<RecordId>> Reconciler::acknowledgeUnchanged(Transaction &transaction
                  matchesPayload);
     if (candidates.isEmpty())
         return QSet<RecordId>();
-    TRY_ASSIGN(const auto syncedIds, m_context.records.markSynced(transaction, candidates));
+    TRY_ASSIGN(const auto unverifiedSerial,
+               m_context.checkpoints.firstUnverifiedSerial(candidates.first().lease.history));
+    TRY_ASSIGN(const auto syncedIds, m_context.records.markSynced(transaction, candidates, unverifiedSerial));
     if (syncedIds.isEmpty())
         return syncedIds;
     failpoint(Failpoint::ReconcileHalfDone);
@@ -118,8 +120,19 @@ Result<void> Reconciler::acknowledge(Transaction &transaction, const Acknowledgm
     const auto &[lease, outcome, server] = acknowledgment;
     Operation operation = lease.operation;
     const RecordId id = operation.recordId;
+    TRY_ASSIGN(const bool isPostponed, postponeIfUnordered(transaction, lease, server));
+    if (isPostponed) { // If another process has finished the operation, only the attempt remains to be
+                       // recorded.
+        TRY_ASSIGN(const auto stored, m_context.queue.reload(operation));
+        if (!stored || stored->state != OperationState::Done)
+            return {};
+    }
     TRY(m_context.attempts.finish(transaction, operation, lease.attemptNumber, outcome,
                                   m_context.clock.now()));
+    if (isPostponed)
+        return {};
+    if (!versionedState(server) && !operation.cancelRequested)
+        TRY(m_context.records.updateTombstone(transaction, id, Tombstone::missingVersion));
     TRY_ASSIGN(const auto finished, operation.cancelRequested
                                         ? Result<bool>(false)
                                         : transition(transaction, operation, OperationState::Done));
@@ -130,6 +143,23 @@ Result<void> Reconciler::acknowledge(Transaction &transaction, const Acknowledgm
     TRY(updateServerState(transaction, id, versionedState(server)));
     TRY(m_context.queue.setBaseVersion(transaction, id, server.version));
     return m_context.updateSyncStatus(transaction, id, RevisionReason::ChangedRemotely);
+}
+
+Result<bool> Reconciler::postponeIfUnordered(Transaction &transaction, const Lease &lease,
+                                             const std::optional<ServerState> &server)
+{
+    TRY_ASSIGN(const auto record, m_context.records.find(lease.operation.recordId));
+    if (!record || !record->server || (server && isSameState(*record->server, *server)))
+        return false;
+    TRY_ASSIGN(const auto serial, m_context.records.serverSerial(*record));
+    TRY_ASSIGN(const auto unverifiedSerial, m_context.checkpoints.firstUnverifiedSerial(lease.history));
+    if (serial < unverifiedSerial)
+        return false;
+    OperationLeases leases(m_context, {});
+    TRY_ASSIGN(const auto leased, leases.leasedOperation(lease));
+    if (leased)
+        TRY(leases.abortAttempt(transaction, *leased));
+    return true;
 }
 
 /// Handles an operation that lost its lease or was canceled. \p operation is empty if it has been purged.
@@ -167,9 +197,6 @@ Result<void> Reconciler::handleConflict(Transaction &transaction, const Operatio
                                         const AttemptOutcome &outcome,
                                         const std::optional<ServerState> &server)
 {
-    // A fresh response with a version below the base version comes from a restored server.
-    if (server && !outcome.replayed && server->version < operation.baseVersion)
-        TRY(m_context.records.clearServerState(transaction, operation.recordId));
     // A replayed 404 may be stale, so keep the cached server state.
     if (server || !outcome.replayed)
         TRY(updateServerState(transaction, operation.recordId, server));
@@ -197,9 +224,7 @@ Result<void> Reconciler::updateServerState(Transaction &transaction, const Recor
         return m_context.records.clearServerState(transaction, id);
     const auto updated = m_context.records.updateServerState(transaction, id, *server);
     failpoint(Failpoint::ReconcileHalfDone);
-    if (!updated)
-        return updated.error();
-    return server->deleted ? ChangeApplier(m_context).recordDeletion(transaction) : Result<void>();
+    return updated ? Result<void>() : updated.error();
 }
 
 /// Moves \p operation to \p state. Returns false if the stored row no longer matches \p operation.
@@ -264,20 +289,18 @@ Result<void> Reconciler::compensate(Transaction &transaction, const Record &loca
 /// Supersedes the conflicting update with a merged update if the two sides changed different fields and the
 /// result is valid.
 ///
-/// Otherwise the conflict remains for the user. It also remains if a restored server has lost the merge base,
-/// because the difference is then not a remote edit.
+/// Otherwise the conflict remains for the user.
 Result<void> Reconciler::merge(Transaction &transaction, const Operation &conflicting, const Record &record)
 {
     if (matchesServerState(record))
         return m_context.replaceOperations(transaction, record.id, nullptr);
-    if (conflicting.type != OperationType::Update || record.deleted || !record.server || !conflicting.base)
+    if (conflicting.type != OperationType::Update || record.deleted || !existsOnServer(record.server) ||
+        !conflicting.base)
         return {};
-    if (record.server->deleted)
-        return restoreDeleted(transaction, conflicting, record);
+    // After a rollback, both sides may be stages of one lost history. A merge could revert the later stage.
+    if (conflicting.mayExistOnServer)
+        return {};
     const Fields &remote = record.server->fields;
-    const bool isBaseLost = record.server->version < conflicting.baseVersion && remote != conflicting.base;
-    if (isBaseLost)
-        return {};
     TRY_ASSIGN(const auto operations, m_context.queue.unfinishedOperations(record.id));
     // If a later operation changes the merge base, combine all operations into one update with that base.
     // noVersion makes the server report the conflict again.
@@ -300,21 +323,6 @@ Result<void> Reconciler::merge(Transaction &transaction, const Operation &confli
         makeOperation(record.collection, OperationType::Update, record.id, mergeResult.fields,
                       record.server->version, remote, m_context.random, m_context.clock.now());
     return m_context.replaceOperations(transaction, record.id, &merged);
-}
-
-/// Resends an update that undoes this device's own deletion if the tombstone has an unexpected version. This
-/// can happen after a server restore.
-Result<void> Reconciler::restoreDeleted(Transaction &transaction, const Operation &conflicting,
-                                        const Record &record)
-{
-    TRY_ASSIGN(const auto operations, m_context.queue.operationsOf(record.id));
-    const auto tombstone = tombstoneOf(operations);
-    if (!tombstone || conflicting.baseVersion != tombstone->version)
-        return {};
-    const Operation operation =
-        makeOperation(record.collection, OperationType::Update, record.id, record.fields,
-                      record.server->version, conflicting.base, m_context.random, m_context.clock.now());
-    return m_context.replaceOperations(transaction, record.id, &operation);
 }
 
 } // namespace daybook

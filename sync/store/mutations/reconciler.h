@@ -7,6 +7,7 @@
 namespace daybook {
 
 struct Acknowledgment;
+struct Lease;
 
 /// Applies the server's responses to the records and the operation queue. Use it only in the thread that owns
 /// its StoreContext.
@@ -28,6 +29,11 @@ public:
     /// desired state.
     Result<void> handleConflict(Transaction &transaction, const Operation &operation,
                                 const AttemptOutcome &outcome, const std::optional<ServerState> &server);
+    /// Makes the operation pending again and returns true if a parallel request has delivered another state
+    /// than \p server. A failover between the two requests would make their versions incomparable. The next
+    /// attempt carries both checkpoints, and the server replays its response.
+    Result<bool> postponeIfUnordered(Transaction &transaction, const Lease &lease,
+                                     const std::optional<ServerState> &server);
 
 private:
     Result<QSet<RecordId>> acknowledgeUnchanged(Transaction &transaction,
@@ -41,7 +47,6 @@ private:
     Result<void> markDone(Transaction &transaction, Operation operation, qint64 version);
     Result<void> compensate(Transaction &transaction, const Record &local, const ServerState &acknowledged);
     Result<void> merge(Transaction &transaction, const Operation &conflicting, const Record &record);
-    Result<void> restoreDeleted(Transaction &transaction, const Operation &conflicting, const Record &record);
 
     StoreContext &m_context;
 };

@@ -39,15 +39,6 @@ void UndoHistory::markReverted(Direction direction, const QList<RecordChange> &i
     updateState();
 }
 
-void UndoHistory::rename(const RecordId &from, const RecordId &to)
-{
-    for (MutationStack *mutations : {&m_undo, &m_redo})
-        for (RecordedMutation &mutation : *mutations)
-            for (RecordChange &change : mutation.changes)
-                if (change.id == from)
-                    change.id = to;
-}
-
 void UndoHistory::trim()
 {
     qsizetype changes = 0;

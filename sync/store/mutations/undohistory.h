@@ -32,8 +32,6 @@ public:
     /// \p remaining changes stay on the original stack.
     void markReverted(Direction direction, const QList<RecordChange> &inverse,
                       const QList<RecordChange> &remaining);
-    /// Replaces the id of a record that was restored under a new id.
-    void rename(const RecordId &from, const RecordId &to);
 
 private:
     struct RecordedMutation

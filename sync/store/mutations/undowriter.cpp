@@ -39,7 +39,6 @@ Mutation conflictingUndoMutation(const std::optional<Fields> &fields, const Reco
 void UndoResult::operator+=(const UndoResult &other)
 {
     changes += other.changes;
-    renamed += other.renamed;
     hasConflict = hasConflict || other.hasConflict;
 }
 
@@ -139,41 +138,21 @@ Result<void> UndoWriter::restoreDeleted(Transaction &transaction, const RecordCh
     return {};
 }
 
-/// Restores a record whose row has been removed. If the server has a tombstone, restoring the id requires the
-/// tombstone's version. If that version is unknown, the record gets a new id.
+/// Restores a record whose row has been removed, under its former id.
 Result<void> UndoWriter::recreate(Transaction &transaction, const RecordChange &deletion, UndoResult &result)
 {
     const Collection *collection = m_context.schema.find(deletion.collection);
     if (!collection)
         return {};
-    TRY_ASSIGN(const auto operations, m_context.queue.operationsOf(deletion.id));
-    if (const auto tombstone = tombstoneOf(operations)) {
-        const Record deleted{*collection, deletion.id, *deletion.before, true, tombstone, {}};
-        TRY(m_context.records.insert(transaction, deleted));
-        result.changes.append({deletion.id, std::nullopt, deletion.before, deletion.collection});
-        return m_writer.write(transaction, deleted, undoMutation(deletion.before, deleted), {});
-    }
-    TRY_ASSIGN(const auto needsNewId, mayBeKnownToServer(deletion.id));
-    const RecordId id = needsNewId ? m_context.newRecordId() : deletion.id;
-    TRY(m_writer.add(transaction, *collection, id, *deletion.before));
-    result.changes.append({id, std::nullopt, deletion.before, deletion.collection});
-    if (id != deletion.id)
-        result.renamed.append({deletion.id, id});
-    return {};
-}
-
-Result<bool> UndoWriter::mayBeKnownToServer(const RecordId &id) const
-{
-    if (m_context.account.isLocalOnly())
-        return false;
-    TRY_ASSIGN(const auto operations, m_context.queue.operationsOf(id));
-    for (const Operation &operation : operations) {
-        TRY_ASSIGN(const auto delivery, m_context.attempts.deliveryStatus(operation));
-        if (delivery.hasFinalResponse || delivery.mayHaveArrived)
-            return true;
-    }
-    // If the create has been purged, the server may have acknowledged it.
-    return operations.isEmpty() || operations.first().type != OperationType::Create;
+    result.changes.append({deletion.id, std::nullopt, deletion.before, deletion.collection});
+    TRY_ASSIGN(const auto deleted, m_context.records.insertFromTombstone(transaction, *collection,
+                                                                         deletion.id, *deletion.before));
+    if (deleted)
+        return m_writer.write(transaction, *deleted, undoMutation(deletion.before, *deleted), {});
+    // If the server has lost the deletion, another device may have uploaded the record again.
+    TRY_ASSIGN(const auto tombstone, m_context.records.tombstone(deletion.id));
+    return m_writer.add(transaction, *collection, deletion.id, *deletion.before,
+                        tombstone && tombstone->version != 0);
 }
 
 } // namespace daybook

@@ -10,9 +10,8 @@ namespace daybook {
 /// The result of reverting changes. A change is skipped if its record has been modified since.
 struct UndoResult
 {
-    QList<RecordChange> changes;                  ///< the inverse changes that were applied
-    QList<std::pair<RecordId, RecordId>> renamed; ///< old and new ids of recreated records
-    bool hasConflict = false; ///< a change was skipped because a conflict must be resolved first
+    QList<RecordChange> changes; ///< the inverse changes that were applied
+    bool hasConflict = false;    ///< a change was skipped because a conflict must be resolved first
 
     void operator+=(const UndoResult &other);
     /// Returns a Stale error unless all \p requestedCount changes were reverted.
@@ -39,7 +38,6 @@ private:
     Result<void> restoreDeleted(Transaction &transaction, const RecordChange &deletion, const Record &record,
                                 UndoResult &result);
     Result<void> recreate(Transaction &transaction, const RecordChange &deletion, UndoResult &result);
-    Result<bool> mayBeKnownToServer(const RecordId &id) const;
 
     StoreContext &m_context;
     MutationWriter &m_writer;

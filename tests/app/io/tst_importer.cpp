@@ -26,6 +26,13 @@ namespace {
 
 bool alwaysContinue(const ImportReport &, double) { return true; }
 
+/// Removes the last column of a CSV export.
+QByteArray withoutIds(const QByteArray &csv)
+{
+    static const QRegularExpression id(QStringLiteral(",(clientEntryId|[-0-9a-f]{36})(?=\r\n)"));
+    return QString::fromUtf8(csv).remove(id).toUtf8();
+}
+
 } // namespace
 
 /// Tests import and export between files and a database, without the UI.
@@ -46,6 +53,7 @@ private Q_SLOTS:
     void importsLabel_data();
     void importsLabel();
     void exportsLabelOnlyIfUsed();
+    void recognizesIdAfterSpreadsheetRoundTrip();
     void jsonPreservesUnknownFields();
     void restoresChangesExportedAtSignOut_data();
     void restoresChangesExportedAtSignOut();
@@ -268,7 +276,7 @@ void TestImporter::exportsLabelOnlyIfUsed()
     QCOMPARE(runImport(paths(), write(plain)).added, 1);
     unwrap(exportAll(paths(), path("plain.csv")));
     unwrap(exportAll(paths(), path("plain.json")));
-    QCOMPARE(read("plain.csv"), plain);
+    QCOMPARE(withoutIds(read("plain.csv")), plain);
     QVERIFY(read("plain.json")
                 .endsWith(R"("category":"a","note":"b"})"
                           "\n]}\n"));
@@ -277,9 +285,22 @@ void TestImporter::exportsLabelOnlyIfUsed()
     QCOMPARE(runImport(paths("other"), write(labeled)).added, 1);
     QCOMPARE(storedFields(paths("other")).first().label, QStringLiteral("=c"));
     unwrap(exportAll(paths("other"), path("labeled.csv")));
-    QCOMPARE(read("labeled.csv"), labeled);
+    QCOMPARE(withoutIds(read("labeled.csv")), labeled);
     // A file without the column matches entries with any label.
     QCOMPARE(runImport(paths("other"), write(plain)).duplicates, 1);
+}
+
+void TestImporter::recognizesIdAfterSpreadsheetRoundTrip()
+{
+    const QByteArray id = "019b7c3e-5a10-7c55-8d3a-0123456789ab";
+    const QByteArray exported = "recordedAt,value,clientEntryId\r\n2026-04-03T10:00:30.5Z,1.5," + id + "\r\n";
+    QCOMPARE(runImport(paths(), write(exported)).added, 1);
+    QCOMPARE(storedFields(paths()).first().note, QString());
+    // The spreadsheet has reordered the columns and shortened the time, and the user has added a row.
+    const ImportReport report = runImport(paths(), write("clientEntryId;value;recordedAt\n" + id.toUpper() +
+                                                         ";1,5;2026-04-03 10:00\n;2,5;2026-04-04 10:00\n"));
+    QCOMPARE(report.duplicates, 1);
+    QCOMPARE(report.added, 1);
 }
 
 void TestImporter::jsonPreservesUnknownFields()
@@ -335,9 +356,14 @@ void TestImporter::keepsServerStateOfExportedConflict()
     const QString file = m_folder->filePath(QStringLiteral("left.json"));
     unwrap(writeEntries(file, unsyncedEntries, ExistingFile::Fail));
     unwrap(erase->discard(unsyncedEntries));
-    QCOMPARE(runImport(paths(), file).added, 1);
-    QCOMPARE(unwrap(fixture.store->entry(id)).fields, serverFields);
-    QCOMPARE(storedFields(paths()).size(), 2);
+    QCOMPARE(runImport(paths(), file).changed, 1);
+    const Lease lease = fixture.lease();
+    QVERIFY(lease.operation.type == OperationType::Create);
+    unwrap(fixture.syncStore->recordConflict(lease, conflict, makeServerState(2, serverFields)));
+    const Record record = unwrap(fixture.store->record(id));
+    QVERIFY(record.sync.state == SyncState::Conflict && record.server->fields == serverFields);
+    QCOMPARE(storedFields(paths()), QList{fieldsWith(2)});
+    QCOMPARE(fixture.integrityViolations(), QString());
 }
 
 void TestImporter::reportsBadRows_data()
@@ -439,7 +465,7 @@ void TestImporter::cliImportsAndExports()
 
     const QStringList exporting = {QStringLiteral("export"), path("out.csv")};
     QCOMPARE(installation.runCli(exporting).exitCode, 0);
-    QCOMPARE(read("out.csv"),
+    QCOMPARE(withoutIds(read("out.csv")),
              QByteArray("recordedAt,value,category,note\r\n2026-03-04T00:00:00+01:00,45.85,Food,\r\n"));
     QCOMPARE(installation.runCli(exporting).exitCode, 2); // The file already exists.
     QCOMPARE(run("import nowhere.csv").exitCode, 2);

@@ -75,6 +75,8 @@ private Q_SLOTS:
             {QStringLiteral("webhook remove 3"), Command::RemoveWebhook},
             {QStringLiteral("purge"), Command::Purge},
             {QStringLiteral("check"), Command::Check},
+            {QStringLiteral("backup a.sqlite"), Command::BackUp},
+            {QStringLiteral("restore a.sqlite"), Command::Restore},
             {QStringLiteral("restored"), Command::BeginEpoch}};
         for (const auto &[line, command] : commands) {
             const auto options = parseServerOptions(commandLine(line), environment());
@@ -360,8 +362,9 @@ private Q_SLOTS:
     void commandHelpShowsOwnOptionsAndExample_data()
     {
         QTest::addColumn<QString>("command");
-        for (const char *command : {"serve", "account add", "account passwd", "account remove", "webhook add",
-                                    "webhook list", "webhook remove", "purge", "check", "restored"})
+        for (const char *command :
+             {"serve", "account add", "account passwd", "account remove", "webhook add", "webhook list",
+              "webhook remove", "purge", "check", "backup", "restore", "restored"})
             QTest::newRow(command) << QString::fromLatin1(command);
     }
 

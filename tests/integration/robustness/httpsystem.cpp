@@ -47,11 +47,13 @@ TransportRequest parseRawRequest(const QByteArray &bytes)
     return request;
 }
 
-/// Removes the Authorization header, the only part that may differ between transmissions.
-QByteArray withoutToken(QByteArray request)
+/// Removes the access token and the checkpoints, the only parts that may differ between transmissions.
+QByteArray withoutSessionHeaders(QByteArray request)
 {
-    const qsizetype from = request.indexOf("\r\nAuthorization: ");
-    return from < 0 ? request : request.remove(from, request.indexOf("\r\n", from + 2) - from);
+    for (const char *name : {"\r\nAuthorization: ", "\r\nDaybook-Checkpoint: "})
+        if (const qsizetype from = request.indexOf(name); from >= 0)
+            request.remove(from, request.indexOf("\r\n", from + 2) - from);
+    return request;
 }
 
 /// Returns the idempotency key of a mutating request, or an empty array for a GET.
@@ -119,7 +121,7 @@ QList<QByteArray> HttpSystem::transmissions(const RecordId &id) const
     QList<QByteArray> matching;
     for (const QByteArray &request : proxy.requests()) {
         if (idempotencyKeyOf(request) == key)
-            matching += withoutToken(request);
+            matching += withoutSessionHeaders(request);
     }
     return matching;
 }
@@ -130,9 +132,10 @@ QStringList HttpSystem::violations() const
     QHash<QByteArray, QByteArray> first;
     for (const QByteArray &request : proxy.requests()) {
         const QByteArray key = idempotencyKeyOf(request);
-        if (!key.isEmpty() && first.value(key, withoutToken(request)) != withoutToken(request))
+        if (!key.isEmpty() &&
+            first.value(key, withoutSessionHeaders(request)) != withoutSessionHeaders(request))
             violations += QStringLiteral("Retry differs from the first request: ") + QString::fromLatin1(key);
-        first.insert(key, withoutToken(request));
+        first.insert(key, withoutSessionHeaders(request));
     }
     return violations;
 }

@@ -216,12 +216,12 @@ void TestRobustnessStore::r26_resyncsAfterRecovery()
     QCOMPARE(remoteEntries.size(), syncedCount);
     const RecordId lostEntryId = remoteEntries.takeLast().id; // The server has lost this entry.
     const QString cursor = QStringLiteral("next");
-    while (!unwrap(after.syncStore->applyChanges(unwrap(after.syncStore->pullCheckpoint()), remoteEntries,
+    while (!unwrap(after.syncStore->applyChanges(unwrap(after.syncStore->pullPosition()), remoteEntries,
                                                  cursor, true))
                 .isUpToDate) {
     }
-    QCOMPARE(unwrap(after.store->recordCounts()).needAttention, 1);
-    QCOMPARE(unwrap(after.store->entry(lostEntryId)).sync.errorCode, QString(clientcode::lostByServer));
+    QCOMPARE(unwrap(after.syncStore->historyPosition()).reuploadedCount, 1);
+    QCOMPARE(after.lastOperation(lostEntryId).state, OperationState::Pending);
 }
 
 DAYBOOK_TEST(TestRobustnessStore)

@@ -81,8 +81,7 @@ private Q_SLOTS:
         QCOMPARE(describeEntry(*m_fixture, foreign), QStringLiteral("3 waiting"));
     }
 
-    /// An exported edit is applied only if its entry has not changed since; otherwise it is added as a new
-    /// entry.
+    /// If the entry has changed since the export, the edit is sent as a create, which causes a conflict.
     void reappliesExportedEdit()
     {
         const RecordId same = m_fixture->addSynced(1);
@@ -92,14 +91,15 @@ private Q_SLOTS:
         const QList<ImportedEntry> file = {{fieldsWith(7), same, 1}, {fieldsWith(8), changed, 1}};
         const auto preview = writer();
         QCOMPARE(unwrap(preview->count(file)), 2);
-        QCOMPARE(preview->editCount(), 1);
+        QCOMPARE(preview->editCount(), 2);
         const auto importer = writer();
         QCOMPARE(unwrap(importer->add(file)), 2);
-        QCOMPARE(importer->editCount(), 1);
-        QCOMPARE(importer->undoableChanges().size(), 2);
+        QCOMPARE(importer->editCount(), 2);
+        QCOMPARE(importer->undoableChanges().size(), 1);
         QCOMPARE(describeEntry(*m_fixture, same), QStringLiteral("7 waiting"));
-        QCOMPARE(describeEntry(*m_fixture, changed), QStringLiteral("5 synced"));
-        QCOMPARE(visibleCount(), 3);
+        QCOMPARE(describeEntry(*m_fixture, changed), QStringLiteral("8 waiting"));
+        QCOMPARE(m_fixture->operations(changed), QStringLiteral("C:done U:done C:pending"));
+        QCOMPARE(visibleCount(), 2);
         QCOMPARE(unwrap(writer()->add(file)), 0);
     }
 

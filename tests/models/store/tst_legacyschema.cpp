@@ -56,7 +56,7 @@ private Q_SLOTS:
     void migratedDatabaseEqualsNewDatabase_data()
     {
         QTest::addColumn<int>("version");
-        for (int version = 1; version < latestSchemaVersion; ++version)
+        for (int version = 1; version < firstCollectionsVersion; ++version)
             QTest::addRow("version %d", version) << version;
     }
     void migratedDatabaseEqualsNewDatabase()
@@ -72,6 +72,43 @@ private Q_SLOTS:
         QCOMPARE(queryNumber(*migrated, u"SELECT count(*) FROM entries WHERE record_key = 201 - value "
                                         "AND recorded_at = 100 - value AND note = 'note ' || value"_s),
                  200);
+    }
+
+    void migratesVersion9_data()
+    {
+        QTest::addColumn<bool>("isRecovered");
+        QTest::newRow("opened") << false;
+        QTest::newRow("recovered") << true;
+    }
+    void migratesVersion9()
+    {
+        QFETCH(const bool, isRecovered);
+        {
+            StoreFixture old(m_path);
+            old.addSynced(1);
+            for (const char *statement : {"DROP TABLE server_checkpoints", "DROP TABLE record_tombstones",
+                                          "ALTER TABLE entries RENAME server_serial TO server_epoch",
+                                          "ALTER TABLE accounts RENAME repair_serial TO server_epoch",
+                                          "ALTER TABLE accounts RENAME repaired_serial TO compared_epoch",
+                                          "ALTER TABLE accounts RENAME response_serial TO removals",
+                                          "ALTER TABLE accounts DROP reuploaded_count",
+                                          "UPDATE accounts SET server_epoch = 2, compared_epoch = 2, "
+                                          "change_cursor = 'c' WHERE signed_in",
+                                          "UPDATE entries SET server_epoch = 2", "PRAGMA user_version = 9"})
+                unwrap(execute(*old.connection, QString::fromLatin1(statement)));
+        }
+        if (isRecovered) {
+            FakeClock clock;
+            SeededRandom random(1);
+            QCOMPARE(unwrap(recoverDatabase(m_path, daybookSchema(), clock, random)).recordCount, 1);
+        }
+        // The first sync compares all records, and uploads the entry that the server lacks.
+        StoreFixture migrated(m_path);
+        const PullPosition position = unwrap(migrated.syncStore->pullPosition());
+        QVERIFY(position.cursor.isEmpty() && position.history.isRepairing);
+        unwrap(migrated.syncStore->applyChanges(position, {}, u"end"_s, true, {1, 1}));
+        QCOMPARE(migrated.lease().operation.type, OperationType::Create);
+        QCOMPARE(migrated.integrityViolations(), QString());
     }
 
     void migratesEntriesOfOneMillisecond()

@@ -1,3 +1,4 @@
+#include "sync/client/network/requestbuilder.h"
 #include "tests/support/syncfixture.h"
 #include "tests/support/testing.h"
 
@@ -96,7 +97,7 @@ private Q_SLOTS:
                     SyncStore::open(fixture().path(), daybookSchema(), fixture().store->account().id,
                                     QStringLiteral("other"), fixture().clock, m_fixture->random)
                         .value();
-                if (!other->applyChanges(other->pullCheckpoint().value(), {}, QStringLiteral("one.0"), false))
+                if (!other->applyChanges(other->pullPosition().value(), {}, QStringLiteral("one.0"), false))
                     qFatal("cannot advance the pull checkpoint");
             }
             return changePage(request);
@@ -308,11 +309,12 @@ private Q_SLOTS:
         fixture().worker->syncNow();
         fixture().serve();
         QCOMPARE(localEntryCount(), 3);
-        QCOMPARE(fixture().summary().permanentFailed, 1);
+        QCOMPARE(fixture().summary().unfinished(), 0);
+        QVERIFY(fixture().summary().lastAcknowledgedAt); // The missing entry was uploaded again.
     }
 
-    /// A restored server rejects an edit whose base version it has lost. The client must pull immediately
-    /// instead of repeating the rejected request.
+    /// A restored server without checkpoints rejects an edit whose base version it has lost. The client must
+    /// pull immediately instead of repeating the rejected request.
     void editSucceedsAfterServerRestore()
     {
         addRemoteEntries(1);
@@ -327,14 +329,15 @@ private Q_SLOTS:
         entry.version = 3;
         int rejectionCount = 0;
         fixture().entryHandler = [&](const TransportRequest &request) {
-            if (headerValue(request, "If-Match") == "\"3\"") {
+            if (headerValue(request, "If-Match") == versionTag(entry.version)) {
                 entry.fields =
                     std::get<RecordRequest>(
                         decodeRecordRequest(entryCollection(), OperationType::Update, request.body))
                         .fields;
                 ++entry.version;
-                return serverReply(200, encodeRecord(entryCollection(), entry),
-                                   {{"ETag", "\"4\""}, {header::idempotentReplayed, "false"}});
+                return serverReply(
+                    200, encodeRecord(entryCollection(), entry),
+                    {{"ETag", versionTag(entry.version)}, {header::idempotentReplayed, "false"}});
             }
             Problem problem{ProblemCode::VersionConflict};
             problem.current = CurrentRecord{

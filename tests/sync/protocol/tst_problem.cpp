@@ -42,6 +42,7 @@ constexpr Row rows[] = {
     {ProblemCode::UsernameTaken, "USERNAME_TAKEN", 409, false},
     {ProblemCode::OperationInProgress, "OPERATION_IN_PROGRESS", 409, true},
     {ProblemCode::ClientEntryIdTaken, "CLIENT_ENTRY_ID_TAKEN", 409, false},
+    {ProblemCode::HistoryDiverged, "HISTORY_DIVERGED", 409, false},
     {ProblemCode::EntryDeleted, "ENTRY_DELETED", 410, false},
     {ProblemCode::CursorExpired, "CURSOR_EXPIRED", 410, false},
     {ProblemCode::OperationResultExpired, "OPERATION_RESULT_EXPIRED", 410, false},

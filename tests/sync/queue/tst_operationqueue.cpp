@@ -180,12 +180,12 @@ void TestOperationQueue::statementsUseIndexes()
         unwrap(attempts.begin(transaction, {operation}, AttemptTrigger::Start, now));
         unwrap(entries.setSending(transaction, {operation}));
         const Acknowledgment acknowledgment{{operation, 1}, {}, makeServerState(1, fields)};
-        unwrap(entries.markSynced(transaction, {acknowledgment}));
+        unwrap(entries.markSynced(transaction, {acknowledgment}, 1));
         unwrap(attempts.finish(transaction, {acknowledgment}, now));
         unwrap(queue.markDone(transaction, {operation}, now));
         unwrap(attempts.finish(transaction, operation, 1, {}, now));
         unwrap(attempts.backoffAttemptCount(operation));
-        unwrap(attempts.deliveryStatus(operation));
+        unwrap(attempts.mayHaveArrived(operation));
         unwrap(attempts.attemptsOf(operation));
         unwrap(queue.reload(operation));
         unwrap(queue.head(id));

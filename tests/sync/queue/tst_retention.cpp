@@ -40,7 +40,7 @@ private Q_SLOTS:
     void clockJumpKeepsUnfinishedOperations();
     void reconcilesLateAcknowledgmentOfPurgedOperation_data();
     void reconcilesLateAcknowledgmentOfPurgedOperation();
-    void undoOfPurgedDeletionUsesNewId();
+    void undoOfPurgedDeletionKeepsId();
     void countsAndPurgesEveryCollection();
     void ignoresOtherAccounts();
     void purgesInSmallSteps();
@@ -280,8 +280,7 @@ void TestRetention::reconcilesLateAcknowledgmentOfPurgedOperation()
     QCOMPARE(unwrap(fixture().store->entry(id)).fields, fieldsWith(3));
 }
 
-/// The server may have a tombstone for the old id, whose version is no longer known.
-void TestRetention::undoOfPurgedDeletionUsesNewId()
+void TestRetention::undoOfPurgedDeletionKeepsId()
 {
     const RecordId id = fixture().add(1);
     play(fixture(), id, QStringLiteral("lease ack delete lease ack"));
@@ -292,7 +291,8 @@ void TestRetention::undoOfPurgedDeletionUsesNewId()
     QCOMPARE(fixture().operations(id), QString());
     unwrap(fixture().store->undo()); // reverts the addition of the second entry
     unwrap(fixture().store->undo());
-    QCOMPARE(describeEntry(fixture(), id), QStringLiteral("gone"));
+    QCOMPARE(describeEntry(fixture(), id), QStringLiteral("1 waiting"));
+    QCOMPARE(fixture().lastOperation(id).baseVersion, 2);
     QCOMPARE(liveEntryCount(*fixture().store), 1);
 }
 

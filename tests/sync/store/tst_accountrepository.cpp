@@ -96,20 +96,21 @@ private Q_SLOTS:
         const RecordId id = unwrap(store->addEntry(fieldsWith(1)));
         unwrap(store->update({id, fieldsWith(1), {}, fieldsWith(2)}));
         unwrap(store->addEntry(fieldsWith(3)));
-        QVERIFY(unwrap(m_accounts->unsyncedSummaries()).isEmpty()); // The account is still signed in.
+        QVERIFY(unwrap(m_accounts->signedOutSummaries(daybookSchema()))
+                    .isEmpty()); // The account is still signed in.
         signIn(account(QStringLiteral("b-2")));
-        QList<UnsyncedAccountSummary> expected = {{unwrap(m_accounts->byId(ada.id)), 2}};
-        QCOMPARE(unwrap(m_accounts->unsyncedSummaries()), expected);
+        QList<SignedOutAccountSummary> expected = {{unwrap(m_accounts->byId(ada.id)), 2, false, {}, 2}};
+        QCOMPARE(unwrap(m_accounts->signedOutSummaries(daybookSchema())), expected);
         QCOMPARE(unwrap(m_accounts->serverAccounts()).size(), 2);
         Account onOtherServer = account(QStringLiteral("a-1"));
         onOtherServer.serverOrigin += QStringLiteral(".org");
         signIn(onOtherServer);
-        QCOMPARE(unwrap(m_accounts->unsyncedSummaries()), expected);
+        QCOMPARE(unwrap(m_accounts->signedOutSummaries(daybookSchema())), expected);
         Account recreated = account(QStringLiteral("a-2"));
         recreated.username = ada.username.toUpper(); // Usernames are case-insensitive.
         signIn(recreated);
         expected.first().isReplaced = true;
-        QCOMPARE(unwrap(m_accounts->unsyncedSummaries()), expected);
+        QCOMPARE(unwrap(m_accounts->signedOutSummaries(daybookSchema())), expected);
     }
 
     void rejectsInvalidArguments()

@@ -62,7 +62,7 @@ private Q_SLOTS:
     void recordGetsNewIdIfAnotherCollectionHasIt()
     {
         const RecordId id = unwrap(m_local->create(taskCollection().name, taskFields(QStringLiteral("a"))));
-        unwrap(m_fixture->syncStore->applyChanges(unwrap(m_fixture->syncStore->pullCheckpoint()),
+        unwrap(m_fixture->syncStore->applyChanges(unwrap(m_fixture->syncStore->pullPosition()),
                                                   {remoteEntry(id, makeServerState(1, fieldsWith(7)))},
                                                   QStringLiteral("next"), true));
         QCOMPARE(unwrap(m_transfer->transferBatch()), 1);
@@ -121,7 +121,7 @@ private Q_SLOTS:
     {
         const RecordId id = unwrap(m_local->addEntry(fieldsWith(1)));
         unwrap(m_fixture->syncStore->applyChanges(
-            unwrap(m_fixture->syncStore->pullCheckpoint()),
+            unwrap(m_fixture->syncStore->pullPosition()),
             {{entryCollection(), id, makeServerState(5, fieldsWith(7))}}, QStringLiteral("next"), true));
         QCOMPARE(unwrap(m_transfer->transferBatch()), 1);
         QCOMPARE(liveEntryCount(*m_fixture->store), 1);
@@ -145,7 +145,7 @@ private Q_SLOTS:
         const RecordId id = unwrap(m_local->addEntry(fieldsWith(2)));
         unwrap(m_local->update({id, fieldsWith(2), {}, fieldsWith(1)}));
         unwrap(m_fixture->syncStore->applyChanges(
-            unwrap(m_fixture->syncStore->pullCheckpoint()),
+            unwrap(m_fixture->syncStore->pullPosition()),
             {{entryCollection(), id, makeServerState(1, fieldsWith(1))}}, QStringLiteral("next"), true));
         QCOMPARE(unwrap(m_transfer->transferBatch()), 1);
         QCOMPARE(unwrap(accounts().transferableRecordCount(m_fixture->schema)), 0);
@@ -163,7 +163,7 @@ private Q_SLOTS:
         const RecordId inFlight = m_fixture->add(4);
         play(*m_fixture, inFlight, QStringLiteral("lease timeout"));
         const AccountId recreated = m_fixture->signIn(QStringLiteral("a-2")).id;
-        QVERIFY(unwrap(accounts().unsyncedSummaries())
+        QVERIFY(unwrap(accounts().signedOutSummaries(m_fixture->schema))
                     .isEmpty()); // The replaced account can never sign in again.
         QCOMPARE(unwrap(accounts().transferableRecordCount(m_fixture->schema)), 3);
 
@@ -194,7 +194,7 @@ private Q_SLOTS:
                                                      m_fixture->clock, m_fixture->random))
                             ->transferBatch()),
                  0);
-        QCOMPARE(unwrap(accounts().unsyncedSummaries()).size(), 1);
+        QCOMPARE(unwrap(accounts().signedOutSummaries(m_fixture->schema)).size(), 1);
     }
 
     void transferRequiresSignedInAccount()

@@ -240,11 +240,10 @@ private Q_SLOTS:
     {
         const RecordId invalid = addSyncedTask(sample());
         const RecordId lost = addSyncedTask(sample());
-        unwrap(fixture().syncStore->beginFullResync(unwrap(fixture().syncStore->pullCheckpoint())));
+        unwrap(store().requestRepair());
         QVERIFY(pull({invalidTask(invalid, 2)}).isUpToDate);
         QCOMPARE(record(invalid).sync.state, SyncState::Synced);
-        QCOMPARE(record(lost).sync.state, SyncState::NeedsAttention);
-        QCOMPARE(unwrap(store().failureGroups()), QList<FailureGroup>({{clientcode::lostByServer, 1}}));
+        QCOMPARE(record(lost).sync.state, SyncState::Pending);
     }
 
     void setsAsideIdOfAnotherCollection()
@@ -287,9 +286,10 @@ private Q_SLOTS:
         unwrap(context.revisions.expiredRecords({}, {}, 10));
         unwrap(context.revisions.purgeIfExpired(transaction, id, {}));
         ChangeApplier applier(context);
-        unwrap(applier.beginFullResync(transaction, {}));
-        QVERIFY(
-            unwrap(applier.apply(transaction, {}, {remoteTask(id, 2, sample())}, u"c"_s, true)).isUpToDate);
+        unwrap(context.checkpoints.beginRepair(transaction, {}));
+        const PullPosition position{{}, unwrap(context.checkpoints.position())};
+        QVERIFY(unwrap(applier.apply(transaction, position, {remoteTask(id, 2, sample())}, u"c"_s, true))
+                    .isUpToDate);
 
         static const QRegularExpression scan(
             uR"(SCAN (entries|tasks|record_history|offline_operations)|:id \(account_id=\?\)|TEMP B-TREE FOR RIGHT)"_s);
@@ -329,7 +329,7 @@ private:
     PullResult pull(const QList<RemoteRecord> &page)
     {
         SyncStore &syncStore = *fixture().syncStore;
-        return unwrap(syncStore.applyChanges(unwrap(syncStore.pullCheckpoint()), page, u"next"_s, true));
+        return unwrap(syncStore.applyChanges(unwrap(syncStore.pullPosition()), page, u"next"_s, true));
     }
 
     std::unique_ptr<StoreFixture> m_fixture;

@@ -23,35 +23,6 @@ class TestSessionPrompts : public QObject
 private Q_SLOTS:
     void initTestCase() { WindowFixture::initEnvironment(); }
 
-    void signOutWithoutConnectionRequiresConfirmation_data()
-    {
-        QTest::addColumn<ViewState::Connection>("connection");
-        QTest::newRow("offline") << ViewState::Connection::Offline;
-        QTest::newRow("working offline") << ViewState::Connection::WorkingOffline;
-        QTest::newRow("server not responding") << ViewState::Connection::ServerNotResponding;
-        QTest::newRow("no response yet") << ViewState::Connection::Unknown;
-    }
-
-    void signOutWithoutConnectionRequiresConfirmation()
-    {
-        QFETCH(ViewState::Connection, connection);
-        WindowFixture fixture(std::make_unique<ListEntrySource>());
-        ViewState state = WindowFixture::signedInState();
-        state.connection = connection;
-        fixture.window.setViewState(state);
-        QSignalSpy requests(&fixture.window, &MainWindow::signOutRequested);
-        auto *signOut = fixture.window.findChild<QAction *>(u"signOutAction"_s);
-        QVERIFY(signOut);
-
-        signOut->trigger();
-        QCOMPARE(requests.size(), 0);
-        fixture.clickMessageBoxButton(QDialogButtonBox::RejectRole);
-        QCOMPARE(requests.size(), 0);
-        signOut->trigger();
-        fixture.clickMessageBoxButton(QDialogButtonBox::AcceptRole);
-        QCOMPARE(requests.size(), 1);
-    }
-
     void endedSessionShowsSignInBanner()
     {
         WindowFixture fixture(std::make_unique<ListEntrySource>());

@@ -36,7 +36,7 @@ private Q_SLOTS:
         row("http://192.168.1.2:8640", "http://192.168.1.2:8640");
         row("", "");
         row("ftp://example.org", "");
-        row("https://example.org/path", "");
+        row("example.org/path/", "https://example.org/path");
         row("https://user:secret@example.org", "");
         row("https://example.org?x=1", "");
         row("two words", "");
@@ -101,13 +101,13 @@ private Q_SLOTS:
             Account account;
             account.username = QString::fromLatin1(username);
             account.serverOrigin = QString::fromLatin1(server);
-            return UnsyncedAccountSummary{account, entries};
+            return SignedOutAccountSummary{account, entries};
         };
         SignInDialog dialog({});
-        dialog.setUnsyncedAccounts({summary("ana", "https://one.example", 1),
-                                    summary("ana", "https://two.example", 2),
-                                    summary("bob", "https://two.example", 3)});
-        const auto buttons = visibleChildren<QPushButton>(dialog, "unsyncedAccountButton");
+        dialog.setSignedOutAccounts({summary("ana", "https://one.example", 1),
+                                     summary("ana", "https://two.example", 2),
+                                     summary("bob", "https://two.example", 3)});
+        const auto buttons = visibleChildren<QPushButton>(dialog, "signedOutAccountButton");
         QCOMPARE(buttons.size(), 3);
         VERIFY_CONTAINS(buttons[0]->text(), "1", "ana", "https://one.example");
         VERIFY_CONTAINS(buttons[1]->text(), "2", "ana", "https://two.example");
@@ -123,7 +123,7 @@ private Q_SLOTS:
         QStringList buttonTexts;
         for (const bool isReplaced : {false, true}) {
             SignInDialog dialog({});
-            dialog.setUnsyncedAccounts({{account, 2, isReplaced, command}});
+            dialog.setSignedOutAccounts({{account, 2, isReplaced, command}});
             dialog.show();
             const auto isCommandVisible = [&dialog, &command] {
                 const QList<QLabel *> labels = dialog.findChildren<QLabel *>();
@@ -133,9 +133,9 @@ private Q_SLOTS:
                 });
             };
             QVERIFY(!isCommandVisible());
-            buttonTexts << childNamed<QPushButton>(dialog, "unsyncedAccountButton")->text();
+            buttonTexts << childNamed<QPushButton>(dialog, "signedOutAccountButton")->text();
             VERIFY_CONTAINS(buttonTexts.last(), "2", "ana");
-            childNamed<QPushButton>(dialog, isReplaced ? "unsyncedAccountButton" : "cannotSignInButton")
+            childNamed<QPushButton>(dialog, isReplaced ? "signedOutAccountButton" : "cannotSignInButton")
                 ->click();
             QVERIFY(isCommandVisible());
             QCOMPARE(field(dialog, "usernameEdit")->text(), QString()); // The form is not prefilled.

@@ -50,7 +50,7 @@ private Q_SLOTS:
         m_state.queue.conflict = 4;
         m_dialog->setViewState(m_state);
         QCOMPARE(numbersIn(visibleText(*m_dialog, "countsLabel")), QStringLiteral("10 3 1 2 4"));
-        QVERIFY(!visibleText(*m_dialog, "connectionHintLabel").isEmpty());
+        QVERIFY(!visibleText(*m_dialog, "privacyLabel").isEmpty());
     }
 
     /// A request that is in flight when the dialog opens can become unacknowledged, which lengthens the
@@ -128,12 +128,19 @@ private Q_SLOTS:
         QCOMPARE(m_discards->size() + m_syncs->size(), 0);
     }
 
-    void signsOutWhenQueueEmpties()
+    void offersRemovalWhenQueueEmpties()
     {
+        QSignalSpy removals(m_dialog.get(), &SignOutDialog::removeDataRequested);
+        choose("discardRadioButton");
         m_state.queue = {};
         m_dialog->setViewState(m_state);
-        m_dialog->setViewState(m_state);
-        QCOMPARE(m_signOuts->size(), 1);
+        QVERIFY(!button("discardRadioButton")->isVisible());
+        QVERIFY(button("keepRadioButton")->isChecked());
+        QVERIFY(!visibleText(*m_dialog, "privacyLabel").isEmpty());
+        choose("removeRadioButton");
+        submit();
+        QCOMPARE(removals.size(), 1);
+        QCOMPARE(m_signOuts->size() + m_discards->size(), 0);
     }
 
     void syncsFirstWithProgress()
@@ -155,7 +162,12 @@ private Q_SLOTS:
         QVERIFY(!m_dialog->findChild<InlineMessage *>()->text().isEmpty());
         QVERIFY(!button("syncRadioButton")->isEnabled());
         QVERIFY(button("keepRadioButton")->isEnabled());
+        m_state.queue.pending = 1;
+        m_dialog->setViewState(m_state);
+        choose("syncRadioButton");
+        submit();
         m_state.queue = {};
+        m_dialog->setViewState(m_state);
         m_dialog->setViewState(m_state);
         QCOMPARE(m_signOuts->size(), 1);
     }

@@ -36,6 +36,17 @@ private Q_SLOTS:
         QVERIFY(!labels().contains(fieldTitle(u"category"_s)));
     }
 
+    void explainsConflictRaisedByRepair()
+    {
+        RecordConflict conflict = editConflict();
+        conflict.base.reset();
+        open(conflict);
+        const QString regularDescription = visibleText(*m_dialog, "descriptionLabel");
+        conflict.isRaisedByRepair = true;
+        open(conflict);
+        QVERIFY(visibleText(*m_dialog, "descriptionLabel") != regularDescription);
+    }
+
     void preselectsOneSidedChanges()
     {
         open(editConflict());

@@ -85,7 +85,7 @@ private Q_SLOTS:
         QCOMPARE(cancelSpy.size(), 1);
     }
 
-    void confirmsSignOutWithUnsyncedChanges()
+    void confirmsSignOut()
     {
         QSignalSpy signOutSpy(&window(), &MainWindow::signOutRequested);
         QSignalSpy syncSpy(&window(), &MainWindow::syncNowRequested);
@@ -99,18 +99,15 @@ private Q_SLOTS:
         WAIT_VERIFY(!window().isSigningOut());
         QCOMPARE(signOutSpy.size(), 0);
 
-        m_fixture->action("signOutAction").trigger();
         window().setViewState(WindowFixture::signedInState()); // The queue is now empty.
+        m_fixture->action("signOutAction").trigger();
+        QCOMPARE(signOutSpy.size(), 0);
+        childNamed<QPushButton>(*signOutDialog(), "signOutButton")->click();
         QCOMPARE(signOutSpy.size(), 1);
-        window().setEntryModel(nullptr);
-        m_fixture->action("signOutAction").trigger(); // No confirmation is needed.
-        QCOMPARE(signOutSpy.size(), 2);
-        QVERIFY(!window().isSigningOut());
     }
 
     void warnsAboutPendingWorkBeforeLeavingAccount()
     {
-        QSignalSpy signOutSpy(&window(), &MainWindow::signOutRequested);
         ViewState viewState = WindowFixture::signedInState();
         viewState.isBulkEditRunning = true;
         window().setViewState(viewState);
@@ -138,10 +135,10 @@ private Q_SLOTS:
         m_fixture->action("signOutAction").trigger();
         QVERIFY(confirmationDetails().contains(bulkChangeWarning));
         m_fixture->clickMessageBoxButton(QDialogButtonBox::RejectRole);
-        QCOMPARE(signOutSpy.size(), 0);
+        QVERIFY(!window().isSigningOut());
         m_fixture->action("signOutAction").trigger();
         m_fixture->clickMessageBoxButton(QDialogButtonBox::AcceptRole);
-        QCOMPARE(signOutSpy.size(), 1);
+        QVERIFY(window().isSigningOut());
     }
 
     /// The application handles a confirmed sign-out synchronously, while the dialog is still emitting its
@@ -257,16 +254,16 @@ private Q_SLOTS:
         QCOMPARE(closedSpy.size(), 1);
     }
 
-    void signInDialogListsUnsyncedAccounts()
+    void signInDialogListsSignedOutAccounts()
     {
-        connect(&window(), &MainWindow::unsyncedAccountsRequested, &window(), [this] {
-            UnsyncedAccountSummary summary{WindowFixture::signedInState().account, 2};
+        connect(&window(), &MainWindow::signedOutAccountsRequested, &window(), [this] {
+            SignedOutAccountSummary summary{WindowFixture::signedInState().account, 2};
             summary.account.username = QStringLiteral("ana");
-            window().setUnsyncedAccounts({summary});
+            window().setSignedOutAccounts({summary});
         });
         window().setViewState({});
         m_fixture->action("signInAction").trigger();
-        auto *button = childNamed<QPushButton>(*signInDialog(), "unsyncedAccountButton");
+        auto *button = childNamed<QPushButton>(*signInDialog(), "signedOutAccountButton");
         QVERIFY(button->text().contains(u'2') && button->text().contains(QStringLiteral("ana")));
         button->click();
         QStringList texts;

@@ -61,6 +61,17 @@ private Q_SLOTS:
         QVERIFY(!texts.contains(QString()));
     }
 
+    void repairReplacesSyncingText()
+    {
+        m_viewState.isBusy = true;
+        applyState();
+        const QString syncingText = labelText("activityLabel");
+        m_viewState.isRepairing = true;
+        QVERIFY(applyState().contains(QStringLiteral("activityLabel")));
+        QVERIFY(labelText("activityLabel") != syncingText);
+        VERIFY_CONTAINS(statusSummary(m_viewState), labelText("activityLabel"));
+    }
+
     /// The state is unknown right after sign-in, before the first sync request.
     void hidesUnknownConnectionState()
     {

@@ -131,10 +131,11 @@ void TestAuthClient::normalizesServerOrigin_data()
     row("HTTPS://example.org:443", "https://example.org");
     row("http://example.org:80", "http://example.org");
     row("https://example.org:8443", "https://example.org:8443");
+    row("https://example.org:443/a/../Daybook//", "https://example.org/Daybook");
     row("http://[::1]:8080", "http://[::1]:8080");
     for (const char *invalid : {"example.org", "ftp://example.org", "https://", "https://kim:pw@example.org",
-                                "https://example.org/daybook", "https://example.org?x=1",
-                                "https://example.org#x", "https://exa mple.org", "http://example.org:99999"})
+                                "https://example.org?x=1", "https://example.org#x", "https://exa mple.org",
+                                "http://example.org:99999"})
         row(invalid, "");
 }
 

@@ -31,6 +31,7 @@ void TestFaultHits::affectsOnlyOperations_data()
     QTest::newRow("/v1/entries/11111111-1111-4111-8111-111111111111") << true << true;
     QTest::newRow("/v1/collections/tasks/records") << true << true;
     QTest::newRow("/v1/receipts") << true << false;
+    QTest::newRow("/daybook/v1/receipts") << true << false;
     QTest::newRow("/v1/batch") << false << false;
     QTest::newRow("/v1/sessions") << false << false;
 }

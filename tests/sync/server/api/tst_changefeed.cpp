@@ -1,4 +1,6 @@
+#include "sync/core/checkpoint.h"
 #include "sync/protocol/changemessages.h"
+#include "sync/protocol/endpoints.h"
 #include "tests/support/testing.h"
 #include "tests/sync/server/twouserservice.h"
 
@@ -23,6 +25,9 @@ private Q_SLOTS:
     void restoreExpiresCursors();
     void restoreNeverReusesVersions();
     void detectsUnannouncedRestore();
+    void refusesRequestWithLostCheckpoint();
+    void rejectsMalformedCheckpoint_data();
+    void rejectsMalformedCheckpoint();
     void longPollReturnsOnChange_data();
     void longPollReturnsOnChange();
     void completedLongPollReleasesRequest();
@@ -209,14 +214,62 @@ void TestChangeFeed::detectsUnannouncedRestore()
     m_service = std::make_unique<TwoUserService>(m_seed); // Restore the initial backup.
     m_service->runSteps({create("k3", "3", entryTwo).expect(201, "\"1\"", "false"),
                          create("k4", "4").expect(201, "\"1\"", "false")});
-    QCOMPARE(summarize(fetchPage(before.nextCursor)).size(), 2); // This cursor predates the lost changes.
-    for (const QString &cursor : {desktopCursor, laptopCursor, before.nextCursor})
+    const QString phoneCursor = fetchPage({}).nextCursor;
+    for (const QString &cursor : {desktopCursor, laptopCursor})
         QCOMPARE(problemCode(m_service->send(changesRequest(QStringLiteral("cursor=") + cursor))),
                  QStringLiteral("CURSOR_EXPIRED"));
-    const ChangePage fullPage = fetchPage({});
-    QCOMPARE(summarize(fullPage).size(), 2);
-    QVERIFY(fetchPage(fullPage.nextCursor).changes.empty());
-    m_service->runSteps({update("k5", "\"1\"", "5").expect(200, "\"1768291200\"", "false")});
+    // The expired cursors do not affect other devices.
+    QCOMPARE(summarize(fetchPage(before.nextCursor)).size(), 2);
+    QVERIFY(fetchPage(phoneCursor).changes.empty());
+}
+
+void TestChangeFeed::refusesRequestWithLostCheckpoint()
+{
+    const auto checkpointOf = [this](const Step &step) {
+        return headerValue(m_service->send(m_service->request(step)), header::checkpoint);
+    };
+    const auto send = [this](ServerRequest request, const QByteArray &checkpoints) {
+        request.headers.emplaceBack(header::checkpoint, checkpoints);
+        return m_service->send(request);
+    };
+    const QByteArray lost = checkpointOf(create("k1", "1"));
+    m_service = std::make_unique<TwoUserService>(m_seed); // Restore the initial backup.
+    const QByteArray first = checkpointOf(create("k1", "1"));
+    QVERIFY(first.startsWith("1-") && lost.startsWith("1-") && first != lost);
+    const QByteArray second = checkpointOf(update("k2", "\"1\"", "2"));
+    QCOMPARE(checkpointOf(create("k1", "1")), second); // a replay
+
+    const Step edit = update("k3", "\"2\"", "3");
+    for (const ServerRequest &request :
+         {m_service->request(edit), makeBatchRequest({edit}, m_seed.accounts[Ann]),
+          m_service->request(read()), m_service->request(withdraw("k3")),
+          changesRequest(QStringLiteral("wait=30"))}) {
+        const ServerResponse response = send(request, first + ", " + lost);
+        QCOMPARE(problemCode(response), QStringLiteral("HISTORY_DIVERGED"));
+        QCOMPARE(headerValue(response, header::lostCheckpoints), lost);
+    }
+    QCOMPARE(send(changesRequest({}, Bob), first).status, 409);
+    QCOMPARE(send(m_service->request(edit), first + ',' + second).status, 200);
+    const ServerResponse feed = send(changesRequest(QStringLiteral("changeNumbers=true")), first);
+    QCOMPARE(decodeChangePage(m_service->options.schema, feed.body)->changes.at(0).changeNumber, 3);
+}
+
+void TestChangeFeed::rejectsMalformedCheckpoint_data()
+{
+    QTest::addColumn<QByteArray>("checkpoints");
+    for (const char *text :
+         {"", "1", "1-", "1-0", "-1-a", "01-a", "1-A", "1-a,", "1-g", "1-ffffffffffffffff"})
+        QTest::addRow("'%s'", text) << QByteArray(text);
+    QTest::newRow("too many") << QByteArray("1-a,").repeated(maxCheckpointsPerRequest) + "1-a";
+}
+
+void TestChangeFeed::rejectsMalformedCheckpoint()
+{
+    QFETCH(const QByteArray, checkpoints);
+    ServerRequest request = m_service->request(create("k1", "1"));
+    request.headers.emplaceBack(header::checkpoint, checkpoints);
+    QCOMPARE(problemCode(m_service->send(request)), QStringLiteral("MALFORMED_REQUEST"));
+    QCOMPARE(m_service->entries(), QString());
 }
 
 void TestChangeFeed::longPollReturnsOnChange_data()

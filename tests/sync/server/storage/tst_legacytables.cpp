@@ -103,6 +103,9 @@ private:
     /// Removes the human-readable `title` and `detail` of a problem, which are not part of the protocol.
     static QString withoutWording(QString body)
     {
+        // A new cursor has a checkpoint and another checksum, but the same change number.
+        body.replace(QRegularExpression(u"[.][^.]*[.]([0-9]+)[.][0-9a-f]+\",\"hasMore"_s),
+                     u".\\1\",\"hasMore"_s);
         return body.remove(QRegularExpression(u"\"(title|detail)\":\"[^\"]*\""_s));
     }
 

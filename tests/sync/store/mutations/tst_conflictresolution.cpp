@@ -140,7 +140,7 @@ void TestConflictResolution::rejectsStaleResolution()
     QCOMPARE(fixture().store->resolveConflict({id, 1, fieldsWith(3), {}}).error().kind, ErrorKind::Stale);
     play(fixture(), id, QStringLiteral("edit lease conflict"));
     const RecordConflict displayedConflict = currentConflict(id);
-    const PullCheckpoint checkpoint = unwrap(fixture().syncStore->pullCheckpoint());
+    const PullPosition checkpoint = unwrap(fixture().syncStore->pullPosition());
     unwrap(fixture().syncStore->applyChanges(checkpoint, {remoteEntry(id, makeServerState(9, fieldsWith(8)))},
                                              QStringLiteral("next"), true));
     const auto staleResult = fixture().store->resolveConflict(
@@ -176,7 +176,7 @@ void TestConflictResolution::editDoesNotResolveConflict()
     const RecordId id = fixture().addSynced(500);
     unwrap(fixture().edit(id, fieldsWith(901)));
     const Lease lease = fixture().lease();
-    unwrap(fixture().syncStore->applyChanges(unwrap(fixture().syncStore->pullCheckpoint()),
+    unwrap(fixture().syncStore->applyChanges(unwrap(fixture().syncStore->pullPosition()),
                                              {remoteEntry(id, remoteState)}, QStringLiteral("next"), true));
     const Entry openedEntry = unwrap(fixture().store->entry(id));
     QCOMPARE(openedEntry.server, std::optional(remoteState));

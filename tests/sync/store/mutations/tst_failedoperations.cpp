@@ -327,7 +327,7 @@ void TestFailedOperations::keepsEditOfCanceledCreateIfEntryExists()
     const RecordId id = fixture().add(100);
     const ServerState existing = makeServerState(1, fieldsWith(100));
     play(fixture(), id, u"lease blocked edit due blocked"_s);
-    unwrap(fixture().syncStore->applyChanges(unwrap(fixture().syncStore->pullCheckpoint()),
+    unwrap(fixture().syncStore->applyChanges(unwrap(fixture().syncStore->pullPosition()),
                                              {remoteEntry(id, existing)}, u"1"_s, true));
     play(fixture(), id, u"due not-executed"_s);
     QCOMPARE(describeEntry(fixture(), id), u"101 waiting"_s);

@@ -234,7 +234,7 @@ private:
         for (const auto &[id, state] : states.asKeyValueRange())
             page.append({collection(), id, state});
         SyncStore &syncStore = *m_fixture->syncStore;
-        unwrap(syncStore.applyChanges(unwrap(syncStore.pullCheckpoint()), page, u"next"_s, true));
+        unwrap(syncStore.applyChanges(unwrap(syncStore.pullPosition()), page, u"next"_s, true));
     }
 
     std::unique_ptr<StoreFixture> m_fixture;

@@ -29,7 +29,7 @@ private Q_SLOTS:
     void undoesAndRedoes();
     void undoOfUnsentDeletionKeepsBaseAndFields();
     void restoresAcknowledgedDeletion();
-    void restoresPurgedDeletionUnderNewId();
+    void restoresPurgedDeletionUnderItsId();
     void keepsRemoteChangesToOtherFields();
     void conflictsWithRemoteChangeToSameField_data();
     void conflictsWithRemoteChangeToSameField();
@@ -155,11 +155,8 @@ void TestUndo::undoesAndRedoes_data()
                    "deleted waiting");
     addScenarioRow("lease ack edit lease ack delete lease ack undo lease ack undo",
                    "C:done U:done D:done U:done U:pending", "100 waiting");
-    // On a restored server, the tombstone can have an unexpected version.
-    addScenarioRow("lease ack delete lease ack undo lease remote-delete",
-                   "C:done D:done U:superseded U:pending", "100 waiting");
-    addScenarioRow("lease ack delete lease ack undo lease remote-delete lease remote-delete",
-                   "C:done D:done U:superseded U:conflict", "100 conflict");
+    addScenarioRow("lease ack delete lease ack undo lease remote-delete", "C:done D:done U:conflict",
+                   "100 conflict");
     addScenarioRow("lease timeout due reject edit lease not-executed delete undo",
                    "C:superseded U:superseded C:superseded C:pending", "101 waiting");
     // undoDeletion() follows the same rules and can itself be undone.
@@ -212,7 +209,7 @@ void TestUndo::keepsRemoteChangesToOtherFields()
     const RecordId id = fixture().addSynced(100);
     play(fixture(), id, QStringLiteral("edit lease ack"));
     const EntryFields remote = fieldsWith(101, QStringLiteral("theirs"));
-    unwrap(fixture().syncStore->applyChanges(unwrap(fixture().syncStore->pullCheckpoint()),
+    unwrap(fixture().syncStore->applyChanges(unwrap(fixture().syncStore->pullPosition()),
                                              {remoteEntry(id, makeServerState(3, remote))},
                                              QStringLiteral("next"), true));
     play(fixture(), id, QStringLiteral("undo"));
@@ -222,29 +219,17 @@ void TestUndo::keepsRemoteChangesToOtherFields()
     QCOMPARE(unwrap(fixture().store->entry(id)).fields, remote);
 }
 
-void TestUndo::restoresPurgedDeletionUnderNewId()
+void TestUndo::restoresPurgedDeletionUnderItsId()
 {
     const RecordId id = fixture().add(100);
     play(fixture(), id, QStringLiteral("lease ack edit lease ack delete lease ack"));
     unwrap(execute(*fixture().connection, QStringLiteral("DELETE FROM operation_attempts")));
     unwrap(execute(*fixture().connection, QStringLiteral("DELETE FROM offline_operations")));
-    QSignalSpy entriesChangedSpy(fixture().store.get(), &EntryStore::recordsChanged);
-    unwrap(fixture().store->undo());
-    QCOMPARE(describeEntry(fixture(), id), QStringLiteral("gone"));
-    const auto changedIds = entriesChangedSpy.first().first().value<QList<RecordId>>();
-    QCOMPARE(changedIds.size(), 1);
-    const RecordId &newId = changedIds.first();
-    QVERIFY(newId != id);
-    QCOMPARE(describeEntry(fixture(), newId), QStringLiteral("101 waiting"));
-    // Earlier mutations now refer to the new id.
-    unwrap(fixture().store->undo());
-    QCOMPARE(describeEntry(fixture(), newId), QStringLiteral("100 waiting"));
-    unwrap(fixture().store->undo());
-    QCOMPARE(describeEntry(fixture(), newId), QStringLiteral("gone"));
-    for (int i = 0; i < 3; ++i)
-        unwrap(fixture().store->redo());
-    QCOMPARE(describeEntry(fixture(), newId), QStringLiteral("gone"));
-    QVERIFY(!fixture().store->undoState().redo);
+    play(fixture(), id, QStringLiteral("undo"));
+    QCOMPARE(describeEntry(fixture(), id), QStringLiteral("101 waiting"));
+    QCOMPARE(fixture().lastOperation(id).baseVersion, 3);
+    play(fixture(), id, QStringLiteral("undo undo redo redo"));
+    QCOMPARE(describeEntry(fixture(), id), QStringLiteral("101 waiting"));
 }
 
 void TestUndo::conflictsWithRemoteChangeToSameField_data()
@@ -267,7 +252,7 @@ void TestUndo::conflictsWithRemoteChangeToSameField()
     const RecordId id = fixture().add(100);
     play(fixture(), id, steps);
     const EntryFields remote = fieldsWith(7, QStringLiteral("theirs"));
-    unwrap(fixture().syncStore->applyChanges(unwrap(fixture().syncStore->pullCheckpoint()),
+    unwrap(fixture().syncStore->applyChanges(unwrap(fixture().syncStore->pullPosition()),
                                              {remoteEntry(id, makeServerState(3, remote))},
                                              QStringLiteral("next"), true));
     unwrap(fixture().store->undo());

@@ -1,0 +1,161 @@
+#include "app/backupcontroller.h"
+
+#include "app/platform/platform.h"
+#include "models/store/daybookschema.h"
+#include "sync/core/logging.h"
+#include "sync/store/backup.h"
+#include "sync/store/snapshots.h"
+#include "ui/backup/restoredialog.h"
+#include "ui/mainwindow/mainwindow.h"
+#include "ui/presentation/errortext.h"
+#include "ui/widgets/savefiledialog.h"
+
+#include <QDir>
+#include <QProgressDialog>
+
+#include <utility>
+
+namespace daybook {
+
+namespace {
+
+constexpr std::chrono::hours snapshotCheckInterval(1);
+constexpr int backupProgressDelayMs = 500; // Shorter backups show no progress dialog.
+
+BackupProgress backupProgressOf(JobPromise &promise)
+{
+    return [&promise, lastPercent = -1](double fraction) mutable {
+        // The promise stores every result, so report only visible changes.
+        if (const int percent = qRound(fraction * 100); std::exchange(lastPercent, percent) != percent)
+            promise.addResult(JobProgress{.fraction = fraction});
+        return !promise.isCanceled();
+    };
+}
+
+} // namespace
+
+BackupController::BackupController(QString databasePath, const Clock &clock, MainWindow &window,
+                                   QObject *parent)
+    : QObject(parent),
+      m_databasePath(std::move(databasePath)),
+      m_clock(clock),
+      m_window(window)
+{
+    connect(&window, &MainWindow::backupRequested, this, &BackupController::chooseBackupFile);
+    connect(&window, &MainWindow::restoreRequested, this, &BackupController::openRestoreDialog);
+    connect(&m_snapshotTimer, &QTimer::timeout, this, &BackupController::updateSnapshot);
+}
+
+void BackupController::startSnapshots()
+{
+    m_snapshotTimer.start(snapshotCheckInterval);
+    updateSnapshot();
+}
+
+void BackupController::setAccount(const Account &account)
+{
+    m_account = account;
+    m_jobs.abandonAll();
+    if (m_dialog) {
+        m_dialog->hide();
+        m_dialog->deleteLater();
+        m_dialog.clear();
+    }
+}
+
+void BackupController::updateSnapshot()
+{
+    m_snapshotJobs.run(
+        [path = m_databasePath, now = m_clock.now()](JobPromise &) {
+            return createDailySnapshot(path, daybookSchema(), now);
+        },
+        [this](const Result<void> &result, bool) {
+            const bool wasReported = std::exchange(m_isSnapshotFailureReported, !result);
+            if (result || wasReported)
+                return;
+            qCWarning(lcStore) << "cannot write the daily snapshot:" << result.error().detail;
+            m_window.showWarning(
+                result.error().kind == ErrorKind::StoreCorrupt
+                    ? tr("The daily snapshot was not saved because the database is damaged. Choose Sync > "
+                         "Diagnostics and click Verify.")
+                    : tr("The daily snapshot was not saved. Check the free space and the permissions of %1.")
+                          .arg(QDir::toNativeSeparators(snapshotFolder(m_databasePath))));
+        });
+}
+
+void BackupController::chooseBackupFile()
+{
+    if (m_jobs.isBusy() && m_dialog) // The progress dialog of a backup appears with a delay.
+        return;
+    QStringList name = {QStringLiteral("daybook"), m_account.username,
+                        toUtcDateTime(m_clock.now()).toLocalTime().date().toString(Qt::ISODate)};
+    name.removeAll(QString());
+    openSaveFileDialog(&m_window, tr("Back Up Entries"), {tr("Daybook backups (*.daybook)")}, name.join(u'-'),
+                       [this](const QString &path) { backUp(path); });
+}
+
+void BackupController::backUp(const QString &path)
+{
+    auto *dialog = new QProgressDialog(tr("Backing up…"), tr("Stop"), 0, 0, &m_window);
+    m_dialog = dialog;
+    dialog->setWindowTitle(tr("Back Up Entries"));
+    dialog->setWindowModality(Qt::WindowModal);
+    dialog->setMinimumDuration(backupProgressDelayMs);
+    dialog->setValue(0); // Starts the minimum duration.
+    m_jobs.run(
+        [databasePath = m_databasePath, account = m_account.id, path](JobPromise &promise) -> Result<qint64> {
+            TRY_ASSIGN(const qint64 count,
+                       writeBackup(databasePath, daybookSchema(), account, path, backupProgressOf(promise)));
+            if (!syncFolder(QFileInfo(path).absolutePath()))
+                return Error{ErrorKind::InvalidArgument, qt_error_string(), backupcode::unwritable};
+            return count;
+        },
+        [this, dialog, path](const Result<qint64> &count, bool) {
+            dialog->deleteLater();
+            if (count)
+                m_window.showSuccess(
+                    tr("%Ln entry(s) backed up to %1.", nullptr, static_cast<int>(*count)).arg(path));
+            else if (count.error().kind != ErrorKind::Stale) // Stale means that the user stopped the backup.
+                m_window.showWarning(errorText(count.error()));
+        });
+    connect(dialog, &QProgressDialog::canceled, &m_jobs, &JobQueue::cancelAll);
+}
+
+void BackupController::openRestoreDialog()
+{
+    if (m_jobs.isBusy() && m_dialog)
+        return;
+    auto *dialog = new RestoreDialog(listSnapshots(m_databasePath), &m_window);
+    m_dialog = dialog;
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &RestoreDialog::restoreRequested, this,
+            [this, dialog](const RestoreRequest &request) { restore(request, dialog); });
+    connect(dialog, &RestoreDialog::stopRequested, &m_jobs, &JobQueue::cancelAll);
+    dialog->open();
+}
+
+void BackupController::restore(const RestoreRequest &request, RestoreDialog *dialog)
+{
+    m_jobs.cancelAll(); // Only an outdated preview can be running.
+    const QPointer<RestoreDialog> receiver(dialog);
+    m_jobs.run(
+        [path = m_databasePath, account = m_account.id, request](JobPromise &promise) {
+            SystemClock clock;
+            SystemRandom random;
+            return restoreBackup(path, daybookSchema(), account, request, clock, random,
+                                 backupProgressOf(promise));
+        },
+        [this, receiver, isPreview = request.isPreview](const Result<RestoreReport> &report,
+                                                        bool isCanceled) {
+            if (!isPreview)
+                Q_EMIT recordsChanged();
+            if (receiver && !(isPreview && isCanceled))
+                receiver->setResult(report);
+        },
+        [receiver](const JobProgress &progress) {
+            if (receiver)
+                receiver->setProgress(progress.fraction);
+        });
+}
+
+} // namespace daybook

@@ -1,0 +1,152 @@
+#include "app/cli/commands.h"
+#include "app/cli/formatting.h"
+#include "app/platform/platform.h"
+#include "app/profile/accountregistry.h"
+#include "models/store/daybookschema.h"
+#include "sync/core/text.h"
+#include "sync/store/backup.h"
+#include "sync/store/snapshots.h"
+
+#include <QCoreApplication>
+#include <QFileInfo>
+#include <QProcess>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// A snapshot of this size takes a few hundredths of a second. Another process copies a larger database.
+constexpr qint64 maxForegroundSnapshotSize = 4 * 1024 * 1024;
+
+BackupProgress backupProgressPrinter(Console &console, const QString &activity)
+{
+    return [&console, activity](double fraction) {
+        console.showProgress(u"%1: %2%"_s.arg(activity).arg(qRound(fraction * 100)));
+        return true;
+    };
+}
+
+QString describeBackupAccount(const Account &account)
+{
+    return account.isLocalOnly() ? u"the local-only account"_s
+                                 : toSingleLine(u"%1 at %2"_s.arg(account.username, account.serverOrigin));
+}
+
+/// Starts `snapshots --update` without waiting for it. Fails if the previous such process reported an error.
+Result<void> startBackgroundSnapshot(const ProfilePaths &paths)
+{
+    QFile log(paths.path() + "/snapshot.log"_L1);
+    if (!log.open(QIODevice::ReadWrite, QFile::ReadOwner | QFile::WriteOwner))
+        return Error{ErrorKind::StoreUnavailable, u"%1: %2"_s.arg(log.fileName(), log.errorString())};
+    const QString previousError = QString::fromUtf8(log.readAll()).trimmed();
+    QProcess process;
+    process.setProgram(QCoreApplication::applicationFilePath());
+    process.setArguments({u"snapshots"_s, u"--update"_s, u"--data"_s, paths.path()});
+    // An inherited pipe would make the calling script wait for the snapshot.
+    process.setStandardInputFile(QProcess::nullDevice());
+    process.setStandardOutputFile(QProcess::nullDevice());
+    process.setStandardErrorFile(log.fileName());
+    if (!process.startDetached())
+        return Error{ErrorKind::Internal, process.errorString()};
+    if (!previousError.isEmpty())
+        return Error{ErrorKind::StoreUnavailable, previousError.section(": "_L1, 1)};
+    return {};
+}
+
+} // namespace
+
+void updateDailySnapshot(const CommandContext &context)
+{
+    const QString path = context.paths.databasePath();
+    const Instant now = context.clock.now();
+    if (!isDailySnapshotDue(path, now))
+        return;
+    const Result<void> result = QFileInfo(path).size() > maxForegroundSnapshotSize
+                                    ? startBackgroundSnapshot(context.paths)
+                                    : createDailySnapshot(path, daybookSchema(), now);
+    if (!result)
+        context.console.printWarning(u"Cannot write the daily snapshot: %1"_s.arg(result.error().detail));
+}
+
+Result<ExitCode> runBackup(const CommandContext &context)
+{
+    const QString &path = context.arguments.path;
+    if (QFileInfo::exists(path))
+        return Error{ErrorKind::InvalidArgument,
+                     u"The file %1 already exists. Choose another name."_s.arg(path), backupcode::unwritable};
+    TRY_ASSIGN(const Account account, currentAccount(context.paths));
+    TRY_ASSIGN(const qint64 count,
+               writeBackup(context.paths.databasePath(), daybookSchema(), account.id, path,
+                           backupProgressPrinter(context.console, u"Backing up"_s)));
+    if (!syncFolder(QFileInfo(path).absolutePath()))
+        return Error{ErrorKind::InvalidArgument,
+                     u"Cannot write %1 (%2). Choose another location."_s.arg(path, qt_error_string()),
+                     backupcode::unwritable};
+    context.console.printResult(
+        {{u"entries"_s, count}},
+        u"Backed up %1 of %2.\n"_s.arg(formatEntryCount(count), describeBackupAccount(account)));
+    return ExitCode::Success;
+}
+
+Result<ExitCode> runRestore(const CommandContext &context)
+{
+    const Arguments &arguments = context.arguments;
+    TRY_ASSIGN(const Account account, currentAccount(context.paths));
+    const auto report = restoreBackup(
+        context.paths.databasePath(), daybookSchema(), account.id,
+        {arguments.path, arguments.dryRun, arguments.allowOtherAccount}, context.clock, context.random,
+        backupProgressPrinter(context.console, arguments.dryRun ? u"Reading"_s : u"Restoring"_s));
+    if (!arguments.dryRun) // A failed restore may have written some entries.
+        context.notifyDataChanged();
+    if (!report) {
+        Error error = report.error();
+        if (error.code == backupcode::otherAccount)
+            error.detail += ". Sign in to that account, or use --from-other-account to copy its entries"_L1;
+        else if (error.kind != ErrorKind::InvalidArgument && !arguments.dryRun)
+            error.detail += ". Run the command again to restore the remaining entries"_L1;
+        return error;
+    }
+    QString text =
+        u"source: %1\n"_s.arg(describeBackupAccount(report->source)) +
+        u"added: %1, changed: %2, unchanged: %3, not in the backup (kept): %4\n"_s.arg(report->added)
+            .arg(report->changed)
+            .arg(report->unchanged)
+            .arg(report->notInBackup);
+    if (report->skipped > 0)
+        text += u"Skipped %1 with a conflict. Resolve the conflicts, then restore again.\n"_s.arg(
+            formatEntryCount(report->skipped));
+    if (arguments.dryRun)
+        text += u"This was a dry run. Nothing was restored.\n"_s;
+    context.console.printResult({{u"username"_s, report->source.username},
+                                 {u"server"_s, report->source.serverOrigin},
+                                 {u"added"_s, report->added},
+                                 {u"changed"_s, report->changed},
+                                 {u"unchanged"_s, report->unchanged},
+                                 {u"skipped"_s, report->skipped},
+                                 {u"notInBackup"_s, report->notInBackup}},
+                                text);
+    return report->skipped > 0 ? ExitCode::NeedsAttention : ExitCode::Success;
+}
+
+Result<ExitCode> runSnapshots(const CommandContext &context)
+{
+    const QString path = context.paths.databasePath();
+    if (context.arguments.updateSnapshots)
+        TRY(createDailySnapshot(path, daybookSchema(), context.clock.now()));
+    QJsonArray snapshots;
+    QString text;
+    for (const Snapshot &snapshot : listSnapshots(path)) {
+        const QString createdAt = formatInstant(snapshot.createdAt);
+        const QString reason = snapshot.reason == Snapshot::Reason::Daily ? u"daily"_s : u"upgrade"_s;
+        snapshots.append(
+            QJsonObject{{u"createdAt"_s, createdAt}, {u"reason"_s, reason}, {u"path"_s, snapshot.path}});
+        text += u"%1  %2  %3\n"_s.arg(createdAt, reason.leftJustified(7), toSingleLine(snapshot.path));
+    }
+    context.console.printResult({{u"snapshots"_s, snapshots}},
+                                text.isEmpty() ? u"There are no snapshots yet.\n"_s : text);
+    return ExitCode::Success;
+}
+
+} // namespace daybook

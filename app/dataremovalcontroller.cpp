@@ -1,0 +1,114 @@
+#include "app/dataremovalcontroller.h"
+
+#include "app/sessioncontroller.h"
+#include "models/store/daybookschema.h"
+#include "sync/client/servercomparison.h"
+#include "ui/account/removedatadialog.h"
+
+namespace daybook {
+
+DataRemovalController::DataRemovalController(ProfilePaths paths, SessionController &sessions, QWidget &window,
+                                             QObject *parent)
+    : QObject(parent),
+      m_paths(std::move(paths)),
+      m_sessions(sessions),
+      m_window(window)
+{
+}
+
+DataRemovalController::~DataRemovalController()
+{
+    m_comparison.cancel();
+    m_queue.waitForDone();
+}
+
+void DataRemovalController::remove(const Account &account)
+{
+    if (m_dialog)
+        return;
+    openDialog(account.username);
+    connect(m_dialog, &RemoveDataDialog::removalConfirmed, this,
+            [this, account] { scheduleRemoval(account, true); });
+    if (account.id != m_sessions.session()->account().id)
+        m_dialog->warnAboutSignedOutAccount();
+    else if (m_sessions.isWorkingOffline())
+        m_dialog->warnAboutOfflineMode();
+    else
+        compare(account);
+}
+
+void DataRemovalController::resume()
+{
+    m_queue.run([paths = m_paths](JobPromise &) { return resumeRemovals(paths); },
+                [this](const Result<void> &result, bool) {
+                    if (result || m_dialog)
+                        return;
+                    openDialog({});
+                    m_dialog->showIncomplete(result.error());
+                });
+}
+
+void DataRemovalController::openDialog(const QString &username)
+{
+    m_dialog = new RemoveDataDialog(username, &m_window);
+    m_dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(m_dialog, &RemoveDataDialog::retryRequested, this, &DataRemovalController::finishRemoval);
+    connect(m_dialog, &RemoveDataDialog::finished, this, [this] {
+        m_comparison.cancel();
+        m_dialog.clear();
+    });
+    m_dialog->open();
+}
+
+void DataRemovalController::compare(const Account &account)
+{
+    m_comparison = m_queue.run(
+        [paths = m_paths, id = account.id,
+         credentials = m_sessions.session()->credentials()](JobPromise &promise) {
+            return compareWithServer(paths.databasePath(), daybookSchema(), id, credentials,
+                                     TrustedCertificates(paths.certificatesPath()), [&promise](qint64 count) {
+                                         promise.addResult(JobProgress{count});
+                                         return !promise.isCanceled();
+                                     });
+        },
+        [this, account](const Result<ServerComparison> &comparison, bool isCanceled) {
+            if (isCanceled || !m_dialog)
+                return;
+            if (!comparison)
+                m_dialog->warnAboutFailedComparison(comparison.error());
+            else if (comparison->unconfirmedCount() > 0)
+                m_dialog->warnAboutUnconfirmedEntries(comparison->unconfirmedCount());
+            else
+                scheduleRemoval(account, false);
+        },
+        [this](const JobProgress &progress) {
+            if (m_dialog)
+                m_dialog->setComparedCount(progress.count);
+        });
+}
+
+void DataRemovalController::scheduleRemoval(const Account &account, bool isLossConfirmed)
+{
+    const auto scheduled = m_sessions.scheduleRemoval(account, isLossConfirmed);
+    if (scheduled)
+        finishRemoval();
+    else if (scheduled.error().kind == ErrorKind::Stale) // A change was saved during the comparison.
+        m_dialog->warnAboutUnconfirmedEntries(m_sessions.session()->viewState().queue.unfinished());
+    else
+        m_dialog->showNotRemoved(scheduled.error());
+}
+
+void DataRemovalController::finishRemoval()
+{
+    m_dialog->showRemoving();
+    m_queue.run([paths = m_paths](JobPromise &) { return finishRemovals(paths); },
+                [this](const Result<void> &result, bool) {
+                    Q_EMIT removalEnded();
+                    if (m_dialog && result)
+                        m_dialog->showRemoved();
+                    else if (m_dialog)
+                        m_dialog->showIncomplete(result.error());
+                });
+}
+
+} // namespace daybook

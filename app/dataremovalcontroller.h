@@ -1,0 +1,54 @@
+#pragma once
+
+#include "app/jobs/jobqueue.h"
+#include "app/profile/profilepaths.h"
+#include "sync/core/account.h"
+
+#include <QObject>
+#include <QPointer>
+
+class QWidget;
+
+namespace daybook {
+
+class RemoveDataDialog;
+class SessionController;
+
+/// Removes the data of an account from this computer, and shows the steps in a RemoveDataDialog.
+///
+/// The comparison with the server and the removal run in the background. Lives on the GUI thread.
+class DataRemovalController final : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// \p sessions and \p window must outlive the controller.
+    DataRemovalController(ProfilePaths paths, SessionController &sessions, QWidget &window,
+                          QObject *parent = nullptr);
+    /// Cancels the comparison, but waits until a scheduled removal is complete.
+    ~DataRemovalController() override;
+
+    /// Signs out \p account if necessary, and removes its data. Asks for confirmation first, unless a
+    /// comparison shows that the server has all of the data.
+    void remove(const Account &account);
+    /// Completes the removals that an earlier process left unfinished. Shows the dialog only on failure.
+    void resume();
+
+Q_SIGNALS:
+    void removalEnded(); ///< Also emitted after a failure, because the account may already be gone.
+
+private:
+    void openDialog(const QString &username);
+    void compare(const Account &account);
+    void scheduleRemoval(const Account &account, bool isLossConfirmed);
+    void finishRemoval();
+
+    ProfilePaths m_paths;
+    SessionController &m_sessions;
+    QWidget &m_window;
+    QPointer<RemoveDataDialog> m_dialog;
+    JobFuture m_comparison;
+    JobQueue m_queue;
+};
+
+} // namespace daybook

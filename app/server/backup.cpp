@@ -1,0 +1,289 @@
+#include "app/server/backup.h"
+
+#include "sync/server/storage/integritycheck.h"
+#include "sync/server/storage/migrations.h"
+#include "sync/server/storage/postgresdatabase.h"
+
+#include <QDateTime>
+#include <QDir>
+#include <QTemporaryDir>
+
+#include <array>
+#include <cerrno>
+#include <fcntl.h>
+#include <list>
+#include <unistd.h>
+
+namespace daybook::server {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// SQLite appends these suffixes to the path of a database to name its files.
+constexpr std::array databaseSuffixes = {""_L1, "-wal"_L1, "-shm"_L1, "-journal"_L1};
+constexpr auto ownerOnly = QFileDevice::ReadOwner | QFileDevice::WriteOwner;
+
+Error backupError(const QString &detail) { return {ErrorKind::StoreUnavailable, detail}; }
+
+/// Returns the error in errno. \p action is a verb such as "write".
+Error systemError(const char *action, const QString &path)
+{
+    const QString reason = qt_error_string(errno);
+    return backupError(u"Cannot %1 %2: %3."_s.arg(QLatin1StringView(action), path, reason));
+}
+
+Error canceledError() { return backupError(u"Interrupted. Nothing was changed."_s); }
+
+/// Returns the absolute form of \p path without symbolic links. The file does not have to exist.
+QString resolvedPath(const QString &path)
+{
+    const QFileInfo file(path);
+    if (file.exists())
+        return file.canonicalFilePath();
+    const QFileInfo target(file.isSymLink() ? file.symLinkTarget() : file.absoluteFilePath());
+    const QDir folder = target.dir();
+    return folder.exists() ? QDir(folder.canonicalPath()).filePath(target.fileName()) : target.filePath();
+}
+
+/// Returns the paths of the database \p path and of its companion files, whether or not they exist.
+QStringList databaseFiles(const QString &path)
+{
+    QStringList paths;
+    for (const QLatin1StringView suffix : databaseSuffixes)
+        paths.append(path + suffix);
+    return paths;
+}
+
+/// Returns the first file of the database \p path that exists, or an empty string.
+QString firstExistingFile(const QString &path)
+{
+    for (const QString &file : databaseFiles(path))
+        if (QFile::exists(file))
+            return file;
+    return {};
+}
+
+/// Flushes the file or folder \p path to the disk.
+Result<void> flushToDisk(const QString &path)
+{
+    const int descriptor = ::open(QFile::encodeName(path).constData(), O_RDONLY | O_CLOEXEC);
+    // Some network file systems cannot flush a folder, and report EINVAL.
+    const bool isFlushed = descriptor >= 0 && (::fsync(descriptor) == 0 || errno == EINVAL);
+    const Result<void> result = isFlushed ? Result<void>() : systemError("write", path);
+    if (descriptor >= 0)
+        ::close(descriptor);
+    return result;
+}
+
+/// Fails if \p newPath exists.
+Result<void> renameFile(const QString &path, const QString &newPath)
+{
+    QFile file(path);
+    if (file.rename(newPath))
+        return {};
+    return backupError(u"Cannot rename %1 to %2: %3."_s.arg(path, newPath, file.errorString()));
+}
+
+Result<void> checkStagingFolder(const QTemporaryDir &folder, const QString &target)
+{
+    if (folder.isValid())
+        return {};
+    return backupError(
+        u"Cannot write to the folder %1: %2."_s.arg(QFileInfo(target).path(), folder.errorString()));
+}
+
+/// Fails unless \p path is an undamaged server database with the current schema or an older one.
+Result<void> checkStructure(const QString &path)
+{
+    if (QFileInfo(path).size() == 0)
+        return backupError(u"The file is empty."_s);
+    TRY_ASSIGN(const auto database, openReadOnly(path, RequiredSchema::CurrentOrOlder));
+    // SQLite pads an incomplete last page with zeros, which integrity_check does not always detect.
+    const auto pageSize = database->query("PRAGMA page_size", {});
+    if (!pageSize->next() || QFileInfo(path).size() % pageSize->integer(0) != 0)
+        return backupError(u"The file is truncated."_s);
+    const auto check = database->query("PRAGMA integrity_check(1)", {});
+    if (!check->next() || check->text(0) != "ok"_L1)
+        return backupError(u"The database is damaged."_s);
+    return {};
+}
+
+Result<void> writeSnapshot(const QString &databasePath, const QString &path)
+{
+    TRY_ASSIGN(const auto database, openReadOnly(databasePath, RequiredSchema::CurrentOrOlder));
+    if (database->query("VACUUM INTO ?", std::array{SqlValue(path)})->failure())
+        return backupError(u"Check the free disk space, and run \"daybook-server check\"."_s);
+    QFile::setPermissions(path, ownerOnly); // File systems such as FAT have no permissions.
+    return checkStructure(path);
+}
+
+/// Copies the database \p path to \p copyPath without opening it in SQLite, which could modify it.
+Result<void> copyDatabase(const QString &path, const QString &copyPath)
+{
+    // A database that was not closed cleanly has committed transactions in its write-ahead log.
+    for (const QLatin1StringView suffix : {""_L1, "-wal"_L1}) {
+        QFile file(path + suffix);
+        if (!suffix.isEmpty() && !file.exists())
+            continue;
+        // Unlike copy(), open() reports why a file is unreadable.
+        if (!file.open(QIODevice::ReadOnly) || !file.copy(copyPath + suffix))
+            return backupError(u"Cannot copy %1: %2."_s.arg(file.fileName(), file.errorString()));
+        QFile::setPermissions(copyPath + suffix, ownerOnly);
+    }
+    return {};
+}
+
+/// Upgrades the database in \p options and begins a new epoch. Returns the messages of checkIntegrity().
+Result<QStringList> prepareForServing(const ServiceOptions &options, const Clock &clock)
+{
+    TRY(checkStructure(options.databaseLocation));
+    TRY_ASSIGN(auto service, Service::open(options, clock));
+    TRY_ASSIGN(const QStringList violations, service->checkIntegrity());
+    TRY(service->beginEpoch());
+    service.reset(); // Closing the last connection moves the write-ahead log into the database file.
+    if (QFileInfo(options.databaseLocation + "-wal"_L1).size() > 0)
+        return backupError(u"Cannot write the database. Check the free disk space."_s);
+    return violations;
+}
+
+/// Opens and locks the existing files of the database \p path. The locks last until the files are closed.
+///
+/// Each SQLite connection in WAL mode holds a shared lock on the database file and on the -shm file, so this
+/// detects a running server even if the database is damaged or was deleted.
+Result<std::list<QFile>> lockDatabaseFiles(const QString &path)
+{
+    std::list<QFile> files;
+    for (const QString &filePath : databaseFiles(path)) {
+        if (!QFile::exists(filePath))
+            continue;
+        QFile &file = files.emplace_back(filePath);
+        if (!file.open(QIODevice::ReadWrite | QIODevice::ExistingOnly))
+            return backupError(u"Cannot open %1: %2."_s.arg(filePath, file.errorString()));
+        struct flock lock = {};
+        lock.l_type = F_WRLCK;
+        if (::fcntl(file.handle(), F_OFD_SETLK, &lock) == 0)
+            continue;
+        if (errno != EAGAIN && errno != EACCES)
+            return systemError("lock", filePath);
+        return backupError(
+            u"The database %1 is in use. Stop the server, and run the command again."_s.arg(path));
+    }
+    return files;
+}
+
+/// Gives \p path the owner of the database or of its folder, so that the service can open a database that
+/// root has restored.
+Result<void> inheritOwner(const QString &path, const QString &databasePath)
+{
+    const QFileInfo database(databasePath);
+    const QFileInfo model = database.exists() ? database : QFileInfo(database.path());
+    if (::geteuid() == 0 &&
+        ::chown(QFile::encodeName(path).constData(), model.ownerId(), model.groupId()) != 0)
+        return systemError("change the owner of", path);
+    return {};
+}
+
+QString unusedReplacedPath(const QString &databasePath, const Clock &clock)
+{
+    const QDateTime now = QDateTime::fromMSecsSinceEpoch(toEpochMilliseconds(clock.now()));
+    const QString base = databasePath + ".replaced-"_L1 + now.toString(u"yyyyMMdd-HHmmss");
+    QString path = base;
+    for (int number = 2; !firstExistingFile(path).isEmpty(); ++number)
+        path = base + u'-' + QString::number(number);
+    return path;
+}
+
+/// Performs all \p renames, which are pairs of old and new paths. Reverts them if one fails.
+Result<void> renameAll(const QList<std::pair<QString, QString>> &renames)
+{
+    for (qsizetype i = 0; i < renames.size(); ++i) {
+        const Result<void> result = renameFile(renames[i].first, renames[i].second);
+        if (result)
+            continue;
+        while (--i >= 0)
+            TRY(renameFile(renames[i].second, renames[i].first));
+        return result;
+    }
+    return {};
+}
+
+} // namespace
+
+Result<BackupReport> backUpDatabase(const ServiceOptions &options, const QString &path,
+                                    const CancelCheck &isCanceled)
+{
+    if (isPostgres(options.databaseLocation))
+        return backupError(
+            u"This command supports only SQLite. To back up PostgreSQL, run \"pg_dump --format custom "
+            "DATABASE > FILE\". See \"Back up PostgreSQL\" in the server guide."_s);
+    const QString databasePath = resolvedPath(options.databaseLocation);
+    const QString target = resolvedPath(path);
+    if (databaseFiles(databasePath).contains(target))
+        return backupError(u"%1 is part of the database itself. Choose another file name."_s.arg(path));
+    if (const QString existing = firstExistingFile(target); !existing.isEmpty())
+        return backupError(u"%1 already exists. Choose another file name."_s.arg(existing));
+
+    const QTemporaryDir staging(target + ".partial-XXXXXX"_L1);
+    TRY(checkStagingFolder(staging, target));
+    const QString snapshot = staging.filePath(u"server.sqlite"_s);
+    if (const auto written = writeSnapshot(databasePath, snapshot); !written)
+        return backupError(u"Cannot back up %1. %2"_s.arg(databasePath, written.error().detail));
+    BackupReport report;
+    // The consistency rules apply only to the current schema.
+    if (!isCanceled() && openReadOnly(snapshot, RequiredSchema::Current)) {
+        TRY_ASSIGN(report.violations, checkIntegrity(snapshot, options.schema));
+    }
+    TRY(flushToDisk(snapshot));
+    if (isCanceled())
+        return canceledError();
+    TRY(renameFile(snapshot, target));
+    TRY(flushToDisk(QFileInfo(target).path()));
+    return report;
+}
+
+Result<BackupReport> restoreDatabase(const ServiceOptions &options, const QString &path, const Clock &clock,
+                                     const CancelCheck &isCanceled)
+{
+    if (isPostgres(options.databaseLocation))
+        return backupError(
+            u"This command supports only SQLite. To restore PostgreSQL, load a pg_dump file into a new "
+            "database with pg_restore, stop the server, and rename the databases. See \"Restore "
+            "PostgreSQL\" in the server guide."_s);
+    const QString databasePath = resolvedPath(options.databaseLocation);
+    const QString source = resolvedPath(path);
+    if (!QFileInfo(source).isFile())
+        return backupError(u"%1 is not a file, or is not accessible. Check the path."_s.arg(path));
+    if (databaseFiles(databasePath).contains(source))
+        return backupError(u"%1 is part of the database itself. Name a backup file."_s.arg(path));
+    TRY_ASSIGN(const auto currentFiles, lockDatabaseFiles(databasePath));
+
+    const QString folder = QFileInfo(databasePath).path();
+    if (!QFile::exists(folder) && QDir().mkpath(folder))
+        QFile::setPermissions(folder, ownerOnly | QFileDevice::ExeOwner);
+    const QTemporaryDir staging(databasePath + ".partial-XXXXXX"_L1);
+    TRY(checkStagingFolder(staging, databasePath));
+    ServiceOptions copy = options;
+    copy.databaseLocation = staging.filePath(u"server.sqlite"_s);
+    TRY(copyDatabase(source, copy.databaseLocation));
+    const auto violations = isCanceled() ? canceledError() : prepareForServing(copy, clock);
+    if (isCanceled())
+        return canceledError();
+    if (!violations)
+        return backupError(
+            u"Cannot restore %1. %2 Nothing was changed."_s.arg(path, violations.error().detail));
+    TRY(inheritOwner(copy.databaseLocation, databasePath));
+    TRY(flushToDisk(copy.databaseLocation));
+
+    // The write-ahead log moves with its database. SQLite would otherwise apply it to the restored file.
+    const QString replacedPath = unusedReplacedPath(databasePath, clock);
+    QList<std::pair<QString, QString>> renames;
+    for (const QFile &file : currentFiles)
+        renames.emplaceBack(file.fileName(), replacedPath + file.fileName().mid(databasePath.size()));
+    renames.emplaceBack(copy.databaseLocation, databasePath);
+    TRY(renameAll(renames));
+    TRY(flushToDisk(folder));
+    return BackupReport{*violations, QFile::exists(replacedPath) ? replacedPath : QString()};
+}
+
+} // namespace daybook::server

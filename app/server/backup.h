@@ -1,0 +1,39 @@
+#pragma once
+
+#include "sync/server/service.h"
+
+#include <QStringList>
+
+#include <functional>
+
+namespace daybook::server {
+
+/// The outcome of a successful backup or restore.
+struct BackupReport
+{
+    /// The messages of checkIntegrity(). They do not cause a failure, because an inconsistent copy may be the
+    /// only copy.
+    QStringList violations;
+    QString replacedPath; ///< the new path of the database that a restore replaced, if any
+};
+
+/// Returns true to cancel a backup or restore. Called between steps, and never after the first change.
+using CancelCheck = std::function<bool()>;
+
+/// Writes a verified snapshot of the SQLite database in \p options to the new file \p path, with owner-only
+/// permissions. A server may be running. The snapshot keeps the schema version of the database.
+///
+/// Fails if \p path exists or the database is damaged. The file appears only after it is complete.
+Result<BackupReport> backUpDatabase(const ServiceOptions &options, const QString &path,
+                                    const CancelCheck &isCanceled);
+
+/// Replaces the SQLite database in \p options, which may be damaged or missing, with a copy of the backup at
+/// \p path. Upgrades the schema of the copy and calls Service::beginEpoch() on it. Keeps the replaced
+/// database under a new name.
+///
+/// Fails without changes if another process has the database open, or if the backup is damaged, belongs to
+/// another application or has a newer schema.
+Result<BackupReport> restoreDatabase(const ServiceOptions &options, const QString &path, const Clock &clock,
+                                     const CancelCheck &isCanceled);
+
+} // namespace daybook::server

@@ -1,0 +1,47 @@
+#pragma once
+
+#include "sync/core/account.h"
+
+namespace daybook {
+
+/// An automatic copy of a database. See snapshots.h.
+struct Snapshot
+{
+    enum class Reason { Daily, Migration };
+
+    QString path;
+    Instant createdAt;
+    Reason reason = Reason::Daily;
+};
+
+/// The source and options of restoreBackup().
+struct RestoreRequest
+{
+    QString path; ///< a backup or a snapshot
+    bool isPreview = true;
+    /// Accepts a file that writeBackup() wrote for another account. Has no effect on snapshots.
+    bool allowsOtherAccount = false;
+};
+
+/// Counts the records of a restore or its preview, in all collections.
+struct RestoreReport
+{
+    Account source;         ///< the account in the file from which the records were read
+    qint64 added = 0;       ///< missing from the account, or deleted in it
+    qint64 changed = 0;     ///< reset to the values in the file
+    qint64 unchanged = 0;   ///< equal in the account and the file
+    qint64 skipped = 0;     ///< left alone because they are in conflict
+    qint64 notInBackup = 0; ///< exist only in the account, and are kept
+};
+
+/// The values of Error::code for a file that cannot be written or restored. The kind is InvalidArgument.
+namespace backupcode {
+constexpr QLatin1StringView unwritable("BACKUP_UNWRITABLE");
+constexpr QLatin1StringView unreadable("BACKUP_UNREADABLE");
+constexpr QLatin1StringView invalid("BACKUP_INVALID"); ///< empty, truncated, damaged or of another kind
+constexpr QLatin1StringView tooNew("BACKUP_TOO_NEW");
+constexpr QLatin1StringView otherAccount("BACKUP_OTHER_ACCOUNT"); ///< see RestoreRequest::allowsOtherAccount
+constexpr QLatin1StringView noRecords("BACKUP_NO_RECORDS");       ///< has none that the account may read
+} // namespace backupcode
+
+} // namespace daybook

@@ -1,0 +1,344 @@
+#include "sync/store/backup.h"
+
+#include "sync/protocol/fieldcodec.h"
+#include "sync/sql/connection.h"
+#include "sync/sql/sqlerror.h"
+#include "sync/sql/statement.h"
+#include "sync/sql/transaction.h"
+#include "sync/store/accountrepository.h"
+#include "sync/store/database.h"
+#include "sync/store/mutations/mutationwriter.h"
+#include "sync/store/snapshots.h"
+
+#include <QElapsedTimer>
+#include <QFileInfo>
+#include <QTemporaryDir>
+#include <QThread>
+#include <QtEndian>
+
+#include <algorithm>
+#include <array>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// The `meta` key that marks a file from writeBackup(). Its value is the id of the account.
+constexpr QLatin1StringView backupAccountKey("backup_account");
+
+Error backupError(QLatin1StringView code, const QString &detail)
+{
+    return {ErrorKind::InvalidArgument, detail, code};
+}
+
+Error invalidBackupError(const QString &path, const QString &problem)
+{
+    return backupError(backupcode::invalid,
+                       u"The file %1 %2. Nothing was changed. Choose another file"_s.arg(path, problem));
+}
+
+/// Converts an error from the copy of the backup at \p path, so that it does not blame the user's database.
+Error toBackupError(const Error &error, const QString &path)
+{
+    switch (error.kind) {
+    case ErrorKind::StoreTooNew:
+        return backupError(
+            backupcode::tooNew,
+            u"The file %1 was written by a newer version of Daybook. Install the latest version"_s.arg(path));
+    case ErrorKind::DiskFull:
+    case ErrorKind::StoreReadOnly:
+    case ErrorKind::StoreUnavailable: return error;
+    default: return invalidBackupError(path, u"is truncated or damaged"_s);
+    }
+}
+
+Result<void> reportBackupProgress(const BackupProgress &shouldContinue, double fraction)
+{
+    return shouldContinue(fraction) ? Result<void>() : staleError(u"the task was canceled"_s);
+}
+
+/// Returns true if \p path is the database or one of its WAL files. Closing such a file outside SQLite would
+/// release the locks of this process.
+bool isDatabaseFile(const QString &path, const QString &databasePath)
+{
+    return std::ranges::any_of(std::array{""_L1, "-wal"_L1, "-shm"_L1}, [&](QLatin1StringView suffix) {
+        return QFileInfo::exists(path) && QFileInfo(path) == QFileInfo(databasePath + suffix);
+    });
+}
+
+Result<void> checkPages(Connection &connection)
+{
+    TRY_ASSIGN(const QString result, selectOne(connection, u"PRAGMA quick_check(1)"_s, readText));
+    return result == "ok"_L1 ? Result<void>() : corruptRowError(result);
+}
+
+Result<qint64> liveRecordCount(Connection &connection, const Schema &schema, AccountId account)
+{
+    return selectOne(connection,
+                     u"SELECT count(*) FROM %1 WHERE account_id = ? AND deleted = 0"_s.arg(
+                         allRecordsSql(schema, u"account_id, deleted"_s)),
+                     readNumber, account);
+}
+
+Result<void> removeOtherAccounts(Connection &connection, Transaction &, AccountId account)
+{
+    TRY(execute(connection, u"PRAGMA defer_foreign_keys = ON"_s));
+    TRY_ASSIGN(const auto tables,
+               selectAll(connection,
+                         u"SELECT t.name FROM sqlite_schema t, pragma_table_info(t.name) c "
+                         "WHERE t.type = 'table' AND t.name <> 'accounts' AND c.name = 'account_id'"_s,
+                         readText));
+    for (const QString &table : tables)
+        TRY(execute(connection, u"DELETE FROM \"%1\" WHERE account_id <> ?"_s.arg(table), account));
+    // Every database has the local-only account.
+    TRY(execute(connection, u"DELETE FROM accounts WHERE account_id <> ? AND server_origin <> ''"_s,
+                account));
+    TRY(execute(connection, u"DELETE FROM meta WHERE key <> 'install_id'"_s));
+    return execute(connection, u"INSERT INTO meta VALUES (?, ?)"_s, backupAccountKey,
+                   QString::number(account.key()));
+}
+
+/// Copies the backup at \p path to \p copyPath. Checks the header first, because a wrong file may be large.
+/// See https://www.sqlite.org/fileformat.html for the offsets.
+Result<void> copyBackupFile(const QString &path, const QString &copyPath)
+{
+    QFile file(path);
+    if (!QFileInfo(path).isFile() || !file.open(QIODevice::ReadOnly))
+        return backupError(backupcode::unreadable,
+                           u"Cannot read %1. Check the name and the permissions of the file"_s.arg(path));
+    const QByteArray header = file.read(100);
+    if (header.isEmpty())
+        return invalidBackupError(path, u"is empty"_s);
+    if (header.size() < 100 || !header.startsWith("SQLite format 3") ||
+        qFromBigEndian<qint32>(header.constData() + 68) != storeApplicationId)
+        return invalidBackupError(path, u"is not a Daybook backup"_s);
+    // SQLite detects missing pages, but fills an incomplete last page with zeros.
+    if (const int pageSize = qFromBigEndian<quint16>(header.constData() + 16);
+        pageSize == 0 || file.size() % pageSize != 0)
+        return invalidBackupError(path, u"is truncated or damaged"_s);
+    // In a copied data folder, the WAL holds the latest changes.
+    for (const auto suffix : {""_L1, "-wal"_L1}) {
+        QFile source(path + suffix);
+        if (source.exists() &&
+            !(source.copy(copyPath + suffix) &&
+              QFile::setPermissions(copyPath + suffix, QFile::ReadOwner | QFile::WriteOwner)))
+            return Error{ErrorKind::StoreUnavailable,
+                         u"cannot copy %1 to the data folder (%2); check the free space"_s.arg(
+                             source.fileName(), source.errorString())};
+    }
+    return {};
+}
+
+/// Restores the records of one backup into the account of a StoreContext.
+class RestoreRun
+{
+public:
+    RestoreRun(StoreContext &target, const RestoreRequest &request, const BackupProgress &shouldContinue)
+        : m_target(target),
+          m_request(request),
+          m_shouldContinue(shouldContinue)
+    {
+    }
+
+    Result<RestoreReport> run(const QString &copyPath)
+    {
+        TRY(copyBackupFile(m_request.path, copyPath));
+        if (const auto opened = openBackup(copyPath); !opened)
+            return opened.error().kind == ErrorKind::InvalidArgument && !opened.error().code.isEmpty()
+                       ? opened.error()
+                       : toBackupError(opened.error(), m_request.path);
+        // The preview also validates all records, so an invalid record cannot interrupt the writing.
+        TRY_ASSIGN(const RestoreReport preview, processRecords(false));
+        return m_request.isPreview ? preview : processRecords(true);
+    }
+
+private:
+    Result<void> openBackup(const QString &copyPath)
+    {
+        TRY_ASSIGN(m_backup, openDatabaseCopy(copyPath, m_target.schema));
+        TRY(checkPages(*m_backup));
+        const AccountRepository accounts(*m_backup);
+        TRY_ASSIGN(QList<Account> candidates, accounts.serverAccounts());
+        // The address is not compared, because the server may have moved.
+        candidates.removeIf([this](const Account &account) {
+            return account.serverAccountId != m_target.account.serverAccountId;
+        });
+        TRY_ASSIGN(const Account localOnly, accounts.localOnly());
+        candidates.append(localOnly);
+        const qsizetype ownCount = candidates.size();
+        // A backup was handed over by its owner, like an export. A snapshot is available to every user of the
+        // data folder, so its other accounts are never read.
+        TRY_ASSIGN(const auto owner, selectFirst(*m_backup, u"SELECT value FROM meta WHERE key = ?"_s,
+                                                 readNumber, backupAccountKey));
+        if (owner) {
+            TRY_ASSIGN(const Account account, accounts.byId(AccountId(*owner)));
+            candidates.append(account);
+        }
+        for (qsizetype i = 0; i < candidates.size(); ++i) {
+            m_source = candidates[i];
+            TRY_ASSIGN(m_recordCount, liveRecordCount(*m_backup, m_target.schema, m_source.id));
+            if (m_recordCount == 0)
+                continue;
+            if (i < ownCount || m_request.allowsOtherAccount)
+                return {};
+            return backupError(backupcode::otherAccount,
+                               u"The file %1 is a backup of another account, %2 at %3"_s.arg(
+                                   m_request.path, m_source.username, m_source.serverOrigin));
+        }
+        return backupError(
+            backupcode::noRecords,
+            u"The file %1 contains no data of the current account. Sign in to the account that it "
+            "belongs to, or choose another file"_s.arg(m_request.path));
+    }
+
+    Result<RestoreReport> processRecords(bool shouldWrite)
+    {
+        RestoreReport report{m_source};
+        m_matchedCount = 0;
+        TRY_ASSIGN(const qint64 existingCount,
+                   liveRecordCount(*m_target.connection, m_target.schema, m_target.account.id));
+        for (const CollectionTable &table : m_target.records.tables()) {
+            for (RecordId lastId;;) {
+                const auto batch = readBatch(table, lastId);
+                if (!batch)
+                    return toBackupError(batch.error(), m_request.path);
+                if (batch->isEmpty())
+                    break;
+                lastId = batch->last().id;
+                const qint64 doneCount = report.added + report.changed + report.unchanged + report.skipped;
+                // Validation takes only a small part of the time of a restore.
+                TRY(reportBackupProgress(m_shouldContinue, shouldWrite || m_request.isPreview
+                                                               ? double(doneCount) / double(m_recordCount)
+                                                               : 0));
+                TRY(shouldWrite ? writeBatch(*batch, report) : processBatch(nullptr, *batch, report));
+            }
+        }
+        report.notInBackup = std::max<qint64>(0, existingCount - m_matchedCount);
+        return report;
+    }
+
+    Result<QList<Record>> readBatch(const CollectionTable &table, const RecordId &after) const
+    {
+        const auto readRecord = [&table](const Statement &row) -> Result<Record> {
+            TRY_ASSIGN(Record record, table.readRecord(row));
+            TRY_ASSIGN(record.fields, prepareFields(record.collection, record.fields));
+            if (record.id.isNull())
+                return corruptRowError(u"a record has no id"_s);
+            return record;
+        };
+        return selectAll(*m_backup,
+                         u"SELECT %1 FROM %2 WHERE account_id = ? AND local_id > ? AND +deleted = 0 "
+                         "ORDER BY local_id LIMIT ?"_s.arg(table.recordColumns(), table.name()),
+                         readRecord, m_source.id, after, qint64(recordsPerTransaction));
+    }
+
+    Result<void> writeBatch(const QList<Record> &batch, RestoreReport &report)
+    {
+        QElapsedTimer timer;
+        timer.start();
+        TRY(runInTransaction(*m_target.connection, [&](Transaction &transaction) {
+            return processBatch(&transaction, batch, report);
+        }));
+        // Leave the write lock free half of the time, for saves and the sync service.
+        QThread::usleep(static_cast<unsigned long>(timer.nsecsElapsed() / 1000));
+        return {};
+    }
+
+    /// Counts the records of \p batch in \p report. Also restores them unless \p transaction is null.
+    Result<void> processBatch(Transaction *transaction, const QList<Record> &batch, RestoreReport &report)
+    {
+        MutationWriter writer(m_target);
+        for (const Record &record : batch) {
+            const Collection &collection = record.collection;
+            TRY_ASSIGN(const auto stored, m_target.records.find(record.id));
+            const bool exists = stored && !stored->deleted;
+            m_matchedCount += exists ? 1 : 0;
+            // The user cannot see undescribed fields, so an existing record keeps them.
+            const Fields fields =
+                exists ? collection.withUnknownFields(record.fields, stored->fields) : record.fields;
+            if (exists && stored->fields == fields) {
+                ++report.unchanged;
+            } else if (stored && (stored->sync.state == SyncState::Conflict ||
+                                  stored->collection.name != collection.name)) {
+                ++report.skipped;
+            } else if (exists) {
+                ++report.changed;
+                if (transaction)
+                    TRY(writer.edit(*transaction,
+                                    {record.id, stored->fields, serverVersion(*stored), fields}));
+            } else {
+                ++report.added;
+                if (transaction)
+                    TRY(addRecord(*transaction, record, stored));
+            }
+        }
+        return {};
+    }
+
+    /// Adds \p record, which is missing or has the pending deletion \p deleted.
+    Result<void> addRecord(Transaction &transaction, const Record &record, std::optional<Record> deleted)
+    {
+        MutationWriter writer(m_target);
+        if (!deleted) {
+            TRY_ASSIGN(deleted, m_target.records.insertFromTombstone(transaction, record.collection,
+                                                                     record.id, record.fields));
+        }
+        if (!deleted) // The server may have the record, if this device has not pulled it yet.
+            return writer.add(transaction, record.collection, record.id, record.fields, true);
+        TRY_ASSIGN(const auto pending, writer.pendingOperations(record.id));
+        Mutation mutation{record.fields, deleted->fields, serverVersion(*deleted)};
+        mutation.isUndo = true;
+        return writer.write(transaction, *deleted, mutation, pending);
+    }
+
+    StoreContext &m_target;
+    const RestoreRequest &m_request;
+    const BackupProgress &m_shouldContinue;
+    std::unique_ptr<Connection> m_backup; ///< the migrated copy of the file
+    Account m_source;
+    qint64 m_recordCount = 0;  ///< of m_source
+    qint64 m_matchedCount = 0; ///< records of the backup that exist in the target account
+};
+
+} // namespace
+
+Result<qint64> writeBackup(const QString &databasePath, const Schema &schema, AccountId account,
+                           const QString &path, const BackupProgress &shouldContinue)
+{
+    TRY_ASSIGN(const auto connection, openDatabase(databasePath, schema));
+    if (isDatabaseFile(path, databasePath))
+        return backupError(backupcode::unwritable,
+                           u"The file %1 is the database that is in use. Choose another name"_s.arg(path));
+    // Remove the other accounts inside the data folder, so that their data never reaches the target disk.
+    TRY_ASSIGN(const auto scratch, createScratchFolder(databasePath));
+    const QString copyPath = scratch->filePath(u"copy"_s);
+    TRY(copyDatabase(*connection, copyPath));
+    TRY(reportBackupProgress(shouldContinue, 0.3));
+    TRY_ASSIGN(const auto copy, openDatabaseCopy(copyPath, schema));
+    TRY(runInTransaction(
+        *copy, [&](Transaction &transaction) { return removeOtherAccounts(*copy, transaction, account); }));
+    TRY(checkPages(*copy));
+    TRY_ASSIGN(const qint64 count, liveRecordCount(*copy, schema, account));
+    TRY(reportBackupProgress(shouldContinue, 0.7));
+    if (!copyDatabase(*copy, path))
+        return backupError(
+            backupcode::unwritable,
+            u"Cannot write %1. Check the permissions and the free space, or choose another location"_s.arg(
+                path));
+    return count;
+}
+
+Result<RestoreReport> restoreBackup(const QString &databasePath, const Schema &schema, AccountId account,
+                                    const RestoreRequest &request, Clock &clock, Random &random,
+                                    const BackupProgress &shouldContinue)
+{
+    TRY_ASSIGN(const auto target, StoreContext::open(databasePath, schema, account, clock, random));
+    if (isDatabaseFile(request.path, databasePath))
+        return invalidBackupError(request.path, u"is the database that is in use"_s);
+    TRY_ASSIGN(const auto scratch, createScratchFolder(databasePath));
+    return RestoreRun(*target, request, shouldContinue).run(scratch->filePath(u"copy"_s));
+}
+
+} // namespace daybook

@@ -1,0 +1,37 @@
+#pragma once
+
+#include "sync/core/random.h"
+#include "sync/record/backuptypes.h"
+#include "sync/record/collection.h"
+
+#include <functional>
+
+/// \file
+/// Writes and restores backups. The functions block and open their own connections. A problem with the backup
+/// file is reported with a code from the namespace backupcode.
+
+namespace daybook {
+
+/// Receives the progress from 0 to 1, and returns false to cancel. The function then fails with Stale.
+using BackupProgress = std::function<bool(double)>;
+
+/// Writes a verified database to \p path that contains \p account and no data of other accounts.
+///
+/// Only the owner can read the file. An existing file is replaced atomically, and is unchanged on failure.
+/// \returns the number of records in the backup.
+Result<qint64> writeBackup(const QString &databasePath, const Schema &schema, AccountId account,
+                           const QString &path, const BackupProgress &shouldContinue);
+
+/// Restores the records of a backup or snapshot into \p account, or previews the effect.
+///
+/// Reads the records of the same server account or, if the file has none, of the local-only account. The file
+/// may have an older schema version and is never modified. It is validated before anything is written.
+///
+/// Each record keeps its id and is written as an ordinary mutation, so overwritten values become revisions.
+/// No record is deleted. The records are written in batches; after a failure, restoring again writes the
+/// rest.
+Result<RestoreReport> restoreBackup(const QString &databasePath, const Schema &schema, AccountId account,
+                                    const RestoreRequest &request, Clock &clock, Random &random,
+                                    const BackupProgress &shouldContinue);
+
+} // namespace daybook

@@ -1,0 +1,51 @@
+#pragma once
+
+#include "sync/core/ids.h"
+#include "sync/core/result.h"
+#include "sync/queue/historyposition.h"
+
+namespace daybook {
+
+class Connection;
+class Transaction;
+
+/// Stores the checkpoints that one account has received, and the progress of its repair after a server
+/// rollback. See "Server rollback" in queue.md. Use it only in the thread of its connection.
+class CheckpointLog
+{
+public:
+    CheckpointLog(Connection &connection, AccountId account) : m_connection(connection), m_account(account) {}
+
+    /// Returns the position for a new request.
+    Result<HistoryPosition> position() const;
+    /// Assigns the next serial to the response to a request at \p sent, and stores its checkpoint \p current.
+    ///
+    /// \returns false if the response must be ignored, because a repair has begun since the request or begins
+    /// now.
+    Result<bool> acceptResponse(Transaction &transaction, const HistoryPosition &sent,
+                                const Checkpoint &current);
+    /// Returns the first serial whose states may belong to another history than the response that has just
+    /// been accepted for a request at \p sent. Versions from different histories cannot be compared.
+    ///
+    /// Such states come from parallel requests. If there are none, the result exceeds every serial.
+    Result<qint64> firstUnverifiedSerial(const HistoryPosition &sent) const;
+
+    /// Marks \p lost as missing from the server's history, resets the cursor and starts a repair. Does
+    /// nothing if another repair has begun since \p sent.
+    Result<void> beginRepair(Transaction &transaction, const HistoryPosition &sent,
+                             const QList<Checkpoint> &lost = {});
+    Result<void> finishRepair(Transaction &transaction);
+    /// Returns an empty value unless the checkpoint of the response \p serial is lost. Otherwise returns the
+    /// highest change number that the lost history is known to share with the server's history.
+    Result<std::optional<qint64>> lastSharedChange(qint64 serial) const;
+
+    /// Increments HistoryPosition::reuploadedCount.
+    Result<void> countReupload(Transaction &transaction);
+    Result<void> clearReuploadedCount(Transaction &transaction);
+
+private:
+    Connection &m_connection;
+    AccountId m_account;
+};
+
+} // namespace daybook

@@ -1,0 +1,191 @@
+#include "sync/store/history/rollbackrepair.h"
+
+#include "sync/protocol/fieldcodec.h"
+#include "sync/queue/operationleases.h"
+#include "sync/queue/payload.h"
+#include "sync/record/merge.h"
+#include "sync/store/mutations/coalescing.h"
+
+#include <algorithm>
+
+namespace daybook {
+
+namespace {
+
+/// Returns the state on which the user's unfinished \p operations are based, or an empty value if they have
+/// no merge base with the \p known server state.
+std::optional<Fields> baseOfLocalChange(const QList<Operation> &operations, const Fields &known)
+{
+    // The local state of a canceled operation has already been derived from the server state.
+    if (operations.isEmpty() || operations.last().cancelRequested)
+        return known;
+    // The feed can deliver the result of an operation before its acknowledgment arrives.
+    const qsizetype laterCount = operations.size() - 1;
+    if (operations.first().fields == known)
+        return laterCount > 0 ? mergeBase(operations.last(laterCount)) : known;
+    return mergeBase(operations);
+}
+
+/// Returns true if the local state of \p record was derived from its last known server state.
+bool isBasedOnServerState(const Record &record, const QList<Operation> &operations)
+{
+    const ServerState &known = *record.server;
+    if (matchesServerState(record))
+        return true;
+    if (!known.deleted)
+        return baseOfLocalChange(operations, known.fields) == known.fields;
+    return std::ranges::any_of(operations, [&known](const Operation &operation) {
+        return operation.type == OperationType::Delete || operation.baseVersion == known.version;
+    });
+}
+
+/// Returns the local fields of \p record merged with its last known server state, or an empty value if the
+/// two states conflict.
+std::optional<Fields> mergeWithServerState(const Record &record, const QList<Operation> &operations)
+{
+    if (isBasedOnServerState(record, operations))
+        return record.fields;
+    const std::optional<Fields> base = baseOfLocalChange(operations, record.server->fields);
+    if (record.deleted || !base)
+        return std::nullopt;
+    const MergeResult merged = mergeFields(record.collection, *base, record.fields, record.server->fields);
+    const bool isValid = merged.isConflictFree() && prepareFields(record.collection, merged.fields);
+    return isValid ? std::optional(merged.fields) : std::nullopt;
+}
+
+bool isLostDeletion(const QList<Operation> &operations)
+{
+    return !operations.isEmpty() && operations.first().state == OperationState::PermanentFailed &&
+           operations.first().lastErrorCode == clientcode::lostByServer;
+}
+
+} // namespace
+
+Result<RollbackRepair::Relation> RollbackRepair::compare(const ServerState &known, qint64 serial,
+                                                         const RemoteRecord &remote) const
+{
+    const ServerState &server = remote.server;
+    TRY_ASSIGN(const auto lastSharedChange, m_context.checkpoints.lastSharedChange(serial));
+    // If no checkpoint is lost, a difference that no later version explains means that the server keeps no
+    // history or that its database was changed directly.
+    if (!lastSharedChange)
+        return server.version > known.version || isSameState(server, known) ? Relation::Descendant
+                                                                            : Relation::Diverged;
+    // Versions can be compared only within the part of the history that both sides share.
+    if (remote.changeNumber == 0 || remote.changeNumber > *lastSharedChange)
+        return Relation::Diverged;
+    return server.version < known.version ? Relation::Ancestor : Relation::Descendant;
+}
+
+Result<void> RollbackRepair::repair(Transaction &transaction, const Record &record,
+                                    const std::optional<ServerState> &server, Relation relation)
+{
+    const ServerState &lost = *record.server;
+    TRY_ASSIGN(const auto operations, m_context.queue.unfinishedOperations(record.id));
+    TRY(supersedeOperations(transaction, operations));
+    const bool wasDeleted = record.deleted && (lost.deleted || isLostDeletion(operations));
+    const bool isSameContent = server && hasSameContent(*server, lost);
+    const bool canUpload = !wasDeleted && !lost.deleted && (relation == Relation::Ancestor || isSameContent);
+    const std::optional<Fields> merged = canUpload ? mergeWithServerState(record, operations) : std::nullopt;
+    // A conflict has only one local side, so a lost state that differs from it becomes a revision.
+    if (!merged && !lost.deleted && !isSameContent && !matchesServerState(record))
+        TRY(m_context.revisions.append(transaction, {record.collection, record.id, lost.fields, false, lost},
+                                       RevisionReason::ChangedRemotely, m_context.clock.now()));
+    // The tombstone keeps its lost serial, because another device may upload the record later.
+    if (wasDeleted && !server)
+        return m_context.records.replaceWithTombstone(transaction, record.id);
+
+    TRY(m_context.records.clearServerState(transaction, record.id));
+    if (server)
+        TRY(m_context.records.updateServerState(transaction, record.id, *server));
+    Record current = record;
+    current.server = server;
+    const bool includesLostState = wasDeleted || isBasedOnServerState(record, operations);
+    // If the server already has the local state, the lost state takes its place, so that the user sees both.
+    const bool showsLostState = !merged && !includesLostState && matchesServerState(current);
+    if ((wasDeleted || (showsLostState && lost.deleted)) && existsOnServer(server))
+        return enqueueLostDeletion(transaction, current);
+    if (merged || showsLostState) {
+        current.fields = merged.value_or(lost.fields);
+        current.deleted = merged && record.deleted;
+        if (!current.deleted)
+            TRY(m_context.updateLocalState(transaction, record, current.fields, RevisionReason::Merged));
+    }
+
+    if (merged) {
+        // Upload equal content too. Otherwise a device with an intermediate state would overwrite it.
+        const bool needsUpload = !server || server->version < lost.version;
+        if (needsUpload)
+            TRY(reupload(transaction, current, lost.fields));
+        // The change must be based on the upload, because coalescing can combine both operations. After an
+        // upload, its response provides the base version.
+        if (current.deleted || current.fields != lost.fields)
+            TRY(enqueueLocalChange(transaction, current, lost.fields,
+                                   needsUpload ? std::nullopt : std::optional(server->version)));
+    } else if (canUpload && isSameContent) { // The server reports the conflict as it would have before.
+        TRY(enqueueLocalChange(transaction, current, baseOfLocalChange(operations, lost.fields), noVersion));
+    } else if (!matchesServerState(current)) {
+        const bool isRestoration = !server && includesLostState;
+        TRY(enqueueLocalChange(transaction, current, std::nullopt, noVersion,
+                               isRestoration ? OperationState::Pending : OperationState::Conflict));
+    }
+    return m_context.updateSyncStatus(transaction, record.id, RevisionReason::ChangedRemotely);
+}
+
+/// The operations need no cancellation on the server. An attempt that is based on a lost state carries a lost
+/// checkpoint, so the server refuses it.
+Result<void> RollbackRepair::supersedeOperations(Transaction &transaction, const QList<Operation> &operations)
+{
+    if (operations.isEmpty())
+        return {};
+    const Operation &head = operations.first();
+    if (head.state == OperationState::Sending)
+        TRY(OperationLeases(m_context, {}).abortAttempt(transaction, head));
+    TRY(m_context.replaceOperations(transaction, head.recordId, nullptr));
+    // A quarantined operation cannot be superseded. The local state already includes its change.
+    return m_context.queue.finishAll(transaction, head.recordId, OperationState::Discarded, {},
+                                     m_context.clock.now());
+}
+
+/// Queues the upload of the \p lost server state, based on the current server state of \p record.
+Result<void> RollbackRepair::reupload(Transaction &transaction, const Record &record, const Fields &lost)
+{
+    Operation operation = makeOperation({record.collection, record.id, lost, false, record.server},
+                                        m_context.random, m_context.clock.now());
+    operation.mayExistOnServer = true; // Another device may upload its state first.
+    TRY(m_context.queue.append(transaction, operation));
+    return m_context.checkpoints.countReupload(transaction);
+}
+
+/// Queues an operation that sends the local state of \p record. Without a merge \p base, it is a create, to
+/// which the server responds with a conflict in all differing fields.
+Result<void> RollbackRepair::enqueueLocalChange(Transaction &transaction, const Record &record,
+                                                const std::optional<Fields> &base,
+                                                std::optional<qint64> baseVersion, OperationState state)
+{
+    const bool isCreate = !base && !record.deleted;
+    const OperationType type = isCreate         ? OperationType::Create
+                               : record.deleted ? OperationType::Delete
+                                                : OperationType::Update;
+    Operation operation = makeOperation(record.collection, type, record.id, record.fields,
+                                        isCreate ? std::nullopt : baseVersion,
+                                        isCreate ? std::nullopt : std::optional(base.value_or(record.fields)),
+                                        m_context.random, m_context.clock.now());
+    operation.mayExistOnServer = isCreate;
+    operation.state = state;
+    if (state != OperationState::Pending)
+        operation.lastErrorCode = clientcode::lostByServer;
+    return m_context.queue.append(transaction, operation);
+}
+
+Result<void> RollbackRepair::enqueueLostDeletion(Transaction &transaction, Record record)
+{
+    record.fields = record.server->fields;
+    record.deleted = true;
+    TRY(m_context.records.updateLocalState(transaction, record.id, record.fields, true));
+    TRY(enqueueLocalChange(transaction, record, record.fields, record.server->version,
+                           OperationState::PermanentFailed));
+    return m_context.updateSyncStatus(transaction, record.id, RevisionReason::ChangedRemotely);
+}
+
+} // namespace daybook

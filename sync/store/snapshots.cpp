@@ -1,0 +1,250 @@
+#include "sync/store/snapshots.h"
+
+#include "sync/sql/connection.h"
+#include "sync/sql/statement.h"
+#include "sync/store/database.h"
+#include "sync/store/migrator.h"
+
+#include <QDir>
+#include <QLockFile>
+#include <QStorageInfo>
+#include <QTemporaryDir>
+#include <QTemporaryFile>
+
+#include <algorithm>
+#include <filesystem>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr QLatin1StringView snapshotTimeFormat("yyyy-MM-dd'T'HHmmss'Z'");
+constexpr QLatin1StringView snapshotLockName("lock");
+constexpr std::chrono::minutes snapshotLockTimeout(1);
+/// A scratch folder of this age cannot belong to a running backup or restore.
+constexpr std::chrono::days maxScratchFolderAge(1);
+/// A snapshot must leave this many bytes free, so that it does not make saves fail.
+constexpr qint64 reservedDiskSpace = 16 * 1024 * 1024;
+
+QString snapshotFileName(Instant createdAt, Snapshot::Reason reason)
+{
+    return toUtcDateTime(createdAt).toString(snapshotTimeFormat) +
+           (reason == Snapshot::Reason::Daily ? "-daily.daybook"_L1 : "-upgrade.daybook"_L1);
+}
+
+std::optional<Snapshot> parseSnapshotFileName(const QFileInfo &file)
+{
+    const QString name = file.fileName();
+    const QDateTime time(QDate::fromString(name.left(10), Qt::ISODate),
+                         QTime::fromString(name.mid(11, 6), u"HHmmss"), utcZone);
+    const Instant createdAt = fromEpochMilliseconds(time.toMSecsSinceEpoch());
+    for (const auto reason : {Snapshot::Reason::Daily, Snapshot::Reason::Migration}) {
+        if (name == snapshotFileName(createdAt, reason))
+            return Snapshot{file.filePath(), createdAt, reason};
+    }
+    return std::nullopt;
+}
+
+Error snapshotFileError(const QString &problem, const QString &path)
+{
+    return {ErrorKind::StoreUnavailable,
+            u"%1 %2; check the permissions and the free space"_s.arg(problem, path)};
+}
+
+Result<QDir> createSnapshotFolder(const QString &databasePath)
+{
+    const QString path = snapshotFolder(databasePath);
+    // The folder may exist already.
+    QDir().mkdir(path, QFileDevice::ReadOwner | QFileDevice::WriteOwner | QFileDevice::ExeOwner);
+    if (!QFileInfo(path).isDir())
+        return snapshotFileError(u"cannot create the folder"_s, path);
+    return QDir(path);
+}
+
+/// Excludes other writers from the snapshot folder. Fails with StoreBusy after \p timeout.
+Result<std::unique_ptr<QLockFile>> lockSnapshots(const QString &databasePath, Milliseconds timeout)
+{
+    TRY_ASSIGN(const QDir folder, createSnapshotFolder(databasePath));
+    auto lock = std::make_unique<QLockFile>(folder.filePath(snapshotLockName));
+    // QLockFile also detects that the owner has died. The time applies if its process id has been reused.
+    lock->setStaleLockTime(std::chrono::hours(1));
+    if (lock->tryLock(timeout))
+        return lock;
+    if (lock->error() == QLockFile::LockFailedError)
+        return Error{ErrorKind::StoreBusy, u"another process is writing a snapshot; try again in a moment"_s};
+    return snapshotFileError(u"cannot write to the folder"_s, folder.path());
+}
+
+/// Removes the files that killed processes have left, and the scratch folders from before \p scratchExpiry.
+/// Requires the lock.
+Result<void> removeSnapshotLeftovers(const QString &databasePath, Instant scratchExpiry)
+{
+    const QDir folder(snapshotFolder(databasePath));
+    for (const QFileInfo &file : folder.entryInfoList({u"*.part-*"_s}, QDir::Files)) {
+        if (!QFile::remove(file.filePath()))
+            return snapshotFileError(u"cannot remove"_s, file.filePath());
+    }
+    for (const QFileInfo &scratch : folder.entryInfoList({u"scratch-*"_s}, QDir::Dirs)) {
+        if (fromEpochMilliseconds(scratch.lastModified().toMSecsSinceEpoch()) < scratchExpiry &&
+            !QDir(scratch.filePath()).removeRecursively())
+            return snapshotFileError(u"cannot remove"_s, scratch.filePath());
+    }
+    return {};
+}
+
+Result<void> removeSnapshot(const Snapshot &snapshot)
+{
+    for (const auto suffix : {"-wal"_L1, "-shm"_L1, "-journal"_L1, ""_L1}) {
+        if (QFile file(snapshot.path + suffix); file.exists() && !file.remove())
+            return snapshotFileError(u"cannot remove"_s, file.fileName());
+    }
+    return {};
+}
+
+Result<void> removeExpiredSnapshots(const QString &databasePath, Instant now)
+{
+    // A wrong clock can date a snapshot in the future. It must not displace the later snapshots.
+    const auto age = [now](const Snapshot &snapshot) { return std::chrono::abs(now - snapshot.createdAt); };
+    QList<Snapshot> snapshots = listSnapshots(databasePath);
+    std::ranges::sort(snapshots, {}, age);
+    QHash<int, int> countByReason;
+    for (const Snapshot &snapshot : std::as_const(snapshots)) {
+        if (++countByReason[static_cast<int>(snapshot.reason)] > maxSnapshotsPerReason ||
+            age(snapshot) > maxSnapshotAge)
+            TRY(removeSnapshot(snapshot));
+    }
+    return {};
+}
+
+/// Requires the lock.
+Result<void> writeSnapshot(Connection &connection, const QString &databasePath, Instant now,
+                           Snapshot::Reason reason)
+{
+    TRY(removeSnapshotLeftovers(databasePath, now - maxScratchFolderAge));
+    const QDir folder(snapshotFolder(databasePath));
+    const QStorageInfo storage(folder);
+    if (storage.bytesTotal() > 0 &&
+        storage.bytesAvailable() < QFileInfo(databasePath).size() + reservedDiskSpace)
+        return Error{ErrorKind::DiskFull, u"the disk is almost full; free some space"_s};
+    TRY(copyDatabase(connection, folder.filePath(snapshotFileName(now, reason))));
+    return removeExpiredSnapshots(databasePath, now);
+}
+
+} // namespace
+
+QString snapshotFolder(const QString &databasePath) { return databasePath + ".snapshots"_L1; }
+
+QList<Snapshot> listSnapshots(const QString &databasePath)
+{
+    QList<Snapshot> snapshots;
+    const QDir folder(snapshotFolder(databasePath));
+    for (const QFileInfo &file : folder.entryInfoList(QDir::Files, QDir::Name | QDir::Reversed)) {
+        if (const auto snapshot = parseSnapshotFileName(file))
+            snapshots.append(*snapshot);
+    }
+    return snapshots;
+}
+
+bool isDailySnapshotDue(const QString &databasePath, Instant now)
+{
+    const auto localDate = [](Instant instant) { return toUtcDateTime(instant).toLocalTime().date(); };
+    return QFileInfo::exists(databasePath) &&
+           std::ranges::none_of(listSnapshots(databasePath), [&](const Snapshot &snapshot) {
+               return snapshot.reason == Snapshot::Reason::Daily &&
+                      localDate(snapshot.createdAt) == localDate(now);
+           });
+}
+
+Result<void> createDailySnapshot(const QString &databasePath, const Schema &schema, Instant now)
+{
+    if (!isDailySnapshotDue(databasePath, now))
+        return {};
+    // Open the database first, because a migration takes the lock too.
+    TRY_ASSIGN(const auto connection, openDatabase(databasePath, schema));
+    const auto lock = lockSnapshots(databasePath, {});
+    if (!lock)
+        return lock.error().kind == ErrorKind::StoreBusy ? Result<void>() : lock.error();
+    if (!isDailySnapshotDue(databasePath, now)) // Another process may have been faster.
+        return {};
+    return writeSnapshot(*connection, databasePath, now, Snapshot::Reason::Daily);
+}
+
+Result<void> createMigrationSnapshot(Connection &connection, const QString &databasePath, Instant now)
+{
+    TRY_ASSIGN(const int version, connection.userVersion());
+    TRY_ASSIGN(const auto lock, lockSnapshots(databasePath, snapshotLockTimeout));
+    // Another process may have taken the snapshot and migrated the database in the meantime.
+    TRY_ASSIGN(const int currentVersion, connection.userVersion());
+    const QString name = snapshotFileName(now, Snapshot::Reason::Migration);
+    if (currentVersion != version || QDir(snapshotFolder(databasePath)).exists(name))
+        return {};
+    return writeSnapshot(connection, databasePath, now, Snapshot::Reason::Migration);
+}
+
+Result<void> eraseFromSnapshots(const QString &databasePath, const Schema &schema,
+                                const std::function<Result<void>(Connection &)> &erase)
+{
+    // Lock even if the folder is missing, so that the first snapshot cannot start unnoticed. A snapshot that
+    // starts later reads the database after the caller has erased the data.
+    const auto lock = lockSnapshots(databasePath, snapshotLockTimeout);
+    // The lock file cannot be written on a full disk. No snapshot can be written then either.
+    if (!lock && lock.error().kind == ErrorKind::StoreBusy)
+        return lock.error();
+    Result<void> result = removeSnapshotLeftovers(databasePath, Instant::max());
+    const auto eraseFrom = [&](const Snapshot &snapshot) -> Result<void> {
+        TRY_ASSIGN(const auto connection, openDatabaseCopy(snapshot.path, schema));
+        TRY(erase(*connection));
+        TRY(execute(*connection, u"VACUUM"_s));
+        // Leaving WAL mode removes the WAL, and fails while another process has the snapshot open.
+        TRY(selectOne(*connection, u"PRAGMA journal_mode = DELETE"_s, readText));
+        return {};
+    };
+    for (const Snapshot &snapshot : listSnapshots(databasePath)) {
+        if (eraseFrom(snapshot))
+            continue;
+        if (const auto removed = removeSnapshot(snapshot); !removed)
+            result = removed;
+    }
+    return result;
+}
+
+Result<std::unique_ptr<QTemporaryDir>> createScratchFolder(const QString &databasePath)
+{
+    TRY_ASSIGN(const QDir folder, createSnapshotFolder(databasePath));
+    auto scratch = std::make_unique<QTemporaryDir>(folder.filePath(u"scratch-XXXXXX"_s));
+    if (!scratch->isValid())
+        return snapshotFileError(u"cannot write to the folder"_s, folder.path());
+    return scratch;
+}
+
+Result<std::unique_ptr<Connection>> openDatabaseCopy(const QString &path, const Schema &schema)
+{
+    const auto failIfMissing = [&path](Connection &) -> Result<void> {
+        return Error{ErrorKind::StoreUnavailable, u"the file %1 does not exist"_s.arg(path)};
+    };
+    TRY_ASSIGN(auto connection, Connection::openOrCreate(path, latestSchemaVersion, failIfMissing));
+    TRY(migrate(*connection, schema));
+    return connection;
+}
+
+Result<void> copyDatabase(Connection &connection, const QString &path)
+{
+    // VACUUM INTO accepts an empty file and keeps its permissions. It flushes the file if the source has
+    // `synchronous = FULL`.
+    QTemporaryFile file(QFileInfo(path).absoluteFilePath() + ".part-XXXXXX"_L1);
+    if (!file.open())
+        return snapshotFileError(u"cannot create"_s, path);
+    const QString temporaryPath = file.fileName();
+    file.close();
+    const auto copied = execute(connection, u"VACUUM INTO ?"_s, temporaryPath);
+    QFile::remove(temporaryPath + "-journal"_L1); // An I/O error leaves the journal behind.
+    TRY(copied);
+    std::error_code error; // QFile::rename() cannot replace a file.
+    std::filesystem::rename(QFileInfo(temporaryPath).filesystemFilePath(),
+                            QFileInfo(path).filesystemFilePath(), error);
+    return error ? snapshotFileError(u"cannot create"_s, path) : Result<void>();
+}
+
+} // namespace daybook

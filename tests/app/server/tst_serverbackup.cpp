@@ -1,0 +1,207 @@
+#include "sync/server/storage/database.h"
+#include "tests/support/files.h"
+#include "tests/support/fulldisk.h"
+#include "tests/support/serverprocess.h"
+#include "tests/support/testing.h"
+
+#include <QDir>
+#include <QTemporaryDir>
+
+namespace daybook::server::tst_serverbackup {
+
+using namespace Qt::StringLiterals;
+
+/// Tests `daybook-server backup` and `restore`. Each test starts with a backup of the account `ana`.
+class TestServerBackup : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init()
+    {
+        m_folder.emplace();
+        m_database = m_folder->filePath(u"server.sqlite"_s);
+        m_backup = m_folder->filePath(u"it's a backup"_s);
+        m_server.emplace(m_database);
+        QVERIFY(m_server->addAccount(u"ana"_s, u"a long password"_s));
+        QCOMPARE(m_server->run({u"backup"_s, m_backup}), 0);
+    }
+
+    void cleanup() { m_server.reset(); }
+
+    void backsUpRunningServer()
+    {
+        QVERIFY(m_server->start());
+        QVERIFY(m_server->addAccount(u"bob"_s, u"a long password"_s));
+        QVERIFY(QFileInfo(m_database + "-wal"_L1).size() > 0);
+        const QTemporaryDir target;
+        const QString path = target.filePath(u"backup"_s);
+        QCOMPARE(m_server->run({u"backup"_s, path}), 0);
+        QCOMPARE(filesIn(target).keys(), QStringList{u"backup"_s});
+        QVERIFY(isPrivate(path));
+        QCOMPARE(query(path, countAccounts), "2");
+    }
+
+    void backupNeverOverwrites()
+    {
+        const QString link = m_folder->filePath(u"link"_s);
+        QVERIFY(QFile::link(m_database + "-journal"_L1, link));
+        const auto before = filesIn(*m_folder);
+        for (const QString &path : {m_backup, m_database, QString(m_database + "-journal"_L1), link})
+            QCOMPARE(m_server->run({u"backup"_s, path}), 1);
+        QVERIFY(filesIn(*m_folder) == before);
+    }
+
+    void fullDiskLeavesNoPartialFile()
+    {
+        const QTemporaryDir target;
+        const FullDisk fullDisk(QFileInfo(m_backup).size() / 2); // Child processes inherit the limit.
+        QCOMPARE(runQuietly({u"backup"_s, target.filePath(u"backup"_s)}), 1);
+        QCOMPARE(filesIn(target).keys(), QStringList());
+        const auto before = filesIn(*m_folder);
+        QCOMPARE(runQuietly({u"restore"_s, m_backup}), 1);
+        QVERIFY(filesIn(*m_folder) == before);
+    }
+
+    void rejectsInvalidBackup_data()
+    {
+        const auto addRow = [](const char *name, const QByteArray &sql, int keptBytes = 0) {
+            QTest::newRow(name) << sql << keptBytes;
+        };
+        QTest::addColumn<QByteArray>("sql");
+        QTest::addColumn<int>("keptBytes"); // Counts from the end if negative. Used if there is no SQL.
+        addRow("empty", {}, 0);
+        addRow("part of the header", {}, 20);
+        addRow("last page missing", {}, -4096);
+        addRow("last byte missing", {}, -1);
+        addRow("foreign", "DROP TABLE idempotency_records");
+        addRow("table missing", "DROP TABLE records");
+        addRow("newer", "PRAGMA user_version = 999");
+    }
+
+    void rejectsInvalidBackup()
+    {
+        QFETCH(const QByteArray, sql);
+        QFETCH(const int, keptBytes);
+        if (sql.isEmpty())
+            QVERIFY(QFile::resize(m_backup, keptBytes + (keptBytes < 0 ? QFileInfo(m_backup).size() : 0)));
+        else
+            QVERIFY(Database::open(m_backup).value()->run(sql.constData()));
+        const auto before = filesIn(*m_folder);
+        QCOMPARE(m_server->run({u"restore"_s, m_backup}), 1);
+        QVERIFY(filesIn(*m_folder) == before);
+    }
+
+    void restoreRefusesWhileServerRuns()
+    {
+        QVERIFY(m_server->start());
+        QCOMPARE(m_server->run({u"restore"_s, m_backup}), 1);
+        QVERIFY(QFile::remove(m_database));
+        QCOMPARE(m_server->run({u"restore"_s, m_backup}), 1);
+        QVERIFY(!QFile::exists(m_database));
+    }
+
+    /// The killed server leaves the second account in the write-ahead log.
+    void restoreCanBeUndone()
+    {
+        QVERIFY(m_server->start());
+        QVERIFY(m_server->addAccount(u"bob"_s, u"a long password"_s));
+        m_server->kill();
+        QVERIFY(QFileInfo(m_database + "-wal"_L1).size() > 0);
+        QCOMPARE(m_server->run({u"restore"_s, m_backup}), 0);
+        QCOMPARE(query(m_database, countAccounts), "1");
+        const char *selectEpoch = "SELECT value FROM meta WHERE name = 'epoch'";
+        QVERIFY(query(m_database, selectEpoch) != query(m_backup, selectEpoch));
+
+        const QFileInfo replaced = QDir(m_folder->path()).entryInfoList({u"*.replaced-*"_s}).value(0);
+        QCOMPARE(m_server->run({u"restore"_s, replaced.filePath()}), 0);
+        QCOMPARE(query(m_database, countAccounts), "2");
+    }
+
+    void restoresDamagedOrMissingDatabase()
+    {
+        QVERIFY(overwriteFile(m_database, "damaged"));
+        QCOMPARE(m_server->run({u"backup"_s, m_folder->filePath(u"second"_s)}), 1);
+        QVERIFY(QFile::setPermissions(m_backup, QFileDevice::ReadOwner | QFileDevice::ReadOther));
+        for (const QString &path : {m_database, m_folder->filePath(u"new/server.sqlite"_s)}) {
+            QCOMPARE(ServerProcess(path).run({u"restore"_s, m_backup}), 0);
+            QVERIFY(isPrivate(path));
+            QCOMPARE(query(path, countAccounts), "1");
+        }
+        QVERIFY(filesIn(*m_folder).values().contains("damaged"));
+    }
+
+    void upgradesOlderSchemaOnlyWhenRestoring()
+    {
+        const QString older = m_folder->filePath(u"older.sqlite"_s);
+        const QString dump =
+            QString::fromUtf8(fileContents(QFINDTESTDATA("../../sync/server/storage/version4/sqlite.sql")));
+        const auto database = Database::open(older).value();
+        for (const QString &statement : dump.split(";\n"_L1, Qt::SkipEmptyParts))
+            QVERIFY(database->run(qUtf8Printable(statement)));
+        QVERIFY(QFile::remove(m_backup));
+        QCOMPARE(ServerProcess(older).run({u"backup"_s, m_backup}), 0);
+        QCOMPARE(m_server->run({u"restore"_s, m_backup}), 0);
+        QCOMPARE(m_server->run({u"check"_s}), 0);
+        QCOMPARE(query(m_database, countAccounts), query(older, countAccounts));
+        QCOMPARE(query(m_backup, "PRAGMA user_version"), "4");
+    }
+
+    void refersToPostgresqlTools()
+    {
+        m_database = u"postgresql://ana@db.invalid/daybook"_s;
+        for (const QString &command : {u"backup"_s, u"restore"_s}) {
+            QCOMPARE(runQuietly({command, m_backup}), 1);
+            QVERIFY2(m_errorOutput.contains("pg_dump"), m_errorOutput);
+        }
+    }
+
+private:
+    static constexpr auto countAccounts = "SELECT count(*) FROM accounts";
+
+    /// Returns the first value that \p sql selects from the database \p path.
+    static QByteArray query(const QString &path, const char *sql)
+    {
+        const auto database = Database::open(path, Database::OpenMode::ReadOnly).value();
+        const auto rows = database->query(sql, {});
+        return rows->next() ? rows->bytes(0) : QByteArray();
+    }
+
+    /// Returns the contents of the files in \p folder by name. Subfolders have empty contents.
+    static QMap<QString, QByteArray> filesIn(const QTemporaryDir &folder)
+    {
+        QMap<QString, QByteArray> files;
+        for (const QString &name : QDir(folder.path()).entryList(QDir::AllEntries | QDir::NoDotAndDotDot))
+            files.insert(name, fileContents(folder.filePath(name)));
+        return files;
+    }
+
+    static bool isPrivate(const QString &path)
+    {
+        return QFile::permissions(path) == (QFileDevice::ReadOwner | QFileDevice::WriteOwner |
+                                            QFileDevice::ReadUser | QFileDevice::WriteUser);
+    }
+
+    /// Runs \p command and stores its standard error in m_errorOutput. Returns the exit code.
+    int runQuietly(const QStringList &command)
+    {
+        const QString url = m_database.startsWith(u'/') ? QString("sqlite://"_L1 + m_database) : m_database;
+        ChildProcess process;
+        process.start(QStringLiteral(DAYBOOK_SERVER_PROGRAM), command + QStringList{u"--database"_s, url});
+        process.waitForFinished(testTimeoutMs);
+        m_errorOutput = process.readAllStandardError();
+        return process.exitCode();
+    }
+
+    std::optional<QTemporaryDir> m_folder;
+    QString m_database;
+    QString m_backup;
+    std::optional<ServerProcess> m_server;
+    QByteArray m_errorOutput;
+};
+
+DAYBOOK_TEST(TestServerBackup)
+
+} // namespace daybook::server::tst_serverbackup
+
+#include "tst_serverbackup.moc"

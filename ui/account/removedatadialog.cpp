@@ -1,0 +1,164 @@
+#include "ui/account/removedatadialog.h"
+
+#include "ui/presentation/errortext.h"
+#include "ui/widgets/inlinemessage.h"
+
+#include <QBoxLayout>
+#include <QDialogButtonBox>
+#include <QLabel>
+#include <QLineEdit>
+#include <QProgressBar>
+#include <QPushButton>
+
+namespace daybook {
+
+RemoveDataDialog::RemoveDataDialog(const QString &username, QWidget *parent)
+    : QDialog(parent),
+      m_username(username),
+      m_warning(new InlineMessage(this)),
+      m_textLabel(new QLabel(this)),
+      m_progressBar(new QProgressBar(this)),
+      m_confirmationLabel(new QLabel(tr("Type %1 to confirm:").arg(username), this)),
+      m_confirmationEdit(new QLineEdit(this))
+{
+    setWindowTitle(tr("Remove Account Data"));
+    setMinimumWidth(fontMetrics().averageCharWidth() * 72);
+    m_textLabel->setTextFormat(Qt::PlainText);
+    m_textLabel->setWordWrap(true);
+    m_progressBar->setRange(0, 0);
+    m_progressBar->setAccessibleName(windowTitle());
+    m_confirmationLabel->setTextFormat(Qt::PlainText);
+    m_confirmationEdit->setObjectName(QStringLiteral("confirmationEdit"));
+    m_confirmationEdit->setAccessibleName(m_confirmationLabel->text());
+
+    // The dialog can open without user action, so the buttons have no mnemonics.
+    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Cancel | QDialogButtonBox::Close, this);
+    m_cancelButton = buttons->button(QDialogButtonBox::Cancel);
+    m_closeButton = buttons->button(QDialogButtonBox::Close);
+    m_closeButton->setObjectName(QStringLiteral("closeButton"));
+    m_removeButton = buttons->addButton(tr("Remove Data"), QDialogButtonBox::ActionRole);
+    m_removeButton->setObjectName(QStringLiteral("removeButton"));
+    m_removeButton->setEnabled(false);
+    m_retryButton = buttons->addButton(tr("Retry"), QDialogButtonBox::ActionRole);
+    m_retryButton->setObjectName(QStringLiteral("retryButton"));
+
+    auto *confirmationLayout = new QHBoxLayout;
+    confirmationLayout->addWidget(m_confirmationLabel);
+    confirmationLayout->addWidget(m_confirmationEdit, 1);
+    auto *mainLayout = new QVBoxLayout(this);
+    mainLayout->addWidget(m_warning);
+    mainLayout->addWidget(m_textLabel);
+    mainLayout->addWidget(m_progressBar);
+    mainLayout->addLayout(confirmationLayout);
+    mainLayout->addStretch();
+    mainLayout->addWidget(buttons);
+
+    connect(m_confirmationEdit, &QLineEdit::textChanged, this,
+            [this](const QString &text) { m_removeButton->setEnabled(text.trimmed() == m_username); });
+    connect(m_removeButton, &QPushButton::clicked, this, &RemoveDataDialog::removalConfirmed);
+    connect(m_retryButton, &QPushButton::clicked, this, &RemoveDataDialog::retryRequested);
+    connect(buttons, &QDialogButtonBox::rejected, this, &RemoveDataDialog::reject);
+    setPhase(Phase::Comparing, tr("Checking that the server has all entries…"));
+}
+
+void RemoveDataDialog::setComparedCount(qint64 count)
+{
+    if (m_phase == Phase::Comparing && count > 0)
+        m_textLabel->setText(tr("Checking that the server has all entries… (%L1)").arg(count));
+}
+
+void RemoveDataDialog::warnAboutUnconfirmedEntries(qint64 count)
+{
+    askForConfirmation(
+        tr("%Ln entry(s) on this device did not match the server.", nullptr, static_cast<int>(count)),
+        tr("To keep these entries, cancel, then sync and compare with the server, or export them."));
+}
+
+void RemoveDataDialog::warnAboutFailedComparison(const Error &error)
+{
+    askForConfirmation(tr("Daybook could not check that the server has all entries.") + QLatin1Char('\n') +
+                           errorText(error),
+                       tr("To be safe, cancel, then try again later or export the entries."));
+}
+
+void RemoveDataDialog::warnAboutOfflineMode()
+{
+    askForConfirmation(tr("Daybook cannot check that the server has all entries while you work offline."),
+                       tr("To be safe, cancel and turn off Work Offline."));
+}
+
+void RemoveDataDialog::warnAboutSignedOutAccount()
+{
+    askForConfirmation(
+        tr("Daybook cannot check that the server has all entries, because %1 is signed out.").arg(m_username),
+        tr("To be safe, cancel, sign in as %1, and remove the data when you sign out.").arg(m_username));
+}
+
+void RemoveDataDialog::askForConfirmation(const QString &warning, const QString &advice)
+{
+    setPhase(Phase::Confirming,
+             tr("If you remove the data of %1, entries and changes that only this device has are lost "
+                "permanently.")
+                     .arg(m_username) +
+                 QStringLiteral("\n\n") + advice,
+             warning);
+    m_confirmationEdit->setFocus();
+}
+
+void RemoveDataDialog::showRemoving()
+{
+    setPhase(Phase::Removing, tr("Removing the account's data from this device…"));
+}
+
+void RemoveDataDialog::showRemoved()
+{
+    setPhase(Phase::Finished, tr("The account's data was removed from this device. Exports and backups that "
+                                 "you saved yourself were not changed."));
+}
+
+void RemoveDataDialog::showNotRemoved(const Error &error)
+{
+    setPhase(Phase::Finished, tr("No data was removed."), errorText(error));
+}
+
+void RemoveDataDialog::showIncomplete(const Error &error)
+{
+    setPhase(Phase::Incomplete,
+             tr("Some data of the removed account may still be readable on this device. Daybook tries again "
+                "at the next start."),
+             errorText(error));
+}
+
+void RemoveDataDialog::reject()
+{
+    if (m_phase != Phase::Removing)
+        QDialog::reject();
+}
+
+void RemoveDataDialog::setPhase(Phase phase, const QString &text, const QString &warning)
+{
+    m_phase = phase;
+    m_textLabel->setText(text);
+    if (warning.isEmpty())
+        m_warning->clear();
+    else
+        m_warning->showError(warning);
+    const bool isConfirming = phase == Phase::Confirming;
+    const bool hasResult = phase == Phase::Incomplete || phase == Phase::Finished;
+    m_progressBar->setVisible(!isConfirming && !hasResult);
+    m_confirmationLabel->setVisible(isConfirming);
+    m_confirmationEdit->setVisible(isConfirming);
+    m_removeButton->setVisible(isConfirming);
+    m_retryButton->setVisible(phase == Phase::Incomplete);
+    m_cancelButton->setVisible(!hasResult);
+    m_cancelButton->setEnabled(phase != Phase::Removing);
+    m_closeButton->setVisible(hasResult);
+    (isConfirming ? m_removeButton : hasResult ? m_closeButton : m_cancelButton)->setDefault(true);
+    if (hasResult)
+        m_closeButton->setFocus();
+    layout()->activate();
+    const int dialogWidth = isVisible() ? width() : minimumWidth();
+    resize(dialogWidth, layout()->totalHeightForWidth(dialogWidth));
+}
+
+} // namespace daybook

@@ -1,0 +1,212 @@
+#include "ui/backup/restoredialog.h"
+
+#include "models/items/datetimeformat.h"
+#include "ui/presentation/errortext.h"
+#include "ui/widgets/dialogsize.h"
+#include "ui/widgets/inlinemessage.h"
+#include "ui/widgets/placeholderlabel.h"
+#include "ui/widgets/savefiledialog.h"
+#include "ui/widgets/widgetutils.h"
+
+#include <QCheckBox>
+#include <QDialogButtonBox>
+#include <QFileDialog>
+#include <QLabel>
+#include <QListWidget>
+#include <QProgressBar>
+#include <QPushButton>
+#include <QScreen>
+#include <QVBoxLayout>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int backupPathRole = Qt::UserRole;
+
+QListWidgetItem *createBackupItem(const QString &text, const QString &path)
+{
+    auto *item = new QListWidgetItem(text);
+    item->setData(backupPathRole, path);
+    item->setToolTip(plainToolTip(QDir::toNativeSeparators(path)));
+    return item;
+}
+
+QString restoreSummaryText(const RestoreReport &report)
+{
+    const auto number = [](qint64 count) { return QLocale().toString(count); };
+    QStringList lines = {
+        report.source.isLocalOnly()
+            ? RestoreDialog::tr("The backup contains entries that were created without an account.")
+            : RestoreDialog::tr("The backup contains the entries of %1 at %2.")
+                  .arg(report.source.username, report.source.serverOrigin),
+        RestoreDialog::tr("Entries to add: %1").arg(number(report.added)),
+        RestoreDialog::tr("Entries to change: %1").arg(number(report.changed)),
+        RestoreDialog::tr("Unchanged entries: %1").arg(number(report.unchanged)),
+        RestoreDialog::tr("Entries that are not in the backup and are kept: %1")
+            .arg(number(report.notInBackup))};
+    if (report.skipped > 0)
+        lines += RestoreDialog::tr("Entries that are skipped because of a conflict: %1")
+                     .arg(number(report.skipped));
+    if (report.changed > 0)
+        lines += RestoreDialog::tr("The current values of changed entries remain under Earlier Versions.");
+    return lines.join(u'\n');
+}
+
+} // namespace
+
+RestoreDialog::RestoreDialog(const QList<Snapshot> &snapshots, QWidget *parent)
+    : QDialog(parent),
+      m_sources(new QListWidget),
+      m_chooseButton(new QPushButton(tr("Choose &File…"))),
+      m_summary(createWrappingLabel()),
+      m_message(new InlineMessage),
+      m_allowOtherAccount(new QCheckBox(tr("Copy the entries to the current &account"))),
+      m_progress(new QProgressBar),
+      m_restoreButton(new QPushButton(tr("&Restore"))),
+      m_closeButton(new QPushButton)
+{
+    setWindowTitle(tr("Restore Entries"));
+    setupUi();
+    for (const Snapshot &snapshot : snapshots) {
+        const QString time =
+            locale().toString(toUtcDateTime(snapshot.createdAt).toLocalTime(), dateTimeFormat(locale()));
+        const QString text = snapshot.reason == Snapshot::Reason::Daily
+                                 ? tr("%1 (daily snapshot)")
+                                 : tr("%1 (snapshot before an upgrade)");
+        m_sources->addItem(createBackupItem(text.arg(time), snapshot.path));
+    }
+    connect(m_sources, &QListWidget::currentItemChanged, this, [this] {
+        m_allowOtherAccount->setChecked(false);
+        m_allowOtherAccount->hide();
+        sendRequest(State::Previewing);
+    });
+    connect(m_allowOtherAccount, &QCheckBox::clicked, this, [this] { sendRequest(State::Previewing); });
+    connect(m_chooseButton, &QPushButton::clicked, this, &RestoreDialog::chooseFile);
+    connect(m_restoreButton, &QPushButton::clicked, this, [this] { sendRequest(State::Restoring); });
+    connect(m_closeButton, &QPushButton::clicked, this, &RestoreDialog::reject);
+    setState(State::Idle);
+}
+
+void RestoreDialog::setupUi()
+{
+    auto *label = new QLabel(tr("&Backup to restore:"));
+    label->setBuddy(m_sources);
+    m_sources->setAccessibleName(tr("Backups and snapshots"));
+    new PlaceholderLabel(tr("There are no snapshots yet."), m_sources);
+    // Otherwise the list makes its first row current on focus, but does not highlight it.
+    connect(m_sources, &QListWidget::currentItemChanged, this, [](QListWidgetItem *item) {
+        if (item)
+            item->setSelected(true);
+    });
+    m_chooseButton->setAutoDefault(false);
+    m_summary->setAlignment(Qt::AlignTop);
+    m_summary->setMinimumHeight(fontMetrics().lineSpacing() * 7);
+    m_allowOtherAccount->hide();
+    m_progress->setTextVisible(false);
+    m_progress->setAccessibleName(tr("Restore progress"));
+    m_restoreButton->setObjectName(u"restoreButton"_s);
+    auto *buttons = new QDialogButtonBox;
+    buttons->addButton(m_restoreButton, QDialogButtonBox::AcceptRole);
+    buttons->addButton(m_closeButton, QDialogButtonBox::RejectRole);
+
+    auto *layout = new QVBoxLayout(this);
+    layout->addWidget(label);
+    layout->addWidget(m_sources, 1);
+    layout->addWidget(m_chooseButton, 0, Qt::AlignLeading);
+    layout->addWidget(m_message);
+    layout->addWidget(m_allowOtherAccount);
+    layout->addWidget(m_summary);
+    layout->addWidget(m_progress);
+    layout->addWidget(buttons);
+    resize(QSize(fontMetrics().averageCharWidth() * 75, fontMetrics().lineSpacing() * 26)
+               .boundedTo(screen()->availableSize() * 9 / 10));
+}
+
+void RestoreDialog::chooseFile()
+{
+    // The file dialog is a sibling, because this dialog may be deleted while it runs a nested event loop.
+    auto *dialog = new QFileDialog(parentWidget(), tr("Choose Backup"), defaultFileDialogFolder());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setFileMode(QFileDialog::ExistingFile);
+    dialog->setNameFilters({tr("Daybook backups (*.daybook *.sqlite)"), tr("All files (*)")});
+    connect(dialog, &QFileDialog::fileSelected, this, &RestoreDialog::selectFile);
+    dialog->open();
+}
+
+void RestoreDialog::selectFile(const QString &path)
+{
+    if (m_state == State::Restoring)
+        return;
+    m_sources->insertItem(0, createBackupItem(QFileInfo(path).fileName(), path));
+    m_sources->setCurrentRow(0);
+}
+
+void RestoreDialog::sendRequest(State state)
+{
+    const QListWidgetItem *item = m_sources->currentItem();
+    if (!item)
+        return;
+    const bool isPreview = state == State::Previewing;
+    m_message->clear();
+    if (isPreview)
+        m_summary->setText(tr("Comparing…"));
+    m_progress->setValue(0);
+    setState(state);
+    Q_EMIT restoreRequested(
+        {item->data(backupPathRole).toString(), isPreview, m_allowOtherAccount->isChecked()});
+}
+
+void RestoreDialog::setProgress(double fraction) { m_progress->setValue(qRound(fraction * 100)); }
+
+void RestoreDialog::setResult(const Result<RestoreReport> &result)
+{
+    const bool isRestore = m_state == State::Restoring;
+    m_summary->clear();
+    if (result && isRestore) {
+        m_message->showSuccess(
+            tr("%Ln entry(s) restored.", nullptr, static_cast<int>(result->added + result->changed)));
+        setState(State::Idle);
+    } else if (result) {
+        m_summary->setText(restoreSummaryText(*result));
+        setState(result->added + result->changed > 0 ? State::Ready : State::Idle);
+    } else {
+        const Error &error = result.error();
+        if (error.kind != ErrorKind::Stale) // Stale means that the user stopped the restore.
+            m_message->showError(errorText(error));
+        if (error.code == backupcode::otherAccount)
+            m_allowOtherAccount->show();
+        const bool isInterrupted = isRestore && error.kind != ErrorKind::InvalidArgument;
+        if (isInterrupted)
+            m_summary->setText(
+                tr("The restore is incomplete. Click Restore to restore the remaining entries."));
+        setState(isInterrupted ? State::Ready : State::Idle);
+    }
+    growToFit(*this);
+}
+
+void RestoreDialog::reject()
+{
+    const bool isRestoring = m_state == State::Restoring;
+    Q_EMIT stopRequested();
+    if (!isRestoring)
+        QDialog::reject();
+}
+
+void RestoreDialog::setState(State state)
+{
+    m_state = state;
+    const bool isRestoring = state == State::Restoring;
+    if (isRestoring)
+        m_closeButton->setFocus();
+    m_sources->setEnabled(!isRestoring);
+    m_chooseButton->setEnabled(!isRestoring);
+    m_allowOtherAccount->setEnabled(!isRestoring);
+    m_progress->setVisible(isRestoring || state == State::Previewing);
+    m_restoreButton->setEnabled(state == State::Ready);
+    m_closeButton->setText(isRestoring ? tr("&Stop") : tr("&Close"));
+}
+
+} // namespace daybook

@@ -1,0 +1,60 @@
+#pragma once
+
+#include "sync/core/result.h"
+#include "sync/record/backuptypes.h"
+
+#include <QDialog>
+
+class QCheckBox;
+class QLabel;
+class QListWidget;
+class QProgressBar;
+
+namespace daybook {
+
+class InlineMessage;
+
+/// Lets the user choose a snapshot or a backup file, previews its effect, and restores it.
+///
+/// The owner answers each restoreRequested() with setResult().
+class RestoreDialog final : public QDialog
+{
+    Q_OBJECT
+
+public:
+    /// \p snapshots is ordered newest first.
+    explicit RestoreDialog(const QList<Snapshot> &snapshots, QWidget *parent = nullptr);
+
+    /// Adds the backup file at \p path to the list and selects it.
+    void selectFile(const QString &path);
+    /// Shows the progress of the current request. \p fraction is between 0 and 1.
+    void setProgress(double fraction);
+    void setResult(const Result<RestoreReport> &result);
+    /// Stops a running restore. Otherwise closes the dialog.
+    void reject() override;
+
+Q_SIGNALS:
+    /// Requests a preview or a restore. A running preview is outdated and must not be answered.
+    void restoreRequested(const daybook::RestoreRequest &request);
+    void stopRequested();
+
+private:
+    enum class State { Idle, Previewing, Ready, Restoring };
+
+    void setupUi();
+    void chooseFile();
+    void sendRequest(State state);
+    void setState(State state);
+
+    State m_state = State::Idle;
+    QListWidget *m_sources;
+    QPushButton *m_chooseButton;
+    QLabel *m_summary;
+    InlineMessage *m_message;
+    QCheckBox *m_allowOtherAccount;
+    QProgressBar *m_progress;
+    QPushButton *m_restoreButton;
+    QPushButton *m_closeButton;
+};
+
+} // namespace daybook
