@@ -42,11 +42,13 @@ void AccountController::reload()
 void AccountController::updateLocalEntryCount()
 {
     m_localEntryCount = 0;
+    m_hasReplacedEntries = false;
     m_signedOutAccounts.clear();
     // Counting can be slow, and without an account there is nowhere to move the entries.
     if (!account().isLocalOnly()) {
         if (const auto summary = profileSummary(m_paths)) {
             m_localEntryCount = summary->localEntryCount;
+            m_hasReplacedEntries = summary->hasReplacedEntries;
             m_signedOutAccounts = summary->signedOutAccounts;
             // Some entries that the user declined to move no longer exist. Lower the stored count, so that
             // new local entries cause a prompt.

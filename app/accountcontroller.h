@@ -41,6 +41,8 @@ public:
 
     /// Returns the number of local entries, or 0 if no user is signed in.
     qint64 localEntryCount() const { return m_localEntryCount; }
+    /// Returns true if some local entries belong to an account that the current account replaces.
+    bool hasReplacedEntries() const { return m_hasReplacedEntries; }
     /// Counts the local entries and emits localEntryCountUpdated().
     void updateLocalEntryCount();
 
@@ -70,6 +72,7 @@ private:
     AccountTransferJob m_transfer;
     DataRemovalController m_removal;
     qint64 m_localEntryCount = 0;
+    bool m_hasReplacedEntries = false;
     QList<SignedOutAccountSummary> m_signedOutAccounts; ///< Updated together with the local entry count.
 };
 

@@ -192,6 +192,7 @@ void Application::updateViewState()
 {
     ViewState state = m_sessions.session()->viewState();
     state.localEntryCount = m_accounts.localEntryCount();
+    state.hasReplacedEntries = m_accounts.hasReplacedEntries();
     state.isBulkEditRunning = m_entries.isBulkEditRunning();
     if (m_window.isSigningOut())
         if (const auto count = m_sessions.session()->store().awaitingResponseCount())

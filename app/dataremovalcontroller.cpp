@@ -3,6 +3,7 @@
 #include "app/sessioncontroller.h"
 #include "models/store/daybookschema.h"
 #include "sync/client/servercomparison.h"
+#include "sync/store/integrity/recovery.h"
 #include "ui/account/removedatadialog.h"
 
 namespace daybook {
@@ -52,6 +53,8 @@ void DataRemovalController::openDialog(const QString &username)
 {
     m_dialog = new RemoveDataDialog(username, &m_window);
     m_dialog->setAttribute(Qt::WA_DeleteOnClose);
+    if (!damagedDatabaseFiles(m_paths.databasePath()).isEmpty())
+        m_dialog->addDamagedFilesNote();
     connect(m_dialog, &RemoveDataDialog::retryRequested, this, &DataRemovalController::finishRemoval);
     connect(m_dialog, &RemoveDataDialog::finished, this, [this] {
         m_comparison.cancel();

@@ -404,7 +404,7 @@ void ArgumentParser::addAccountCommands()
                          {"--sync-first", "--export unsynced.csv", "--remove-data"},
                          "By default, all entries and unsynced changes stay on this computer, where anyone\n"
                          "who uses the same operating system account can read them. --remove-data first\n"
-                         "checks that the server has all entries.");
+                         "syncs and checks that the server has all entries.");
     command->add_flag("--sync-first", m_arguments.syncFirst, "Sign out only if all changes can be synced");
     addTimeoutOption(command);
     addOption(command, "--export", "FILE", "Export unsynced changes, then discard them", m_arguments.path,

@@ -15,6 +15,7 @@
 #include <QUrl>
 
 #include <cstdio>
+#include <tuple>
 
 namespace daybook {
 
@@ -82,6 +83,9 @@ Result<AuthClient::SignInResult> requestSession(const CommandContext &context, A
                             "fingerprint, add --trust %1 to the command."_s.arg(
                                 QLatin1StringView(certificate->fingerprint.toHex(':').toUpper()));
         }
+        if (error.code == "NOT_FOUND"_L1)
+            error.detail = u"No Daybook server responds at %1. Check the address, including its path."_s.arg(
+                login.serverOrigin);
         awaiter.callback()(error);
     });
     start();
@@ -224,12 +228,16 @@ Result<ExitCode> authenticate(const CommandContext &context, AuthMode mode, cons
             warnIfNotRevoked(console, previous, outcome);
         }
     }
-    console.printResult(
-        {{u"username"_s, account.username},
-         {u"accountId"_s, account.serverAccountId},
-         {u"server"_s, account.serverOrigin},
-         {u"localEntries"_s, localEntryCount}},
-        u"Signed in as %1 at %2.\n"_s.arg(toSingleLine(account.username), account.serverOrigin) + hints);
+    QString text = u"Signed in as %1 at %2.\n"_s.arg(toSingleLine(account.username), account.serverOrigin);
+    if (movedAccount && movedAccount->serverOrigin != account.serverOrigin)
+        text +=
+            u"Changed the server address from %1 to %2. All entries and unsynced changes were kept.\n"_s.arg(
+                movedAccount->serverOrigin, account.serverOrigin);
+    console.printResult({{u"username"_s, account.username},
+                         {u"accountId"_s, account.serverAccountId},
+                         {u"server"_s, account.serverOrigin},
+                         {u"localEntries"_s, localEntryCount}},
+                        text + hints);
     return ExitCode::Success;
 }
 
@@ -286,7 +294,8 @@ Result<ExitCode> signOutAccount(const CommandContext &context, const Account &ac
             formatChangeCount(failed));
     TRY_ASSIGN(const QString removal, removalCommandLine(context.paths, account));
     text += u"The entries stay on this computer, where anyone who uses the same operating system account\n"
-            "can read them. To remove them: %1\n"_s.arg(toSingleLine(removal));
+            "can read them.\n"_s +
+            removalHint(removal);
     context.console.printResult({{u"username"_s, account.username},
                                  {u"sessionRevoked"_s, outcome.isRevoked},
                                  {u"unsynced"_s, queue.unfinished()},
@@ -295,7 +304,8 @@ Result<ExitCode> signOutAccount(const CommandContext &context, const Account &ac
     return ExitCode::Success;
 }
 
-/// Returns Success if the server has all records of \p account. Otherwise prints why the data is not removed.
+/// Syncs, and returns Success if the server then has all records of \p account. Otherwise prints why the data
+/// is not removed.
 ExitCode checkServerHasAllData(const CommandContext &context, const Account &account)
 {
     Console &console = context.console;
@@ -308,6 +318,9 @@ ExitCode checkServerHasAllData(const CommandContext &context, const Account &acc
         return refuse({ErrorKind::Credentials, u"Cannot check that the server has all entries, because %1 is "
                                                "signed out"_s.arg(toSingleLine(account.username))},
                       u"Sign in first, or export the entries."_s);
+    // A failed sync needs no handling, because the comparison decides whether the removal is safe.
+    if (!context.arguments.syncFirst)
+        std::ignore = syncBeforeSignOut(context);
     const auto comparison = compareWithServer(
         context.paths.databasePath(), daybookSchema(), account.id, context.credentialScope(account),
         TrustedCertificates(context.paths.certificatesPath()), [&console](qint64 count) {
@@ -324,11 +337,18 @@ ExitCode checkServerHasAllData(const CommandContext &context, const Account &acc
     const qint64 count = comparison->unconfirmedCount();
     if (count == 0)
         return ExitCode::Success;
-    const bool isOnlyUnsynced = count == comparison->unsyncedCount;
-    return refuse({ErrorKind::Rejected, u"%1 did not match the server"_s.arg(formatEntryCount(count))},
-                  isOnlyUnsynced ? u"Run 'daybook-cli sync' first."_s
-                                 : u"Run 'daybook-cli verify --remote' to see the differences."_s,
-                  isOnlyUnsynced ? ExitCode::ChangesPending : ExitCode::NeedsAttention);
+    const Error mismatch{ErrorKind::Rejected, u"%1 did not match the server"_s.arg(formatEntryCount(count))};
+    if (count > comparison->unsyncedCount)
+        return refuse(mismatch, u"Run 'daybook-cli verify --remote' to see the differences."_s,
+                      ExitCode::NeedsAttention);
+    if (const auto queue = loadQueueSummary(context, account); queue && queue->queued() < queue->unfinished())
+        return refuse(
+            mismatch,
+            u"Run 'daybook-cli list --show unsynced', then use 'resolve' for each conflict, and 'retry' "
+            "or 'discard' for each rejected change."_s,
+            ExitCode::NeedsAttention);
+    return refuse(mismatch, u"Some changes could not be sent yet, so try again later."_s,
+                  ExitCode::ChangesPending);
 }
 
 /// Signs \p account out if necessary, erases it from the data folder, and prints the result.
@@ -349,13 +369,22 @@ Result<ExitCode> removeAccountData(const CommandContext &context, const Account 
     if (!removed)
         return incompleteRemovalError(removed.error());
     TRY(outcome.removal);
+    QString text = u"Signed out %1 and removed the account's data from this computer.\n"
+                   "Exports and backups that you saved yourself were not changed.\n"_s.arg(
+                       toSingleLine(account.username));
+    TRY_ASSIGN(const ProfileSummary profile, profileSummary(context.paths));
+    for (const SignedOutAccountSummary &other : profile.signedOutAccounts) {
+        if (!AccountSelector{account.username, {}, {}}.matches(other.account))
+            continue;
+        TRY_ASSIGN(const QString removal, removalCommandLine(context.paths, other.account));
+        text += u"Data of another account with the same username remains "_s + toText(other) +
+                removalHint(removal);
+    }
     context.console.printResult({{u"username"_s, account.username},
                                  {u"sessionRevoked"_s, outcome.isRevoked},
                                  {u"unsynced"_s, 0},
                                  {u"dataRemoved"_s, true}},
-                                u"Signed out %1 and removed the account's data from this computer.\n"
-                                "Exports and backups that you saved yourself were not changed.\n"_s.arg(
-                                    toSingleLine(account.username)));
+                                text);
     return ExitCode::Success;
 }
 
@@ -383,10 +412,12 @@ Result<ExitCode> runSignOut(const CommandContext &context)
         return notSignedInError();
     const bool shouldDiscard = arguments.discard || !arguments.path.isEmpty();
     if (!account.signedIn && ((!shouldDiscard && !arguments.removeData) || arguments.syncFirst))
-        return Error{ErrorKind::InvalidArgument,
-                     u"The account %1 is already signed out. To remove its unsynced changes, use --export "
-                     u"FILE or --discard. "
-                     "To remove all of its data, use --remove-data."_s.arg(account.username)};
+        return Error{
+            ErrorKind::InvalidArgument,
+            u"The account %1 is already signed out. To remove its unsynced changes, use --export "
+            u"FILE or --discard. "
+            "To remove all of its data, including entries that only this computer has, use --remove-data --force."_s
+                .arg(account.username)};
     if (shouldDiscard && arguments.path.isEmpty() && !arguments.skipConfirmation)
         TRY(confirmDiscard(context, account));
     if (arguments.syncFirst) {

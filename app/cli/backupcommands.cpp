@@ -73,6 +73,9 @@ void updateDailySnapshot(const CommandContext &context)
 Result<ExitCode> runBackup(const CommandContext &context)
 {
     const QString &path = context.arguments.path;
+    if (path == "-"_L1)
+        return Error{ErrorKind::InvalidArgument,
+                     u"A backup cannot be written to standard output. Specify a file name."_s};
     if (QFileInfo::exists(path))
         return Error{ErrorKind::InvalidArgument,
                      u"The file %1 already exists. Choose another name."_s.arg(path), backupcode::unwritable};
@@ -84,6 +87,14 @@ Result<ExitCode> runBackup(const CommandContext &context)
         return Error{ErrorKind::InvalidArgument,
                      u"Cannot write %1 (%2). Choose another location."_s.arg(path, qt_error_string()),
                      backupcode::unwritable};
+    if (const auto profile = profileSummary(context.paths); profile && account.isLocalOnly()) {
+        for (const SignedOutAccountSummary &summary : profile->signedOutAccounts)
+            context.console.printWarning(
+                u"The backup omits %1 of %2, because that account is signed out. Sign in and back up again, "
+                "or run '%3'."_s.arg(formatEntryCount(summary.recordCount),
+                                     describeBackupAccount(summary.account),
+                                     toSingleLine(summary.exportCommand)));
+    }
     context.console.printResult(
         {{u"entries"_s, count}},
         u"Backed up %1 of %2.\n"_s.arg(formatEntryCount(count), describeBackupAccount(account)));

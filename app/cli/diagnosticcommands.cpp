@@ -74,7 +74,8 @@ Result<ExitCode> verifyRemote(const CommandContext &context, QJsonObject &json, 
         text += u"Some entries need your decision. Run 'daybook-cli list --show unsynced'.\n"_s;
     if (comparison.mismatchCount() == 0)
         return syncCode;
-    text += u"Run 'daybook-cli verify --remote --repair' to repair the mismatches.\n"_s;
+    text += u"If the server was restored since the last sync, 'daybook-cli sync' repairs the mismatches.\n"
+            "Otherwise, run 'daybook-cli verify --remote --repair'.\n"_s;
     return ExitCode::CorruptDatabase;
 }
 

@@ -199,7 +199,9 @@ QString toText(const Operation &operation, const QList<Attempt> &attempts)
     if (operation.cancelRequested)
         text += u"  cancel requested"_s;
     if (!operation.lastErrorCode.isEmpty())
-        text += toSingleLine(u"  %1: %2"_s.arg(operation.lastErrorCode, operation.lastErrorDetail));
+        text += toSingleLine(operation.lastErrorDetail.isEmpty()
+                                 ? u"  %1"_s.arg(operation.lastErrorCode)
+                                 : u"  %1: %2"_s.arg(operation.lastErrorCode, operation.lastErrorDetail));
     if (operation.supersededBy)
         text += u"  by %1"_s.arg(operation.supersededBy->toString());
     text += QLatin1Char('\n');
@@ -366,8 +368,15 @@ QString toText(const SignedOutAccountSummary &summary)
             summary.isReplaced ? u"the account no longer exists"_s : u"signed out"_s,
             QString::number(summary.unsyncedCount), toSingleLine(summary.exportCommand));
     if (!summary.transferCommand.isEmpty())
-        text += u"  if the current account replaces it: %1\n"_s.arg(toSingleLine(summary.transferCommand));
+        text += u"  upload to the current account, if it replaces that account: %1\n"_s.arg(
+            toSingleLine(summary.transferCommand));
     return text;
+}
+
+QString removalHint(const QString &command)
+{
+    return u"  remove from this computer, and lose any entries that the server does not have: %1\n"_s.arg(
+        toSingleLine(command));
 }
 
 QString adoptionHint(qint64 localEntryCount)

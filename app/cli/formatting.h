@@ -41,6 +41,8 @@ QString formatEntryCount(qint64 count);
 QString formatChangeCount(qint64 count);
 /// Returns a line that suggests the `adopt` command, or an empty string if \p localEntryCount is 0.
 QString adoptionHint(qint64 localEntryCount);
+/// Returns a line that offers the \p command from removalCommandLine() and names its consequence.
+QString removalHint(const QString &command);
 /// Describes the entries of a signed-out account, and the commands that give access to them.
 QString toText(const SignedOutAccountSummary &summary);
 

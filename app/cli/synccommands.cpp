@@ -154,9 +154,10 @@ QString describeServerRestore(const ServiceStatus &status)
     if (status.repairCount == 0)
         return {};
     const qint64 count = status.reuploadedCount;
-    return u"The server was restored from a backup. %1 uploaded again.\n"_s.arg(
-        count == 0 ? u"No changes had to be"_s
-                   : formatChangeCount(count) + (count == 1 ? " was"_L1 : " were"_L1));
+    if (count == 0)
+        return u"The server was restored from a backup. All entries were compared with the server.\n"_s;
+    return u"The server was restored from a backup. %1 %2 uploaded again.\n"_s.arg(
+        formatChangeCount(count), count == 1 ? "was"_L1 : "were"_L1);
 }
 
 QString describeLostDeletions(qint64 count)
@@ -268,7 +269,7 @@ Result<ExitCode> runStatus(const CommandContext &context)
         json[u"unsynced"_s] = summary.unsyncedCount;
         signedOutAccounts.append(json);
         TRY_ASSIGN(const QString removal, removalCommandLine(context.paths, summary.account));
-        text += toText(summary) + u"  remove from this computer: %1\n"_s.arg(toSingleLine(removal));
+        text += toText(summary) + removalHint(removal);
     }
     if (!account.isLocalOnly())
         text += adoptionHint(profile.localEntryCount);

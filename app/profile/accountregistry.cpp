@@ -160,7 +160,9 @@ Result<ProfileSummary> profileSummary(const ProfilePaths &paths)
     }
     TRY_ASSIGN(const auto localEntryCount, accounts.transferableRecordCount(daybookSchema()));
     TRY_ASSIGN(const auto lastAccount, accounts.lastSignedIn());
-    return ProfileSummary{signedOutAccounts, localEntryCount, lastAccount};
+    TRY_ASSIGN(const auto localOnly, accounts.localOnly());
+    TRY_ASSIGN(const auto localOnlyCount, accounts.recordCount(daybookSchema(), localOnly.id));
+    return ProfileSummary{signedOutAccounts, localEntryCount, lastAccount, localEntryCount > localOnlyCount};
 }
 
 Result<QList<Record>> exportUnsynced(const ProfilePaths &paths, AccountId id, const QString &exportPath,

@@ -68,6 +68,7 @@ struct ProfileSummary
     QList<SignedOutAccountSummary> signedOutAccounts; ///< signed-out accounts that have data
     qint64 localEntryCount = 0;                       ///< number of entries that moveLocalEntries() can move
     Account lastAccount;                              ///< the account that signed in most recently
+    bool hasReplacedEntries = false; ///< localEntryCount includes entries of a replaced account
 };
 Result<ProfileSummary> profileSummary(const ProfilePaths &paths);
 

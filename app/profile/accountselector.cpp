@@ -104,7 +104,7 @@ QString serverChangeCommandLine(const ProfilePaths &paths, const Account &remote
 Result<QString> removalCommandLine(const ProfilePaths &paths, const Account &account)
 {
     TRY_ASSIGN(const auto knownAccounts, serverAccounts(paths));
-    return cliCommandLine(paths, QStringLiteral("sign-out --remove-data"),
+    return cliCommandLine(paths, QStringLiteral("sign-out --remove-data --force"),
                           selectorFor(account, knownAccounts));
 }
 

@@ -32,7 +32,8 @@ Result<Account> selectAccount(const ProfilePaths &paths, const AccountSelector &
 
 /// Returns a shell command that runs the `daybook-cli` \p command for this folder and account.
 QString cliCommandLine(const ProfilePaths &paths, const QString &command, const AccountSelector &selector);
-/// Returns the shell command that removes the data of \p account from this folder.
+/// Returns the shell command that removes the data of the signed-out \p account from this folder, without a
+/// comparison with the server.
 Result<QString> removalCommandLine(const ProfilePaths &paths, const Account &account);
 /// Returns the `set-server` command that moves the account with the id of \p remote to its address.
 QString serverChangeCommandLine(const ProfilePaths &paths, const Account &remote);

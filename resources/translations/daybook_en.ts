@@ -157,10 +157,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln deleted entry(s) reappeared on the server. The restore from a backup may have been meant to bring them back. Retry deletes them again, and Discard keeps them.</source>
+        <source>%Ln deleted entry(s) reappeared on the server. The restore from a backup may have been meant to bring them back. Choose whether to delete them again or keep them.</source>
         <translation>
-            <numerusform>%Ln deleted entry reappeared on the server. The restore from a backup may have been meant to bring it back. Retry deletes it again, and Discard keeps it.</numerusform>
-            <numerusform>%Ln deleted entries reappeared on the server. The restore from a backup may have been meant to bring them back. Retry deletes them again, and Discard keeps them.</numerusform>
+            <numerusform>%Ln deleted entry reappeared on the server. The restore from a backup may have been meant to bring it back. Choose whether to delete it again or keep it.</numerusform>
+            <numerusform>%Ln deleted entries reappeared on the server. The restore from a backup may have been meant to bring them back. Choose whether to delete them again or keep them.</numerusform>
         </translation>
     </message>
 </context>

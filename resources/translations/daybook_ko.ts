@@ -1075,6 +1075,14 @@
         <source>Keep syncing this account after its server has moved</source>
         <translation>서버가 이전된 후에도 이 계정을 계속 동기화합니다</translation>
     </message>
+    <message>
+        <source>Delete &amp;Again</source>
+        <translation>다시 삭제(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Keep Entry</source>
+        <translation>기록 유지(&amp;K)</translation>
+    </message>
 </context>
 <context>
     <name>ProblemText</name>
@@ -1480,16 +1488,16 @@
         <translation>삭제한 항목이지만 서버가 백업에서 복원되면서 서버에 다시 생겼습니다.</translation>
     </message>
     <message>
-        <source>The restore may have been meant to bring it back. Retry to delete the entry again, or discard the change to keep the entry.</source>
-        <translation>이 항목을 되살리려고 복원했을 수도 있습니다. 항목을 다시 삭제하려면 다시 시도하고, 유지하려면 변경 사항을 폐기하세요.</translation>
-    </message>
-    <message>
         <source>The server no longer has the version that this device synced, possibly because it was restored from a backup.</source>
         <translation>이 기기가 동기화한 버전이 더 이상 서버에 없습니다. 서버가 백업에서 복원되었을 수 있습니다.</translation>
     </message>
     <message>
         <source>Resolve the conflict.</source>
         <translation>충돌을 해결하세요.</translation>
+    </message>
+    <message>
+        <source>The restore may have been meant to bring it back. Choose whether to delete the entry again or keep it.</source>
+        <translation>이 기록을 되살리려고 복원했을 수도 있습니다. 기록을 다시 삭제할지 유지할지 선택하세요.</translation>
     </message>
 </context>
 <context>
@@ -2227,6 +2235,10 @@ Last error: %2</source>
         <source>Local entries stay on this device and are not synced. You can also move them later from the Account menu.</source>
         <translation>로컬 기록은 이 기기에만 저장되며 동기화되지 않습니다. 나중에 계정 메뉴에서 이동할 수도 있습니다.</translation>
     </message>
+    <message>
+        <source>The server has a new account with this username, possibly because it lost its database. This device still has the entries of the earlier account. Moving them uploads them again.</source>
+        <translation>서버에 이 사용자 이름으로 새 계정이 있습니다. 서버의 데이터베이스가 손실되었을 수 있습니다. 이 기기에는 이전 계정의 기록이 남아 있습니다. 기록을 이동하면 다시 업로드됩니다.</translation>
+    </message>
 </context>
 <context>
     <name>daybook::EntryActions</name>
@@ -2438,12 +2450,6 @@ Sign in to sync your entries with other devices.</source>
             <numerusform>기록 %Ln개가 다른 기기에서도 변경되었습니다. 유지할 버전을 선택하세요.</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln deleted entry(s) reappeared on the server. The restore from a backup may have been meant to bring them back. Retry deletes them again, and Discard keeps them.</source>
-        <translation>
-            <numerusform>삭제한 항목 %Ln개가 서버에 다시 생겼습니다. 이 항목을 되살리려고 백업에서 복원했을 수도 있습니다. 다시 시도하면 다시 삭제되고, 폐기하면 항목이 유지됩니다.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Delete all of these entries again</source>
         <translation>이 항목을 모두 다시 삭제</translation>
@@ -2452,13 +2458,27 @@ Sign in to sync your entries with other devices.</source>
         <source>Discard the deletions and keep all of these entries</source>
         <translation>삭제를 폐기하고 이 항목을 모두 유지</translation>
     </message>
-    <message>
-        <source>Discard all: %1</source>
-        <translation>모두 폐기: %1</translation>
+    <message numerus="yes">
+        <source>%Ln deleted entry(s) reappeared on the server. The restore from a backup may have been meant to bring them back. Choose whether to delete them again or keep them.</source>
+        <translation>
+            <numerusform>삭제한 기록 %Ln개가 서버에 다시 생겼습니다. 이 기록을 되살리려고 백업에서 복원했을 수도 있습니다. 다시 삭제할지 유지할지 선택하세요.</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Discard All</source>
-        <translation>모두 폐기</translation>
+        <source>Delete again: %1</source>
+        <translation>다시 삭제: %1</translation>
+    </message>
+    <message>
+        <source>Keep entries: %1</source>
+        <translation>기록 유지: %1</translation>
+    </message>
+    <message>
+        <source>Delete Again</source>
+        <translation>다시 삭제</translation>
+    </message>
+    <message>
+        <source>Keep Entries</source>
+        <translation>기록 유지</translation>
     </message>
 </context>
 <context>
@@ -3018,10 +3038,6 @@ Sign in to sync your entries with other devices.</source>
         <translation>일괄 변경이 아직 진행 중입니다. 남은 기록은 변경되지 않습니다.</translation>
     </message>
     <message>
-        <source>Your input has not been saved.</source>
-        <translation>입력한 내용이 저장되지 않았습니다.</translation>
-    </message>
-    <message>
         <source>Sign &amp;In</source>
         <translation>로그인(&amp;I)</translation>
     </message>
@@ -3050,10 +3066,6 @@ Sign in to sync your entries with other devices.</source>
         <translation>
             <numerusform>서버가 백업에서 복원되었습니다. 변경 사항 %Ln개를 다시 업로드했습니다.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The server was restored from a backup. No changes had to be uploaded again.</source>
-        <translation>서버가 백업에서 복원되었습니다. 다시 업로드할 변경 사항은 없었습니다.</translation>
     </message>
     <message>
         <source>Choose View &gt; Needs Attention to review the remaining entries.</source>
@@ -3104,6 +3116,14 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>&amp;Change Address</source>
         <translation>주소 변경(&amp;C)</translation>
+    </message>
+    <message>
+        <source>The server was restored from a backup. All entries were compared with the server.</source>
+        <translation>서버가 백업에서 복원되었습니다. 모든 기록을 서버와 비교했습니다.</translation>
+    </message>
+    <message>
+        <source>The entry that you are adding or editing has not been saved.</source>
+        <translation>추가하거나 편집 중인 기록이 저장되지 않았습니다.</translation>
     </message>
 </context>
 <context>
@@ -3361,6 +3381,10 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>Some data of the removed account may still be readable on this device. Daybook tries again at the next start.</source>
         <translation>제거한 계정의 일부 데이터를 이 기기에서 아직 읽을 수 있을 수도 있습니다. 다음에 시작할 때 다시 시도합니다.</translation>
+    </message>
+    <message>
+        <source>The removal includes the damaged database files that Recover Entries kept.</source>
+        <translation>기록 복구 시 보관한 손상된 데이터베이스 파일도 함께 제거됩니다.</translation>
     </message>
 </context>
 <context>
@@ -3781,16 +3805,16 @@ Sign in to sync your entries with other devices.</source>
         <translation>같은 운영 체제 계정을 사용하는 사람은 누구나 이 기기에 남은 데이터를 읽을 수 있습니다. 다시 로그인하려면 서버에 연결할 수 있어야 합니다.</translation>
     </message>
     <message>
-        <source>The entries are not downloaded again when %1 signs in.</source>
-        <translation>%1 계정으로 로그인할 때 기록을 다시 다운로드하지 않습니다.</translation>
-    </message>
-    <message>
         <source>Daybook first checks that the server has all entries.</source>
         <translation>먼저 서버에 모든 기록이 있는지 확인합니다.</translation>
     </message>
     <message>
         <source>All changes are synced.</source>
         <translation>모든 변경 사항이 동기화되었습니다.</translation>
+    </message>
+    <message>
+        <source>The entries are available immediately when %1 signs in again.</source>
+        <translation>%1 계정으로 다시 로그인하면 기록을 바로 사용할 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -3905,6 +3929,14 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>Operations and attempts</source>
         <translation>작업 및 시도</translation>
+    </message>
+    <message>
+        <source>Delete Again</source>
+        <translation>다시 삭제</translation>
+    </message>
+    <message>
+        <source>Keep Entry</source>
+        <translation>기록 유지</translation>
     </message>
 </context>
 <context>

@@ -161,27 +161,32 @@ private:
         TRY(checkPages(*m_backup));
         const AccountRepository accounts(*m_backup);
         TRY_ASSIGN(QList<Account> candidates, accounts.serverAccounts());
-        // The address is not compared, because the server may have moved.
-        candidates.removeIf([this](const Account &account) {
-            return account.serverAccountId != m_target.account.serverAccountId;
+        // A snapshot is available to every user of the data folder, so the accounts of other users are never
+        // read. The address is not compared, because the server may have moved. The same username with
+        // another id can be an account that was created again after the server lost its database.
+        const auto isTarget = [this](const Account &account) {
+            return account.serverAccountId == m_target.account.serverAccountId;
+        };
+        candidates.removeIf([&](const Account &account) {
+            return !isTarget(account) &&
+                   account.username.compare(m_target.account.username, Qt::CaseInsensitive) != 0;
         });
+        std::stable_partition(candidates.begin(), candidates.end(), isTarget);
         TRY_ASSIGN(const Account localOnly, accounts.localOnly());
         candidates.append(localOnly);
-        const qsizetype ownCount = candidates.size();
-        // A backup was handed over by its owner, like an export. A snapshot is available to every user of the
-        // data folder, so its other accounts are never read.
+        // A backup was handed over by its owner, like an export.
         TRY_ASSIGN(const auto owner, selectFirst(*m_backup, u"SELECT value FROM meta WHERE key = ?"_s,
                                                  readNumber, backupAccountKey));
         if (owner) {
             TRY_ASSIGN(const Account account, accounts.byId(AccountId(*owner)));
             candidates.append(account);
         }
-        for (qsizetype i = 0; i < candidates.size(); ++i) {
-            m_source = candidates[i];
+        for (const Account &candidate : std::as_const(candidates)) {
+            m_source = candidate;
             TRY_ASSIGN(m_recordCount, liveRecordCount(*m_backup, m_target.schema, m_source.id));
             if (m_recordCount == 0)
                 continue;
-            if (i < ownCount || m_request.allowsOtherAccount)
+            if (isTarget(m_source) || m_source.isLocalOnly() || m_request.allowsOtherAccount)
                 return {};
             return backupError(backupcode::otherAccount,
                                u"The file %1 is a backup of another account, %2 at %3"_s.arg(

@@ -43,6 +43,12 @@ Result<void> upgradeLegacyDatabase(Connection &connection, Transaction &transact
 /// Upgrades version 9, which counted server restores instead of storing checkpoints.
 Result<void> addCheckpoints(Connection &connection)
 {
+    // recoverDatabase() copies the rows of version 9 into the current tables.
+    TRY_ASSIGN(const auto isCurrent,
+               selectFirst(connection, u"SELECT 1 FROM sqlite_schema WHERE name = 'server_checkpoints'"_s,
+                           readNumber));
+    if (isCurrent)
+        return {};
     for (const auto change :
          {"RENAME server_epoch TO repair_serial"_L1, "RENAME compared_epoch TO repaired_serial"_L1,
           "RENAME removals TO response_serial"_L1, "ADD reuploaded_count INTEGER"_L1})
@@ -60,8 +66,19 @@ Result<void> upgradeDatabase(Connection &connection, Transaction &transaction, c
             ? upgradeLegacyDatabase(connection, transaction, schema, from, firstCollectionsVersion)
             : addCheckpoints(connection));
     // An earlier version may have missed a rollback, so the first sync compares all records.
-    TRY(execute(connection, u"UPDATE accounts SET change_cursor = '', repair_serial = repair_serial + 1, "
+    TRY(execute(connection, u"UPDATE accounts SET repair_serial = repair_serial + 1, "
                             "response_serial = repair_serial + 1 WHERE server_origin <> ''"_s));
+    // Earlier versions queued every lost change as rejected (state 3). Now only deletions (type 3) are.
+    const QString isLostChange =
+        u"state = 3 AND last_error_code = 'LOST_BY_SERVER' AND operation_type <> 3"_s;
+    TRY_ASSIGN(const auto collections, selectAll(connection, u"SELECT name FROM collections"_s, readText));
+    for (const QString &name : collections)
+        TRY(execute(connection,
+                    u"UPDATE \"%1\" SET sync_state = 1, sync_error = '' WHERE (account_id, local_id) IN "
+                    "(SELECT account_id, local_entity_id FROM offline_operations WHERE %2)"_s.arg(
+                        name, isLostChange)));
+    TRY(execute(connection,
+                u"UPDATE offline_operations SET state = 0, last_error_code = '' WHERE "_s + isLostChange));
     return connection.setUserVersion(latestSchemaVersion);
 }
 
@@ -108,7 +125,7 @@ Result<void> createDatabase(Connection &connection, const Schema &schema, int ve
         // pages. recoverDatabase() uses this if the schema pages are lost.
         TRY(createTables(connection, transaction, schema.collections));
         TRY(createIndexes(connection, transaction, schema.collections));
-        return connection.setUserVersion(latestSchemaVersion);
+        return connection.setUserVersion(version);
     });
 }
 

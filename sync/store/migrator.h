@@ -20,8 +20,8 @@ Result<void> createTables(Connection &connection, Transaction &, const QList<Col
 /// Creates the indexes of the tables from createTables().
 Result<void> createIndexes(Connection &connection, Transaction &, const QList<Collection> &collections);
 
-/// Creates the latest schema in the empty database of \p connection. If \p version is less than
-/// firstCollectionsVersion, creates that version with Schema::upgradeLegacy instead.
+/// Creates schema \p version in the empty database of \p connection. Versions from firstCollectionsVersion on
+/// get the current tables; earlier versions require Schema::upgradeLegacy.
 Result<void> createDatabase(Connection &connection, const Schema &schema, int version = latestSchemaVersion);
 
 /// Migrates the database to latestSchemaVersion and adapts its collections to \p schema, in one transaction.

@@ -218,7 +218,7 @@ Result<void> RecordStore::requestRepair()
     CheckpointLog &checkpoints = d->context->checkpoints;
     TRY(runInTransaction(*d->context->connection, [&](Transaction &transaction) -> Result<void> {
         TRY_ASSIGN(const auto position, checkpoints.position());
-        return checkpoints.beginRepair(transaction, position);
+        return checkpoints.beginRepair(transaction, position, CheckpointLog::Cause::Check);
     }));
     Q_EMIT operationQueued();
     return {};

@@ -68,7 +68,8 @@ Result<std::unique_ptr<QLockFile>> lockSnapshots(const QString &databasePath, Mi
 {
     TRY_ASSIGN(const QDir folder, createSnapshotFolder(databasePath));
     auto lock = std::make_unique<QLockFile>(folder.filePath(snapshotLockName));
-    // QLockFile also detects that the owner has died. The time applies if its process id has been reused.
+    // QLockFile removes the lock of a crashed process at once. If another process has since received the same
+    // process id, the lock appears to be in use, and expires only after this time.
     lock->setStaleLockTime(std::chrono::hours(1));
     if (lock->tryLock(timeout))
         return lock;

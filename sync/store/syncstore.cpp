@@ -1,5 +1,7 @@
 #include "sync/store/syncstore.h"
 
+#include "sync/protocol/messages.h"
+#include "sync/protocol/problem.h"
 #include "sync/queue/operationleases.h"
 #include "sync/queue/queuemetrics.h"
 #include "sync/queue/retention.h"
@@ -23,6 +25,16 @@ namespace {
 
 /// Limits the length of a transaction, so that it does not delay a save.
 constexpr int backoffsPerTransaction = 200;
+
+/// Returns true if the server has confirmed a create although its record has other content. The server
+/// ignores nested fields when it compares a create that has none.
+bool hidesConflict(const Acknowledgment &acknowledgment)
+{
+    const Operation &operation = acknowledgment.lease.operation;
+    return operation.type == OperationType::Create && operation.mayExistOnServer &&
+           !operation.cancelRequested && operation.payloadVersion == flatSchemaVersion &&
+           operation.collection.hasNestedFields(acknowledgment.server.fields);
+}
 
 } // namespace
 
@@ -135,7 +147,17 @@ Result<ChangedRecords> SyncStore::recordAcknowledged(const QList<Acknowledgment>
     for (const auto &[lease, outcome, server] : acknowledgments)
         changed.append(lease.operation.recordId);
     return d->writeOutcome([&](Transaction &transaction) -> Result<ChangedRecords> {
-        TRY(Reconciler(*d->context).acknowledge(transaction, acknowledgments));
+        QList<Acknowledgment> accepted = acknowledgments;
+        accepted.removeIf(hidesConflict);
+        TRY(Reconciler(*d->context).acknowledge(transaction, accepted));
+        for (const Acknowledgment &acknowledgment : acknowledgments) {
+            if (!hidesConflict(acknowledgment))
+                continue;
+            AttemptOutcome outcome = acknowledgment.outcome;
+            outcome.result = AttemptResult::Conflict;
+            outcome.errorCode = problemInfo(ProblemCode::ClientEntryIdTaken).name;
+            TRY(d->handleConflict(transaction, acknowledgment.lease, outcome, acknowledgment.server));
+        }
         return changed;
     });
 }
@@ -306,7 +328,7 @@ Result<PullResult> SyncStore::applyChanges(const PullPosition &position, const Q
 Result<void> SyncStore::beginRepair(const HistoryPosition &sent, const QList<Checkpoint> &lost)
 {
     return d->write([&](Transaction &transaction) {
-        return d->context->checkpoints.beginRepair(transaction, sent, lost);
+        return d->context->checkpoints.beginRepair(transaction, sent, CheckpointLog::Cause::Rollback, lost);
     });
 }
 

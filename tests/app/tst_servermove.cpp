@@ -131,7 +131,9 @@ void TestServerMove::keepsQueueAndSeparatesTokens()
     QVERIFY(signIn(*m_device, newAddress.url(), 2).errorOutput.contains("set-server"));
     QCOMPARE(accessToken(*m_device), previousToken);
 
-    run(*m_device, u"set-server "_s + newAddress.url());
+    QVERIFY(run(*m_device, u"set-server %1/foo"_s.arg(serverUrl()), 1).errorOutput.contains("/foo"));
+    const ProcessResult moved = run(*m_device, u"set-server "_s + newAddress.url());
+    QVERIFY(moved.output.contains(m_previousAddress->url().toUtf8()));
     QCOMPARE(run(*m_device, u"sync --json"_s).json()["sent"_L1].toInt(), 3);
     QCOMPARE(serverValues(), u"1 4 20"_s);
     const QByteArray newToken = accessToken(*m_device);
@@ -218,6 +220,7 @@ void TestServerMove::uploadsCopyAfterDatabaseLoss()
     const QString url = hasNewAddress ? serverUrl() : m_previousAddress->url();
     run(*m_device, u"set-server "_s + url, 1);
     QVERIFY(signIn(*m_device, url).output.contains(" adopt"));
+    QCOMPARE(unwrap(profileSummary(paths())).hasReplacedEntries, !hasNewAddress && !isSignedOut);
     QString adopt = u"adopt --json"_s;
     if (hasNewAddress || isSignedOut) {
         QCOMPARE(run(*m_device, adopt).json()["adopted"_L1].toInt(), 0);

@@ -161,10 +161,9 @@ private Q_SLOTS:
         QVERIFY(m_system->server.start());
         QCOMPARE(m_system->sync().exitCode, 4);
         QCOMPARE(m_system->syncState(old), QStringLiteral("synced"));
-        for (const QString &id : {lost, deleted}) {
-            QCOMPARE(m_system->syncState(id), QStringLiteral("needs_attention"));
-            QCOMPARE(m_system->client.runCli({QStringLiteral("retry"), id}).exitCode, 0);
-        }
+        QCOMPARE(m_system->syncState(lost), QStringLiteral("synced"));
+        QCOMPARE(m_system->syncState(deleted), QStringLiteral("needs_attention"));
+        QCOMPARE(m_system->client.runCli({QStringLiteral("retry"), deleted}).exitCode, 0);
         QCOMPARE(m_system->sync().exitCode, 0);
         QCOMPARE(m_system->serverEntries().size(), 3);
         QVERIFY(m_system->serverEntries().value(deleted).deleted);

@@ -1,10 +1,8 @@
 #include "sync/testhooks/failpoint.h"
 #include "tests/integration/systemfixture.h"
 #include "tests/support/filesearch.h"
+#include "tests/support/sqlitefile.h"
 #include "tests/support/testing.h"
-
-#include <QSqlDatabase>
-#include <QSqlQuery>
 
 #include <memory>
 
@@ -30,6 +28,7 @@ private Q_SLOTS:
 
     void nextSignInDownloadsRemovedEntries()
     {
+        m_fixture->add(u"2"_s, {u"--note"_s, u"pending"_s});
         const ProcessResult removal = cli(u"sign-out --remove-data --json"_s);
         QVERIFY2(removal.json().value("dataRemoved"_L1).toBool(), removal.description());
         QVERIFY(removal.json().value("sessionRevoked"_L1).toBool());
@@ -38,37 +37,63 @@ private Q_SLOTS:
 
         QVERIFY(m_fixture->signInOn(m_fixture->client));
         QCOMPARE(m_fixture->sync().exitCode, 0);
-        QVERIFY(cli(u"list"_s).output.contains("confidential"));
+        const QByteArray entries = cli(u"list"_s).output;
+        QVERIFY(entries.contains("confidential") && entries.contains("pending"));
     }
 
     void requiresForceIfEntriesMayBeLost_data()
     {
         QTest::addColumn<int>("exitCode");
-        QTest::newRow("server down") << 1;
-        QTest::newRow("unsynced change") << 3;
-        QTest::newRow("missing on the server") << 4;
-        QTest::newRow("signed out") << 5;
+        QTest::addColumn<QByteArray>("advice");
+        QTest::newRow("server down") << 1 << "later"_ba;
+        QTest::newRow("conflict") << 4 << "resolve"_ba;
+        QTest::newRow("missing on the server") << 4 << "verify"_ba;
+        QTest::newRow("signed out") << 5 << "Sign in"_ba;
     }
 
     void requiresForceIfEntriesMayBeLost()
     {
         QFETCH(const int, exitCode);
-        if (exitCode == 1)
+        QFETCH(const QByteArray, advice);
+        if (exitCode == 1) {
             m_fixture->server.kill();
-        else if (exitCode == 3)
-            m_fixture->addEntry(u"2"_s);
-        else if (exitCode == 4)
-            QVERIFY(deleteServerRecords());
-        else
-            QVERIFY(cli(u"sign-out"_s).output.contains("--remove-data"));
+        } else if (advice == "resolve") {
+            const QString id = m_fixture->addEntry(u"2"_s);
+            QCOMPARE(m_fixture->sync().exitCode, 0);
+            QVERIFY(modifyServer(u"UPDATE records SET fields = json_set(fields, '$.value', 20), version = 2 "
+                                 "WHERE record_id = x'%1'"_s.arg(QString(id).remove(u'-'))));
+            QCOMPARE(cli(u"edit %1 --value 3"_s.arg(id)).exitCode, 0);
+        } else if (advice == "verify") {
+            QVERIFY(modifyServer(u"DELETE FROM records"_s));
+        } else {
+            QVERIFY(cli(u"sign-out"_s).output.contains("sign-out --remove-data --force --username ana"));
+            const ProcessResult backup =
+                m_fixture->client.runCli({u"backup"_s, m_fixture->path(u"backup"_s)});
+            QVERIFY2(backup.errorOutput.contains("export"), backup.description());
+            QCOMPARE(cli(u"backup -"_s).exitCode, 2);
+        }
 
         const ProcessResult refusal = cli(u"sign-out --remove-data --username ana"_s);
-        QVERIFY2(refusal.exitCode == exitCode && refusal.errorOutput.contains("--force"),
+        QVERIFY2(refusal.exitCode == exitCode && refusal.errorOutput.contains("--force") &&
+                     refusal.errorOutput.contains(advice),
                  refusal.description());
         QVERIFY(cli(u"export - --username ana"_s).output.contains("confidential"));
         QCOMPARE(cli(u"sign-out --remove-data --username ana --force"_s).exitCode, 0);
         QCOMPARE(filesWithNote(), QStringList());
         QVERIFY(m_fixture->client.storedSession().isEmpty());
+    }
+
+    void reportsRemainingDataOfReplacedAccount()
+    {
+        QVERIFY(modifySqliteFile(m_fixture->client.dataFolder() + "/daybook.sqlite"_L1,
+                                 u"UPDATE accounts SET server_account_id = 'lost' WHERE signed_in = 1"_s) >
+                0);
+        QVERIFY(m_fixture->signInOn(m_fixture->client));
+        const ProcessResult removal = cli(u"sign-out --remove-data"_s);
+        QVERIFY2(removal.output.contains("sign-out --remove-data --force --username ana"),
+                 removal.description());
+        QCOMPARE(cli(u"sign-out --remove-data --force --username ana"_s).exitCode, 0);
+        QCOMPARE(filesWithNote(), QStringList());
     }
 
     void nextCommandResumesAfterCrash()
@@ -89,16 +114,9 @@ private:
         return filesContaining(m_fixture->client.dataFolder(), "confidential");
     }
 
-    bool deleteServerRecords() const
+    bool modifyServer(const QString &sql) const
     {
-        const QString name = u"tst_removedata"_s;
-        const bool isDeleted = [&] {
-            QSqlDatabase database = QSqlDatabase::addDatabase(u"QSQLITE"_s, name);
-            database.setDatabaseName(m_fixture->path(u"server.sqlite"_s));
-            return database.open() && QSqlQuery(database).exec(u"DELETE FROM records"_s);
-        }();
-        QSqlDatabase::removeDatabase(name);
-        return isDeleted;
+        return modifySqliteFile(m_fixture->path(u"server.sqlite"_s), sql) > 0;
     }
 
     std::unique_ptr<SystemFixture> m_fixture;

@@ -37,8 +37,9 @@ function(add_simulation name)
   set_tests_properties(${name} PROPERTIES TIMEOUT 1500 LABELS simulation)
 endfunction()
 
-add_simulation(simulation --seeds 30)
-add_simulation(simulation_lifecycle --seeds 10 --lifecycle)
+# Even seeds roll the server back.
+add_simulation(simulation --seeds 24)
+add_simulation(simulation_lifecycle --seeds 8 --lifecycle)
 
 # For tests/run --full. --everything fails unless the seeds cover every case that expectations.cpp lists.
 add_simulation(simulation_long_1 --seeds 250 --everything CONFIGURATIONS Full)

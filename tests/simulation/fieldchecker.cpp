@@ -45,8 +45,7 @@ void FieldChecker::recordServerState(const RecordId &id)
 void FieldChecker::recordRollback(const RecordId &id)
 {
     recordServerState(id);
-    History &history = m_histories[id];
-    history.restored = history.states.last();
+    m_histories[id].wasRolledBack = true;
 }
 
 void FieldChecker::checkMergeGroup(const RecordId &id, const std::optional<Fields> &fields)
@@ -78,19 +77,14 @@ void FieldChecker::checkSent(const Operation &operation, const Collection &known
         m_coverage.count(mergeGroupCase);
 }
 
-/// Returns the states whose value of \p field a device that does not know the field may write next.
+/// Returns the states from which a device may take the value of a field that it does not know.
 ///
-/// Normally this is only the current state. If a rollback has set the field back, the device may also resend
-/// a lost value, and RecoveryChecker verifies that this value is the later one. A tombstone has no fields, so
-/// a device that brings back a deleted record cannot know the last value, and must send a value that the
-/// record has had.
-QList<FieldChecker::State> FieldChecker::History::permittedSources(const QString &field) const
+/// Normally this is only the current state. After a rollback, the device may also resend a lost value, and
+/// RecoveryChecker verifies that it reverts nothing. A tombstone has no fields, so a device that brings back
+/// a deleted record cannot know the last value, and must send a value that the record has had.
+QList<FieldChecker::State> FieldChecker::History::permittedSources() const
 {
-    const State &current = states.last();
-    if (!current)
-        return states;
-    const bool hasRestoredValue = restored && restored->value(field) == current->value(field);
-    return hasRestoredValue ? states : QList{current};
+    return states.last() && !wasRolledBack ? QList{states.last()} : states;
 }
 
 void FieldChecker::checkExecution(const Operation &operation, const Collection &known)
@@ -102,8 +96,8 @@ void FieldChecker::checkExecution(const Operation &operation, const Collection &
     const bool isNewRecord = previous.states.size() == 1;
     if (!after || isNewRecord)
         return;
+    const QList<State> permitted = previous.permittedSources();
     for (const QString &field : unknownFieldNames(known)) {
-        const QList<State> permitted = previous.permittedSources(field);
         const auto hasSameValue = [&](const State &state) {
             return state && state->value(field) == after->value(field);
         };

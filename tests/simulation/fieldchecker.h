@@ -33,9 +33,9 @@ private:
     struct History
     {
         QList<State> states = {State()}; ///< Oldest first.
-        State restored;                  ///< The state after the last rollback.
+        bool wasRolledBack = false;
 
-        QList<State> permittedSources(const QString &field) const;
+        QList<State> permittedSources() const;
     };
 
     const SimulatedServer &m_server;

@@ -34,14 +34,15 @@ bool needsResolution(const std::optional<Record> &record)
 bool isKeptAsThirdState(const std::optional<Record> &before, const std::optional<Record> &after,
                         const RecordStore &store)
 {
-    if (!before || !before->server || (after && remoteValues(*after) == remoteValues(*before)))
+    if (!before || !(before->server || needsResolution(before)) ||
+        (after && remoteValues(*after) == remoteValues(*before)))
         return false;
     if (!needsResolution(after) && !isLostDeletion(*before))
         return false;
     const auto hasLostContent = [&](const Revision &revision) {
         return revision.fields == before->server->fields;
     };
-    return before->server->deleted ||
+    return !before->server || before->server->deleted ||
            std::ranges::any_of(unwrap(store.revisions(before->id)), hasLostContent);
 }
 

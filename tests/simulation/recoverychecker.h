@@ -22,14 +22,14 @@ namespace daybook {
 class RecoveryChecker
 {
 public:
-    /// Describes what the user sees during an action.
+    /// Describes the information that the user sees during an action.
     struct View
     {
         /// The content of the editor when it was opened. If empty, the user sees the current local state.
         std::optional<Fields> editorFields = {};
         /// If false, the action does not resolve a conflict, even if the record leaves the Conflict state.
         bool showsConflict = true;
-        /// If true, a record that disappears is not deleted. The user has only given up this device's copy.
+        /// If true, a record that disappears is not deleted. The user has only discarded this device's copy.
         bool isDiscard = false;
     };
 

@@ -421,13 +421,18 @@ void SimulatedUser::verifyRecord(const Device::Client &client, const RecordId &i
         return;
     const ExpectedRecord &expected = it->second;
     const auto fields = visibleFields(*client.store, id);
+    const auto record = client.store->record(id);
+    const bool hasConflict = record && record->sync.state == SyncState::Conflict;
+    // After a rollback, two devices can hold different lost states of the same record. RecoveryChecker checks
+    // both sides of the resulting conflict.
+    if (hasConflict && m_checker.wasRolledBack(id)) {
+        m_expectedState[client.user][id].isConcurrentlyEdited = fields != expected.fields;
+        return;
+    }
     if (fields != expected.fields)
         m_trace.fail(QStringLiteral("%1 is %2 locally, expected %3")
                          .arg(id.toString(), describe(fields), describe(expected.fields)));
-    const auto record = client.store->record(id);
-    // After a rollback, two devices can hold different lost states of the same record.
-    if (record && record->sync.state == SyncState::Conflict && !expected.wasRejected &&
-        !m_checker.wasRolledBack(id))
+    if (hasConflict && !expected.wasRejected)
         m_trace.fail(QStringLiteral("%1 has a conflict without a concurrent edit").arg(id.toString()));
 }
 

@@ -61,6 +61,16 @@ RemoveDataDialog::RemoveDataDialog(const QString &username, QWidget *parent)
     setPhase(Phase::Comparing, tr("Checking that the server has all entries…"));
 }
 
+void RemoveDataDialog::addDamagedFilesNote()
+{
+    auto *label =
+        new QLabel(tr("The removal includes the damaged database files that Recover Entries kept."), this);
+    label->setWordWrap(true);
+    auto *mainLayout = qobject_cast<QBoxLayout *>(layout());
+    mainLayout->insertWidget(mainLayout->indexOf(m_textLabel) + 1, label);
+    setPhase(m_phase, m_textLabel->text()); // Updates the height.
+}
+
 void RemoveDataDialog::setComparedCount(qint64 count)
 {
     if (m_phase == Phase::Comparing && count > 0)

@@ -25,6 +25,8 @@ class RemoveDataDialog final : public QDialog
 public:
     explicit RemoveDataDialog(const QString &username, QWidget *parent = nullptr);
 
+    /// Adds a note that the removal also deletes the damaged database files of an earlier recovery.
+    void addDamagedFilesNote();
     /// Shows that the comparison has read \p count entries from the server.
     void setComparedCount(qint64 count);
 

@@ -79,7 +79,7 @@ void SignOutDialog::updateHints()
 
     QString keepHint;
     if (!hasPending && !hasFailed)
-        keepHint = tr("The entries are not downloaded again when %1 signs in.");
+        keepHint = tr("The entries are available immediately when %1 signs in again.");
     else if (!hasFailed)
         keepHint = tr("The changes are synced when %1 signs in again.");
     else if (hasPending)

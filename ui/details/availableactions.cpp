@@ -21,12 +21,14 @@ AvailableActions availableActionsFor(const RecordDetails &details, const SyncBlo
     const auto last = std::find_if(
         details.operations.rbegin(), details.operations.rend(),
         [](const OperationDetails &candidate) { return isUnfinished(candidate.operation.state); });
+    const bool isLostDeletion = isRejected && head->operation.lastErrorCode == clientcode::lostByServer;
     return {isRejected || (!isBlocked && !blocker.needsUserAction),
-            isRejected && head->operation.lastErrorCode != clientcode::lostByServer,
+            isRejected && !isLostDeletion,
             hasConflict,
             isQuarantined || (!hasConflict && !isCancelRequested),
             hasConflict || !details.record.deleted,
-            !hasConflict && isPendingDeletion(last->operation)};
+            !hasConflict && isPendingDeletion(last->operation),
+            isLostDeletion};
 }
 
 } // namespace daybook

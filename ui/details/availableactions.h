@@ -15,6 +15,7 @@ struct AvailableActions
     bool canDiscard = false;
     bool canEdit = true; ///< Also applies to deleting. False for a local deletion that is not in conflict.
     bool canUndoDeletion = false;
+    bool isLostDeletion = false; ///< Retrying deletes the entry again, and discarding keeps the entry.
 };
 
 /// Returns the actions for the entry in \p details. Retrying a pending change is unavailable while \p blocker

@@ -266,6 +266,8 @@ void SyncDetailsPanel::Private::updateButtons(const AvailableActions &available)
             copyButton->setFocus();
         button->setVisible(isAvailable);
     };
+    retryButton->setText(available.isLostDeletion ? tr("Delete Again") : tr("Retry Now"));
+    discardButton->setText(available.isLostDeletion ? tr("Keep Entry") : tr("Discard Change…"));
     setAvailable(undoDeletionButton, available.canUndoDeletion);
     setAvailable(retryButton, available.canRetry);
     setAvailable(resolveButton, available.canResolve);

@@ -119,6 +119,11 @@ void EntryActions::discard()
     const auto entry = m_browser.selectedEntry();
     if (!entry)
         return;
+    // Keeping an entry whose deletion the server has lost needs no confirmation, because no input is lost.
+    if (const auto available = m_browser.availableActions(); available && available->isLostDeletion) {
+        Q_EMIT discardRequested(entry->id);
+        return;
+    }
     const bool existsOnServer = entry->server && !entry->server->deleted;
     QString outcome = tr("The entry will be deleted, including any copy that has reached the server.");
     if (existsOnServer)

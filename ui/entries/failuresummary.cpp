@@ -21,10 +21,10 @@ constexpr size_t maxVisibleCauseRows = 3;
 QString causeText(const FailureGroup &cause)
 {
     if (cause.errorCode == clientcode::lostByServer)
-        return FailureSummary::tr("%Ln deleted entry(s) reappeared on the server. The restore from a backup "
-                                  "may have been meant to bring them back. Retry deletes them again, and "
-                                  "Discard keeps them.",
-                                  nullptr, static_cast<int>(cause.recordCount));
+        return FailureSummary::tr(
+            "%Ln deleted entry(s) reappeared on the server. The restore from a backup "
+            "may have been meant to bring them back. Choose whether to delete them again or keep them.",
+            nullptr, static_cast<int>(cause.recordCount));
     const ProblemText description =
         cause.errorCode.isEmpty()
             ? ProblemText{FailureSummary::tr("the change was made by a newer version of Daybook"),
@@ -73,7 +73,6 @@ struct FailureSummary::Row
         discardButton->setObjectName(QStringLiteral("discardCauseButton"));
         showButton->setCheckable(true);
         showButton->setToolTip(tr("Show only the entries with this error"));
-        const bool isLostDeletion = errorCode == clientcode::lostByServer;
         retryButton->setToolTip(isLostDeletion ? tr("Delete all of these entries again")
                                                : tr("Send all entries with this error again"));
         discardButton->setToolTip(tr("Discard the deletions and keep all of these entries"));
@@ -88,8 +87,9 @@ struct FailureSummary::Row
             return;
         label->setText(text);
         showButton->setAccessibleName(tr("Show entries: %1").arg(text));
-        retryButton->setAccessibleName(tr("Retry all: %1").arg(text));
-        discardButton->setAccessibleName(tr("Discard all: %1").arg(text));
+        retryButton->setAccessibleName(
+            (isLostDeletion ? tr("Delete again: %1") : tr("Retry all: %1")).arg(text));
+        discardButton->setAccessibleName(tr("Keep entries: %1").arg(text));
     }
 
     bool hasFocus() const
@@ -98,11 +98,12 @@ struct FailureSummary::Row
     }
 
     QString errorCode;
+    bool isLostDeletion = errorCode == clientcode::lostByServer;
     std::unique_ptr<QWidget> widget = std::make_unique<QWidget>();
     QLabel *label = new QLabel;
     QPushButton *showButton = createSummaryButton(tr("Show Entries"));
-    QPushButton *retryButton = createSummaryButton(tr("Retry All"));
-    QPushButton *discardButton = createSummaryButton(tr("Discard All"));
+    QPushButton *retryButton = createSummaryButton(isLostDeletion ? tr("Delete Again") : tr("Retry All"));
+    QPushButton *discardButton = createSummaryButton(tr("Keep Entries"));
 };
 
 FailureSummary::FailureSummary(QWidget *parent)

@@ -114,13 +114,21 @@ void DialogController::askAboutCertificate(const ServerCertificate &certificate)
     openMessageBox(box);
 }
 
-void DialogController::askAboutLocalEntries(const Account &account, qint64 count, bool isUserInitiated)
+void DialogController::askAboutLocalEntries(const Account &account, qint64 count, bool isUserInitiated,
+                                            bool hasReplacedEntries)
 {
     const QString text = tr("Move %Ln local entry(s) to the account “%1”?", nullptr, static_cast<int>(count))
                              .arg(account.username);
     auto *box = new QMessageBox(QMessageBox::Question, m_window->windowTitle(), text, {}, m_window);
-    box->setInformativeText(tr("Local entries stay on this device and are not synced. You can also move them "
-                               "later from the Account menu."));
+    QString explanation = tr("Local entries stay on this device and are not synced. You can also move them "
+                             "later from the Account menu.");
+    if (hasReplacedEntries)
+        explanation.prepend(
+            tr("The server has a new account with this username, possibly because it lost its "
+               "database. This device still has the entries of the earlier account. Moving them uploads them "
+               "again.") +
+            QLatin1String("\n\n"));
+    box->setInformativeText(explanation);
     // Unless the user requested it, the box can open while the user is typing. The buttons therefore have no
     // mnemonics, and in that case the default button postpones the decision.
     auto *moveButton = box->addButton(tr("Move to Account"), QMessageBox::AcceptRole);

@@ -52,7 +52,8 @@ public:
     void askAboutCertificate(const ServerCertificate &certificate);
     /// Asks whether to move \p count local entries to \p account. Moving is the default button only if
     /// \p isUserInitiated is true.
-    void askAboutLocalEntries(const Account &account, qint64 count, bool isUserInitiated);
+    void askAboutLocalEntries(const Account &account, qint64 count, bool isUserInitiated,
+                              bool hasReplacedEntries = false);
     void showInformation(const QString &title, const QString &text);
     /// Closes all dialogs except the sign-in dialog, without emitting their requests.
     void dismissAll();

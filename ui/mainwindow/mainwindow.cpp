@@ -80,7 +80,8 @@ QString serverRestoredText(const ViewState &viewState)
         uploaded > 0
             ? MainWindow::tr("The server was restored from a backup. %Ln change(s) were uploaded again.",
                              nullptr, uploaded)
-            : MainWindow::tr("The server was restored from a backup. No changes had to be uploaded again.");
+            : MainWindow::tr(
+                  "The server was restored from a backup. All entries were compared with the server.");
     if (viewState.lostDeletionCount() > 0 || viewState.entryCounts.conflicts > 0)
         text += u' ' + MainWindow::tr("Choose View > Needs Attention to review the remaining entries.");
     return text;
@@ -217,7 +218,7 @@ void MainWindow::setLastAccount(const Account &account)
 
 void MainWindow::askAboutLocalEntries(qint64 count)
 {
-    m_dialogs->askAboutLocalEntries(m_viewState.account, count, false);
+    m_dialogs->askAboutLocalEntries(m_viewState.account, count, false, m_viewState.hasReplacedEntries);
 }
 
 void MainWindow::askAboutReplacedAccount(const SignedOutAccountSummary &summary)
@@ -543,7 +544,8 @@ void MainWindow::connectActions()
     });
     connect(m_actions.signOut, &QAction::triggered, this, [this] { signOut(); });
     connect(m_actions.moveLocalEntries, &QAction::triggered, this, [this] {
-        m_dialogs->askAboutLocalEntries(m_viewState.account, m_viewState.localEntryCount, true);
+        m_dialogs->askAboutLocalEntries(m_viewState.account, m_viewState.localEntryCount, true,
+                                        m_viewState.hasReplacedEntries);
     });
     connect(m_actions.certificate, &QAction::triggered, this,
             [this] { m_dialogs->askAboutCertificate(m_viewState.untrustedCertificate.value()); });
@@ -747,7 +749,7 @@ QString MainWindow::pendingWorkWarning(bool discardsInput) const
     warnings << m_importExport->pendingWorkWarning();
     if (discardsInput && (m_quickEntry->hasUnsavedChanges() ||
                           (m_dialogs->editor() && m_dialogs->editor()->hasUnsavedChanges())))
-        warnings << tr("Your input has not been saved.");
+        warnings << tr("The entry that you are adding or editing has not been saved.");
     warnings.removeAll(QString());
     return warnings.join(QLatin1Char(' '));
 }

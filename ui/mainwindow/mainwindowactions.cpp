@@ -353,6 +353,9 @@ void MainWindowActions::updateForSelection(int count, const std::optional<Availa
     sendAsNew->setEnabled(available && available->canResend);
     discard->setEnabled(available && available->canDiscard);
     copyDetails->setEnabled(available.has_value());
+    const bool isLostDeletion = available && available->isLostDeletion;
+    retry->setText(isLostDeletion ? Menus::tr("Delete &Again") : Menus::tr("&Retry Now"));
+    discard->setText(isLostDeletion ? Menus::tr("&Keep Entry") : Menus::tr("D&iscard Change…"));
 }
 
 void MainWindowActions::updateForWidth(int width)

@@ -169,8 +169,8 @@ BadgeText badgeText(const SyncStatus &status, Instant now, const SyncBlocker &bl
     if (status.errorCode == clientcode::lostByServer && status.state == SyncState::NeedsAttention)
         return {SyncBadge::tr(
                     "The entry was deleted, but the server has it again after a restore from a backup."),
-                SyncBadge::tr("The restore may have been meant to bring it back. Retry to delete the entry "
-                              "again, or discard the change to keep the entry.")};
+                SyncBadge::tr("The restore may have been meant to bring it back. Choose whether to "
+                              "delete the entry again or keep it.")};
     if (status.errorCode == clientcode::lostByServer && status.state == SyncState::Conflict)
         return {SyncBadge::tr("The server no longer has the version that this device synced, possibly "
                               "because it was restored from a backup."),

@@ -35,11 +35,12 @@ struct ViewState
     qint64 repairCount = 0;     ///< Finished repairs after a server restore, since the account was opened.
     qint64 reuploadedCount = 0; ///< Changes that the latest of these repairs uploaded again.
     QueueSummary queue;
-    bool isQueueKnown = true;          ///< False if \c queue could not be read; its counts are then 0.
-    qint64 unacknowledgedCount = 0;    ///< Changes sent without a response. Counted only during sign-out.
-    qint64 localEntryCount = 0;        ///< Entries that can be moved into the current account.
-    bool hasPulled = true;             ///< False until the server's entries have been downloaded.
-    RecordCounts entryCounts;          ///< The counts on the filter chips.
+    bool isQueueKnown = true;        ///< False if \c queue could not be read; its counts are then 0.
+    qint64 unacknowledgedCount = 0;  ///< Changes sent without a response. Counted only during sign-out.
+    qint64 localEntryCount = 0;      ///< Entries that can be moved into the current account.
+    bool hasReplacedEntries = false; ///< Some of these entries belong to an account that the server has lost.
+    bool hasPulled = true;           ///< False until the server's entries have been downloaded.
+    RecordCounts entryCounts;        ///< The counts on the filter chips.
     QList<FailureGroup> failureGroups; ///< The errors of the entries that need attention.
     qsizetype invalidRecordCount = 0;  ///< Records on the server that this client cannot read.
     UndoState undo;

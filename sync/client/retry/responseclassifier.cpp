@@ -310,6 +310,9 @@ ClassifiedResponse classifyRecordRejection(const Operation &operation, const Tra
     case ProblemCode::OperationResultExpired:
         return acknowledgedResponse(Kind::ReceiptRequired, reply, std::nullopt);
     case ProblemCode::EntryNotFound:
+        // Assume no version for a record that was never on this server. A later upload would reuse it.
+        if (isDelete && operation.baseVersion == 0)
+            return acknowledgedResponse(Kind::AlreadyDeleted, reply, ServerState{{}, 0, {}, true});
         if (isDelete)
             return acknowledgedResponse(Kind::AlreadyDeleted, reply, tombstone(operation, problem));
         return operation.type == OperationType::Update ? asConflict(rejected, std::nullopt) : rejected;

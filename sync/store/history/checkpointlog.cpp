@@ -24,8 +24,8 @@ Result<HistoryPosition> readPosition(const Statement &row)
 
 Result<HistoryPosition> CheckpointLog::position() const
 {
-    // Without a transaction, a checkpoint could be added between the two queries. That is harmless in this
-    // order, because the serial then claims less than the checkpoints cover.
+    // Read the serial first. If another process adds a checkpoint in between, the request carries one more
+    // checkpoint than necessary. In the other order, it would lack one.
     TRY_ASSIGN(HistoryPosition position,
                selectOne(m_connection,
                          u"SELECT response_serial, repair_serial, repair_serial > repaired_serial, "
@@ -55,7 +55,7 @@ Result<bool> CheckpointLog::acceptResponse(Transaction &transaction, const Histo
                                            const Checkpoint &current)
 {
     if (const QList<Checkpoint> unverified = sent.unverifiableBy(current); !unverified.isEmpty()) {
-        TRY(beginRepair(transaction, sent, unverified));
+        TRY(beginRepair(transaction, sent, current.isNull() ? Cause::Rollback : Cause::Check, unverified));
         return false;
     }
     TRY_ASSIGN(const bool isCurrent, updateOne(m_connection,
@@ -85,20 +85,21 @@ Result<qint64> CheckpointLog::firstUnverifiedSerial(const HistoryPosition &sent)
     return serial.value_or(std::numeric_limits<qint64>::max());
 }
 
-Result<void> CheckpointLog::beginRepair(Transaction &, const HistoryPosition &sent,
+Result<void> CheckpointLog::beginRepair(Transaction &, const HistoryPosition &sent, Cause cause,
                                         const QList<Checkpoint> &lost)
 {
-    const bool isRollback = !std::ranges::all_of(lost, &Checkpoint::isNull);
+    const bool isRollback = cause == Cause::Rollback;
     TRY_ASSIGN(const bool isStarted,
                updateOne(m_connection,
-                         u"UPDATE accounts SET change_cursor = '', response_serial = response_serial + 1, "
+                         u"UPDATE accounts SET change_cursor = iif(?, '', change_cursor), "
+                         "response_serial = response_serial + 1, "
                          "repair_serial = response_serial + 1, "
                          "reuploaded_count = ifnull(reuploaded_count, iif(?, 0, NULL)) "
                          "WHERE account_id = ? AND repair_serial = ?"_s,
-                         isRollback, m_account, sent.repairSerial));
+                         isRollback, isRollback, m_account, sent.repairSerial));
     if (!isStarted)
         return {};
-    qCInfo(lcStore) << "comparing all records with the server; lost checkpoints:" << lost.size();
+    qCDebug(lcStore) << "comparing all records with the server; lost checkpoints:" << lost.size();
     QJsonArray tags;
     for (const Checkpoint &checkpoint : lost)
         tags.append(checkpoint.tag);
@@ -114,19 +115,18 @@ Result<void> CheckpointLog::finishRepair(Transaction &)
                    u"UPDATE accounts SET repaired_serial = repair_serial WHERE account_id = ?"_s, m_account);
 }
 
-/// The checkpoints that the request of a lost checkpoint covered are its ancestors. Those that are not lost
-/// therefore belong to both histories. Responses arrive almost in order, so the latest few ancestors suffice.
+/// A checkpoint's ancestors are the checkpoints that the client had when it sent the request. An ancestor
+/// that is not lost belongs to both histories. Responses arrive almost in order, so the latest 16 ancestors
+/// suffice.
 Result<std::optional<qint64>> CheckpointLog::lastSharedChange(qint64 serial) const
 {
-    return selectFirst(
-        m_connection,
-        u"SELECT ifnull((SELECT max(change_number) FROM (SELECT change_number FROM server_checkpoints "
-        "WHERE account_id = ? AND serial <= origin.covered_serial AND lost = 0 ORDER BY serial DESC LIMIT "
-        "16)), 0) "
-        "FROM (SELECT * FROM server_checkpoints "
-        "WHERE account_id = ? AND serial <= ? ORDER BY serial DESC LIMIT 1) AS origin "
-        "WHERE lost = 1 AND tag <> 0"_s,
-        readNumber, m_account, m_account, serial);
+    return selectFirst(m_connection, uR"(SELECT ifnull((SELECT max(change_number) FROM (
+    SELECT change_number FROM server_checkpoints
+    WHERE account_id = @account AND serial <= origin.covered_serial AND lost = 0 ORDER BY serial DESC LIMIT 16)), 0)
+FROM accounts LEFT JOIN (SELECT * FROM server_checkpoints
+    WHERE account_id = @account AND serial <= @serial ORDER BY serial DESC LIMIT 1) AS origin
+WHERE accounts.account_id = @account AND iif(origin.tag > 0, origin.lost, reuploaded_count NOTNULL))"_s,
+                       readNumber, m_account, serial);
 }
 
 Result<void> CheckpointLog::countReupload(Transaction &)

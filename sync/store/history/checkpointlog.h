@@ -24,19 +24,28 @@ public:
     /// now.
     Result<bool> acceptResponse(Transaction &transaction, const HistoryPosition &sent,
                                 const Checkpoint &current);
-    /// Returns the first serial whose states may belong to another history than the response that has just
-    /// been accepted for a request at \p sent. Versions from different histories cannot be compared.
+    /// Returns the serial of the first response that arrived while the request at \p sent was in flight and
+    /// has another checkpoint than the response to that request. Returns the largest qint64 if there is none.
     ///
-    /// Such states come from parallel requests. If there are none, the result exceeds every serial.
+    /// A failover may have occurred between the two responses, so their versions cannot be compared. Call
+    /// acceptResponse() first.
     Result<qint64> firstUnverifiedSerial(const HistoryPosition &sent) const;
 
-    /// Marks \p lost as missing from the server's history, resets the cursor and starts a repair. Does
-    /// nothing if another repair has begun since \p sent.
-    Result<void> beginRepair(Transaction &transaction, const HistoryPosition &sent,
+    /// Specifies why all records must be compared with the server.
+    enum class Cause {
+        Check,    ///< as a precaution; the server must first confirm the cursor
+        Rollback, ///< the server has shown that it was rolled back
+    };
+
+    /// Marks \p lost as missing from the server's history and starts a repair. Does nothing if another repair
+    /// has begun since \p sent.
+    Result<void> beginRepair(Transaction &transaction, const HistoryPosition &sent, Cause cause,
                              const QList<Checkpoint> &lost = {});
     Result<void> finishRepair(Transaction &transaction);
     /// Returns an empty value unless the checkpoint of the response \p serial is lost. Otherwise returns the
     /// highest change number that the lost history is known to share with the server's history.
+    ///
+    /// A response without a checkpoint counts as lost if the server has been rolled back.
     Result<std::optional<qint64>> lastSharedChange(qint64 serial) const;
 
     /// Increments HistoryPosition::reuploadedCount.

@@ -26,6 +26,12 @@ std::optional<Fields> baseOfLocalChange(const QList<Operation> &operations, cons
     return mergeBase(operations);
 }
 
+/// Returns true if the local state of a record with \p operations must not be merged with another state.
+bool hasUpload(const QList<Operation> &operations)
+{
+    return std::ranges::any_of(operations, &Operation::mayExistOnServer);
+}
+
 /// Returns true if the local state of \p record was derived from its last known server state.
 bool isBasedOnServerState(const Record &record, const QList<Operation> &operations)
 {
@@ -46,7 +52,7 @@ std::optional<Fields> mergeWithServerState(const Record &record, const QList<Ope
     if (isBasedOnServerState(record, operations))
         return record.fields;
     const std::optional<Fields> base = baseOfLocalChange(operations, record.server->fields);
-    if (record.deleted || !base)
+    if (record.deleted || !base || hasUpload(operations))
         return std::nullopt;
     const MergeResult merged = mergeFields(record.collection, *base, record.fields, record.server->fields);
     const bool isValid = merged.isConflictFree() && prepareFields(record.collection, merged.fields);
@@ -103,6 +109,13 @@ Result<void> RollbackRepair::repair(Transaction &transaction, const Record &reco
     const bool includesLostState = wasDeleted || isBasedOnServerState(record, operations);
     // If the server already has the local state, the lost state takes its place, so that the user sees both.
     const bool showsLostState = !merged && !includesLostState && matchesServerState(current);
+    if (showsLostState && canUpload && record.deleted) {
+        // The upload of another device would end such a conflict and drop the deletion. Upload the lost state
+        // here, so that the deletion conflicts with it.
+        TRY(reupload(transaction, current, lost.fields));
+        TRY(enqueueLocalChange(transaction, current, std::nullopt, noVersion));
+        return m_context.updateSyncStatus(transaction, record.id, RevisionReason::ChangedRemotely);
+    }
     if ((wasDeleted || (showsLostState && lost.deleted)) && existsOnServer(server))
         return enqueueLostDeletion(transaction, current);
     if (merged || showsLostState) {
@@ -112,7 +125,10 @@ Result<void> RollbackRepair::repair(Transaction &transaction, const Record &reco
             TRY(m_context.updateLocalState(transaction, record, current.fields, RevisionReason::Merged));
     }
 
-    if (merged) {
+    if (merged && !current.deleted &&
+        hasUpload(operations)) { // An earlier repair has not finished uploading.
+        TRY(reupload(transaction, current, current.fields));
+    } else if (merged) {
         // Upload equal content too. Otherwise a device with an intermediate state would overwrite it.
         const bool needsUpload = !server || server->version < lost.version;
         if (needsUpload)
@@ -123,7 +139,8 @@ Result<void> RollbackRepair::repair(Transaction &transaction, const Record &reco
             TRY(enqueueLocalChange(transaction, current, lost.fields,
                                    needsUpload ? std::nullopt : std::optional(server->version)));
     } else if (canUpload && isSameContent) { // The server reports the conflict as it would have before.
-        TRY(enqueueLocalChange(transaction, current, baseOfLocalChange(operations, lost.fields), noVersion));
+        const auto base = hasUpload(operations) ? std::nullopt : baseOfLocalChange(operations, lost.fields);
+        TRY(enqueueLocalChange(transaction, current, base, noVersion));
     } else if (!matchesServerState(current)) {
         const bool isRestoration = !server && includesLostState;
         TRY(enqueueLocalChange(transaction, current, std::nullopt, noVersion,

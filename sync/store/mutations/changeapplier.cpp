@@ -50,16 +50,23 @@ Result<PullPosition> ChangeApplier::position() const
 Result<PullResult> ChangeApplier::apply(Transaction &transaction, const PullPosition &position,
                                         const QList<RemoteRecord> &page, const QString &cursor, bool isLast)
 {
+    // If a repair has kept the cursor, its first request only lets the server check that cursor for a
+    // rollback.
+    const HistoryPosition &history = position.history;
+    const bool isCursorCheck =
+        history.isRepairing && history.serial <= history.repairSerial && !position.cursor.isEmpty();
     TRY_ASSIGN(
         const bool isMoved,
         updateOne(*m_context.connection,
                   QStringLiteral(
                       "UPDATE accounts SET change_cursor = ? WHERE account_id = ? AND change_cursor = ?"),
-                  cursor, m_context.account.id, position.cursor));
+                  isCursorCheck ? QString() : cursor, m_context.account.id, position.cursor));
     if (!isMoved)
         return outdatedPageError();
-    PageContext context{position.history};
-    TRY_ASSIGN(context.unverifiedSerial, m_context.checkpoints.firstUnverifiedSerial(position.history));
+    if (isCursorCheck)
+        return PullResult();
+    PageContext context{history};
+    TRY_ASSIGN(context.unverifiedSerial, m_context.checkpoints.firstUnverifiedSerial(history));
     TRY_ASSIGN(context.hasTombstones, m_context.records.hasTombstones());
     TRY_ASSIGN(context.hasInvalidRecords,
                selectOne(*m_context.connection,
@@ -76,9 +83,9 @@ Result<PullResult> ChangeApplier::apply(Transaction &transaction, const PullPosi
         if (isChanged)
             result.changed.append(remote.id);
     }
-    if (isLast && position.history.isRepairing) {
+    if (isLast && history.isRepairing) {
         TRY_ASSIGN(result.isUpToDate,
-                   repairMissingRecords(transaction, position.history.repairSerial, result.changed));
+                   repairMissingRecords(transaction, history.repairSerial, result.changed));
     }
     return result;
 }
@@ -120,9 +127,11 @@ Result<bool> ChangeApplier::applyToStored(Transaction &transaction, const Record
     if (isKnown && !page.history.isRepairing && !page.hasInvalidRecords)
         return false;
     TRY_ASSIGN(const qint64 serial, m_context.records.serverSerial(record));
-    if (record.server && serial < page.history.repairSerial && !isCompletion) {
+    if (record.server && serial < page.history.repairSerial) {
         RollbackRepair repair(m_context);
-        TRY_ASSIGN(const auto relation, repair.compare(*record.server, serial, remote));
+        // Additional nested fields are no difference, unless a rollback has reused the version.
+        TRY_ASSIGN(const auto relation,
+                   repair.compare(isCompletion ? remote.server : *record.server, serial, remote));
         if (relation != RollbackRepair::Relation::Descendant) {
             TRY(repair.repair(transaction, record, remote.server, relation));
             return true;
@@ -176,7 +185,7 @@ Result<void> ChangeApplier::checkCanceledCreate(Transaction &transaction, const 
     });
     if (creates.isEmpty())
         return {};
-    // Each edit of an unsent create replaces it, and the content shows which one was sent.
+    // Each edit replaces an unsent create with a new one. Prefer the create whose content the server has.
     const auto match = std::ranges::find(creates, std::optional(record.fields), &Operation::fields);
     TRY(m_context.records.updateLocalState(transaction, record.id, record.fields, true));
     return FailedOperations(m_context).cancelAgain(transaction,

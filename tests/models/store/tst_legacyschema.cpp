@@ -86,6 +86,9 @@ private Q_SLOTS:
         {
             StoreFixture old(m_path);
             old.addSynced(1);
+            old.add(2); // Version 9 has found that the server has lost this entry.
+            unwrap(old.syncStore->recordRejected(
+                old.lease(), attemptOutcome(AttemptResult::Rejected, clientcode::lostByServer)));
             for (const char *statement : {"DROP TABLE server_checkpoints", "DROP TABLE record_tombstones",
                                           "ALTER TABLE entries RENAME server_serial TO server_epoch",
                                           "ALTER TABLE accounts RENAME repair_serial TO server_epoch",
@@ -100,14 +103,16 @@ private Q_SLOTS:
         if (isRecovered) {
             FakeClock clock;
             SeededRandom random(1);
-            QCOMPARE(unwrap(recoverDatabase(m_path, daybookSchema(), clock, random)).recordCount, 1);
+            QCOMPARE(unwrap(recoverDatabase(m_path, daybookSchema(), clock, random)).recordCount, 2);
         }
         // The first sync compares all records, and uploads the entry that the server lacks.
         StoreFixture migrated(m_path);
-        const PullPosition position = unwrap(migrated.syncStore->pullPosition());
-        QVERIFY(position.cursor.isEmpty() && position.history.isRepairing);
-        unwrap(migrated.syncStore->applyChanges(position, {}, u"end"_s, true, {1, 1}));
-        QCOMPARE(migrated.lease().operation.type, OperationType::Create);
+        SyncStore &store = *migrated.syncStore;
+        QVERIFY(unwrap(store.historyPosition()).isRepairing);
+        while (!unwrap(store.applyChanges(unwrap(store.pullPosition()), {}, u"end"_s, true, {1, 1}))
+                    .isUpToDate) {
+        }
+        QCOMPARE(unwrap(store.summary()).pending, 2);
         QCOMPARE(migrated.integrityViolations(), QString());
     }
 

@@ -58,13 +58,21 @@ private Q_SLOTS:
         QCOMPARE(counts(restore({backupPath(), false})), (QList<qint64>{0, 0, 3, 1}));
     }
 
-    void neverReadsOtherAccountOfSnapshot()
+    void readsOtherAccountOfSnapshotOnlyForSameUsername()
     {
         unwrap(m_fixture->store->addEntry(fieldsWith(1, u"confidential"_s)));
         unwrap(createDailySnapshot(m_fixture->path, m_fixture->schema, m_fixture->clock.now()));
         m_fixture->account = m_fixture->signIn(u"a-2"_s);
-        const auto report = restore({listSnapshots(m_fixture->path).first().path, false, true});
-        QCOMPARE(report.error().code, backupcode::noRecords);
+        const QString snapshot = listSnapshots(m_fixture->path).first().path;
+        const auto rename = [this](const QString &username) {
+            unwrap(execute(*m_fixture->connection, u"UPDATE accounts SET username = ? WHERE account_id = ?"_s,
+                           username, m_fixture->account.id));
+        };
+        rename(u"ADA"_s);
+        QCOMPARE(restore({snapshot, true}).error().code, backupcode::otherAccount);
+        QCOMPARE(unwrap(restore({snapshot, true, true})).added, 1);
+        rename(u"ben"_s);
+        QCOMPARE(restore({snapshot, false, true}).error().code, backupcode::noRecords);
         QCOMPARE(backUp(), 0);
         QVERIFY(!fileContents(backupPath()).contains("confidential"));
     }

@@ -286,7 +286,7 @@ private Q_SLOTS:
         unwrap(context.revisions.expiredRecords({}, {}, 10));
         unwrap(context.revisions.purgeIfExpired(transaction, id, {}));
         ChangeApplier applier(context);
-        unwrap(context.checkpoints.beginRepair(transaction, {}));
+        unwrap(context.checkpoints.beginRepair(transaction, {}, CheckpointLog::Cause::Rollback));
         const PullPosition position{{}, unwrap(context.checkpoints.position())};
         QVERIFY(unwrap(applier.apply(transaction, position, {remoteTask(id, 2, sample())}, u"c"_s, true))
                     .isUpToDate);

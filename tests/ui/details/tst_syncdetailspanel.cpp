@@ -189,6 +189,13 @@ private Q_SLOTS:
         QCOMPARE(visibleButtons(),
                  (QStringList{QStringLiteral("retryButton"), QStringLiteral("sendAsNewButton"),
                               QStringLiteral("discardButton"), QStringLiteral("copyDetailsButton")}));
+
+        // A lost deletion has its own labels.
+        const QString retryText = button("retryButton")->text();
+        const QString discardText = button("discardButton")->text();
+        m_details.operations.last().operation.lastErrorCode = clientcode::lostByServer;
+        m_panel->setDetails(m_details);
+        QVERIFY(button("retryButton")->text() != retryText && button("discardButton")->text() != discardText);
     }
 
     void buttonsEmitRequests()

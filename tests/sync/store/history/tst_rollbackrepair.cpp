@@ -128,7 +128,7 @@ private Q_SLOTS:
         QTest::newRow("server has the deletion") << "delete"
                                                  << "2@2"
                                                  << ""
-                                                 << "2 conflict";
+                                                 << "deleted waiting";
     }
 
     void changeConflictsWithUnseenLostState()
@@ -175,6 +175,36 @@ private Q_SLOTS:
         unwrap(store().recordConflict(m_fixture->lease(), attemptOutcome(AttemptResult::Conflict),
                                       makeServerState(2, fieldsWith(2))));
         QCOMPARE(describeEntry(*m_fixture, m_id), u"1 conflict"_s);
+    }
+
+    /// The lost state has removed the label that another device uploads first.
+    void uploadConflictsInNestedField()
+    {
+        pull(page(u"1@2"_s), lost);
+        rollBack({});
+        EntryFields labeled = fieldsWith(1);
+        labeled.label = u"removed"_s;
+        m_fixture->acknowledge(m_fixture->lease(), makeServerState(1, labeled));
+        QCOMPARE(describeEntry(*m_fixture, m_id), u"1 conflict"_s);
+    }
+
+    void reusedVersionWithNestedFieldIsNotKnownState()
+    {
+        pull(page(u"2@2"_s), lost);
+        QList<RemoteRecord> feed = page(u"2@2#12"_s);
+        feed[0].server.fields.set(u"label"_s, u"new"_s);
+        rollBack(feed);
+        QCOMPARE(describeEntry(*m_fixture, m_id), u"2 conflict"_s);
+    }
+
+    void secondRollbackUploadsOnlyLatestState()
+    {
+        pull(page(u"1@1"_s), shared);
+        pull(page(u"2@2"_s), lost);
+        rollBack(page(u"1@1#5"_s));
+        unwrap(store().beginRepair(history(), {shared, restored}));
+        pull({}, {1, 0xd});
+        QCOMPARE(describeQueue(), u"C2"_s);
     }
 
     void deletionOfMissingRecordAppliesToLaterUpload()
@@ -270,6 +300,17 @@ private Q_SLOTS:
         pull(page(u"7@3"_s), starts ? restored : Checkpoint());
         QTEST(describeEntry(*m_fixture, m_id), "localState");
         QCOMPARE(history().reuploadedCount.has_value(), !starts);
+    }
+
+    /// Without a checkpoint, a later version may have been written after the rollback.
+    void rejectedCursorMakesDifferenceAConflict()
+    {
+        pull(page(u"2@2"_s), {});
+        unwrap(m_fixture->store->requestRepair());
+        QVERIFY(!unwrap(store().pullPosition()).cursor.isEmpty());
+        unwrap(store().beginRepair(history()));
+        pull(page(u"7@3"_s), restored);
+        QCOMPARE(describeEntry(*m_fixture, m_id), u"2 conflict"_s);
     }
 
     void requestedRepairComparesVersions_data()

@@ -216,6 +216,7 @@ void TestUndoProperties::undoConvergesDuringSync()
             scenario.undo();
             scenario.drain();
         }
+        scenario.drain(); // The steps may have undone everything already.
         RC_ASSERT(scenario.localValues() == initial);
         RC_ASSERT(scenario.server.liveValues() == initial);
         RC_ASSERT(scenario.fixture.integrityViolations().toStdString() == "");
