@@ -18,7 +18,7 @@ struct Checkpoint
     qint64 number = 0; ///< the account's last change number after the transaction
     qint64 tag = 0;    ///< random and positive
 
-    /// Returns true for the checkpoint that stands for a response from a server without a history.
+    /// Returns true for the placeholder that is stored if the server keeps no history.
     bool isNull() const { return tag == 0; }
     /// Returns the decimal number and the hexadecimal tag, such as `42-5f3a9c01d2e47b68`.
     QByteArray toText() const;

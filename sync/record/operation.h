@@ -80,7 +80,9 @@ struct Operation
     bool cancelRequested = false;
     Instant createdAt;
     std::optional<Instant> completedAt;
-    /// True for the create of an imported or transferred record, whose id may already exist on the server.
+    /// True if another device may have sent a state of the record that has no common merge base with this
+    /// operation, so that any difference is a conflict. This applies to an import, a transfer, an upload
+    /// after a server rollback, and the resolution of a conflict with a deletion.
     bool mayExistOnServer = false;
 
     bool operator==(const Operation &) const = default;

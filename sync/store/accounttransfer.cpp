@@ -10,7 +10,6 @@
 #include "sync/store/storecontext.h"
 #include "sync/testhooks/failpoint.h"
 
-#include <limits>
 #include <span>
 #include <utility>
 
@@ -135,7 +134,7 @@ Result<void> AccountTransfer::transferDeletions(Transaction &transaction, Accoun
         const auto ids,
         selectAll(
             connection,
-            QStringLiteral("SELECT local_id FROM record_tombstones WHERE account_id = ? AND version > 0 "
+            QStringLiteral("SELECT local_id FROM record_tombstones WHERE account_id = ? AND version <> 0 "
                            "UNION SELECT local_id FROM %1 WHERE account_id = ? AND deleted = 1")
                 .arg(allRecordsSql(m_context->schema, QStringLiteral("account_id, local_id, deleted"))),
             [](const Statement &row) -> Result<RecordId> { return row.id<RecordId>(0); }, source, source));
@@ -143,11 +142,8 @@ Result<void> AccountTransfer::transferDeletions(Transaction &transaction, Accoun
     for (const RecordId &id : ids) {
         TRY(sourceRecords.remove(transaction, id));
         TRY_ASSIGN(const auto record, m_context->records.find(id));
-        // No version exceeds this one, and the serial precedes every repair, so the deletion counts as lost.
         if (!record)
-            TRY(execute(connection,
-                        QStringLiteral("INSERT OR IGNORE INTO record_tombstones VALUES (?, ?, ?, -1)"),
-                        m_context->account.id, id, std::numeric_limits<qint64>::max()));
+            TRY(m_context->records.updateTombstone(transaction, id, Tombstone::missingVersion));
         else if (record->sync.state == SyncState::Synced)
             TRY(RollbackRepair(*m_context).enqueueLostDeletion(transaction, *record));
     }

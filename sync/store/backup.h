@@ -24,7 +24,8 @@ Result<qint64> writeBackup(const QString &databasePath, const Schema &schema, Ac
 
 /// Restores the records of a backup or snapshot into \p account, or previews the effect.
 ///
-/// Reads the records of the same server account or, if the file has none, of the local-only account. The file
+/// Reads the records of the same server account or, if the file has none, of the local-only account. Reading
+/// another account with the same username requires RestoreRequest::allowsOtherAccount. The file
 /// may have an older schema version and is never modified. It is validated before anything is written.
 ///
 /// Each record keeps its id and is written as an ordinary mutation, so overwritten values become revisions.

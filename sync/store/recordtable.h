@@ -69,7 +69,7 @@ public:
 
     /// Removes the record and keeps a tombstone with the version and serial of its server state.
     Result<void> replaceWithTombstone(Transaction &, const RecordId &id);
-    /// Returns the tombstone from the last removal of record \p id.
+    /// Returns the tombstone from the last deletion or removal of record \p id.
     Result<std::optional<Tombstone>> tombstone(const RecordId &id) const;
     Result<bool> hasTombstones() const;
     /// Stores a tombstone that the latest response has reported with \p version.

@@ -72,8 +72,16 @@ Result<void> StoreContext::applyServerState(Transaction &transaction, const Reco
     const bool existsRemotely = record.server && !record.server->deleted;
     TRY(updateLocalState(transaction, record,
                          existsRemotely ? std::optional(record.server->fields) : std::nullopt, reason));
-    return existsRemotely ? records.setStatus(transaction, record.id, deriveSyncStatus({}, false))
-                          : records.replaceWithTombstone(transaction, record.id);
+    if (existsRemotely)
+        return records.setStatus(transaction, record.id, deriveSyncStatus({}, false));
+    if (!record.server) {
+        // A deletion is queued only if the server may have had the record, so other devices may still have
+        // it.
+        TRY_ASSIGN(const auto operations, queue.operationsOf(record.id));
+        if (!operations.isEmpty() && operations.last().type == OperationType::Delete)
+            TRY(records.updateTombstone(transaction, record.id, Tombstone::missingVersion));
+    }
+    return records.replaceWithTombstone(transaction, record.id);
 }
 
 Result<void> StoreContext::revertLocalState(Transaction &transaction, const Operation &canceled,

@@ -26,7 +26,8 @@ std::optional<Fields> baseOfLocalChange(const QList<Operation> &operations, cons
     return mergeBase(operations);
 }
 
-/// Returns true if the local state of a record with \p operations must not be merged with another state.
+/// Returns true if \p operations include an upload, which has no reliable merge base. See
+/// Operation::mayExistOnServer.
 bool hasUpload(const QList<Operation> &operations)
 {
     return std::ranges::any_of(operations, &Operation::mayExistOnServer);
@@ -72,8 +73,8 @@ Result<RollbackRepair::Relation> RollbackRepair::compare(const ServerState &know
 {
     const ServerState &server = remote.server;
     TRY_ASSIGN(const auto lastSharedChange, m_context.checkpoints.lastSharedChange(serial));
-    // If no checkpoint is lost, a difference that no later version explains means that the server keeps no
-    // history or that its database was changed directly.
+    // If no checkpoint is lost, only a higher version can differ. Any other difference means that the
+    // server's database was changed directly, or that it keeps no history.
     if (!lastSharedChange)
         return server.version > known.version || isSameState(server, known) ? Relation::Descendant
                                                                             : Relation::Diverged;
@@ -102,51 +103,70 @@ Result<void> RollbackRepair::repair(Transaction &transaction, const Record &reco
         return m_context.records.replaceWithTombstone(transaction, record.id);
 
     TRY(m_context.records.clearServerState(transaction, record.id));
+    TRY(m_context.records.removeTombstone(transaction, record.id));
     if (server)
         TRY(m_context.records.updateServerState(transaction, record.id, *server));
     Record current = record;
     current.server = server;
-    const bool includesLostState = wasDeleted || isBasedOnServerState(record, operations);
-    // If the server already has the local state, the lost state takes its place, so that the user sees both.
-    const bool showsLostState = !merged && !includesLostState && matchesServerState(current);
-    if (showsLostState && canUpload && record.deleted) {
-        // The upload of another device would end such a conflict and drop the deletion. Upload the lost state
-        // here, so that the deletion conflicts with it.
-        TRY(reupload(transaction, current, lost.fields));
-        TRY(enqueueLocalChange(transaction, current, std::nullopt, noVersion));
-        return m_context.updateSyncStatus(transaction, record.id, RevisionReason::ChangedRemotely);
-    }
-    if ((wasDeleted || (showsLostState && lost.deleted)) && existsOnServer(server))
-        return enqueueLostDeletion(transaction, current);
-    if (merged || showsLostState) {
-        current.fields = merged.value_or(lost.fields);
-        current.deleted = merged && record.deleted;
-        if (!current.deleted)
-            TRY(m_context.updateLocalState(transaction, record, current.fields, RevisionReason::Merged));
-    }
-
-    if (merged && !current.deleted &&
-        hasUpload(operations)) { // An earlier repair has not finished uploading.
-        TRY(reupload(transaction, current, current.fields));
+    if (wasDeleted) {
+        if (!server->deleted)
+            return enqueueLostDeletion(transaction, current);
     } else if (merged) {
-        // Upload equal content too. Otherwise a device with an intermediate state would overwrite it.
-        const bool needsUpload = !server || server->version < lost.version;
-        if (needsUpload)
-            TRY(reupload(transaction, current, lost.fields));
-        // The change must be based on the upload, because coalescing can combine both operations. After an
-        // upload, its response provides the base version.
-        if (current.deleted || current.fields != lost.fields)
-            TRY(enqueueLocalChange(transaction, current, lost.fields,
-                                   needsUpload ? std::nullopt : std::optional(server->version)));
+        TRY(uploadWithLocalChange(transaction, current, lost, *merged, hasUpload(operations)));
     } else if (canUpload && isSameContent) { // The server reports the conflict as it would have before.
         const auto base = hasUpload(operations) ? std::nullopt : baseOfLocalChange(operations, lost.fields);
         TRY(enqueueLocalChange(transaction, current, base, noVersion));
     } else if (!matchesServerState(current)) {
-        const bool isRestoration = !server && includesLostState;
+        const bool isRestoration = !server && isBasedOnServerState(record, operations);
         TRY(enqueueLocalChange(transaction, current, std::nullopt, noVersion,
                                isRestoration ? OperationState::Pending : OperationState::Conflict));
+    } else if (!isBasedOnServerState(record, operations)) {
+        TRY(raiseConflictForLostState(transaction, current, lost, canUpload));
     }
     return m_context.updateSyncStatus(transaction, record.id, RevisionReason::ChangedRemotely);
+}
+
+/// Queues the upload of the \p lost state, followed by the user's change. \p merged includes both.
+/// \p isUploadPending is true if the local state is itself an upload from an earlier repair.
+Result<void> RollbackRepair::uploadWithLocalChange(Transaction &transaction, Record record,
+                                                   const ServerState &lost, const Fields &merged,
+                                                   bool isUploadPending)
+{
+    if (!record.deleted)
+        TRY(m_context.updateLocalState(transaction, record, merged, RevisionReason::Merged));
+    record.fields = merged;
+    if (isUploadPending && !record.deleted)
+        return reupload(transaction, record, merged);
+    // Upload equal content too. Otherwise a device with an intermediate state would overwrite it.
+    const bool needsUpload = !record.server || record.server->version < lost.version;
+    if (needsUpload)
+        TRY(reupload(transaction, record, lost.fields));
+    if (!record.deleted && merged == lost.fields)
+        return {};
+    // After an upload, its response provides the base version.
+    return enqueueLocalChange(transaction, record, lost.fields,
+                              needsUpload ? std::nullopt : std::optional(record.server->version));
+}
+
+/// Handles a \p record whose local state equals the server's state, but conflicts with the \p lost state. The
+/// lost state becomes the other side of the conflict, because it would otherwise be dropped.
+Result<void> RollbackRepair::raiseConflictForLostState(Transaction &transaction, Record record,
+                                                       const ServerState &lost, bool canUpload)
+{
+    if (lost.deleted)
+        return enqueueLostDeletion(transaction, record);
+    if (canUpload && record.deleted) {
+        // A conflict with a missing record would end when another device uploads the lost state, and would
+        // drop the deletion. Upload that state now, so that the deletion conflicts with it.
+        TRY(reupload(transaction, record, lost.fields));
+        return enqueueLocalChange(transaction, record, std::nullopt, noVersion);
+    }
+    TRY(m_context.updateLocalState(transaction, record, lost.fields, RevisionReason::Merged));
+    record.fields = lost.fields;
+    record.deleted = false;
+    return matchesServerState(record)
+               ? Result<void>()
+               : enqueueLocalChange(transaction, record, std::nullopt, noVersion, OperationState::Conflict);
 }
 
 /// The operations need no cancellation on the server. An attempt that is based on a lost state carries a lost

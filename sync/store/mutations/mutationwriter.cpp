@@ -197,6 +197,9 @@ Result<void> MutationWriter::enqueue(Transaction &transaction, const Record &bef
         plan.supersedes == CoalescingPlan::Supersedes::AllOperations && !overridesConflict(mutation, pending);
     if (operation && pending.head() != nullptr && (operation->type == OperationType::Create || replacesHead))
         operation->mayExistOnServer = pending.head()->mayExistOnServer;
+    // A tombstone has no fields, so it is no merge base if another device restores the record first.
+    if (operation && overridesConflict(mutation, pending) && before.server && before.server->deleted)
+        operation->mayExistOnServer = true;
     if (plan.supersedes == CoalescingPlan::Supersedes::AllOperations)
         return m_context.replaceOperations(transaction, before.id, operation ? &*operation : nullptr);
     if (operation && (pending.isRejected() || pending.isServerTooOld()))

@@ -121,8 +121,8 @@ Result<void> Reconciler::acknowledge(Transaction &transaction, const Acknowledgm
     Operation operation = lease.operation;
     const RecordId id = operation.recordId;
     TRY_ASSIGN(const bool isPostponed, postponeIfUnordered(transaction, lease, server));
-    if (isPostponed) { // If another process has finished the operation, only the attempt remains to be
-                       // recorded.
+    if (isPostponed) {
+        // If another process has finished the operation, only the attempt remains to be recorded.
         TRY_ASSIGN(const auto stored, m_context.queue.reload(operation));
         if (!stored || stored->state != OperationState::Done)
             return {};
@@ -131,8 +131,6 @@ Result<void> Reconciler::acknowledge(Transaction &transaction, const Acknowledgm
                                   m_context.clock.now()));
     if (isPostponed)
         return {};
-    if (!versionedState(server) && !operation.cancelRequested)
-        TRY(m_context.records.updateTombstone(transaction, id, Tombstone::missingVersion));
     TRY_ASSIGN(const auto finished, operation.cancelRequested
                                         ? Result<bool>(false)
                                         : transition(transaction, operation, OperationState::Done));
@@ -171,8 +169,9 @@ Result<void> Reconciler::acknowledgeLate(Transaction &transaction, const Acknowl
     TRY_ASSIGN(const auto stored, m_context.records.find(id));
     // Status 200 instead of 201 means that the create found an existing record, so there is nothing to
     // revert.
-    const bool existedBefore =
-        lease.operation.mayExistOnServer && outcome.receiptStatus.value_or(outcome.httpStatus) == 200;
+    const bool existedBefore = lease.operation.type == OperationType::Create &&
+                               lease.operation.mayExistOnServer &&
+                               outcome.receiptStatus.value_or(outcome.httpStatus) == 200;
     const bool shouldCompensate = !existedBefore && needsCompensation(operation, stored, server);
     // If the row has been removed locally, insert it as deleted, so that a compensating deletion can be
     // queued.
@@ -297,7 +296,7 @@ Result<void> Reconciler::merge(Transaction &transaction, const Operation &confli
     if (conflicting.type != OperationType::Update || record.deleted || !existsOnServer(record.server) ||
         !conflicting.base)
         return {};
-    // After a rollback, both sides may be stages of one lost history. A merge could revert the later stage.
+    // The merge base is not the common ancestor of both sides, so a merge could revert a change.
     if (conflicting.mayExistOnServer)
         return {};
     const Fields &remote = record.server->fields;

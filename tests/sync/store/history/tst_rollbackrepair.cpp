@@ -229,6 +229,28 @@ private Q_SLOTS:
         QCOMPARE(describeEntry(*m_fixture, m_id), u"1 synced"_s);
     }
 
+    /// The create may have been executed in a lost history, from which another device has received the
+    /// record.
+    void keepsDeletionOfCanceledCreate()
+    {
+        m_id = m_fixture->add(1);
+        play(*m_fixture, m_id, u"lease timeout delete due reject lease not-executed"_s);
+        QCOMPARE(describeEntry(*m_fixture, m_id), u"gone"_s);
+        pull(page(u"1@1"_s), restored);
+        QCOMPARE(describeEntry(*m_fixture, m_id), u"deleted attention"_s);
+    }
+
+    /// A tombstone has no fields, so canceling the upload must not leave an empty record.
+    void canceledUploadOverTombstoneStaysDeleted()
+    {
+        pull(page(u"1@1"_s), shared);
+        pull(page(u"2@3"_s), lost);
+        rollBack(page(u"deleted@2#6"_s));
+        play(*m_fixture, m_id, u"lease timeout discard"_s);
+        pull(page(u"2@3"_s), {16, 0xd});
+        QCOMPARE(describeEntry(*m_fixture, m_id), u"deleted awaiting-reply"_s);
+    }
+
     void undoOfLostDeletionDoesNotUseLostVersion()
     {
         pull({}, shared);
