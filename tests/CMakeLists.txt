@@ -104,6 +104,10 @@ endif()
 foreach(name batch changefeed collections exactcontent idempotency idempotencyproperties legacytables recordcommands
     retentionjob serverintegrity sessions webhooks)
   daybook_add_test(server tst_${name} SUFFIX _postgresql ENVIRONMENT DAYBOOK_TEST_POSTGRESQL=1)
+  # AddressSanitizer checks the request handlers with SQLite. These tests suffice to check the PostgreSQL driver.
+  if(NOT name MATCHES "^(batch|changefeed|idempotency|legacytables)$")
+    set_tests_properties(tst_${name}_postgresql PROPERTIES LABELS "server;tsan")
+  endif()
 endforeach()
 foreach(name blackboxcollections blackboxidempotency blackboxvalidation)
   foreach(count 1 2)
