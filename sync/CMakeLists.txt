@@ -63,10 +63,8 @@ add_library(daybook_store STATIC
   queue/queuemetrics.cpp queue/queuemetrics.h
   queue/retention.cpp queue/retention.h
   queue/statesql.h
-  store/accountremoval.cpp store/accountremoval.h
   store/accountrepository.cpp store/accountrepository.h
   store/accounttransfer.cpp store/accounttransfer.h
-  store/backup.cpp store/backup.h
   store/collectionlayout.cpp store/collectionlayout.h
   store/database.cpp store/database.h
   store/migrator.cpp store/migrator.h
@@ -77,8 +75,6 @@ add_library(daybook_store STATIC
   store/revisionlog.cpp store/revisionlog.h
   store/storecontext.cpp store/storecontext.h
   store/pulltypes.h
-  store/secureerase.cpp store/secureerase.h
-  store/snapshots.cpp store/snapshots.h
   store/syncstore.cpp store/syncstore.h
   store/history/checkpointlog.cpp store/history/checkpointlog.h
   store/history/rollbackrepair.cpp store/history/rollbackrepair.h
@@ -88,6 +84,10 @@ add_library(daybook_store STATIC
   store/integrity/queuecheck.cpp store/integrity/queuecheck.h
   store/integrity/queuerepair.cpp store/integrity/queuerepair.h
   store/integrity/recovery.cpp store/integrity/recovery.h
+  store/maintenance/accountremoval.cpp store/maintenance/accountremoval.h
+  store/maintenance/backup.cpp store/maintenance/backup.h
+  store/maintenance/secureerase.cpp store/maintenance/secureerase.h
+  store/maintenance/snapshots.cpp store/maintenance/snapshots.h
   store/mutations/changeapplier.cpp store/mutations/changeapplier.h
   store/mutations/coalescing.cpp store/mutations/coalescing.h
   store/mutations/failedoperations.cpp store/mutations/failedoperations.h

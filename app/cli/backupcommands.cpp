@@ -4,8 +4,8 @@
 #include "app/profile/accountregistry.h"
 #include "models/store/daybookschema.h"
 #include "sync/core/text.h"
-#include "sync/store/backup.h"
-#include "sync/store/snapshots.h"
+#include "sync/store/maintenance/backup.h"
+#include "sync/store/maintenance/snapshots.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>

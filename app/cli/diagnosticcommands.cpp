@@ -8,7 +8,7 @@
 #include "sync/store/database.h"
 #include "sync/store/integrity/integritycheck.h"
 #include "sync/store/integrity/recovery.h"
-#include "sync/store/snapshots.h"
+#include "sync/store/maintenance/snapshots.h"
 
 #include <QJsonArray>
 

@@ -6,11 +6,11 @@
 #include "models/store/daybookschema.h"
 #include "sync/core/logging.h"
 #include "sync/sql/transaction.h"
-#include "sync/store/accountremoval.h"
 #include "sync/store/accountrepository.h"
 #include "sync/store/accounttransfer.h"
 #include "sync/store/database.h"
-#include "sync/store/secureerase.h"
+#include "sync/store/maintenance/accountremoval.h"
+#include "sync/store/maintenance/secureerase.h"
 #include "sync/testhooks/failpoint.h"
 
 #include <QFileInfo>

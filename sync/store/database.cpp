@@ -2,8 +2,8 @@
 
 #include "sync/core/logging.h"
 #include "sync/store/collectiontable.h"
+#include "sync/store/maintenance/snapshots.h"
 #include "sync/store/migrator.h"
-#include "sync/store/snapshots.h"
 
 namespace daybook {
 

@@ -309,9 +309,13 @@ Result<std::optional<Record>> RecordTable::insertFromTombstone(Transaction &tran
                                                                const RecordId &id, const Fields &fields)
 {
     TRY_ASSIGN(const auto stored, tombstone(id));
-    TRY_ASSIGN(const auto repairSerial,
-               selectOne(m_connection, "SELECT "_L1 + QString(repairSerialSql), readNumber, m_account));
-    if (!stored || stored->version <= 0 || stored->serial < repairSerial)
+    // A finished repair has renewed the serial of each tombstone that the server has.
+    TRY_ASSIGN(const auto firstValidSerial,
+               selectOne(m_connection,
+                         u"SELECT iif(repair_serial > repaired_serial, 0, repair_serial) FROM accounts "
+                         "WHERE account_id = ?"_s,
+                         readNumber, m_account));
+    if (!stored || stored->version <= 0 || stored->serial < firstValidSerial)
         return std::optional<Record>();
     const Record record{collection, id, fields, true, ServerState{{}, stored->version, fields, true}};
     TRY(insert(transaction, record));

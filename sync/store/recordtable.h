@@ -78,7 +78,8 @@ public:
     /// Inserts a deleted record with \p fields whose server state is its tombstone, so that an update can
     /// restore it.
     ///
-    /// Returns an empty value and inserts nothing unless the server is known to have the tombstone.
+    /// Returns an empty value and inserts nothing if the server is known to lack the tombstone. A running
+    /// repair compares the inserted record like any other.
     Result<std::optional<Record>> insertFromTombstone(Transaction &, const Collection &collection,
                                                       const RecordId &id, const Fields &fields);
 

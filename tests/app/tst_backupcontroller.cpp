@@ -1,4 +1,4 @@
-#include "sync/store/snapshots.h"
+#include "sync/store/maintenance/snapshots.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/support/files.h"
 #include "tests/support/installation.h"

@@ -1,8 +1,8 @@
 #include "tests/simulation/accountlifecycle.h"
 
 #include "sync/store/accountrepository.h"
+#include "sync/store/maintenance/secureerase.h"
 #include "sync/store/recordtable.h"
-#include "sync/store/secureerase.h"
 #include "tests/simulation/simulateduser.h"
 #include "tests/support/storefixture.h"
 

@@ -17,6 +17,7 @@ struct ExpectedRecord
     const Device *device = nullptr;    ///< The device that last wrote the record.
     bool isConcurrentlyEdited = false; ///< If true, merging decides the final fields.
     bool wasRejected = false;
+    bool wasDiscarded = false;        ///< A user has discarded a change.
     bool isCancelRequested = false;   ///< The client is asking the server to cancel the change.
     QList<Fields> savedVersions = {}; ///< Each saved value must remain recoverable.
 };

@@ -20,6 +20,7 @@ struct RunOptions
     quint64 seedCount = 1;
     bool printsTrace = false; ///< If false, only failing seeds print their trace.
     bool withLifecycle = false;
+    bool onlyRollbacks = false; ///< If true, the odd seeds are skipped.
 };
 
 void print(const QString &line)
@@ -40,6 +41,8 @@ int runSeeds(const ServerSnapshot &snapshot, const RunOptions &options, Coverage
 {
     int failureCount = 0;
     for (quint64 seed = options.firstSeed; seed < options.firstSeed + options.seedCount; ++seed) {
+        if (options.onlyRollbacks && seed % 2 != 0)
+            continue;
         Simulation simulation(snapshot, seed, coverage, options.withLifecycle);
         simulation.run();
         const Trace &trace = simulation.trace();
@@ -87,12 +90,15 @@ int main(int argc, char **argv)
         QStringList{QStringLiteral("lifecycle"), QStringLiteral("passages")},
         QStringLiteral("Also simulate records without an account, sign-out with "
                        "discard, and restores of data folders."));
-    parser.addOptions({first, count, trace, fullCoverage, lifecycle});
+    const QCommandLineOption rollbacks(
+        QStringLiteral("only-rollbacks"),
+        QStringLiteral("Skip the odd seeds, which never roll the server back."));
+    parser.addOptions({first, count, trace, fullCoverage, lifecycle, rollbacks});
     parser.addHelpOption();
     parser.process(application);
 
     const RunOptions options{parser.value(first).toULongLong(), parser.value(count).toULongLong(),
-                             parser.isSet(trace), parser.isSet(lifecycle)};
+                             parser.isSet(trace), parser.isSet(lifecycle), parser.isSet(rollbacks)};
     const ServerSnapshot snapshot;
     QElapsedTimer timer;
     timer.start();

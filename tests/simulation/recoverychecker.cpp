@@ -40,7 +40,9 @@ bool isKeptAsThirdState(const std::optional<Record> &before, const std::optional
     if (!needsResolution(after) && !isLostDeletion(*before))
         return false;
     const auto hasLostContent = [&](const Revision &revision) {
-        return revision.fields == before->server->fields;
+        // The device may have been upgraded since it received the lost state.
+        return withLatestTypes(before->collection, revision.fields) ==
+               withLatestTypes(before->collection, before->server->fields);
     };
     return !before->server || before->server->deleted ||
            std::ranges::any_of(unwrap(store.revisions(before->id)), hasLostContent);
@@ -76,8 +78,11 @@ void RecoveryChecker::checkRecord(const Device &device, const Device::Client &cl
         needsResolution(record) && remoteValues(*record) == localValues(replica.record);
     if (!isNew && !replica.isDiscarded && !showsLocalState)
         checkReplacement(device.name, id, localValues(replica.record), localValues(record));
-    if (wasRolledBack(id) && isKeptAsThirdState(replica.record, record, *client.store))
+    if (wasRolledBack(id) && (isKeptAsThirdState(replica.record, record, *client.store) ||
+                              isKeptAsThirdState(replica.beforeUpload, record, *client.store)))
         replica.serverStates.clear();
+    if (needsResolution(replica.record) && record && record->deleted && !record->server)
+        replica.beforeUpload = replica.record;
     update(replica, record);
 }
 
@@ -114,7 +119,9 @@ void RecoveryChecker::recordAction(const Device &device, const RecordId &id, con
             lineage.addReplacement(before[i], after[i]);
         replica.enteredValues.insert(after[i]);
     }
-    replica.isDiscarded = view.isDiscard;
+    if (view.isDiscard && (!record || record->deleted)) // The user has also discarded a pending upload.
+        replica.serverStates.clear();
+    replica.isDiscarded = view.isDiscard || (replica.isDiscarded && before == after);
     update(replica, record);
 }
 
@@ -206,6 +213,8 @@ void RecoveryChecker::update(Replica &replica, const std::optional<Record> &reco
 {
     replica.record = record;
     replica.changedAt = m_scheduler.now();
+    if (!record || !record->deleted)
+        replica.beforeUpload.reset();
     replica.isDiscarded = replica.isDiscarded && (!record || record->deleted);
     if (!record || !record->server)
         return;

@@ -281,6 +281,7 @@ bool SimulatedUser::discard(const RecordId &id)
 {
     // Another device may still upload the lost change that this user discards.
     expectedRecords()[id].isConcurrentlyEdited |= m_checker.wasRolledBack(id);
+    expectedRecords()[id].wasDiscarded = true;
     return perform({id, {}, false, true},
                    [&](RecordStore &recordStore) { return recordStore.discardChange(id); },
                    {.isDiscard = true});

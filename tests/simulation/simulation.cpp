@@ -207,10 +207,10 @@ void Simulation::handleRollback(const ServerContent &before, bool isAbandonedTim
                         .arg(record ? record->version : 0));
         m_recoveryChecker.recordRollback(id);
         m_fieldChecker.recordRollback(id);
-        // The changes of two timelines are concurrent, even if they have the same author. For example, a
-        // change that its author has discarded in one timeline may have been executed in the other.
+        // The changes of two timelines are concurrent, even if they have the same author. Another device may
+        // also upload a change that was executed before its author discarded it.
         for (auto &[user, records] : m_expectedState) {
-            if (isAbandonedTimeline && record && records.contains(id))
+            if (records.contains(id) && ((isAbandonedTimeline && record) || records[id].wasDiscarded))
                 records[id].isConcurrentlyEdited = true;
         }
     }

@@ -236,6 +236,7 @@ Result<bool> ChangeApplier::repairMissingRecords(Transaction &transaction, qint6
 {
     if (std::exchange(m_scanRepairSerial, repairSerial) != repairSerial)
         m_scanPosition = {};
+    const bool startsAtFirstRecord = m_scanPosition.isNull();
     TRY_ASSIGN(const auto missing,
                selectAll(
                    *m_context.connection,
@@ -257,6 +258,10 @@ Result<bool> ChangeApplier::repairMissingRecords(Transaction &transaction, qint6
     changed += missing;
     if (missing.size() == recordsPerTransaction)
         return false;
+    if (!startsAtFirstRecord) { // An undo may have inserted a record that the scan had already passed.
+        m_scanPosition = {};
+        return false;
+    }
     TRY(m_context.checkpoints.finishRepair(transaction));
     return true;
 }

@@ -158,10 +158,9 @@ Result<void> FailedOperations::unblockDeletion(Transaction &transaction, const R
     // The deletion targets the server's record, so only the user may discard it.
     if (pending.head()->mayExistOnServer)
         return {};
-    const bool isFailedCreate =
-        pending.head()->type == OperationType::Create && (pending.hasConflict() || pending.isQuarantined());
+    const bool isUnreadableCreate = pending.head()->type == OperationType::Create && pending.isQuarantined();
     // If the create may have been executed, discarding the deletion would bring the record back.
-    return isFailedCreate && !pending.mayHaveArrived ? discard(transaction, id) : Result<void>();
+    return isUnreadableCreate && !pending.mayHaveArrived ? discard(transaction, id) : Result<void>();
 }
 
 Result<void> FailedOperations::recheckBlocked()

@@ -9,7 +9,7 @@
 #include "sync/core/random.h"
 #include "sync/store/database.h"
 #include "sync/store/integrity/integritycheck.h"
-#include "sync/store/secureerase.h"
+#include "sync/store/maintenance/secureerase.h"
 #include "tests/support/entrygenerators.h"
 #include "tests/support/files.h"
 #include "tests/support/fulldisk.h"

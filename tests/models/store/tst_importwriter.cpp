@@ -1,7 +1,7 @@
 #include "models/store/importwriter.h"
 
 #include "models/store/daybookschema.h"
-#include "sync/store/secureerase.h"
+#include "sync/store/maintenance/secureerase.h"
 #include "tests/support/storescenario.h"
 #include "tests/support/testing.h"
 

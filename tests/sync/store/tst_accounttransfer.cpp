@@ -1,7 +1,7 @@
 #include "sync/store/accounttransfer.h"
 
+#include "sync/store/maintenance/secureerase.h"
 #include "sync/store/recordtable.h"
-#include "sync/store/secureerase.h"
 #include "tests/support/storescenario.h"
 #include "tests/support/testcollections.h"
 #include "tests/support/testing.h"

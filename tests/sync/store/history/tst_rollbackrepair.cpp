@@ -262,6 +262,46 @@ private Q_SLOTS:
         QCOMPARE(describeQueue(), u"C1"_s);
     }
 
+    void undoDuringRepairRestoresRecord_data()
+    {
+        QTest::addColumn<QString>("server");
+        QTest::addColumn<QString>("queue");
+        QTest::newRow("deletion survived") << "deleted@2#6"
+                                           << "U1 on 2";
+        QTest::newRow("record lost") << ""
+                                     << "C1";
+    }
+
+    void undoDuringRepairRestoresRecord()
+    {
+        QFETCH(const QString, server);
+        pull(page(u"1@1"_s), shared);
+        play(*m_fixture, m_id, u"delete"_s);
+        m_fixture->acknowledge(m_fixture->lease(), makeServerState(2, {}, true));
+        pull({}, lost);
+        unwrap(store().beginRepair(history(), {lost}));
+        play(*m_fixture, m_id, u"undo"_s);
+        pull(page(server), restored);
+        QCOMPARE(describeEntry(*m_fixture, m_id), u"1 waiting"_s);
+        QTEST(describeQueue(), "queue");
+    }
+
+    void repairsRecordThatUndoInsertsBehindScan()
+    {
+        QList<RemoteRecord> records = page(u"1@1"_s);
+        while (records.size() <= recordsPerTransaction)
+            records.append(
+                remoteEntry(RecordId::random(m_fixture->random), makeServerState(1, fieldsWith(1))));
+        pull(records, lost);
+        play(*m_fixture, m_id, u"delete"_s);
+        m_fixture->acknowledge(m_fixture->lease(), makeServerState(2, {}, true));
+        unwrap(store().beginRepair(history(), {lost}));
+        unwrap(store().applyChanges(unwrap(store().pullPosition()), {}, u"end"_s, true, restored));
+        play(*m_fixture, m_id, u"undo"_s);
+        pull({}, restored);
+        QCOMPARE(describeQueue(), u"C1"_s);
+    }
+
     void conflictEndsIfOtherDeviceUploadsSameState()
     {
         pull(page(u"2@2"_s), lost);

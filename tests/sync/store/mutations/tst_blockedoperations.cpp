@@ -29,8 +29,9 @@ private Q_SLOTS:
                        "C:superseded D:superseded D:superseded", "gone");
         addScenarioRow("lease delete release lease reject lease ack lease ack", "C:done D:superseded D:done",
                        "gone");
-        // The server has other content under this id, which the user has not seen.
-        addScenarioRow("lease delete conflict", "C:discarded D:discarded", "7 synced");
+        // After a rollback, another device may have uploaded the record with other content.
+        addScenarioRow("lease delete conflict", "C:conflict D:pending", "deleted conflict");
+        addScenarioRow("lease delete conflict resend lease ack", "C:superseded D:superseded D:done", "gone");
         addScenarioRow("lease ack edit lease delete reject", "C:done U:superseded D:superseded D:pending",
                        "deleted waiting");
         addScenarioRow("lease ack edit lease delete reject lease ack",

@@ -1,4 +1,4 @@
-#include "sync/store/backup.h"
+#include "sync/store/maintenance/backup.h"
 
 #include "sync/protocol/fieldcodec.h"
 #include "sync/sql/connection.h"
@@ -7,8 +7,8 @@
 #include "sync/sql/transaction.h"
 #include "sync/store/accountrepository.h"
 #include "sync/store/database.h"
+#include "sync/store/maintenance/snapshots.h"
 #include "sync/store/mutations/mutationwriter.h"
-#include "sync/store/snapshots.h"
 
 #include <QElapsedTimer>
 #include <QFileInfo>

@@ -1,8 +1,8 @@
-#include "sync/store/accountremoval.h"
+#include "sync/store/maintenance/accountremoval.h"
 
 #include "sync/store/accounttransfer.h"
+#include "sync/store/maintenance/snapshots.h"
 #include "sync/store/migrator.h"
-#include "sync/store/snapshots.h"
 #include "tests/support/filesearch.h"
 #include "tests/support/storefixture.h"
 #include "tests/support/testcollections.h"

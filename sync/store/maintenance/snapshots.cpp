@@ -1,4 +1,4 @@
-#include "sync/store/snapshots.h"
+#include "sync/store/maintenance/snapshots.h"
 
 #include "sync/sql/connection.h"
 #include "sync/sql/statement.h"

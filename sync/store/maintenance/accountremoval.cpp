@@ -1,12 +1,12 @@
-#include "sync/store/accountremoval.h"
+#include "sync/store/maintenance/accountremoval.h"
 
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/accountrepository.h"
 #include "sync/store/database.h"
 #include "sync/store/integrity/recovery.h"
-#include "sync/store/secureerase.h"
-#include "sync/store/snapshots.h"
+#include "sync/store/maintenance/secureerase.h"
+#include "sync/store/maintenance/snapshots.h"
 
 #include <QFile>
 

@@ -1,5 +1,5 @@
-#include "sync/store/backup.h"
-#include "sync/store/snapshots.h"
+#include "sync/store/maintenance/backup.h"
+#include "sync/store/maintenance/snapshots.h"
 #include "tests/support/files.h"
 #include "tests/support/storescenario.h"
 #include "tests/support/testcollections.h"

@@ -1,4 +1,4 @@
-#include "sync/store/secureerase.h"
+#include "sync/store/maintenance/secureerase.h"
 
 #include "tests/support/files.h"
 #include "tests/support/storescenario.h"

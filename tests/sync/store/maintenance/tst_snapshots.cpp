@@ -1,5 +1,5 @@
-#include "sync/store/secureerase.h"
-#include "sync/store/snapshots.h"
+#include "sync/store/maintenance/secureerase.h"
+#include "sync/store/maintenance/snapshots.h"
 #include "tests/support/files.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/storefixture.h"

@@ -1,4 +1,4 @@
-#include "sync/store/secureerase.h"
+#include "sync/store/maintenance/secureerase.h"
 
 #include "sync/protocol/fieldcodec.h"
 #include "sync/queue/statesql.h"
@@ -6,8 +6,8 @@
 #include "sync/sql/connection.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
+#include "sync/store/maintenance/snapshots.h"
 #include "sync/store/mutations/failedoperations.h"
-#include "sync/store/snapshots.h"
 #include "sync/store/storecontext.h"
 
 #include <QDeadlineTimer>
