@@ -30,7 +30,6 @@ function(daybook_test_group group)
   target_include_directories(${target} PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/moc)
   set_target_properties(${target} PROPERTIES
     RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}
-    UNITY_BUILD_BATCH_SIZE 7 # Test files are larger than product files.
     LABELS "${arg_LABELS}")
   daybook_use_pch(${kind} ${target})
   foreach(program IN LISTS arg_PROGRAMS)

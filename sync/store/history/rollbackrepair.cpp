@@ -16,9 +16,12 @@ namespace {
 /// no merge base with the \p known server state.
 std::optional<Fields> baseOfLocalChange(const QList<Operation> &operations, const Fields &known)
 {
-    // The local state of a canceled operation has already been derived from the server state.
-    if (operations.isEmpty() || operations.last().cancelRequested)
+    if (operations.isEmpty())
         return known;
+    // The local state of a canceled operation has already been derived from the server state. A canceled
+    // create can also hide a state that the user has not seen.
+    if (const Operation &last = operations.last(); last.cancelRequested)
+        return last.type == OperationType::Create ? last.fields : known;
     // The feed can deliver the result of an operation before its acknowledgment arrives.
     const qsizetype laterCount = operations.size() - 1;
     if (operations.first().fields == known)
@@ -99,7 +102,7 @@ Result<void> RollbackRepair::repair(Transaction &transaction, const Record &reco
         TRY(m_context.revisions.append(transaction, {record.collection, record.id, lost.fields, false, lost},
                                        RevisionReason::ChangedRemotely, m_context.clock.now()));
     // The tombstone keeps its lost serial, because another device may upload the record later.
-    if (wasDeleted && !server)
+    if (wasDeleted && (!server || (server->deleted && server->version < lost.version)))
         return m_context.records.replaceWithTombstone(transaction, record.id);
 
     TRY(m_context.records.clearServerState(transaction, record.id));
@@ -153,8 +156,11 @@ Result<void> RollbackRepair::uploadWithLocalChange(Transaction &transaction, Rec
 Result<void> RollbackRepair::raiseConflictForLostState(Transaction &transaction, Record record,
                                                        const ServerState &lost, bool canUpload)
 {
-    if (lost.deleted)
+    if (lost.deleted) {
+        // Keep the local state as a revision, as every other deletion does.
+        TRY(m_context.updateLocalState(transaction, record, std::nullopt, RevisionReason::ChangedRemotely));
         return enqueueLostDeletion(transaction, record);
+    }
     if (canUpload && record.deleted) {
         // A conflict with a missing record would end when another device uploads the lost state, and would
         // drop the deletion. Upload that state now, so that the deletion conflicts with it.

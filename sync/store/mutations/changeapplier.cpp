@@ -153,7 +153,10 @@ Result<bool> ChangeApplier::applyToRemoved(Transaction &transaction, const Tombs
     const bool isAcknowledged = tombstone.version != 0;
     const bool isFromBeforeRepair = tombstone.serial < history.repairSerial;
     if (remote.server.deleted) {
-        if (isFromBeforeRepair || remote.server.version > tombstone.version)
+        // An earlier deletion does not replace a lost one, because another device may upload a state between
+        // the two.
+        if (remote.server.version > tombstone.version ||
+            (isFromBeforeRepair && remote.server.version == tombstone.version))
             TRY(m_context.records.updateTombstone(transaction, remote.id, remote.server.version));
         return false;
     }

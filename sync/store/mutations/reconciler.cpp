@@ -63,6 +63,13 @@ bool isSatisfiedBy(const Operation &operation, const std::optional<ServerState> 
            existsOnServer(server) && operation.fields == server->fields;
 }
 
+/// Returns true if \p remote has the new value of each field that \p update changes.
+bool isContainedIn(const Operation &update, const Fields &remote)
+{
+    const MergeResult merged = mergeFields(update.collection, *update.base, *update.fields, remote);
+    return merged.isConflictFree() && merged.fields == remote;
+}
+
 /// Returns \p fields plus the nested fields of \p server that \p operation did not send. A request of the
 /// flat schema version leaves them unchanged, so its compensation must keep them too.
 Fields withUnsentFields(Fields fields, const Operation &operation, const ServerState &server)
@@ -300,7 +307,11 @@ Result<void> Reconciler::merge(Transaction &transaction, const Operation &confli
     if (conflicting.mayExistOnServer)
         return {};
     const Fields &remote = record.server->fields;
-    TRY_ASSIGN(const auto operations, m_context.queue.unfinishedOperations(record.id));
+    TRY_ASSIGN(auto operations, m_context.queue.unfinishedOperations(record.id));
+    // After a rollback, another device may have uploaded this operation's change. A later operation that
+    // reverts the change must not count as no change.
+    if (operations.size() > 1 && operations[1].base && isContainedIn(conflicting, remote))
+        operations.removeFirst();
     // If a later operation changes the merge base, combine all operations into one update with that base.
     // noVersion makes the server report the conflict again.
     if (const auto base = mergeBase(operations); base != conflicting.base) {

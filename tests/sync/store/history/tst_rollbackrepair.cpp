@@ -84,6 +84,7 @@ private Q_SLOTS:
         row("pending deletion of a diverged state", "2@2", "delete", "7@2#12", "deleted conflict", "D on 0");
         row("deletion of a missing record", "deleted@2", "", "", "gone", "");
         row("deletion repeated", "deleted@2", "", "deleted@2#12", "gone", "");
+        row("earlier deletion", "deleted@4", "", "deleted@2#6", "gone", "");
         row("deletion lost", "deleted@2", "", "1@1#5", "deleted attention", "D on 1");
         row("deletion lost and edited since", "deleted@2", "", "7@9#12", "deleted attention", "D on 9");
     }
@@ -141,6 +142,16 @@ private Q_SLOTS:
         pull(page(known), lost);
         rollBack(page(server));
         QTEST(describeEntry(*m_fixture, m_id), "localState");
+    }
+
+    void lostDeletionKeepsEditAsRevision()
+    {
+        pull(page(u"1@1"_s), shared);
+        play(*m_fixture, m_id, u"edit"_s);
+        pull(page(u"deleted@2"_s), lost);
+        rollBack(page(u"101@2#12"_s));
+        QCOMPARE(describeEntry(*m_fixture, m_id), u"deleted attention"_s);
+        QCOMPARE(unwrap(m_fixture->store->revisions(m_id)).first().fields, Fields(fieldsWith(101)));
     }
 
     /// If the two operations are combined later, the result must still contain the lost note.
@@ -217,13 +228,21 @@ private Q_SLOTS:
         QCOMPARE(describeEntry(*m_fixture, m_id), u"deleted attention"_s);
     }
 
+    void keepsLostDeletionUntilRecordIsUploaded_data()
+    {
+        QTest::addColumn<QString>("server");
+        QTest::newRow("missing") << "";
+        QTest::newRow("earlier deletion") << "deleted@2#6";
+    }
+
     void keepsLostDeletionUntilRecordIsUploaded()
     {
+        QFETCH(const QString, server);
         pull({}, shared);
-        pull(page(u"1@1"_s), lost);
-        pull(page(u"deleted@2"_s), lost);
-        rollBack({});
-        pull(page(u"1@1"_s), {16, 0xd});
+        pull(page(u"1@3"_s), lost);
+        pull(page(u"deleted@4"_s), lost);
+        rollBack(page(server));
+        pull(page(u"1@3"_s), {16, 0xd});
         QCOMPARE(describeEntry(*m_fixture, m_id), u"deleted attention"_s);
         QCOMPARE(unwrap(m_fixture->store->discardRejectedChanges(clientcode::lostByServer)), 1);
         QCOMPARE(describeEntry(*m_fixture, m_id), u"1 synced"_s);
@@ -238,6 +257,30 @@ private Q_SLOTS:
         QCOMPARE(describeEntry(*m_fixture, m_id), u"gone"_s);
         pull(page(u"1@1"_s), restored);
         QCOMPARE(describeEntry(*m_fixture, m_id), u"deleted attention"_s);
+    }
+
+    /// The record is hidden only until the server reports whether it has executed the canceled create.
+    void canceledCreateDoesNotDeleteUnseenState()
+    {
+        m_id = m_fixture->add(1);
+        play(*m_fixture, m_id, u"delete"_s);
+        pull(page(u"7@2"_s), lost);
+        rollBack(page(u"7@2#12"_s));
+        QCOMPARE(describeQueue(), u"D on 0"_s);
+    }
+
+    /// The server has executed and lost the edit, and another device has uploaded it with a new note.
+    void keepsUndoOfEditThatOtherDeviceUploads()
+    {
+        pull(page(u"1@1"_s), shared);
+        play(*m_fixture, m_id, u"edit"_s);
+        const Lease edit = m_fixture->lease();
+        play(*m_fixture, m_id, u"undo"_s);
+        const ServerState uploaded = makeServerState(2, fieldsWith(101, u"new"_s));
+        unwrap(store().recordConflict(edit, attemptOutcome(AttemptResult::Conflict), uploaded));
+        QCOMPARE(describeEntry(*m_fixture, m_id), u"1 waiting"_s);
+        unwrap(store().recordConflict(m_fixture->lease(), attemptOutcome(AttemptResult::Conflict), uploaded));
+        QCOMPARE(m_fixture->lease().operation.fields, std::optional<Fields>(fieldsWith(1, u"new"_s)));
     }
 
     /// A tombstone has no fields, so canceling the upload must not leave an empty record.
