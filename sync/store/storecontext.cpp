@@ -88,8 +88,9 @@ Result<void> StoreContext::revertLocalState(Transaction &transaction, const Oper
                                             const Record &record, RevisionReason reason)
 {
     TRY_ASSIGN(const auto tombstone, records.tombstone(record.id));
+    // The tombstone has only the version of the latest deletion, which may be later than the undone one.
     const bool isRestoration =
-        tombstone && tombstone->version > 0 && canceled.baseVersion == tombstone->version;
+        tombstone && canceled.baseVersion > noVersion && canceled.baseVersion <= tombstone->version;
     return updateLocalState(transaction, record, stateWithout(canceled, record.server, isRestoration),
                             reason);
 }

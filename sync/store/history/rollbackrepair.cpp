@@ -214,7 +214,7 @@ Result<void> RollbackRepair::enqueueLocalChange(Transaction &transaction, const 
                                         isCreate ? std::nullopt : baseVersion,
                                         isCreate ? std::nullopt : std::optional(base.value_or(record.fields)),
                                         m_context.random, m_context.clock.now());
-    operation.mayExistOnServer = isCreate;
+    operation.mayExistOnServer = !base; // The update that undoes such a deletion must not be merged either.
     operation.state = state;
     if (state != OperationState::Pending)
         operation.lastErrorCode = clientcode::lostByServer;

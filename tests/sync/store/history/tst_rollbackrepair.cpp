@@ -283,6 +283,18 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->lease().operation.fields, std::optional<Fields>(fieldsWith(1, u"new"_s)));
     }
 
+    /// The deletion has superseded an unsent edit, so its fields are not a merge base.
+    void undoOfConflictingDeletionKeepsUnsentEdit()
+    {
+        pull(page(u"1@1"_s), shared);
+        play(*m_fixture, m_id, u"edit delete"_s);
+        pull(page(u"2@2"_s), lost);
+        rollBack({});
+        m_fixture->acknowledge(m_fixture->lease(), makeServerState(1, fieldsWith(2)));
+        play(*m_fixture, m_id, u"lease reject undo lease conflict"_s);
+        QCOMPARE(describeEntry(*m_fixture, m_id), u"101 conflict"_s);
+    }
+
     /// A tombstone has no fields, so canceling the upload must not leave an empty record.
     void canceledUploadOverTombstoneStaysDeleted()
     {
@@ -292,6 +304,18 @@ private Q_SLOTS:
         play(*m_fixture, m_id, u"lease timeout discard"_s);
         pull(page(u"2@3"_s), {16, 0xd});
         QCOMPARE(describeEntry(*m_fixture, m_id), u"deleted awaiting-reply"_s);
+    }
+
+    void canceledUploadOverTombstoneShowsLaterState()
+    {
+        pull(page(u"1@1"_s), shared);
+        pull(page(u"2@3"_s), lost);
+        rollBack(page(u"deleted@2#6"_s));
+        play(*m_fixture, m_id, u"lease timeout"_s);
+        pull(page(u"deleted@4"_s), {16, 0xd});
+        pull(page(u"7@5"_s), {17, 0xe});
+        play(*m_fixture, m_id, u"discard"_s);
+        QCOMPARE(unwrap(m_fixture->store->record(m_id)).fields, Fields(fieldsWith(7)));
     }
 
     void undoOfLostDeletionDoesNotUseLostVersion()
