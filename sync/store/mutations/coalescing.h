@@ -87,7 +87,7 @@ std::optional<Fields> mergeBase(const QList<Operation> &operations);
 /// include.
 ///
 /// An empty result means that the record is deleted, for example if the operation restored it from a
-/// tombstone, which \p isRestoration indicates.
+/// tombstone. \p isRestoration is true if the record was deleted at or after the operation's base version.
 std::optional<Fields> stateWithout(const Operation &canceled, const std::optional<ServerState> &server,
                                    bool isRestoration = false);
 

@@ -30,12 +30,14 @@ std::optional<qint64> serverVersion(const Record &record)
 namespace {
 
 /// Returns the \p fields whose local value equals the server's value and was therefore not written by a
-/// pending local change.
-QStringList remotelyWrittenFields(const QStringList &fields, const Record &record)
+/// pending local change. After a rollback, the pending upload has the server's former values.
+QStringList remotelyWrittenFields(const QStringList &fields, const Record &record, const Operation *head)
 {
-    if (!existsOnServer(record.server))
+    const bool isUpload = head != nullptr && head->mayExistOnServer && head->fields;
+    if (!isUpload && !existsOnServer(record.server))
         return {};
-    const QStringList localChanges = differingFields(record.fields, record.server->fields);
+    const QStringList localChanges =
+        differingFields(record.fields, isUpload ? *head->fields : record.server->fields);
     QStringList remoteFields;
     std::copy_if(fields.begin(), fields.end(), std::back_inserter(remoteFields),
                  [&](const QString &field) { return !localChanges.contains(field); });
@@ -92,7 +94,7 @@ Result<MutationWriter::UndoableChange> MutationWriter::edit(Transaction &transac
                             ? before.fields
                             : mergeFields(collection, edited, initial, before.fields).fields;
     Mutation mutation{merged.fields, base, edit.baseVersion};
-    mutation.unseenFields = remotelyWrittenFields(merged.conflicts, before);
+    mutation.unseenFields = remotelyWrittenFields(merged.conflicts, before, pending.head());
     TRY(write(transaction, before, mutation, pending));
     return isUnchanged || pending.hasConflict()
                ? UndoableChange()

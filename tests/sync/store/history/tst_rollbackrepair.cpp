@@ -166,6 +166,16 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->lastOperation(m_id).fields, std::optional<Fields>(fieldsWith(101, u"lost"_s)));
     }
 
+    void outdatedEditorConflictsWithUpload()
+    {
+        pull(page(u"1@1"_s), shared);
+        const RecordEdit edit{m_id, fieldsWith(1), 1, fieldsWith(9)};
+        pull(page(u"2@2"_s), lost);
+        rollBack({});
+        unwrap(m_fixture->store->update(edit));
+        QCOMPARE(describeQueue(), u"C2, U9 on 0"_s);
+    }
+
     /// A merge based on the lost state would replace its values with the older values of the other device.
     void rejectedUploadIsNotMergeBase()
     {
