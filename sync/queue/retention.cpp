@@ -139,14 +139,14 @@ Result<void> purgeExpiredData(const QString &databasePath, const Schema &schema,
 {
     constexpr int rowsPerTransaction = 200;
     constexpr unsigned long pauseMilliseconds = 5;
-    TRY_ASSIGN(const auto connection, openDatabase(databasePath, schema));
+    TRY_ASSIGN(auto connection, openDatabase(databasePath, schema));
     TRY_ASSIGN(const auto accounts,
                selectAll(*connection, QStringLiteral("SELECT account_id FROM accounts"), readNumber));
     SystemClock clock;
     SystemRandom random;
     for (const qint64 account : accounts) {
         TRY_ASSIGN(const auto context,
-                   StoreContext::open(databasePath, schema, AccountId(account), clock, random));
+                   StoreContext::open(std::move(connection), schema, AccountId(account), clock, random));
         Retention retention(*context);
         while (shouldContinue()) {
             TRY_ASSIGN(const auto hasMore, retention.step(rowsPerTransaction));
@@ -154,6 +154,7 @@ Result<void> purgeExpiredData(const QString &databasePath, const Schema &schema,
                 break;
             QThread::msleep(pauseMilliseconds);
         }
+        connection = std::move(context->connection); // Each new connection would parse the schema again.
     }
     return {};
 }

@@ -23,6 +23,13 @@ Result<std::unique_ptr<StoreContext>> StoreContext::open(const QString &database
                                                          AccountId account, Clock &clock, Random &random)
 {
     TRY_ASSIGN(auto connection, openDatabase(databasePath, schema));
+    return open(std::move(connection), schema, account, clock, random);
+}
+
+Result<std::unique_ptr<StoreContext>> StoreContext::open(std::unique_ptr<Connection> connection,
+                                                         const Schema &schema, AccountId account,
+                                                         Clock &clock, Random &random)
+{
     TRY_ASSIGN(auto owner, AccountRepository(*connection).byId(account));
     return std::unique_ptr<StoreContext>(
         new StoreContext(std::move(connection), schema, std::move(owner), clock, random));

@@ -23,6 +23,10 @@ struct StoreContext
     /// Opens the database at \p databasePath. Fails with NotFound if \p account does not exist.
     static Result<std::unique_ptr<StoreContext>> open(const QString &databasePath, const Schema &schema,
                                                       AccountId account, Clock &clock, Random &random);
+    /// Takes ownership of \p connection, which must be the result of openDatabase() for \p schema.
+    static Result<std::unique_ptr<StoreContext>> open(std::unique_ptr<Connection> connection,
+                                                      const Schema &schema, AccountId account, Clock &clock,
+                                                      Random &random);
     ~StoreContext();
     Q_DISABLE_COPY_MOVE(StoreContext)
 
