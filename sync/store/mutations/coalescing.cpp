@@ -123,6 +123,13 @@ std::optional<Fields> mergeBase(const QList<Operation> &operations)
     return base;
 }
 
+bool conflictsWithUpload(const QList<Operation> &operations, const Operation &upload)
+{
+    return upload.mayExistOnServer && std::ranges::any_of(operations, [&upload](const Operation &operation) {
+               return operation.id != upload.id && operation.baseVersion == noVersion;
+           });
+}
+
 bool hasSameContent(const ServerState &a, const ServerState &b)
 {
     return a.deleted || b.deleted ? a.deleted == b.deleted : differingFields(a.fields, b.fields).isEmpty();

@@ -63,6 +63,11 @@ struct CoalescingPlan
     bool operator==(const CoalescingPlan &) const = default;
 };
 
+/// Returns true if one of a record's unfinished \p operations was made without knowledge of the state that
+/// \p upload sends. That operation must end in a conflict, so it must neither replace nor compensate \p
+/// upload.
+bool conflictsWithUpload(const QList<Operation> &operations, const Operation &upload);
+
 /// Returns true if the server has the record and it is not a tombstone.
 inline bool existsOnServer(const std::optional<ServerState> &server) { return server && !server->deleted; }
 /// Returns true if both states are tombstones or have the same fields, regardless of UTC offsets.

@@ -119,8 +119,7 @@ Result<void> FailedOperations::cancelIfHasSuccessor(Transaction &transaction, co
     TRY_ASSIGN(const auto operations, m_context.queue.unfinishedOperations(id));
     if (operations.size() < 2 || operations.first().cancelRequested)
         return {};
-    // The successor conflicts with this upload, and must not replace it.
-    if (operations.first().mayExistOnServer && operations.last().baseVersion == noVersion)
+    if (conflictsWithUpload(operations, operations.first()))
         return {};
     TRY(m_writer.requestCancel(transaction, operations.first()));
     return m_context.updateSyncStatus(transaction, id, RevisionReason::Edited);
@@ -151,9 +150,7 @@ Result<void> FailedOperations::unblockDeletion(Transaction &transaction, const R
     TRY_ASSIGN(const auto pending, m_writer.pendingOperations(id));
     if (pending.operations.size() < 2 || pending.operations.last().type != OperationType::Delete)
         return {};
-    const bool conflictsWithUpload =
-        pending.head()->mayExistOnServer && pending.operations.last().baseVersion == noVersion;
-    if (pending.isRejected() && !conflictsWithUpload)
+    if (pending.isRejected() && !conflictsWithUpload(pending.operations, *pending.head()))
         return sendAsNew(transaction, id);
     // The deletion targets the server's record, so only the user may discard it.
     if (pending.head()->mayExistOnServer)

@@ -179,7 +179,9 @@ Result<void> Reconciler::acknowledgeLate(Transaction &transaction, const Acknowl
     const bool existedBefore = lease.operation.type == OperationType::Create &&
                                lease.operation.mayExistOnServer &&
                                outcome.receiptStatus.value_or(outcome.httpStatus) == 200;
-    const bool shouldCompensate = !existedBefore && needsCompensation(operation, stored, server);
+    TRY_ASSIGN(const auto unfinished, m_context.queue.unfinishedOperations(id));
+    const bool shouldCompensate = !existedBefore && !conflictsWithUpload(unfinished, lease.operation) &&
+                                  needsCompensation(operation, stored, server);
     // If the row has been removed locally, insert it as deleted, so that a compensating deletion can be
     // queued.
     Record local = stored.value_or(Record{lease.operation.collection, id, server.fields, true});

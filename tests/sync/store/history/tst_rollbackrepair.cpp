@@ -305,6 +305,19 @@ private Q_SLOTS:
         QCOMPARE(describeEntry(*m_fixture, m_id), u"101 conflict"_s);
     }
 
+    /// Sending the deletion as new cancels the upload, but the server has already executed the upload.
+    void canceledUploadStillConflictsWithDeletion()
+    {
+        pull(page(u"1@1"_s), shared);
+        play(*m_fixture, m_id, u"delete"_s);
+        pull(page(u"2@2"_s), lost);
+        rollBack({});
+        play(*m_fixture, m_id, u"lease timeout due reject"_s);
+        unwrap(m_fixture->store->sendAsNew(m_id));
+        m_fixture->acknowledge(m_fixture->lease(), makeServerState(1, fieldsWith(2)));
+        QCOMPARE(describeQueue(), u"D on 0"_s);
+    }
+
     /// A tombstone has no fields, so canceling the upload must not leave an empty record.
     void canceledUploadOverTombstoneStaysDeleted()
     {
