@@ -73,6 +73,11 @@ void RecoveryChecker::checkRecord(const Device &device, const Device::Client &cl
                 .arg(record && record->server ? record->server->version : 0));
     const bool isNew = known == replicas.cend();
     Replica &replica = replicas[id];
+    if (isNew) // A restored data folder may contain a discarded change whose cancellation is pending.
+        replica.isDiscarded =
+            std::ranges::any_of(unwrap(client.store->operations(id)), [](const Operation &operation) {
+                return operation.cancelRequested && isUnfinished(operation.state);
+            });
     // The two sides of a conflict may change places.
     const bool showsLocalState =
         needsResolution(record) && remoteValues(*record) == localValues(replica.record);

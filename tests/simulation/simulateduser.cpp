@@ -300,6 +300,9 @@ bool SimulatedUser::resolveConflict(const RecordId &id)
     case 1: resolution.fields = conflict->local; break;
     default: resolution.duplicate = conflict->remote ? conflict->local : std::nullopt;
     }
+    // Keeping the server's version discards the local change; see discard().
+    if (resolution.fields == conflict->remote && m_checker.wasRolledBack(id))
+        expectedRecords()[id].isConcurrentlyEdited = true;
     if (resolution.fields && randomInt(2) == 0)
         resolution.fields = describedFields(conflict->collection, *resolution.fields);
     return perform({id, {}, false, true},

@@ -123,6 +123,9 @@ Result<void> RollbackRepair::repair(Transaction &transaction, const Record &reco
         const bool isRestoration = !server && isBasedOnServerState(record, operations);
         TRY(enqueueLocalChange(transaction, current, std::nullopt, noVersion,
                                isRestoration ? OperationState::Pending : OperationState::Conflict));
+        // The deletion still applies if another device ends the conflict by uploading the local state.
+        if (!server && lost.deleted && !isRestoration)
+            TRY(m_context.records.updateTombstone(transaction, record.id, Tombstone::missingVersion));
     } else if (!isBasedOnServerState(record, operations)) {
         TRY(raiseConflictForLostState(transaction, current, lost, canUpload));
     }
@@ -156,11 +159,8 @@ Result<void> RollbackRepair::uploadWithLocalChange(Transaction &transaction, Rec
 Result<void> RollbackRepair::raiseConflictForLostState(Transaction &transaction, Record record,
                                                        const ServerState &lost, bool canUpload)
 {
-    if (lost.deleted) {
-        // Keep the local state as a revision, as every other deletion does.
-        TRY(m_context.updateLocalState(transaction, record, std::nullopt, RevisionReason::ChangedRemotely));
-        return enqueueLostDeletion(transaction, record);
-    }
+    if (lost.deleted)
+        return hideForLostDeletion(transaction, record);
     if (canUpload && record.deleted) {
         // A conflict with a missing record would end when another device uploads the lost state, and would
         // drop the deletion. Upload that state now, so that the deletion conflicts with it.
@@ -219,6 +219,13 @@ Result<void> RollbackRepair::enqueueLocalChange(Transaction &transaction, const 
     if (state != OperationState::Pending)
         operation.lastErrorCode = clientcode::lostByServer;
     return m_context.queue.append(transaction, operation);
+}
+
+Result<void> RollbackRepair::hideForLostDeletion(Transaction &transaction, const Record &record)
+{
+    TRY(m_context.records.removeTombstone(transaction, record.id));
+    TRY(m_context.updateLocalState(transaction, record, std::nullopt, RevisionReason::ChangedRemotely));
+    return enqueueLostDeletion(transaction, record);
 }
 
 Result<void> RollbackRepair::enqueueLostDeletion(Transaction &transaction, Record record)

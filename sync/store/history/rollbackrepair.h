@@ -28,6 +28,8 @@ public:
     /// Hides \p record, which has no operations, and queues its deletion as rejected. The user decides
     /// whether to delete it again, because the purpose of the restore may have been to bring it back.
     Result<void> enqueueLostDeletion(Transaction &transaction, Record record);
+    /// Saves the local state of the visible \p record as a revision, and then calls enqueueLostDeletion().
+    Result<void> hideForLostDeletion(Transaction &transaction, const Record &record);
 
 private:
     Result<void> supersedeOperations(Transaction &transaction, const QList<Operation> &operations);

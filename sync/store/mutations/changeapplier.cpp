@@ -225,6 +225,11 @@ Result<void> ChangeApplier::updateLocalState(Transaction &transaction, const Rec
         return m_context.applyServerState(transaction, *record, RevisionReason::ChangedRemotely);
     if (isResolvedElsewhere(operations.first(), *record)) {
         TRY(m_context.replaceOperations(transaction, id, nullptr));
+        TRY_ASSIGN(const auto tombstone, m_context.records.tombstone(id));
+        // The conflict was with a deletion that the server has lost.
+        if (operations.first().lastErrorCode == clientcode::lostByServer && tombstone &&
+            tombstone->version == Tombstone::missingVersion)
+            return RollbackRepair(m_context).hideForLostDeletion(transaction, *record);
         return m_context.updateSyncStatus(transaction, id, RevisionReason::ChangedRemotely);
     }
     const Operation &last = operations.last();

@@ -80,13 +80,13 @@ CoalescingPlan planForFailedHead(const Mutation &mutation, const std::optional<S
         return changePlan(mutation, Supersedes::AllOperations, server->version, server->fields);
     if (head.base) // Keep the merge base, so that an unresolved conflict is merged or reported again.
         return replacementPlan(pending.operations, mutation, Supersedes::AllOperations);
-    // The content of such a create does not descend from the server's record, so it is not a merge base.
-    if (head.mayExistOnServer && !mutation.isDeletion())
-        return head.fields == server->fields && !server->deleted
-                   ? changePlan(mutation, Supersedes::AllOperations, server->version, server->fields)
-                   : createPlan(mutation, Supersedes::AllOperations);
-    // Another device has created the record, and the user has not seen its content.
-    return changePlan(mutation, Supersedes::AllOperations, noVersion, mutation.base);
+    // The first operation is a create, and another device has sent the record first.
+    if (mutation.isDeletion())
+        return changePlan(mutation, Supersedes::AllOperations, noVersion, mutation.base);
+    // The server's record may not descend from the content of the create, so that is not a merge base.
+    return head.fields == server->fields && !server->deleted
+               ? changePlan(mutation, Supersedes::AllOperations, server->version, server->fields)
+               : createPlan(mutation, Supersedes::AllOperations);
 }
 
 /// Returns the local state without the last operation, or an empty value if that state is deleted or

@@ -66,6 +66,9 @@ Result<void> FailedOperations::discard(Transaction &transaction, const RecordId 
     if (!record)
         return corruptRowError(QStringLiteral("an operation refers to a missing record"));
     const Operation &head = *pending.head();
+    if (conflictsWithUpload(pending.operations, head) && head.fields && !pending.hasConflict() &&
+        !pending.isQuarantined())
+        return discardBehindUpload(transaction, pending.operations, *record);
     // A quarantined operation cannot be leased for cancellation. If the server executed it, the next pull
     // delivers the change.
     if (pending.mayHaveArrived && !pending.isQuarantined())
@@ -78,6 +81,17 @@ Result<bool> FailedOperations::mayHaveArrived(const RecordId &id) const
 {
     TRY_ASSIGN(const auto pending, m_writer.pendingOperations(id));
     return pending.mayHaveArrived;
+}
+
+/// Keeps the upload that is the first of \p operations, because the user has not seen its state.
+Result<void> FailedOperations::discardBehindUpload(Transaction &transaction,
+                                                   const QList<Operation> &operations, const Record &record)
+{
+    for (const Operation &operation : operations.sliced(1))
+        TRY(m_context.queue.supersedeUnsent(transaction, operation, {}, m_context.clock.now()));
+    TRY(m_context.updateLocalState(transaction, record, operations.first().fields,
+                                   RevisionReason::Discarded));
+    return m_context.updateSyncStatus(transaction, record.id, RevisionReason::Discarded);
 }
 
 /// Reverts the local state immediately and requests cancellation. If the server has executed the operation,

@@ -41,6 +41,8 @@ public:
 
 private:
     Result<void> recheck(Transaction &transaction, const RecordId &id);
+    Result<void> discardBehindUpload(Transaction &transaction, const QList<Operation> &operations,
+                                     const Record &record);
     Result<void> discardPossiblyDelivered(Transaction &transaction, const Operation &head,
                                           const Record &record);
 

@@ -198,7 +198,8 @@ Result<void> MutationWriter::enqueue(Transaction &transaction, const Record &bef
     const bool replacesHead =
         plan.supersedes == CoalescingPlan::Supersedes::AllOperations && !overridesConflict(mutation, pending);
     if (operation && pending.head() != nullptr && (operation->type == OperationType::Create || replacesHead))
-        operation->mayExistOnServer = pending.head()->mayExistOnServer;
+        operation->mayExistOnServer =
+            pending.head()->mayExistOnServer || (operation->type == OperationType::Create && before.server);
     // A tombstone has no fields, so it is no merge base if another device restores the record first.
     if (operation && overridesConflict(mutation, pending) && before.server && before.server->deleted)
         operation->mayExistOnServer = true;

@@ -318,6 +318,49 @@ private Q_SLOTS:
         QCOMPARE(describeQueue(), u"D on 0"_s);
     }
 
+    void lostDeletionOutlastsConflictThatIsResolvedElsewhere()
+    {
+        pull(page(u"1@1"_s), shared);
+        play(*m_fixture, m_id, u"edit"_s);
+        pull(page(u"deleted@2"_s), lost);
+        rollBack({});
+        pull(page(u"101@1"_s), {16, 0xd});
+        QCOMPARE(describeEntry(*m_fixture, m_id), u"deleted attention"_s);
+    }
+
+    /// Canceling the upload would delete a state that the user has not seen.
+    void discardingConflictingDeletionKeepsUpload()
+    {
+        pull(page(u"1@1"_s), shared);
+        play(*m_fixture, m_id, u"delete"_s);
+        pull(page(u"2@2"_s), lost);
+        rollBack({});
+        play(*m_fixture, m_id, u"lease timeout discard due ack"_s);
+        QCOMPARE(describeEntry(*m_fixture, m_id), u"2 synced"_s);
+    }
+
+    /// Another device has uploaded an earlier state of the record, which the rejected create must not yield
+    /// to.
+    void rejectedCreateIsNoMergeBase_data()
+    {
+        QTest::addColumn<QString>("step");
+        QTest::addColumn<QString>("queue");
+        QTest::newRow("resend") << "resend"
+                                << "C2";
+        QTest::newRow("edit") << "edit"
+                              << "C101";
+    }
+
+    void rejectedCreateIsNoMergeBase()
+    {
+        QFETCH(const QString, step);
+        m_id = m_fixture->add(2);
+        play(*m_fixture, m_id, u"lease reject"_s);
+        pull(page(u"1@1"_s), shared);
+        play(*m_fixture, m_id, step);
+        QTEST(describeQueue(), "queue");
+    }
+
     /// A tombstone has no fields, so canceling the upload must not leave an empty record.
     void canceledUploadOverTombstoneStaysDeleted()
     {

@@ -131,7 +131,7 @@ void TestCoalescing::plansMutation_data()
     row("rejected create and unsent update: edit", {operation(Create, PermanentFailed, true), unsentUpdate},
         {}, edit, {Supersedes::AllOperations, Create, {}, {}});
     row("rejected create, remote v5: edit", {operation(Create, PermanentFailed, true)}, serverState(5), edit,
-        {Supersedes::AllOperations, Update, 0, fieldsWithValue(70)});
+        {Supersedes::AllOperations, Create, {}, {}});
     row("rejected update, v5: edit", {operation(Update, PermanentFailed, true)}, serverState(5), edit,
         {Supersedes::AllOperations, Update, 3, fieldsWithValue(3)});
     row("rejected update, v5: delete", {operation(Update, PermanentFailed, true)}, serverState(5), remove,
