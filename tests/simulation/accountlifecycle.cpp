@@ -183,6 +183,7 @@ bool AccountLifecycle::discardExported()
         ExpectedRecord &expected = m_expectedState[user][exportedRecord.id];
         expected.fields = visible;
         expected.isCancelRequested = true;
+        expected.wasDiscarded = true;
         expected.isConcurrentlyEdited |=
             m_checker.wasRolledBack(exportedRecord.id); // See SimulatedUser::discard().
     }
