@@ -27,7 +27,7 @@ AvailableActions availableActionsFor(const RecordDetails &details, const SyncBlo
             hasConflict,
             isQuarantined || (!hasConflict && !isCancelRequested),
             hasConflict || !details.record.deleted,
-            !hasConflict && isPendingDeletion(last->operation),
+            !hasConflict && !isLostDeletion && isPendingDeletion(last->operation),
             isLostDeletion};
 }
 

@@ -14,8 +14,8 @@ struct AvailableActions
     bool canResolve = false;
     bool canDiscard = false;
     bool canEdit = true; ///< Also applies to deleting. False for a local deletion that is not in conflict.
-    bool canUndoDeletion = false;
-    bool isLostDeletion = false; ///< Retrying deletes the entry again, and discarding keeps the entry.
+    bool canUndoDeletion = false; ///< False for a lost deletion, which the user discards instead.
+    bool isLostDeletion = false;  ///< Retrying deletes the entry again, and discarding keeps the entry.
 };
 
 /// Returns the actions for the entry in \p details. Retrying a pending change is unavailable while \p blocker

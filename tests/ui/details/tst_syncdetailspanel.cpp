@@ -183,19 +183,24 @@ private Q_SLOTS:
     {
         addOperation(OperationState::PermanentFailed);
         addAttempt(AttemptResult::Rejected);
+        m_details.operations.last().operation.type = OperationType::Delete;
         m_details.record.sync = {SyncState::NeedsAttention, QStringLiteral("FORBIDDEN"), {}};
         m_details.record.deleted = true;
         m_panel->setDetails(m_details);
         QCOMPARE(visibleButtons(),
-                 (QStringList{QStringLiteral("retryButton"), QStringLiteral("sendAsNewButton"),
-                              QStringLiteral("discardButton"), QStringLiteral("copyDetailsButton")}));
+                 (QStringList{QStringLiteral("undoDeletionButton"), QStringLiteral("retryButton"),
+                              QStringLiteral("sendAsNewButton"), QStringLiteral("discardButton"),
+                              QStringLiteral("copyDetailsButton")}));
 
-        // A lost deletion has its own labels.
+        // A lost deletion has its own labels, and only one button keeps the entry.
         const QString retryText = button("retryButton")->text();
         const QString discardText = button("discardButton")->text();
         m_details.operations.last().operation.lastErrorCode = clientcode::lostByServer;
         m_panel->setDetails(m_details);
         QVERIFY(button("retryButton")->text() != retryText && button("discardButton")->text() != discardText);
+        QCOMPARE(visibleButtons(),
+                 (QStringList{QStringLiteral("retryButton"), QStringLiteral("discardButton"),
+                              QStringLiteral("copyDetailsButton")}));
     }
 
     void buttonsEmitRequests()
