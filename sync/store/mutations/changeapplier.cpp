@@ -34,6 +34,13 @@ bool isResolvedElsewhere(const Operation &head, const Record &record)
     return needsResolution && matchesServerState(record);
 }
 
+/// Returns true if \p record shows another device's change, made after the base of the \p canceled operation.
+/// No later server state includes the effect of that operation.
+bool isOverwritten(const Operation &canceled, const Record &record)
+{
+    return serverVersion(record) > canceled.baseVersion.value_or(noVersion) && matchesServerState(record);
+}
+
 } // namespace
 
 Result<PullPosition> ChangeApplier::position() const
@@ -143,7 +150,7 @@ Result<bool> ChangeApplier::applyToStored(Transaction &transaction, const Record
                m_context.records.updateServerState(transaction, remote.id, remote.server));
     if (!isStored || (isKnown && record.server->fields == remote.server.fields))
         return false;
-    TRY(updateLocalState(transaction, remote.id));
+    TRY(updateLocalState(transaction, record));
     return true;
 }
 
@@ -216,9 +223,10 @@ Result<QList<InvalidRecord>> ChangeApplier::invalidRecords() const
                      read, m_context.account.id);
 }
 
-/// Updates the local state and the queue after the record's server state has changed.
-Result<void> ChangeApplier::updateLocalState(Transaction &transaction, const RecordId &id)
+/// Updates the local state and the queue after a new server state has replaced that of \p previous.
+Result<void> ChangeApplier::updateLocalState(Transaction &transaction, const Record &previous)
 {
+    const RecordId &id = previous.id;
     TRY_ASSIGN(const auto operations, m_context.queue.unfinishedOperations(id));
     TRY_ASSIGN(const auto record, m_context.records.find(id));
     if (operations.isEmpty())
@@ -235,6 +243,10 @@ Result<void> ChangeApplier::updateLocalState(Transaction &transaction, const Rec
     const Operation &last = operations.last();
     if (!last.cancelRequested)
         return {};
+    if (isOverwritten(last, previous)) {
+        return m_context.updateLocalState(transaction, *record, serverFields(record->server),
+                                          RevisionReason::ChangedRemotely);
+    }
     return m_context.revertLocalState(transaction, last, *record, RevisionReason::ChangedRemotely);
 }
 

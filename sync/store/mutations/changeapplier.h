@@ -44,7 +44,7 @@ private:
     Result<bool> applyToRemoved(Transaction &transaction, const Tombstone &tombstone,
                                 const RemoteRecord &remote, const HistoryPosition &history);
     Result<void> checkCanceledCreate(Transaction &transaction, const Record &record);
-    Result<void> updateLocalState(Transaction &transaction, const RecordId &id);
+    Result<void> updateLocalState(Transaction &transaction, const Record &previous);
     Result<void> setAside(Transaction &transaction, const RemoteRecord &remote, const QString &reason);
     Result<bool> repairMissingRecords(Transaction &transaction, qint64 repairSerial, ChangedRecords &changed);
 

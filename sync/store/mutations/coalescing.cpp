@@ -95,7 +95,7 @@ std::optional<Fields> stateWithoutLast(const std::optional<ServerState> &server,
                                        const QList<Operation> &operations)
 {
     if (operations.size() == 1)
-        return existsOnServer(server) ? std::optional(server->fields) : std::nullopt;
+        return serverFields(server);
     const Operation &previous = operations[operations.size() - 2];
     if (previous.cancelRequested)
         return stateWithout(previous, server);
@@ -130,6 +130,11 @@ bool conflictsWithUpload(const QList<Operation> &operations, const Operation &up
            });
 }
 
+std::optional<Fields> serverFields(const std::optional<ServerState> &server)
+{
+    return existsOnServer(server) ? std::optional(server->fields) : std::nullopt;
+}
+
 bool hasSameContent(const ServerState &a, const ServerState &b)
 {
     return a.deleted || b.deleted ? a.deleted == b.deleted : differingFields(a.fields, b.fields).isEmpty();
@@ -149,8 +154,7 @@ bool isUnsent(const Operation &operation)
 std::optional<Fields> stateWithout(const Operation &canceled, const std::optional<ServerState> &server,
                                    bool isRestoration)
 {
-    const std::optional<Fields> remote =
-        existsOnServer(server) ? std::optional(server->fields) : std::nullopt;
+    const std::optional<Fields> remote = serverFields(server);
     if (canceled.type == OperationType::Delete)
         return remote || !server ? remote : canceled.base;
     const std::optional<Fields> &local = canceled.fields;

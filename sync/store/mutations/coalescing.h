@@ -88,6 +88,9 @@ bool isUnsent(const Operation &operation);
 /// value that the user has not seen.
 std::optional<Fields> mergeBase(const QList<Operation> &operations);
 
+/// Returns the fields of \p server, or an empty value if the record is deleted or unknown to the server.
+std::optional<Fields> serverFields(const std::optional<ServerState> &server);
+
 /// Returns the server state without the effect of the \p canceled operation, which that state may already
 /// include.
 ///

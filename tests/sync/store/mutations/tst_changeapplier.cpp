@@ -153,6 +153,41 @@ private Q_SLOTS:
         QCOMPARE(describeEntry(fixture(), id), QStringLiteral("gone"));
     }
 
+    /// A restored server skips versions, so the result of a create can have any version.
+    void hidesCanceledCreate()
+    {
+        const RecordId id = fixture().add(100);
+        play(fixture(), id, QStringLiteral("lease timeout discard"));
+        pull({remoteEntry(id, makeServerState(20, fieldsWith(100)))});
+        QCOMPARE(describeEntry(fixture(), id), QStringLiteral("deleted awaiting-reply"));
+    }
+
+    void showsRemoteChangeThatEqualsCanceledChange_data()
+    {
+        QTest::addColumn<QString>("steps");
+        QTest::addColumn<int>("value");
+        QTest::addColumn<bool>("isDeletion");
+        QTest::addColumn<QString>("expected");
+        QTest::newRow("create") << "" << 100 << false << "100";
+        QTest::newRow("edit") << "lease ack edit" << 101 << false << "101";
+        QTest::newRow("deletion") << "lease ack delete" << 0 << true << "deleted";
+    }
+
+    /// After another device has overwritten the entry, a later state cannot be the canceled change.
+    void showsRemoteChangeThatEqualsCanceledChange()
+    {
+        QFETCH(const QString, steps);
+        QFETCH(const int, value);
+        QFETCH(const bool, isDeletion);
+        QFETCH(const QString, expected);
+        const RecordId id = fixture().add(100);
+        play(fixture(), id, steps + QStringLiteral(" lease timeout discard"));
+        pull({remoteEntry(id, makeServerState(20, fieldsWith(50)))});
+        QCOMPARE(describeEntry(fixture(), id), QStringLiteral("50 awaiting-reply"));
+        pull({remoteEntry(id, makeServerState(21, fieldsWith(value), isDeletion))});
+        QCOMPARE(describeEntry(fixture(), id), expected + QStringLiteral(" awaiting-reply"));
+    }
+
     void appliesTombstoneDuringCancellation()
     {
         const RecordId id = fixture().addSynced(1);
