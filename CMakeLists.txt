@@ -27,7 +27,7 @@ if(DAYBOOK_LIBRARY_ONLY)
   set(DAYBOOK_SERVER OFF)
   set(DAYBOOK_PRECOMPILED_HEADERS OFF)
 else()
-  find_package(Qt6 6.4 REQUIRED COMPONENTS Concurrent LinguistTools Widgets)
+  find_package(Qt6 6.4 REQUIRED COMPONENTS Concurrent LinguistTools PrintSupport Widgets)
   find_package(CLI11 2.1 CONFIG REQUIRED)
 endif()
 

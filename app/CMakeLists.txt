@@ -1,6 +1,7 @@
 # Code that daybook and daybook-cli share.
 add_library(daybook_profile STATIC
   io/exporter.cpp io/exporter.h
+  io/exportformatter.cpp io/exportformatter.h
   io/importer.cpp io/importer.h
   platform/passwordprompt.cpp platform/passwordprompt.h
   platform/platform.cpp platform/platform.h
@@ -32,7 +33,10 @@ add_library(daybook_application STATIC
   entrycontroller.cpp entrycontroller.h
   preferences.cpp preferences.h
   recoveryflow.cpp recoveryflow.h
+  reminderscheduler.cpp reminderscheduler.h
+  reportcontroller.cpp reportcontroller.h
   sessioncontroller.cpp sessioncontroller.h
+  trackercontroller.cpp trackercontroller.h
   jobs/accounttransferjob.cpp jobs/accounttransferjob.h
   jobs/bulkeditjob.cpp jobs/bulkeditjob.h
   jobs/diagnosticrows.cpp jobs/diagnosticrows.h
@@ -40,7 +44,8 @@ add_library(daybook_application STATIC
   jobs/importexportjob.cpp jobs/importexportjob.h
   jobs/jobqueue.cpp jobs/jobqueue.h
   jobs/reloadthrottle.h
-  jobs/trendloader.cpp jobs/trendloader.h)
+  jobs/reportloader.cpp jobs/reportloader.h
+  jobs/statisticsloader.cpp jobs/statisticsloader.h)
 target_link_libraries(daybook_application PUBLIC daybook_profile daybook_protocol daybook_ui Qt6::Concurrent)
 if(DAYBOOK_NOTIFICATIONS)
   find_package(Qt6 REQUIRED COMPONENTS DBus)
@@ -51,7 +56,8 @@ endif()
 
 add_executable(daybook
   demo/guidedtour.cpp demo/guidedtour.h
-  main.cpp)
+  main.cpp
+  reportcommand.cpp reportcommand.h)
 target_link_libraries(daybook PRIVATE daybook_application)
 
 set_target_properties(daybook_profile daybook_application daybook PROPERTIES AUTOMOC ON)

@@ -16,18 +16,18 @@ Application::Application(ProfilePaths paths, QObject *parent)
       m_preferences(m_paths),
       m_sessions(m_paths, m_preferences, m_clock, m_random),
       m_diagnostics(m_paths.databasePath()),
-      m_trendLoader(m_paths.databasePath()),
       m_window(m_clock),
       m_accounts(m_paths, m_preferences, m_sessions, m_window),
       m_comparison(m_paths, m_window),
       m_entries(m_paths, m_window),
+      m_trackers(m_paths.databasePath(), m_clock, m_preferences, m_window, m_entries),
+      m_reports(m_paths.databasePath(), m_clock, m_window),
       m_backups(m_paths.databasePath(), m_clock, m_window)
 {
     connectControllers();
     connectPreferences();
     connectSyncControls();
-    connectChart();
-    connectDiagnostics();
+    connect(&m_window, &MainWindow::diagnosticsCreated, this, &Application::connectDiagnostics);
     connectNotifier();
 }
 
@@ -43,7 +43,7 @@ Result<void> Application::start()
     connectSingleInstance();
     m_window.setTheme(m_preferences.theme());
     m_window.setLanguage(m_preferences.language());
-    m_window.setChart(m_preferences.isChartShown(), m_preferences.chartSpan());
+    m_window.setDataFolder(m_paths.path());
     m_window.restoreUiState(m_preferences.windowState());
     m_window.show();
     m_accounts.startMaintenance();
@@ -58,6 +58,11 @@ void Application::connectControllers()
     connect(&m_window, &MainWindow::viewStateRequested, this, &Application::updateViewState);
     connect(&m_entries, &EntryController::bulkEditStateChanged, this, &Application::updateViewState);
     connect(&m_entries, &EntryController::failed, this, &Application::showError);
+    connect(&m_trackers, &TrackerController::failed, this, &Application::showError);
+    connect(&m_trackers, &TrackerController::storeFailed, this, &Application::offerRecovery);
+    connect(&m_window, &MainWindow::reportRequested, &m_reports, &ReportController::openDialog);
+    connect(&m_reports, &ReportController::succeeded, &m_window, &MainWindow::showSuccess);
+    connect(&m_reports, &ReportController::failed, this, &Application::showError);
     connect(&m_accounts, &AccountController::localEntryCountUpdated, this, &Application::updateViewState);
     connect(&m_accounts, &AccountController::failed, this, &Application::showError);
     connect(&m_backups, &BackupController::recordsChanged, this,
@@ -71,8 +76,6 @@ void Application::connectPreferences()
     connect(&m_window, &MainWindow::themeSelected, this, &Application::setTheme);
     connect(&m_window, &MainWindow::languageSelected, this,
             [this](const QString &language) { m_preferences.setLanguage(language); });
-    connect(&m_window, &MainWindow::chartSettingsChanged, this,
-            [this](bool isShown, TrendSpan span) { m_preferences.setChart(isShown, span); });
     connect(&m_window, &MainWindow::uiStateChanged, this,
             [this] { m_preferences.setWindowState(m_window.saveUiState()); });
 }
@@ -85,12 +88,6 @@ void Application::connectSyncControls()
     });
     connect(&m_window, &MainWindow::workOfflineRequested, &m_sessions, &SessionController::setWorkingOffline);
     connect(&m_window, &MainWindow::faultsRequested, this, &Application::setFaults);
-}
-
-void Application::connectChart()
-{
-    connect(&m_window, &MainWindow::trendRequested, &m_trendLoader, &TrendLoader::setRange);
-    connect(&m_trendLoader, &TrendLoader::loaded, &m_window, &MainWindow::setTrend);
 }
 
 void Application::connectDiagnostics()
@@ -144,23 +141,24 @@ void Application::attachSession()
     connect(session, &AccountSession::storeFailed, &m_window, &MainWindow::syncFailed);
     connect(session, &AccountSession::storeFailed, this, &Application::offerRecovery);
     connect(&session->model(), &EntryTableModel::readFailed, this, &Application::offerRecovery);
-    connect(session, &AccountSession::viewStateChanged, &m_trendLoader, &TrendLoader::scheduleReload);
     connect(session, &AccountSession::faultHit, &m_window, [this](const FaultHit &hit) {
         m_window.networkLab().addLogEntry(hit.at, hit.request, hit.operationId, hit.fault);
     });
     m_entries.setSession(session);
+    m_trackers.setSession(session);
+    m_reports.setStore(&session->store());
     m_backups.setAccount(session->account());
     m_comparison.setSession(session);
     m_accounts.updateLocalEntryCount();
-    m_trendLoader.setAccount(session->account().id);
-    if (m_window.diagnostics().isVisible())
+    if (m_window.isDiagnosticsVisible())
         m_diagnostics.loadMetrics(diagnosticsContext());
 }
 
 /// Abandons the session's background jobs, so that their results cannot reach the next account.
 void Application::detachSession()
 {
-    m_trendLoader.setAccount(std::nullopt);
+    m_trackers.setSession(nullptr);
+    m_reports.setStore(nullptr);
     m_diagnostics.abandonAccountJobs();
     m_comparison.setSession(nullptr);
     m_entries.setSession(nullptr);

@@ -5,12 +5,13 @@
 #include "app/comparisoncontroller.h"
 #include "app/entrycontroller.h"
 #include "app/jobs/diagnostics.h"
-#include "app/jobs/trendloader.h"
 #include "app/platform/notifier.h"
 #include "app/platform/singleinstance.h"
 #include "app/preferences.h"
 #include "app/profile/profilepaths.h"
+#include "app/reportcontroller.h"
 #include "app/sessioncontroller.h"
+#include "app/trackercontroller.h"
 #include "sync/core/clock.h"
 #include "sync/core/random.h"
 #include "ui/mainwindow/mainwindow.h"
@@ -21,7 +22,7 @@ namespace daybook {
 
 /// Creates the main window, the controllers and the services of the desktop application, and connects them.
 ///
-/// The window only emits requests and displays state. EntryController and AccountController carry out the
+/// The window only emits requests and displays state. The controllers carry out the
 /// requests on the current AccountSession. Lives on the GUI thread.
 class Application final : public QObject
 {
@@ -47,7 +48,6 @@ private:
     void connectControllers();
     void connectPreferences();
     void connectSyncControls();
-    void connectChart();
     void connectDiagnostics();
     void connectNotifier();
     void connectSingleInstance();
@@ -68,7 +68,6 @@ private:
     SingleInstance m_singleInstance;
     SessionController m_sessions;
     Diagnostics m_diagnostics;
-    TrendLoader m_trendLoader;
 #ifdef DAYBOOK_NOTIFICATIONS
     Notifier m_notifier;
 #endif
@@ -79,6 +78,8 @@ private:
     AccountController m_accounts;
     ComparisonController m_comparison;
     EntryController m_entries;
+    TrackerController m_trackers;
+    ReportController m_reports;
     BackupController m_backups;
 };
 

@@ -45,6 +45,7 @@ void ComparisonController::openDialog()
 
 void ComparisonController::compare()
 {
+    m_dialog->setTrackers(m_session->model().columns().trackers());
     m_dialog->showProgress(0);
     m_queue.run(
         [paths = m_paths, account = m_session->account().id,

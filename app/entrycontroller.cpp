@@ -10,9 +10,10 @@ namespace daybook {
 
 namespace {
 
-constexpr int maxCategorySuggestions = 200;
-/// Limits how often categories are reloaded while entries arrive from the server.
-constexpr std::chrono::seconds categoryUpdateInterval(1);
+constexpr int maxLabelSuggestions = 50;
+constexpr int maxPrecedingEntries = 10;
+/// The filter selects whole days, so precedingEntries() must also read the later entries of the last day.
+constexpr int maxEntriesPerLookup = 100;
 
 } // namespace
 
@@ -22,9 +23,6 @@ EntryController::EntryController(const ProfilePaths &paths, MainWindow &window, 
       m_importExport(paths),
       m_bulkEdit(paths.databasePath())
 {
-    m_categoryTimer.setSingleShot(true);
-    m_categoryTimer.setInterval(categoryUpdateInterval);
-    connect(&m_categoryTimer, &QTimer::timeout, this, &EntryController::updateCategories);
     connectCommands();
     connectBulkEdit();
     connectImportExport();
@@ -33,14 +31,14 @@ EntryController::EntryController(const ProfilePaths &paths, MainWindow &window, 
 void EntryController::setSession(AccountSession *session)
 {
     if (m_session) {
-        m_window.setCategories({});
+        m_window.setEntryLookup(nullptr);
         m_window.setEntryModel(nullptr);
         m_session->disconnect(this);
     }
     m_importExport.abandon();
     m_bulkEdit.abandon();
     m_historyBeforeImport = {};
-    m_categoryTimer.stop();
+    m_bulkEditHandlers.clear();
     m_detailsId.reset();
 
     m_session = session;
@@ -48,7 +46,7 @@ void EntryController::setSession(AccountSession *session)
         return;
     connect(session, &AccountSession::recordsChanged, this, &EntryController::handleEntriesChanged);
     m_window.setEntryModel(&session->model());
-    updateCategories();
+    m_window.setEntryLookup(this);
 }
 
 void EntryController::reload(AttemptTrigger trigger)
@@ -56,8 +54,8 @@ void EntryController::reload(AttemptTrigger trigger)
     if (!m_session)
         return;
     m_session->reload(trigger);
-    updateCategories();
     updateDetails();
+    Q_EMIT reloaded();
 }
 
 void EntryController::connectCommands()
@@ -66,6 +64,12 @@ void EntryController::connectCommands()
     connect(&m_window, &MainWindow::editEntryRequested, this, &EntryController::editEntry);
     connect(&m_window, &MainWindow::resolveRequested, this, &EntryController::resolveConflict);
     connect(&m_window, &MainWindow::deleteEntriesRequested, this, &EntryController::deleteEntries);
+    connect(&m_window, &MainWindow::moveEntriesRequested, this, &EntryController::moveEntries);
+    connect(&m_window, &MainWindow::labelChangeRequested, this,
+            [this](const QList<RecordId> &ids, const QString &label) {
+                applyEdit(ids.size(),
+                          [ids, label](EntryStore &target) { return target.setLabel(ids, label); });
+            });
     connect(&m_window, &MainWindow::retryRequested, this, &EntryController::retryEntry);
     connect(&m_window, &MainWindow::retryCauseRequested, this, &EntryController::retryRejectedChanges);
     connect(&m_window, &MainWindow::discardCauseRequested, this, &EntryController::discardRejectedChanges);
@@ -93,7 +97,7 @@ void EntryController::connectBulkEdit()
                 Q_EMIT bulkEditStateChanged();
                 store().restoreUndoHistory(history);
                 reloadAfterJob();
-                reportIfFailed(result);
+                m_bulkEditHandlers.takeFirst()(result);
             });
 }
 
@@ -102,8 +106,9 @@ void EntryController::connectImportExport()
     using Dialogs = ImportExportController;
     Dialogs *dialogs = &m_window.importExport();
     connect(dialogs, &Dialogs::importRequested, this, &EntryController::startImport);
-    connect(dialogs, &Dialogs::exportRequested, this,
-            [this](const QString &path) { m_importExport.startExport(m_session->account().id, path); });
+    connect(dialogs, &Dialogs::exportRequested, this, [this](const QString &path, const ExportScope &scope) {
+        m_importExport.startExport(m_session->account().id, path, scope);
+    });
     connect(dialogs, &Dialogs::stopRequested, &m_importExport, &ImportExportJob::cancel);
     connect(&m_importExport, &ImportExportJob::importProgressed, dialogs, &Dialogs::setImportProgress);
     connect(&m_importExport, &ImportExportJob::imported, dialogs, &Dialogs::setImportReport);
@@ -122,15 +127,12 @@ void EntryController::addEntry(const EntryFields &fields)
         return;
     }
     m_window.entryAdded(*id);
-    updateCategories();
 }
 
 void EntryController::editEntry(const RecordEdit &edit)
 {
-    if (!reportIfFailed(store().update(edit)))
-        return;
-    m_window.entryEdited(edit.id);
-    updateCategories();
+    if (reportIfFailed(store().update(edit)))
+        m_window.entryEdited(edit.id);
 }
 
 void EntryController::resolveConflict(const ConflictResolution &resolution)
@@ -140,7 +142,6 @@ void EntryController::resolveConflict(const ConflictResolution &resolution)
         return;
     }
     m_window.conflictResolved(resolution.id);
-    updateCategories();
 }
 
 void EntryController::deleteEntries(const QList<RecordId> &ids)
@@ -148,12 +149,22 @@ void EntryController::deleteEntries(const QList<RecordId> &ids)
     applyEdit(ids.size(), [ids](EntryStore &target) { return target.remove(ids); });
 }
 
-/// Requeues the entry's change if it was rejected, then syncs immediately, ignoring any backoff.
+void EntryController::moveEntries(const QList<RecordId> &ids, const Tracker &target)
+{
+    applyEdit(
+        ids.size(), [ids, target](EntryStore &entries) { return entries.moveEntries(ids, target); },
+        [this, count = static_cast<int>(ids.size()), title = target.title()](const Result<void> &result) {
+            if (reportIfFailed(result))
+                m_window.showSuccess(tr("%Ln entry(s) moved to “%1”.", nullptr, count).arg(title));
+        });
+}
+
+/// Requeues the record's change if it was rejected, then syncs immediately, ignoring any backoff.
 void EntryController::retryEntry(const RecordId &id)
 {
-    const auto entry = store().entry(id);
+    const auto record = store().record(id);
     const bool isQueued =
-        entry && isUnsynced(entry->sync.state) && entry->sync.state != SyncState::NeedsAttention;
+        record && isUnsynced(record->sync.state) && record->sync.state != SyncState::NeedsAttention;
     if (!isQueued)
         reportIfFailed(store().retryChange(id));
     if (SyncService *service = m_session->service())
@@ -178,15 +189,37 @@ void EntryController::discardRejectedChanges(const QString &errorCode)
               });
 }
 
-/// Runs \p edit immediately, or in the background if it affects many entries.
-void EntryController::applyEdit(qsizetype entryCount, const BulkEditJob::Edit &edit)
+void EntryController::applyEdit(qsizetype entryCount, const BulkEditJob::Edit &edit, ResultHandler onFinished)
 {
+    if (!onFinished)
+        onFinished = [this](const Result<void> &result) { reportIfFailed(result); };
     if (entryCount <= BulkEditJob::maxSynchronousEntries) {
-        reportIfFailed(edit(store()));
+        onFinished(edit(store()));
         return;
     }
+    m_bulkEditHandlers += onFinished;
     m_bulkEdit.start(store(), edit);
     Q_EMIT bulkEditStateChanged();
+}
+
+QStringList EntryController::labels(const QString &key) const
+{
+    const auto found = m_session ? store().labels(key, maxLabelSuggestions) : QStringList();
+    return found ? *found : QStringList();
+}
+
+QList<Entry> EntryController::precedingEntries(const QString &key, const OffsetDateTime &time) const
+{
+    const EntryFilter filter{.category = key, .to = entryDay(time, 0)};
+    QList<Entry> entries;
+    for (const int limit : {maxPrecedingEntries, maxEntriesPerLookup}) {
+        const auto found = m_session ? store().entries(filter, {}, limit) : QList<Entry>();
+        entries = found ? *found : QList<Entry>();
+        if (entries.removeIf(
+                [&time](const Entry &entry) { return entry.fields.recordedAt.instant > time.instant; }) == 0)
+            break;
+    }
+    return entries.mid(0, maxPrecedingEntries);
 }
 
 void EntryController::startImport(const ImportRequest &request)
@@ -201,7 +234,9 @@ void EntryController::finishImport(const ImportReport &report)
     if (!report.isWriteRequested)
         return;
     UndoHistory history = std::exchange(m_historyBeforeImport, {});
-    if (!report.changes.isEmpty())
+    if (report.changes.size() > UndoHistory::maxChanges) // The list is incomplete.
+        history = {};
+    else if (!report.changes.isEmpty())
         history.record(MutationKind::Import, report.changes);
     store().restoreUndoHistory(history);
 }
@@ -210,19 +245,11 @@ void EntryController::handleEntriesChanged(const QList<RecordId> &ids)
 {
     if (m_detailsId && ids.contains(*m_detailsId))
         updateDetails();
-    if (!m_categoryTimer.isActive())
-        m_categoryTimer.start();
 }
 
 /// Reloads the entries. A job writes through its own connection, so the session's store emits no signals for
 /// its changes.
 void EntryController::reloadAfterJob() { reload(AttemptTrigger::NewOperation); }
-
-void EntryController::updateCategories()
-{
-    if (const auto categories = store().categories(maxCategorySuggestions))
-        m_window.setCategories(*categories);
-}
 
 void EntryController::updateDetails()
 {

@@ -2,9 +2,9 @@
 
 #include "app/jobs/bulkeditjob.h"
 #include "app/jobs/importexportjob.h"
+#include "ui/editor/entrylookup.h"
 
 #include <QObject>
-#include <QTimer>
 
 #include <optional>
 
@@ -14,14 +14,17 @@ class AccountSession;
 class MainWindow;
 
 /// Carries out the main window's entry commands on the current session: editing, undo, retry, conflict
-/// resolution, import and export. Also keeps the window's entry model, categories and sync details current.
+/// resolution, import and export. Also keeps the window's entry model and sync details current, and supplies
+/// the editors with suggestions.
 ///
 /// Large edits and file transfers run in the background. Lives on the GUI thread.
-class EntryController final : public QObject
+class EntryController final : public QObject, public EntryLookup
 {
     Q_OBJECT
 
 public:
+    using ResultHandler = std::function<void(const Result<void> &)>;
+
     /// \p window must outlive the controller.
     EntryController(const ProfilePaths &paths, MainWindow &window, QObject *parent = nullptr);
 
@@ -29,14 +32,26 @@ public:
     ///
     /// Pass null before the session is destroyed.
     void setSession(AccountSession *session);
-    /// Reloads the entries, categories and sync details after another connection has changed the database,
+    /// Reloads the entries and sync details after another connection has changed the database,
     /// and wakes the sync service with \p trigger.
     void reload(AttemptTrigger trigger);
     bool isBulkEditRunning() const { return m_bulkEdit.isBusy(); }
+    /// Runs \p edit immediately, or in the background if \p entryCount exceeds
+    /// BulkEditJob::maxSynchronousEntries. Requires a session.
+    ///
+    /// Afterwards calls \p onFinished on the GUI thread, unless the session has changed. Without \p
+    /// onFinished, a failure is reported through failed().
+    void applyEdit(qsizetype entryCount, const BulkEditJob::Edit &edit, ResultHandler onFinished = {});
+
+    QStringList labels(const QString &key) const override;
+    QList<Entry> precedingEntries(const QString &key, const OffsetDateTime &time) const override;
 
 Q_SIGNALS:
     /// Emitted when a bulk edit starts or finishes.
     void bulkEditStateChanged();
+    /// Emitted after reload(), and after a job has changed the database. The session emits no signals for
+    /// these changes.
+    void reloaded();
     /// Emitted if a command fails.
     void failed(const daybook::Error &error);
 
@@ -49,24 +64,23 @@ private:
     void editEntry(const RecordEdit &edit);
     void resolveConflict(const ConflictResolution &resolution);
     void deleteEntries(const QList<RecordId> &ids);
+    void moveEntries(const QList<RecordId> &ids, const Tracker &target);
     void retryEntry(const RecordId &id);
     void retryRejectedChanges(const QString &errorCode);
     void discardRejectedChanges(const QString &errorCode);
-    void applyEdit(qsizetype entryCount, const BulkEditJob::Edit &edit);
     void startImport(const ImportRequest &request);
     void finishImport(const ImportReport &report);
 
     void handleEntriesChanged(const QList<RecordId> &ids);
     void reloadAfterJob();
-    void updateCategories();
     void updateDetails();
     bool reportIfFailed(const Result<void> &result);
     EntryStore &store() const;
 
     MainWindow &m_window;
     AccountSession *m_session = nullptr;
-    std::optional<RecordId> m_detailsId; ///< The entry that the Sync Details panel shows.
-    QTimer m_categoryTimer;
+    std::optional<RecordId> m_detailsId;     ///< The record that the Sync Details panel shows.
+    QList<ResultHandler> m_bulkEditHandlers; ///< One for each queued bulk edit, oldest first.
     /// The undo history from before the running import. Keeping it apart lets finishImport() record the
     /// import before any edit that the user made in the meantime.
     UndoHistory m_historyBeforeImport;

@@ -3,6 +3,7 @@
 #include "app/platform/platform.h"
 #include "app/platform/terminationsignals.h"
 #include "app/recoveryflow.h"
+#include "app/reportcommand.h"
 #include "sync/core/outputcheck.h"
 #include "sync/core/text.h"
 #include "ui/presentation/translations.h"
@@ -21,6 +22,7 @@ namespace {
 
 constexpr int exitFailed = 1;
 constexpr int exitUsage = 2;
+constexpr int exitCorruptDatabase = 6; ///< Only for `--report`; the same as in daybook-cli.
 
 void printError(const QString &message)
 {
@@ -44,6 +46,7 @@ struct Options
 {
     QString dataFolder;
     QString screenshotPath; ///< Empty unless the guided tour is requested.
+    QString reportRequest;  ///< Empty unless a report is requested instead of the window.
 };
 
 /// Parses the command line. Prints an error and returns nothing if it is invalid. `--help` and `--version`
@@ -60,6 +63,9 @@ std::optional<Options> parseOptions()
     parser.addOption({QStringLiteral("guided-tour"),
                       QStringLiteral("Run the guided tour, save a screenshot to FILE and exit."),
                       QStringLiteral("FILE")});
+    parser.addOption({QStringLiteral("report"),
+                      QStringLiteral("Write a PDF report to standard output and exit. Used by daybook-cli."),
+                      QStringLiteral("JSON")});
     const bool isValid = parser.parse(QApplication::arguments());
     if (!isValid || !parser.positionalArguments().isEmpty()) {
         printError(!isValid ? parser.errorText()
@@ -71,7 +77,22 @@ std::optional<Options> parseOptions()
         parser.showHelp(0);
     if (parser.isSet(QStringLiteral("version")))
         parser.showVersion();
-    return Options{parser.value(QStringLiteral("data")), parser.value(QStringLiteral("guided-tour"))};
+    return Options{parser.value(QStringLiteral("data")), parser.value(QStringLiteral("guided-tour")),
+                   parser.value(QStringLiteral("report"))};
+}
+
+/// Runs runReportCommand() and returns the exit code.
+int writeReport(const ProfilePaths &paths, const QString &request)
+{
+    const Result<void> result = runReportCommand(paths, request);
+    if (result)
+        return 0;
+    printError(result.error().detail);
+    switch (result.error().kind) {
+    case ErrorKind::InvalidArgument: return exitUsage;
+    case ErrorKind::StoreCorrupt: return exitCorruptDatabase;
+    default: return exitFailed;
+    }
 }
 
 /// Raises the window of the process that already uses this data folder. Returns the exit code.
@@ -141,15 +162,16 @@ int main(int argc, char **argv)
     }
     suppressPlatformWarnings();
     QApplication app(argc, argv);
-    const TerminationSignals termination;
-
     const std::optional<Options> options = parseOptions();
     if (!options)
         return exitUsage;
     const ProfilePaths paths(options->dataFolder);
     const Preferences preferences(paths);
     applyLanguage(preferences.language()); // Language and theme must be set before any window is created.
+    if (!options->reportRequest.isEmpty())
+        return writeReport(paths, options->reportRequest);
     applyTheme(preferences.theme());
+    const TerminationSignals termination;
     // The main window decides when to quit: another open window must not delay the exit, and hiding to the
     // tray must not cause it.
     QApplication::setQuitOnLastWindowClosed(false);

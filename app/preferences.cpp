@@ -2,18 +2,15 @@
 
 #include "app/profile/profilepaths.h"
 
-#include <algorithm>
-
 namespace daybook {
 
 namespace {
 
 constexpr QLatin1StringView themeKey("window/theme");
 constexpr QLatin1StringView languageKey("window/language");
-constexpr QLatin1StringView chartKey("window/chart");
-constexpr QLatin1StringView chartSpanKey("window/chart-span");
 constexpr QLatin1StringView windowStateGroup("arrangement/");
 constexpr QLatin1StringView declinedLocalEntriesKey("accounts/kept-apart");
+constexpr QLatin1StringView shownRemindersKey("reminders/shown");
 constexpr QLatin1StringView workOfflineKey("sync/work-offline");
 
 } // namespace
@@ -59,20 +56,6 @@ void Preferences::setWindowState(const QVariantMap &state)
         m_settings.setValue(windowStateGroup + it.key(), it.value());
 }
 
-bool Preferences::isChartShown() const { return m_settings.value(chartKey).toBool(); }
-
-TrendSpan Preferences::chartSpan() const
-{
-    const int span = m_settings.value(chartSpanKey, static_cast<int>(TrendSpan::Month)).toInt();
-    return static_cast<TrendSpan>(std::clamp(span, 0, static_cast<int>(TrendSpan::All)));
-}
-
-void Preferences::setChart(bool isShown, TrendSpan span)
-{
-    m_settings.setValue(chartKey, isShown);
-    m_settings.setValue(chartSpanKey, static_cast<int>(span));
-}
-
 qint64 Preferences::declinedLocalEntryCount() const
 {
     return m_settings.value(declinedLocalEntriesKey).toLongLong();
@@ -81,6 +64,13 @@ qint64 Preferences::declinedLocalEntryCount() const
 void Preferences::setDeclinedLocalEntryCount(qint64 count)
 {
     m_settings.setValue(declinedLocalEntriesKey, count);
+}
+
+QStringList Preferences::shownReminders() const { return m_settings.value(shownRemindersKey).toStringList(); }
+
+void Preferences::setShownReminders(const QStringList &marks)
+{
+    m_settings.setValue(shownRemindersKey, marks);
 }
 
 bool Preferences::isWorkingOffline() const { return m_settings.value(workOfflineKey).toBool(); }

@@ -1,7 +1,6 @@
 #pragma once
 
 #include "sync/core/result.h"
-#include "ui/chart/axisticks.h"
 #include "ui/presentation/theme.h"
 
 #include <QSettings>
@@ -28,14 +27,14 @@ public:
     QVariantMap windowState() const;
     void setWindowState(const QVariantMap &state);
 
-    bool isChartShown() const;
-    TrendSpan chartSpan() const;
-    void setChart(bool isShown, TrendSpan span);
-
     /// Returns the number of local entries that the user declined to move into an account. The prompt appears
     /// again only if there are more.
     qint64 declinedLocalEntryCount() const;
     void setDeclinedLocalEntryCount(qint64 count);
+
+    /// Returns the marks with which ReminderScheduler avoids repeating a reminder after a restart.
+    QStringList shownReminders() const;
+    void setShownReminders(const QStringList &marks);
 
     bool isWorkingOffline() const;
     /// Writes the setting to disk immediately, so that it survives a crash. Fails with StoreReadOnly.

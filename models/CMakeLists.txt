@@ -6,15 +6,37 @@ add_library(daybook_entry STATIC
   entry/entrysource.h
   entry/textsearch.cpp entry/textsearch.h
   entry/fieldtext.cpp entry/fieldtext.h
-  entry/trend.cpp entry/trend.h
   io/csvformat.cpp io/csvformat.h
   io/csvreader.cpp io/csvreader.h
   io/csvsniffer.cpp io/csvsniffer.h
   io/datetimeparser.cpp io/datetimeparser.h
+  io/exportscope.h
   io/importtypes.h
   io/jsonarraysplitter.cpp io/jsonarraysplitter.h
   io/textencoding.cpp io/textencoding.h)
-target_link_libraries(daybook_entry PUBLIC daybook_core)
+target_link_libraries(daybook_entry PUBLIC daybook_core PRIVATE daybook_protocol)
+
+# Trackers, account settings and statistics. Depends only on Qt Core.
+add_library(daybook_tracker STATIC
+  statistics/dailyseries.cpp statistics/dailyseries.h
+  statistics/downsampler.cpp statistics/downsampler.h
+  statistics/figuretext.cpp statistics/figuretext.h
+  statistics/meterseries.cpp statistics/meterseries.h
+  statistics/rational.cpp statistics/rational.h
+  statistics/reading.h
+  statistics/readinglist.cpp statistics/readinglist.h
+  statistics/series.h
+  statistics/statistics.cpp statistics/statistics.h
+  statistics/tally.cpp statistics/tally.h
+  tracker/accountsettings.cpp tracker/accountsettings.h
+  tracker/calendar.cpp tracker/calendar.h
+  tracker/tracker.cpp tracker/tracker.h
+  tracker/trackerlist.cpp tracker/trackerlist.h
+  tracker/trackertemplates.cpp tracker/trackertemplates.h
+  tracker/valuetext.cpp tracker/valuetext.h)
+target_link_libraries(daybook_tracker PUBLIC daybook_entry PRIVATE daybook_protocol Boost::headers)
+# Boost.Multiprecision is slow to compile, so changes to other files should not rebuild it.
+set_source_files_properties(statistics/rational.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 # Entry queries and commands on the SQLite database.
 add_library(daybook_entrystore STATIC
@@ -24,8 +46,9 @@ add_library(daybook_entrystore STATIC
   store/entrystore.cpp store/entrystore.h
   store/importwriter.cpp store/importwriter.h
   store/legacyschema.cpp store/legacyschema.h
-  store/trendquery.cpp store/trendquery.h)
-target_link_libraries(daybook_entrystore PUBLIC daybook_entry daybook_store PRIVATE daybook_protocol)
+  store/readingquery.cpp store/readingquery.h
+  store/readingscanner.cpp store/readingscanner.h)
+target_link_libraries(daybook_entrystore PUBLIC daybook_tracker daybook_store PRIVATE daybook_protocol)
 
 # Item models. They read through the EntrySource interface and do not depend on SQL.
 add_library(daybook_items STATIC
@@ -35,7 +58,7 @@ add_library(daybook_items STATIC
   items/entrycolumns.cpp items/entrycolumns.h
   items/entrytablemodel.cpp items/entrytablemodel.h
   items/rowupdate.cpp items/rowupdate.h)
-target_link_libraries(daybook_items PRIVATE Qt6::Concurrent PUBLIC daybook_entry)
+target_link_libraries(daybook_items PRIVATE Qt6::Concurrent PUBLIC daybook_tracker)
 
 set_target_properties(daybook_entrystore daybook_items PROPERTIES AUTOMOC ON)
-daybook_use_pch(core daybook_entry daybook_entrystore daybook_items)
+daybook_use_pch(core daybook_entry daybook_tracker daybook_entrystore daybook_items)

@@ -3,7 +3,8 @@ find_package(rapidcheck REQUIRED)
 find_package(SQLite3 REQUIRED)
 include(support/TestGroup.cmake)
 
-daybook_test_group(core FOLDERS sync/core sync/record models/entry models/io LINK daybook_entry LABELS asan)
+daybook_test_group(core FOLDERS sync/core sync/record models/entry models/io models/statistics models/tracker
+  LINK daybook_tracker LABELS asan)
 daybook_test_group(protocol FOLDERS sync/protocol LINK daybook_entry daybook_protocol rapidcheck LABELS asan)
 daybook_test_group(store
   FOLDERS sync/sql sync/queue sync/store models/store
@@ -87,7 +88,7 @@ if(NOT DAYBOOK_NOTIFICATIONS)
   list(APPEND excluded_tests tst_notifier)
 endif()
 daybook_test_group(app WIDGETS
-  LINK daybook_application daybook_programs daybook_server_http rapidcheck
+  LINK daybook_application daybook_programs daybook_server_http rapidcheck Qt6::PrintSupport
   PROGRAMS daybook daybook-cli daybook-server
   EXCLUDE server/ ${excluded_tests})
 
@@ -114,6 +115,14 @@ foreach(name blackboxcollections blackboxidempotency blackboxvalidation)
     daybook_add_test(blackbox tst_${name} SUFFIX _postgresql_${count}
       ENVIRONMENT "DAYBOOK_SUBJECT=exec $<TARGET_FILE:daybook-servers> ${count}")
   endforeach()
+endforeach()
+
+# These tests repeat code that shorter tests also cover, so only tests/run --full runs them under AddressSanitizer.
+foreach(name changefeed_postgresql blackboxcollections_postgresql_2 blackboxidempotency_postgresql_2
+    blackboxvalidation_postgresql_2 protocolproperties retention storecrash syncbatches undoproperties)
+  get_test_property(tst_${name} LABELS labels)
+  list(TRANSFORM labels REPLACE ^asan$ asan_long)
+  set_tests_properties(tst_${name} PROPERTIES LABELS "${labels}")
 endforeach()
 
 # These tests depend on the cost of password hashing, which the test presets lower.

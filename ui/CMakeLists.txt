@@ -4,9 +4,13 @@ add_library(daybook_ui STATIC
   account/signindialog.cpp account/signindialog.h account/signindialog.ui
   account/signoutdialog.cpp account/signoutdialog.h account/signoutdialog.ui
   backup/restoredialog.cpp backup/restoredialog.h
-  chart/axisticks.cpp chart/axisticks.h
-  chart/trendchart.cpp chart/trendchart.h
-  chart/trendpanel.cpp chart/trendpanel.h
+  chart/chartaxis.cpp chart/chartaxis.h
+  chart/chartdata.cpp chart/chartdata.h
+  chart/chartrenderer.cpp chart/chartrenderer.h
+  chart/chartview.cpp chart/chartview.h
+  chart/labelbreakdown.cpp chart/labelbreakdown.h
+  chart/legendbutton.cpp chart/legendbutton.h
+  chart/trackerchart.cpp chart/trackerchart.h
   conflict/conflictdialog.cpp conflict/conflictdialog.h conflict/conflictdialog.ui
   conflict/conflictgrid.cpp conflict/conflictgrid.h
   conflict/wrappingradiobutton.cpp conflict/wrappingradiobutton.h
@@ -20,28 +24,36 @@ add_library(daybook_ui STATIC
   diagnostics/databaseerrordialog.cpp diagnostics/databaseerrordialog.h
   diagnostics/diagnosticsdialog.cpp diagnostics/diagnosticsdialog.h diagnostics/diagnosticsdialog.ui
   diagnostics/invalidrecordsbanner.cpp diagnostics/invalidrecordsbanner.h
-  editor/categoryedit.cpp editor/categoryedit.h
-  editor/entryeditdialog.cpp editor/entryeditdialog.h editor/entryeditdialog.ui
+  editor/entryeditdialog.cpp editor/entryeditdialog.h
+  editor/entryform.cpp editor/entryform.h
+  editor/entryinputs.cpp editor/entryinputs.h
+  editor/entrylookup.h
   editor/entryvalidation.cpp editor/entryvalidation.h
-  editor/quickentrybar.cpp editor/quickentrybar.h
+  editor/suggestionedit.cpp editor/suggestionedit.h
   editor/timestampedit.cpp editor/timestampedit.h
   editor/valueedit.cpp editor/valueedit.h
   entries/columnlayout.cpp entries/columnlayout.h
-  entries/datefilter.cpp entries/datefilter.h
   entries/entryactions.cpp entries/entryactions.h
   entries/entrybrowser.cpp entries/entrybrowser.h
   entries/entrydelegate.cpp entries/entrydelegate.h
   entries/entrytableview.cpp entries/entrytableview.h
   entries/failuresummary.cpp entries/failuresummary.h
-  entries/filterbar.cpp entries/filterbar.h
+  entries/searchfield.cpp entries/searchfield.h
+  entries/selectionsummary.cpp entries/selectionsummary.h
   entries/syncbadgeproxymodel.cpp entries/syncbadgeproxymodel.h
+  entries/unsyncedrecordlist.cpp entries/unsyncedrecordlist.h
+  help/aboutdialog.cpp help/aboutdialog.h
+  help/userguidewindow.cpp help/userguidewindow.h
   importexport/csvoptionsform.cpp importexport/csvoptionsform.h
+  importexport/exportscopedialog.cpp importexport/exportscopedialog.h
   importexport/importdialog.cpp importexport/importdialog.h
   importexport/importexportcontroller.cpp importexport/importexportcontroller.h
+  mainwindow/bannerarea.cpp mainwindow/bannerarea.h
   mainwindow/dialogcontroller.cpp mainwindow/dialogcontroller.h
   mainwindow/mainwindow.cpp mainwindow/mainwindow.h
   mainwindow/mainwindowactions.cpp mainwindow/mainwindowactions.h
   mainwindow/notificationpolicy.cpp mainwindow/notificationpolicy.h
+  mainwindow/statusbarbuttons.cpp mainwindow/statusbarbuttons.h
   mainwindow/syncstatusbar.cpp mainwindow/syncstatusbar.h
   mainwindow/trayicon.cpp mainwindow/trayicon.h
   networklab/faultbanner.cpp networklab/faultbanner.h
@@ -50,22 +62,49 @@ add_library(daybook_ui STATIC
   networklab/faultlogview.cpp networklab/faultlogview.h
   networklab/faulttext.cpp networklab/faulttext.h
   networklab/networklabdialog.cpp networklab/networklabdialog.h
+  overview/figuretile.cpp overview/figuretile.h
+  overview/figuretiles.cpp overview/figuretiles.h
+  overview/overviewpage.cpp overview/overviewpage.h
+  overview/templatebutton.cpp overview/templatebutton.h
+  overview/tilelayout.cpp overview/tilelayout.h
+  overview/trackercard.cpp overview/trackercard.h
+  overview/welcomepage.cpp overview/welcomepage.h
+  pages/entrypage.cpp pages/entrypage.h
+  pages/pagearea.cpp pages/pagearea.h
+  pages/periodselector.cpp pages/periodselector.h
+  pages/sidebardrawer.cpp pages/sidebardrawer.h
   presentation/entrytext.cpp presentation/entrytext.h
   presentation/errortext.cpp presentation/errortext.h
+  presentation/flatstyle.cpp presentation/flatstyle.h
   presentation/syncbadge.cpp presentation/syncbadge.h
   presentation/theme.cpp presentation/theme.h
   presentation/themedicon.cpp presentation/themedicon.h
   presentation/timetext.cpp presentation/timetext.h
   presentation/translations.cpp presentation/translations.h
   presentation/viewstate.h
+  report/pagelayout.cpp report/pagelayout.h
+  report/report.h
+  report/reportdialog.cpp report/reportdialog.h
+  report/reportdocument.cpp report/reportdocument.h
+  report/reporttables.cpp report/reporttables.h
+  sidebar/destination.h
+  sidebar/sidebar.cpp sidebar/sidebar.h
+  sidebar/sidebardelegate.cpp sidebar/sidebardelegate.h
+  sidebar/sidebarmodel.cpp sidebar/sidebarmodel.h
+  settings/settingsdialog.cpp settings/settingsdialog.h
+  trackers/trackeractions.cpp trackers/trackeractions.h
+  trackers/trackerchoicedialog.cpp trackers/trackerchoicedialog.h
+  trackers/trackerdialog.cpp trackers/trackerdialog.h
+  trackers/trackereditdialog.cpp trackers/trackereditdialog.h
+  trackers/trackerfieldseditor.cpp trackers/trackerfieldseditor.h
   widgets/accessibility.cpp widgets/accessibility.h
   widgets/banner.cpp widgets/banner.h
-  widgets/chip.cpp widgets/chip.h
   widgets/dialogsize.cpp widgets/dialogsize.h
   widgets/elidedlabel.cpp widgets/elidedlabel.h
   widgets/flowlayout.cpp widgets/flowlayout.h
   widgets/iconlabel.cpp widgets/iconlabel.h
   widgets/inlinemessage.cpp widgets/inlinemessage.h
+  widgets/painting.cpp widgets/painting.h
   widgets/placeholderlabel.cpp widgets/placeholderlabel.h
   widgets/savefiledialog.cpp widgets/savefiledialog.h
   widgets/secondarytextdelegate.cpp widgets/secondarytextdelegate.h
@@ -73,7 +112,7 @@ add_library(daybook_ui STATIC
   widgets/widgetutils.cpp widgets/widgetutils.h
   widgets/wrappingtreeview.cpp widgets/wrappingtreeview.h
   ${CMAKE_SOURCE_DIR}/resources/daybook.qrc)
-target_link_libraries(daybook_ui PUBLIC daybook_items Qt6::Widgets)
+target_link_libraries(daybook_ui PUBLIC daybook_items Qt6::Widgets PRIVATE Qt6::PrintSupport)
 set_target_properties(daybook_ui PROPERTIES AUTOMOC ON AUTORCC ON AUTOUIC ON)
 daybook_use_pch(widgets daybook_ui)
 

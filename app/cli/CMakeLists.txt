@@ -12,6 +12,11 @@ add_executable(daybook-cli
   filecommands.cpp
   formatting.cpp formatting.h
   main.cpp
-  synccommands.cpp)
+  pdfexport.cpp
+  sampledata.cpp sampledata.h
+  statscommand.cpp
+  synccommands.cpp
+  trackercommands.cpp
+  trackeroptions.h)
 target_link_libraries(daybook-cli PRIVATE daybook_profile CLI11::CLI11)
 daybook_use_pch(core daybook-cli)

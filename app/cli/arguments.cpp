@@ -2,9 +2,12 @@
 
 #include "app/cli/commands.h"
 #include "app/cli/csvoptions.h"
+#include "app/cli/formatting.h"
 #include "app/platform/compacthelpformatter.h"
 #include "models/entry/fieldtext.h"
 #include "models/io/datetimeparser.h"
+#include "models/tracker/trackertemplates.h"
+#include "models/tracker/valuetext.h"
 #include "sync/core/serveraddress.h"
 
 #include <QRegularExpression>
@@ -35,6 +38,17 @@ constexpr const char *timeHelp =
     R"(TIME is a date (2026-05-01), a local time ("2026-05-01 09:00"), or an RFC 3339
 time with an offset (2026-05-01T09:00:00+09:00).)";
 
+constexpr const char *valueHelp =
+    R"(VALUE is a number with up to 3 decimals, or a duration such as 7:30. Separate the
+values of several fields with slashes, as in 120/80/64.
+)";
+
+constexpr const char *definitionHelp =
+    R"(FIELD is NAME[:UNIT[:FORMAT]]. FORMAT is auto, duration, or 0 to 3 decimals.
+RANGE is [NAME=]MIN..MAX. Either limit can be empty, and NAME defaults to the
+first field. TIME is 07:30, or 07:30,mon,thu for certain days. An empty RANGE,
+VALUE or TIME removes the setting.)";
+
 constexpr const char *faultHelp = R"(Faults:
   lose-request   The request does not reach the server
   lose-reply     The server applies the request, but the response is lost
@@ -55,10 +69,10 @@ Fault modifiers:
 
 Error invalidArgument(const QString &detail) { return {ErrorKind::InvalidArgument, detail}; }
 
-/// Returns \p problem with a reference to the help of the command, which is the first of \p operands.
-Error usageError(const QStringList &operands, const QString &problem)
+/// Returns \p problem with a reference to the help of the command that \p commandWords name.
+Error usageError(const QStringList &commandWords, const QString &problem)
 {
-    const QString command = operands.isEmpty() ? QString() : operands.first() + u' ';
+    const QString command = commandWords.isEmpty() ? QString() : commandWords.join(u' ') + u' ';
     return invalidArgument(u"%1. Run 'daybook-cli %2--help' for usage."_s.arg(problem, command));
 }
 
@@ -84,16 +98,16 @@ Result<int> parsePositive(const QString &text)
     return expectedError(u"a positive integer"_s, text);
 }
 
-/// Ignores the locale and rejects commas, so that a script has the same effect on every system.
-Result<Decimal> parseValue(const QString &text)
+/// Splits \p text into the values of consecutive fields. Checks only their syntax, because the tracker is not
+/// known yet.
+Result<QStringList> parseValueList(const QString &text)
 {
-    if (text.contains(u','))
-        return expectedError(u"a number without commas, such as 1250.5"_s, text);
-    if (const auto value = Decimal::fromUserText(text, QLocale::c()))
-        return value;
-    // Decimal's own message writes the limit with commas.
-    return invalidArgument(
-        u"the value must be a number up to 999999999999.999 with at most 3 decimal places"_s);
+    const QStringList values = text.split(u'/');
+    for (const QString &value : values) {
+        if (value != "-"_L1 && (!value.isEmpty() || values.size() == 1))
+            TRY(parseValueArgument({.key = {}, .isDuration = value.contains(u':')}, value));
+    }
+    return values;
 }
 
 Result<OffsetDateTime> parseTime(const QString &text)
@@ -121,8 +135,10 @@ Result<QDate> parseDate(const QString &text)
 QStringList sortFieldNames()
 {
     QStringList names;
-    for (const FieldSpec &field : entryCollection().fields)
-        names += field.name == EntryOrder::timeField ? u"time"_s : field.name;
+    for (const FieldSpec &field : entryCollection().fields) {
+        if (field.type != FieldType::Json)
+            names += field.name == EntryOrder::timeField ? u"time"_s : field.name;
+    }
     return names << EntryOrder::syncStateField;
 }
 
@@ -163,6 +179,108 @@ Result<T> parseChoice(const Choices<T> &choices, const QString &text)
             return value;
     }
     return expectedError(joinChoices(choices), text);
+}
+
+Result<Tracker> parseTemplate(const QString &text)
+{
+    QStringList ids;
+    for (const TrackerTemplate &candidate : trackerTemplates()) {
+        if (candidate.id == text)
+            return candidate.tracker;
+        ids += candidate.id;
+    }
+    return expectedError(u"one of "_s + ids.join(", "_L1), text);
+}
+
+Result<TrackerOptions::Field> parseField(const QString &text)
+{
+    static const Choices<TrackerOptions::Format> formats = {
+        {"auto", {}}, {"duration", {.isDuration = true}}, {"0", {0}}, {"1", {1}}, {"2", {2}}, {"3", {3}}};
+    const QStringList parts = text.split(u':');
+    TrackerOptions::Field field{parts[0].trimmed()};
+    if (field.name.isEmpty() || parts.size() > 3)
+        return expectedError(u"NAME[:UNIT[:FORMAT]], such as Weight:kg:1"_s, text);
+    if (parts.size() > 1)
+        field.unit = parts[1].trimmed();
+    if (parts.size() > 2) {
+        TRY_ASSIGN(field.format, parseChoice(formats, parts[2]));
+    }
+    return field;
+}
+
+Result<std::pair<QString, QString>> parseRenaming(const QString &text)
+{
+    if (const QString newName = text.section(u'=', 1).trimmed(); !newName.isEmpty())
+        return std::pair(text.section(u'=', 0, 0), newName);
+    return expectedError(u"the current and the new name, such as Value=Weight"_s, text);
+}
+
+Result<TrackerOptions::Target> parseTarget(const QString &text)
+{
+    const QString range = text.section(u'=', -1);
+    const QStringList limits = range.split(".."_L1);
+    if (!range.isEmpty() && limits.size() != 2)
+        return expectedError(u"a range such as 60..80, ..80 or Pulse=60.."_s, text);
+    return TrackerOptions::Target{text.section(u'=', 0, -2), limits.value(0), limits.value(1)};
+}
+
+/// Accepts the English name of a day, or its first three or more letters.
+Result<Qt::DayOfWeek> parseWeekday(const QString &text)
+{
+    for (int day = Qt::Monday; day <= Qt::Sunday; ++day) {
+        if (text.size() >= 3 && weekdayName(day).startsWith(text, Qt::CaseInsensitive))
+            return Qt::DayOfWeek(day);
+    }
+    return expectedError(u"a day such as monday or mon"_s, text);
+}
+
+Result<std::optional<Reminder>> parseReminder(const QString &text)
+{
+    if (text.isEmpty())
+        return std::optional<Reminder>();
+    QStringList parts = text.split(u',');
+    Reminder reminder{QTime::fromString(parts.takeFirst(), u"H:mm")};
+    if (!reminder.time.isValid())
+        return expectedError(u"a time such as 07:30 or 07:30,mon,thu"_s, text);
+    if (!parts.isEmpty())
+        reminder.weekdays = 0;
+    for (const QString &part : std::as_const(parts)) {
+        TRY_ASSIGN(const Qt::DayOfWeek day, parseWeekday(part));
+        reminder.weekdays |= 1 << (day - Qt::Monday);
+    }
+    return std::optional(reminder);
+}
+
+Result<QString> parseColor(const QString &text)
+{
+    static const QRegularExpression colorPattern(u"^#[0-9a-fA-F]{6}$"_s);
+    if (colorPattern.match(text).hasMatch())
+        return text.toLower();
+    return expectedError(u"a color such as #2a78d6"_s, text);
+}
+
+Result<std::optional<Qt::DayOfWeek>> parseWeekStart(const QString &text)
+{
+    if (text == "system"_L1)
+        return std::optional<Qt::DayOfWeek>();
+    TRY_ASSIGN(const Qt::DayOfWeek day, parseWeekday(text));
+    return std::optional(day);
+}
+
+Result<int> parseHour(const QString &text)
+{
+    if (const QTime time = QTime::fromString(text, u"H"); time.isValid())
+        return time.hour();
+    return expectedError(u"an hour from 0 to 23"_s, text);
+}
+
+Result<QByteArray> parseTimeZone(const QString &text)
+{
+    if (text == "system"_L1)
+        return QByteArray();
+    if (QTimeZone::isTimeZoneIdAvailable(text.toUtf8()))
+        return text.toUtf8();
+    return expectedError(u"system, or a time zone such as Europe/Berlin"_s, text);
 }
 
 QStringList additionalFieldNames()
@@ -220,6 +338,19 @@ CLI::Option *addOption(CLI::App *command, const char *name, const char *valueNam
                             });
 }
 
+/// Adds an option that can be repeated. Each parsed value is appended to \p target.
+template<typename T, typename Parser>
+void addListOption(CLI::App *command, const char *name, const char *valueName, const std::string &help,
+                   QList<T> &target, Parser parse)
+{
+    addHandledOption(command, name, valueName, help + "; can be repeated",
+                     [&target, parse](const QString &text) -> Result<void> {
+                         TRY_ASSIGN(const T value, parse(text));
+                         target.append(value);
+                         return {};
+                     });
+}
+
 template<typename Target, typename T>
 CLI::Option *addChoiceOption(CLI::App *command, const char *name, const char *valueName,
                              const std::string &help, Target &target, const Choices<T> &choices)
@@ -242,22 +373,29 @@ private:
     struct Tokens
     {
         QStringList optionNames;
-        QStringList options;  ///< names and values, in their original order
-        QStringList operands; ///< the command and its positional argument
+        QStringList options;      ///< names and values, in their original order
+        QStringList commandWords; ///< the command and its subcommand
+        QStringList operands;     ///< the positional arguments
         bool isValueMissing = false;
     };
 
     void addEntryCommands();
+    void addTrackerCommands();
+    void addTrackerSubcommands(CLI::App *parent);
     void addSyncCommands();
     void addAccountCommands();
     void addFileCommands();
     void addDiagnosticCommands();
 
     CLI::App *addCommand(const char *name, CommandHandler handler, const char *description,
-                         std::initializer_list<const char *> examples, const std::string &details = {});
+                         std::initializer_list<const char *> examples, const std::string &details = {},
+                         CLI::App *parent = nullptr);
     void addCommonOptions(CLI::App *command);
     CLI::Option *addEntryId(CLI::App *command);
     void addFieldOptions(CLI::App *command);
+    void addTrackerOption(CLI::App *command, const char *help);
+    void addRangeOptions(CLI::App *command);
+    void addDefinitionOptions(CLI::App *command);
     void addTimeoutOption(CLI::App *command);
     void addSessionOptions(CLI::App *command, bool isAccountRequired);
     void addConnectionOptions(CLI::App *command);
@@ -277,6 +415,7 @@ ArgumentParser::ArgumentParser()
     m_app.formatter(std::make_shared<CompactHelpFormatter>());
     m_app.fallthrough(); // Commands inherit this setting, so --version is also valid after a command.
     addEntryCommands();
+    addTrackerCommands();
     addSyncCommands();
     addAccountCommands();
     addFileCommands();
@@ -294,16 +433,18 @@ void ArgumentParser::addEntryCommands()
 {
     m_group = "Entry commands";
     CLI::App *command = addCommand("add", runAdd, "Add an entry",
-                                   {"72.4 --category Weight", "-12.5 --note Lunch --at \"2026-05-01 12:30\""},
-                                   timeHelp + " The default is now."s);
-    addOption(command, "VALUE", "", "A number with up to 3 decimals", m_arguments.value, parseValue)
-        ->required();
+                                   {"72.4 --tracker Weight", "120/80/64 --tracker \"Blood Pressure\"",
+                                    "-12.5 --note Lunch --at \"2026-05-01 12:30\""},
+                                   valueHelp + std::string(timeHelp) + " The default is now.");
+    addOption(command, "VALUE", "", "Required unless the tracker has a default value", m_arguments.values,
+              parseValueList);
     addFieldOptions(command);
 
-    command = addCommand("edit", runEdit, "Change an entry", {"3f2a --value 72.1 --note \"After a run\""},
-                         timeHelp);
+    command = addCommand("edit", runEdit, "Change an entry",
+                         {"3f2a --value 72.1 --note \"After a run\"", "3f2a --value //66"},
+                         valueHelp + "An omitted value is kept, and - removes a value.\n"s + timeHelp);
     addEntryId(command)->required();
-    addOption(command, "--value", "VALUE", "A number with up to 3 decimals", m_arguments.value, parseValue);
+    addOption(command, "--value", "VALUE", "The values", m_arguments.values, parseValueList);
     addFieldOptions(command);
 
     addEntryId(addCommand("delete", runDelete, "Delete an entry", {"3f2a"}))->required();
@@ -311,7 +452,7 @@ void ArgumentParser::addEntryCommands()
         ->required();
 
     command = addCommand("list", runList, "List entries, newest first",
-                         {"--category Weight --limit 10", "--show unsynced", "--all --json",
+                         {"--tracker Weight --limit 10", "--show unsynced", "--all --json",
                           "--from 2026-05-01 --to 2026-05-31 --sort value --reverse"},
                          "DATE has the form 2026-05-01 and refers to the UTC offset of each entry.\n"
                          "Sorting by any field other than time lists the lowest value first.");
@@ -322,10 +463,9 @@ void ArgumentParser::addEntryCommands()
         Choices<EntryFilter::Sync>{
             {"all", All}, {"unsynced", NotSynced}, {"attention", NeedsAttention}, {"conflicts", Conflicts}});
     addOption(command, "--cause", "CODE", "Only entries with this error code", filter.errorCode);
-    addOption(command, "--category", "TEXT", "Only entries in this category", filter.category);
+    addTrackerOption(command, "Only entries of this tracker");
     addOption(command, "--search", "WORDS", "Only entries whose text contains every word", filter.search);
-    addOption(command, "--from", "DATE", "Only entries on or after this date", filter.from, parseDate);
-    addOption(command, "--to", "DATE", "Only entries on or before this date", filter.to, parseDate);
+    addRangeOptions(command);
     addOption(command, "--sort", "FIELD", "Sort by " + sortFieldNames().join(", "_L1).toStdString(),
               m_arguments.order, parseOrder);
     command->add_flag("--reverse", m_arguments.reverse, "Reverse the sort order");
@@ -339,18 +479,90 @@ void ArgumentParser::addEntryCommands()
         ->required();
 }
 
+void ArgumentParser::addTrackerCommands()
+{
+    m_group = "Tracker commands";
+    addTrackerSubcommands(addCommand("tracker", nullptr, "Add, list and change trackers",
+                                     {"add Weight --template weight", "list", "edit --help"}));
+
+    CLI::App *stats =
+        addCommand("stats", runStats, "Print the statistics of a tracker",
+                   {"Weight", "Electricity --from 2026-01-01 --to 2026-03-31 --by month --json"});
+    addOption(stats, "NAME", "", "The name of the tracker", m_arguments.tracker)->required();
+    addRangeOptions(stats);
+    addChoiceOption(stats, "--by", "PERIOD", "One row per period", m_arguments.bucketUnit,
+                    Choices<PeriodUnit>{{"day", PeriodUnit::Day},
+                                        {"week", PeriodUnit::Week},
+                                        {"month", PeriodUnit::Month},
+                                        {"year", PeriodUnit::Year}});
+
+    CLI::App *command = addCommand("settings", runSettings, "Show or change the settings of the account",
+                                   {"--json", "--week-start monday --day-start 4 --time-zone Europe/Berlin"},
+                                   "The settings are synced to all devices of the account.");
+    addOption(command, "--week-start", "DAY", "The first day of a week, or system", m_arguments.weekStart,
+              parseWeekStart);
+    addOption(command, "--day-start", "HOUR", "Earlier entries count for the previous day",
+              m_arguments.dayStartHour, parseHour);
+    addOption(command, "--time-zone", "ZONE", "The zone for meters and for today, or system",
+              m_arguments.timeZone, parseTimeZone);
+
+    addCommand("sample-data", runSampleData, "Add a year of sample data to an empty account",
+               {"--data ~/daybook-sample"}, "Running the command again has no effect.");
+}
+
+void ArgumentParser::addTrackerSubcommands(CLI::App *parent)
+{
+    parent->require_subcommand(1);
+    const auto addSubcommand = [&](const char *name, CommandHandler handler, const char *description,
+                                   std::initializer_list<const char *> examples, const char *details = "") {
+        CLI::App *command = addCommand(name, handler, description, examples, details, parent);
+        addOption(command, "NAME", "", "The name of the tracker", m_arguments.tracker)->required();
+        return command;
+    };
+    TrackerOptions &options = m_arguments.trackerOptions;
+    CLI::App *command = addSubcommand(
+        "add", runTrackerAdd, "Add a tracker",
+        {"Weight --template weight --target ..72", "Fuel --kind amount --field Cost:EUR:2 --field Volume:l"},
+        definitionHelp);
+    addOption(command, "--template", "ID",
+              "weight, blood-pressure, glucose-mmol, glucose-mg,\n"
+              "expenses, electricity, gas, water, sleep or habit",
+              options.templateDefinition, parseTemplate);
+    addDefinitionOptions(command);
+
+    addCommand("list", runTrackerList, "List the trackers and their fields", {"--json"}, {}, parent);
+
+    command = addSubcommand(
+        "edit", runTrackerEdit, "Change a tracker",
+        {"Expenses --target ..800 --per month", "Weight --rename-field Value=Weight --field Weight:kg:1"},
+        definitionHelp);
+    addDefinitionOptions(command);
+    addListOption(command, "--rename-field", "OLD=NEW", "Rename a field", options.renamedFields,
+                  parseRenaming);
+    addListOption(command, "--remove-field", "NAME", "Hide a field and keep its values",
+                  options.removedFields, parseText);
+
+    command = addSubcommand("rename", runTrackerRename, "Rename a tracker", {"\"Weight (kg)\" Weight"});
+    addOption(command, "NEW-NAME", "", "The new name", m_arguments.otherTracker, parseNonEmpty)->required();
+
+    command = addSubcommand("merge", runTrackerMerge, "Move all entries to another tracker",
+                            {"Wieght Weight"}, "Both trackers must have the same kind and units.");
+    addOption(command, "TARGET", "", "The tracker that remains", m_arguments.otherTracker)->required();
+
+    addSubcommand("archive", runTrackerArchive, "Archive a tracker and keep its entries", {"Weight"});
+    addSubcommand("unarchive", runTrackerUnarchive, "Make an archived tracker active again", {"Weight"});
+    addSubcommand("delete", runTrackerDelete, "Delete a tracker and its entries", {"Weight --yes"})
+        ->add_flag("--yes", m_arguments.skipConfirmation, "Required if the tracker has entries");
+}
+
 void ArgumentParser::addSyncCommands()
 {
     m_group = "Sync commands";
     CLI::App *command = addCommand("sync", runSync, "Send pending changes and fetch new ones",
                                    {"--timeout 300", "--fault lose-reply,times=1"}, faultHelp);
     addTimeoutOption(command);
-    addHandledOption(command, "--fault", "FAULT", "Simulate a network fault; can be repeated",
-                     [this](const QString &text) -> Result<void> {
-                         TRY_ASSIGN(const Fault fault, Fault::fromText(text));
-                         m_arguments.faults.append(fault);
-                         return {};
-                     });
+    addListOption(command, "--fault", "FAULT", "Simulate a network fault", m_arguments.faults,
+                  Fault::fromText);
 
     addCommand("status", runStatus, "Show the account and its queue", {"--json"});
 
@@ -449,7 +661,7 @@ void ArgumentParser::addFileCommands()
         ->required();
     command->add_flag("--dry-run", m_arguments.dryRun, "Report the result without importing");
     command->add_flag("--add-known", m_arguments.addDuplicates, "Also add entries that already exist");
-    addOption(command, "--category", "TEXT", "Assign this category to the entries", m_arguments.category);
+    addTrackerOption(command, "Assign the entries to this tracker");
     addChoiceOption(command, "--encoding", "NAME", "Encoding", format.encoding, encodingChoices);
     addChoiceOption(command, "--separator", "NAME", "Field separator", format.separator, separatorChoices);
     addChoiceOption(command, "--decimal", "NAME", "Decimal separator", format.decimalPoint,
@@ -458,12 +670,20 @@ void ArgumentParser::addFileCommands()
     addHandledOption(command, "--column", "ROLE=N", "Read a field from column N; can be repeated",
                      [&format](const QString &text) { return assignColumn(text, format); });
 
-    command = addCommand("export", runExport, "Export all entries to a CSV or JSON file",
-                         {"entries.json", "- | gzip > entries.csv.gz"},
+    command = addCommand("export", runExport, "Export entries to a CSV, JSON or PDF file",
+                         {"entries.json", "march.pdf --tracker Weight --from 2026-03-01 --to 2026-03-31",
+                          "- | gzip > entries.csv.gz"},
                          "The format is JSON if FILE ends in .json, or if FILE is - and --json is given.\n"
+                         "If FILE ends in .pdf, it is a report, and --tracker can be repeated.\n"
                          "Otherwise it is CSV.");
     addOption(command, "FILE", "", "A new file, or - for standard output", m_arguments.path, parseNonEmpty)
         ->required();
+    addListOption(command, "--tracker", "NAME", "Only entries of this tracker", m_arguments.exportedTrackers,
+                  parseText);
+    addRangeOptions(command);
+    addChoiceOption(command, "--paper", "SIZE", "Paper size of a PDF report", m_arguments.paperSize,
+                    Choices<QString>{{"a4", u"a4"_s}, {"letter", u"letter"_s}});
+    command->add_flag("--no-notes", m_arguments.omitsNotes, "Omit the notes from a PDF report");
     addAccountSelection(command);
 
     command =
@@ -500,15 +720,20 @@ void ArgumentParser::addDiagnosticCommands()
     addCommand("report", runReport, "Print a support report without personal data", {"> report.txt"});
 }
 
-/// Adds a command. Each of the \p examples is the text that follows the command name.
+/// Adds a command, or a subcommand of \p parent. Each of the \p examples is the text that follows the name.
+/// \p handler is null for a command that has subcommands.
 CLI::App *ArgumentParser::addCommand(const char *name, CommandHandler handler, const char *description,
-                                     std::initializer_list<const char *> examples, const std::string &details)
+                                     std::initializer_list<const char *> examples, const std::string &details,
+                                     CLI::App *parent)
 {
+    const std::string fullName = parent ? parent->get_name() + ' ' + name : name;
     std::string footer = details.empty() ? "Examples:" : details + "\n\nExamples:";
     for (const char *example : examples)
-        footer += "\n  daybook-cli "s + name + ' ' + example;
-    CLI::App *command = m_app.add_subcommand(name, description)->group(m_group)->footer(footer);
-    command->callback([this, handler] { m_arguments.handler = handler; });
+        footer += "\n  daybook-cli " + fullName + ' ' + example;
+    CLI::App *command = (parent ? parent : &m_app)->add_subcommand(name, description);
+    command->group(m_group)->footer(footer);
+    if (handler)
+        command->callback([this, handler] { m_arguments.handler = handler; });
     addCommonOptions(command);
     return command;
 }
@@ -528,7 +753,7 @@ CLI::Option *ArgumentParser::addEntryId(CLI::App *command)
 void ArgumentParser::addFieldOptions(CLI::App *command)
 {
     addOption(command, "--at", "TIME", "The time of the entry", m_arguments.recordedAt, parseTime);
-    addOption(command, "--category", "TEXT", "The category, up to 64 characters", m_arguments.category);
+    addTrackerOption(command, "The tracker, up to 64 characters");
     addOption(command, "--note", "TEXT", "The note, up to 2000 characters", m_arguments.note);
     for (const FieldSpec &field : additionalEntryFields()) {
         const bool isText = field.type == FieldType::Text;
@@ -541,6 +766,41 @@ void ArgumentParser::addFieldOptions(CLI::App *command)
                              return {};
                          });
     }
+    addOption(command, "--old-meter", "VALUE", "The last reading of a replaced meter",
+              m_arguments.oldMeterReadings, parseValueList);
+    command->add_flag("--allow-lower", m_arguments.allowsLowerReading,
+                      "Accept a meter reading below the previous one");
+}
+
+void ArgumentParser::addTrackerOption(CLI::App *command, const char *help)
+{
+    CLI::Option *tracker = addOption(command, "--tracker", "NAME", help, m_arguments.tracker);
+    addOption(command, "--category", "NAME", "The same as --tracker", m_arguments.tracker)->excludes(tracker);
+}
+
+void ArgumentParser::addRangeOptions(CLI::App *command)
+{
+    EntryFilter &filter = m_arguments.filter;
+    addOption(command, "--from", "DATE", "Only entries on or after this date", filter.from, parseDate);
+    addOption(command, "--to", "DATE", "Only entries on or before this date", filter.to, parseDate);
+}
+
+void ArgumentParser::addDefinitionOptions(CLI::App *command)
+{
+    TrackerOptions &options = m_arguments.trackerOptions;
+    addChoiceOption(command, "--kind", "KIND", "Kind", options.kind,
+                    Choices<TrackerKind>{{"measurement", TrackerKind::Measurement},
+                                         {"amount", TrackerKind::Amount},
+                                         {"meter", TrackerKind::Meter}});
+    addListOption(command, "--field", "FIELD", "Add or change a field", options.fields, parseField);
+    addListOption(command, "--target", "RANGE", "Set the target of a field", options.targets, parseTarget);
+    addChoiceOption(command, "--per", "PERIOD", "The period of a total's target", options.targetPeriod,
+                    Choices<PeriodUnit>{
+                        {"day", PeriodUnit::Day}, {"week", PeriodUnit::Week}, {"month", PeriodUnit::Month}});
+    addOption(command, "--default", "VALUE", "The value for 'add' without a value", options.defaultValue);
+    addOption(command, "--reminder", "TIME", "Remind in the desktop application", options.reminder,
+              parseReminder);
+    addOption(command, "--color", "COLOR", "The color, such as '#2a78d6'", options.color, parseColor);
 }
 
 void ArgumentParser::addTimeoutOption(CLI::App *command)
@@ -585,7 +845,10 @@ void ArgumentParser::addAccountSelection(CLI::App *command)
 ArgumentParser::Tokens ArgumentParser::tokenize(const QStringList &words) const
 {
     QSet<QString> optionsWithValue;
-    for (const CLI::App *command : m_app.get_subcommands({})) {
+    const CLI::App *trackerCommand = m_app.get_subcommand("tracker");
+    std::vector<const CLI::App *> commands = m_app.get_subcommands({});
+    std::ranges::copy(trackerCommand->get_subcommands({}), std::back_inserter(commands));
+    for (const CLI::App *command : commands) {
         for (const CLI::Option *option : command->get_options()) {
             if (option->get_items_expected_max() > 0)
                 optionsWithValue.insert(QString::fromStdString(option->get_name()));
@@ -615,6 +878,9 @@ ArgumentParser::Tokens ArgumentParser::tokenize(const QStringList &words) const
         else
             tokens.isValueMissing = true;
     }
+    const int commandLength = tokens.operands.value(0).toStdString() == trackerCommand->get_name() ? 2 : 1;
+    tokens.commandWords = tokens.operands.mid(0, commandLength);
+    tokens.operands = tokens.operands.mid(commandLength);
     return tokens;
 }
 
@@ -622,22 +888,22 @@ ArgumentParser::Tokens ArgumentParser::tokenize(const QStringList &words) const
 Result<void> ArgumentParser::checkTokens(const Tokens &tokens) const
 {
     const CLI::App *command = &m_app;
-    if (!tokens.operands.isEmpty()) {
-        const std::string name = tokens.operands.first().toStdString();
+    for (const QString &word : tokens.commandWords) {
+        const std::string name = word.toStdString();
         const auto matches =
-            m_app.get_subcommands([&name](const CLI::App *app) { return app->get_name() == name; });
+            command->get_subcommands([&name](const CLI::App *app) { return app->get_name() == name; });
         if (matches.empty())
-            return invalidArgument(
-                u"Unknown command '%1'. Run 'daybook-cli --help' for a list."_s.arg(tokens.operands.first()));
+            return invalidArgument(u"Unknown command '%1'. Run 'daybook-cli %2--help' for a list."_s.arg(
+                word, command == &m_app ? QString() : tokens.commandWords.first() + u' '));
         command = matches.front();
     }
     for (const QString &option : tokens.optionNames) {
         const std::string name = option.toStdString();
         if (command->get_option_no_throw(name) == nullptr && m_app.get_option_no_throw(name) == nullptr)
-            return usageError(tokens.operands, u"Unknown option %1"_s.arg(option));
+            return usageError(tokens.commandWords, u"Unknown option %1"_s.arg(option));
     }
     if (tokens.isValueMissing)
-        return usageError(tokens.operands, u"%1 requires a value"_s.arg(tokens.optionNames.last()));
+        return usageError(tokens.commandWords, u"%1 requires a value"_s.arg(tokens.optionNames.last()));
     return {};
 }
 
@@ -647,9 +913,9 @@ Result<Arguments> ArgumentParser::parse(const QStringList &words, Console &conso
     console.setJson(tokens.optionNames.contains("--json"_L1));
     TRY(checkTokens(tokens));
 
-    QStringList orderedWords = tokens.operands.mid(0, 1) + tokens.options;
-    if (tokens.operands.size() > 1)
-        orderedWords << u"--"_s << tokens.operands.mid(1);
+    QStringList orderedWords = tokens.commandWords + tokens.options;
+    if (!tokens.operands.isEmpty())
+        orderedWords << u"--"_s << tokens.operands;
     std::vector<std::string> reversedWords; // CLI11 consumes the vector from its end.
     for (auto word = orderedWords.crbegin(); word != orderedWords.crend(); ++word)
         reversedWords.push_back(word->toStdString());
@@ -659,16 +925,35 @@ Result<Arguments> ArgumentParser::parse(const QStringList &words, Console &conso
     } catch (const CLI::Success &helpOrVersionRequest) {
         std::ostringstream text;
         m_app.exit(helpOrVersionRequest, text);
+        if (tokens.optionNames.contains("--help-all"_L1)) { // CLI11 expands only one level of commands.
+            for (const CLI::App *command : m_app.get_subcommand("tracker")->get_subcommands({}))
+                text << '\n' << command->help("daybook-cli tracker");
+        }
         console.print(QString::fromStdString(text.str()));
         return Arguments();
     } catch (const CLI::ParseError &error) {
-        return usageError(tokens.operands, tokens.operands.isEmpty() ? u"No command was given"_s
-                                                                     : QString::fromUtf8(error.what()));
+        return usageError(tokens.commandWords, tokens.commandWords.isEmpty()
+                                                   ? u"No command was given"_s
+                                                   : QString::fromUtf8(error.what()));
     }
     return m_arguments;
 }
 
 } // namespace
+
+Result<Decimal> parseValueArgument(const TrackerField &field, const QString &text)
+{
+    if (text.contains(u','))
+        return expectedError(u"a number without commas, such as 1250.5"_s, text);
+    if (const auto value = parseValue(field, text, QLocale::c()))
+        return value;
+    if (field.isDuration)
+        return expectedError(u"a duration such as 7:30"_s, text);
+    // Decimal's own message writes the limit with commas.
+    return invalidArgument(
+        u"the value must be a number up to 999999999999.999 with at most 3 decimal places, not '%1'"_s.arg(
+            text));
+}
 
 Result<Arguments> parseArguments(const QStringList &words, Console &console)
 {

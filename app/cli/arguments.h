@@ -1,6 +1,7 @@
 #pragma once
 
 #include "app/cli/console.h"
+#include "app/cli/trackeroptions.h"
 #include "app/profile/accountselector.h"
 #include "models/entry/entrysource.h"
 #include "models/io/importtypes.h"
@@ -25,14 +26,28 @@ struct Arguments
     QString dataFolder;               ///< empty for the default folder
     QString entryId;                  ///< a complete id, a prefix or a suffix
     QString path;                     ///< the file to import or export; "-" is standard input or output
+    std::optional<QString> tracker;   ///< a name for TrackerList::resolve()
     bool all = false;
 
     // Options for: add, edit
-    std::optional<Decimal> value;
+    QStringList values;           ///< by field position; empty text keeps a value, and "-" removes it
+    QStringList oldMeterReadings; ///< has the same form as `values`
+    bool allowsLowerReading = false;
     std::optional<OffsetDateTime> recordedAt;
-    std::optional<QString> category;
     std::optional<QString> note;
     QMap<QString, FieldValue> additionalFields; ///< by field name; an absent value clears the field
+
+    // Options for: tracker
+    TrackerOptions trackerOptions;
+    QString otherTracker; ///< the new name, or the target of a merge
+
+    // Options for: stats
+    std::optional<PeriodUnit> bucketUnit;
+
+    // Options for: settings
+    std::optional<std::optional<Qt::DayOfWeek>> weekStart; ///< an empty inner value selects the system's day
+    std::optional<int> dayStartHour;
+    std::optional<QByteArray> timeZone;
 
     // Options for: list, retry, discard, resolve
     EntryFilter filter;
@@ -61,6 +76,11 @@ struct Arguments
     bool remote = false;
     bool repair = false;
 
+    // Options for: export
+    QStringList exportedTrackers;     ///< names for findTracker()
+    std::optional<QString> paperSize; ///< `a4` or `letter`
+    bool omitsNotes = false;
+
     // Options for: import
     CsvFormat csvFormat;
     bool dryRun = false;
@@ -70,6 +90,11 @@ struct Arguments
     bool allowOtherAccount = false;
     bool updateSnapshots = false;
 };
+
+/// Parses a value of \p field. Fails with InvalidArgument.
+///
+/// Ignores the locale and rejects commas, so that a script has the same effect on every system.
+Result<Decimal> parseValueArgument(const TrackerField &field, const QString &text);
 
 /// Parses \p words, which exclude the program name. Fails with InvalidArgument.
 ///

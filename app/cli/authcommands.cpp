@@ -457,11 +457,18 @@ Result<ExitCode> runAdopt(const CommandContext &context)
         onlySource = source.id;
     }
     context.console.showProgress(u"Moving entries..."_s);
-    TRY_ASSIGN(const qint64 count, moveLocalEntries(
-                                       context.paths, account.id, [] { return true; }, onlySource));
+    const Schema otherCollections{{trackerCollection(), settingCollection()}};
+    TRY_ASSIGN(const qint64 othersBefore, remainingRecordCount(context.paths, otherCollections, onlySource));
+    TRY_ASSIGN(const qint64 recordCount, moveLocalEntries(
+                                             context.paths, account.id, [] { return true; }, onlySource));
     context.notifyDataChanged();
+    TRY_ASSIGN(const qint64 othersAfter, remainingRecordCount(context.paths, otherCollections, onlySource));
+    const qint64 otherCount = othersBefore - othersAfter;
+    const qint64 count = recordCount - otherCount;
     QString text = u"Moved %1 into the account.\n"_s.arg(formatEntryCount(count));
-    TRY_ASSIGN(const qint64 postponed, remainingEntryCount(context.paths, onlySource));
+    if (otherCount > 0)
+        text += u"Trackers and settings moved: %1\n"_s.arg(otherCount);
+    TRY_ASSIGN(const qint64 postponed, remainingRecordCount(context.paths, daybookSchema(), onlySource));
     if (postponed > 0)
         text += u"Postponed %1 with unsynced changes in this account. Sync, resolve any conflicts, and run "
                 "the command again.\n"_s.arg(formatEntryCount(postponed));

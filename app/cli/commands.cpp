@@ -31,6 +31,24 @@ Error incompleteRemovalError(Error cause)
     return cause;
 }
 
+Result<Tracker> findTracker(const TrackerList &trackers, const QString &name)
+{
+    const Tracker tracker = trackers.resolve(name);
+    if (tracker.latestEntryAt || (tracker.record && tracker.isListed()))
+        return tracker;
+    return Error{ErrorKind::NotFound,
+                 QStringLiteral("No tracker is named '%1'. Run 'daybook-cli tracker list' to see the names.")
+                     .arg(name)};
+}
+
+Result<void> checkDateRange(const EntryFilter &filter)
+{
+    if (filter.to.isValid() && filter.from > filter.to)
+        return Error{ErrorKind::InvalidArgument,
+                     QStringLiteral("The --from date is after the --to date. Swap the dates.")};
+    return {};
+}
+
 Error notSignedInError()
 {
     return {ErrorKind::Credentials,

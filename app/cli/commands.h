@@ -29,6 +29,11 @@ Error notSignedInError();
 /// Returns the error for an account removal that \p cause has interrupted.
 Error incompleteRemovalError(Error cause);
 
+/// Returns the listed tracker that \p name resolves to. Fails with NotFound if there is none.
+Result<Tracker> findTracker(const TrackerList &trackers, const QString &name);
+/// Fails with InvalidArgument if `--from` is after `--to`.
+Result<void> checkDateRange(const EntryFilter &filter);
+
 // entrycommands.cpp
 Result<ExitCode> runAdd(const CommandContext &context);
 Result<ExitCode> runEdit(const CommandContext &context);
@@ -41,6 +46,21 @@ Result<ExitCode> runRetry(const CommandContext &context);
 Result<ExitCode> runResend(const CommandContext &context);
 Result<ExitCode> runDiscard(const CommandContext &context);
 Result<ExitCode> runResolve(const CommandContext &context);
+
+// trackercommands.cpp
+Result<ExitCode> runTrackerAdd(const CommandContext &context);
+Result<ExitCode> runTrackerList(const CommandContext &context);
+Result<ExitCode> runTrackerEdit(const CommandContext &context);
+Result<ExitCode> runTrackerRename(const CommandContext &context);
+Result<ExitCode> runTrackerArchive(const CommandContext &context);
+Result<ExitCode> runTrackerUnarchive(const CommandContext &context);
+Result<ExitCode> runTrackerMerge(const CommandContext &context);
+Result<ExitCode> runTrackerDelete(const CommandContext &context);
+Result<ExitCode> runSettings(const CommandContext &context);
+Result<ExitCode> runSampleData(const CommandContext &context);
+
+// statscommand.cpp
+Result<ExitCode> runStats(const CommandContext &context);
 
 // synccommands.cpp
 Result<ExitCode> runSync(const CommandContext &context);
@@ -60,6 +80,9 @@ Result<ExitCode> runAdopt(const CommandContext &context);
 // filecommands.cpp
 Result<ExitCode> runImport(const CommandContext &context);
 Result<ExitCode> runExport(const CommandContext &context);
+
+// pdfexport.cpp
+Result<ExitCode> runPdfExport(const CommandContext &context);
 
 // backupcommands.cpp
 Result<ExitCode> runBackup(const CommandContext &context);

@@ -61,17 +61,19 @@ Result<ServerComparison> compareCurrentAccount(const CommandContext &context)
 Result<ExitCode> verifyRemote(const CommandContext &context, QJsonObject &json, QString &text)
 {
     TRY_ASSIGN(ServerComparison comparison, compareCurrentAccount(context));
+    TRY_ASSIGN(const auto store, context.openStore());
+    TRY_ASSIGN(const TrackerList trackers, store->trackers());
     ExitCode syncCode = ExitCode::Success;
     if (context.arguments.repair && !comparison.differences.isEmpty()) {
         json[u"beforeRepair"_s] = toJson(comparison);
-        text += toText(comparison) + u"After the repair:\n"_s;
+        text += toText(comparison, trackers) + u"After the repair:\n"_s;
         TRY_ASSIGN(syncCode, repairAndSync(context));
         TRY_ASSIGN(comparison, compareCurrentAccount(context));
     }
     json[u"remote"_s] = toJson(comparison);
-    text += toText(comparison);
+    text += toText(comparison, trackers);
     if (syncCode == ExitCode::NeedsAttention)
-        text += u"Some entries need your decision. Run 'daybook-cli list --show unsynced'.\n"_s;
+        text += u"Some changes need your decision. Run 'daybook-cli list --show unsynced'.\n"_s;
     if (comparison.mismatchCount() == 0)
         return syncCode;
     text += u"If the server was restored since the last sync, 'daybook-cli sync' repairs the mismatches.\n"

@@ -13,8 +13,18 @@ namespace {
 
 constexpr int defaultListLimit = 50;
 constexpr int listPageSize = 1000;
+constexpr int meterPageSize = 64;
 
-/// Returns the id that \p text spells out, or the only id in \p store that starts or ends with \p text.
+/// Returns the records of all trackers and settings.
+Result<QList<Record>> otherRecords(const EntryStore &store)
+{
+    TRY_ASSIGN(const auto trackers, store.records(trackerCollection().name));
+    TRY_ASSIGN(const auto settings, store.records(settingCollection().name));
+    return trackers + settings;
+}
+
+/// Returns the id that \p text spells out, or the only id in \p store that starts or ends with \p text. The
+/// id can belong to a tracker or a setting.
 Result<RecordId> resolveEntryId(const EntryStore &store, const QString &text)
 {
     if (const auto id = RecordId::fromString(text))
@@ -26,7 +36,13 @@ Result<RecordId> resolveEntryId(const EntryStore &store, const QString &text)
             ErrorKind::InvalidArgument,
             u"'%1' is not an entry id. Use at least the last 4 characters of an id from 'list'."_s.arg(text)};
 
-    TRY_ASSIGN(const auto ids, store.idsMatching(digits, 2));
+    TRY_ASSIGN(auto ids, store.idsMatching(digits, 2));
+    TRY_ASSIGN(const auto records, otherRecords(store));
+    for (const Record &record : records) {
+        const QString hex = record.id.uuid().toString(QUuid::Id128);
+        if (hex.startsWith(digits.toLower()) || hex.endsWith(digits.toLower()))
+            ids += record.id;
+    }
     if (ids.isEmpty())
         return Error{ErrorKind::NotFound, u"No entry has an id that starts or ends with '%1'."_s.arg(text)};
     if (ids.size() > 1)
@@ -42,18 +58,32 @@ QJsonObject deletedEntryJson(const RecordId &id)
     return {{u"clientEntryId"_s, id.toString()}, {u"deleted"_s, true}};
 }
 
-/// Notifies the desktop application of a change to entry \p id, and prints the entry.
-ExitCode reportChange(const CommandContext &context, const EntryStore &store, const RecordId &id)
+/// Fails if \p id belongs to a tracker or a setting.
+Result<void> checkIsEntry(const EntryStore &store, const RecordId &id)
+{
+    if (const auto record = store.record(id); record && record->collection.name != entryCollection().name)
+        return Error{ErrorKind::InvalidArgument,
+                     u"The id belongs to a tracker or a setting. Use 'daybook-cli tracker' or 'daybook-cli "
+                     "settings' to change it."_s};
+    return {};
+}
+
+/// Notifies the desktop application of a change to record \p id, and prints the record.
+Result<ExitCode> reportChange(const CommandContext &context, const EntryStore &store, const RecordId &id)
 {
     context.notifyDataChanged();
-    const auto entry = store.record(id);
-    context.console.printResult(entry ? toJson(*entry) : deletedEntryJson(id), id.toString() + u'\n');
+    const auto record = store.record(id);
+    const auto trackers =
+        store.trackers(); // The change is saved, so a failure here must not fail the command.
+    context.console.printResult(record ? toJson(*record, trackers ? *trackers : TrackerList())
+                                       : deletedEntryJson(id),
+                                id.toString() + u'\n');
     return ExitCode::Success;
 }
 
-/// Applies \p mutate to the entry that the command line names.
-Result<ExitCode> mutateEntry(const CommandContext &context,
-                             const std::function<Result<void>(EntryStore &, const RecordId &)> &mutate)
+/// Applies \p mutate to the entry, tracker or setting that the command line names.
+Result<ExitCode> mutateRecord(const CommandContext &context,
+                              const std::function<Result<void>(EntryStore &, const RecordId &)> &mutate)
 {
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const auto id, resolveEntryId(*store, context.arguments.entryId));
@@ -61,17 +91,104 @@ Result<ExitCode> mutateEntry(const CommandContext &context,
     return reportChange(context, *store, id);
 }
 
-/// Returns \p fields with the values that the command line sets.
-Fields withFieldOptions(EntryFields fields, const Arguments &arguments)
+/// Assigns \p texts to the visible fields by position. If \p isOldMeter is true, they are the last readings
+/// of a replaced meter.
+Result<void> assignValues(const Tracker &tracker, const QStringList &texts, bool isOldMeter,
+                          EntryFields &entry)
 {
-    fields.value = arguments.value.value_or(fields.value);
-    fields.recordedAt = arguments.recordedAt.value_or(fields.recordedAt);
-    fields.category = arguments.category.value_or(fields.category);
-    fields.note = arguments.note.value_or(fields.note);
-    Fields result = fields;
+    const QList<TrackerField> fields = tracker.visibleFields();
+    if (texts.size() > fields.size())
+        return Error{
+            ErrorKind::InvalidArgument,
+            u"%1 values were given, but the tracker takes at most %2. Check --tracker, or define the "
+            "fields with 'daybook-cli tracker'."_s.arg(texts.size())
+                .arg(fields.size())};
+    for (qsizetype i = 0; i < texts.size(); ++i) {
+        const QString key = isOldMeter ? fields[i].replacedMeterKey() : fields[i].key;
+        if (texts[i] == "-"_L1 && (i > 0 || isOldMeter)) {
+            tracker.setValue(entry, key, std::nullopt);
+        } else if (!texts[i].isEmpty()) {
+            TRY_ASSIGN(const Decimal value, parseValueArgument(fields[i], texts[i]));
+            tracker.setValue(entry, key, value);
+        }
+    }
+    return {};
+}
+
+/// Returns \p entry, which belongs to \p tracker, with the values that the command line sets.
+Result<Fields> withFieldOptions(const Tracker &tracker, EntryFields entry, const Arguments &arguments)
+{
+    if (!arguments.oldMeterReadings.isEmpty() && tracker.kind != TrackerKind::Meter)
+        return Error{ErrorKind::InvalidArgument,
+                     u"The tracker is not a meter. Omit --old-meter, or choose another tracker."_s};
+    TRY(assignValues(tracker, arguments.values, false, entry));
+    TRY(assignValues(tracker, arguments.oldMeterReadings, true, entry));
+    entry.recordedAt = arguments.recordedAt.value_or(entry.recordedAt);
+    entry.note = arguments.note.value_or(entry.note);
+    Fields result = entry;
     for (const auto &[name, value] : arguments.additionalFields.asKeyValueRange())
         result.set(name, value);
     return result;
+}
+
+/// Fails if \p tracker is a meter and a value of \p entry is below the previous reading. Only the user knows
+/// whether the cause is a typing error, a replacement, or a meter that runs backward. \p id is null for a new
+/// entry.
+Result<void> checkMeterReading(const EntryStore &store, const Tracker &tracker, const EntryFields &entry,
+                               const RecordId &id)
+{
+    if (tracker.kind != TrackerKind::Meter)
+        return {};
+    // The entries are listed newest first. Load more until the list reaches the previous reading.
+    const auto isEarlier = [&](const Entry &other) {
+        return other.id != id && other.fields.recordedAt.instant <= entry.recordedAt.instant;
+    };
+    const EntryFilter filter{.category = tracker.key, .to = entryDay(entry.recordedAt, 0).addDays(2)};
+    QList<Entry> readings;
+    for (int limit = meterPageSize;; limit *= 2) {
+        TRY_ASSIGN(readings, store.entries(filter, {}, limit));
+        if (readings.size() < limit || isEarlier(readings.last()))
+            break;
+    }
+    for (const TrackerField &field : tracker.visibleFields()) {
+        const auto oldMeter = tracker.valueOf(entry, field.replacedMeterKey());
+        const auto value = oldMeter ? oldMeter : tracker.valueOf(entry, field.key);
+        const auto previous = std::ranges::find_if(readings, [&](const Entry &other) {
+            return isEarlier(other) && tracker.valueOf(other.fields, field.key);
+        });
+        if (!value || previous == readings.end())
+            continue;
+        if (const Decimal last = *tracker.valueOf(previous->fields, field.key); *value < last)
+            return Error{
+                ErrorKind::InvalidArgument,
+                u"%1 is below the previous reading, %2. If the meter was replaced, pass its last reading "
+                "with --old-meter. If the value is correct, add --allow-lower."_s.arg(value->toString(),
+                                                                                      last.toString())};
+    }
+    return {};
+}
+
+/// Returns the trackers and settings that `list` shows in addition to the entries that match \p filter.
+Result<QList<Record>> matchingOtherRecords(const EntryStore &store, const EntryFilter &filter)
+{
+    const bool selectsSyncState = filter.sync != EntryFilter::Sync::All || filter.errorCode;
+    if (!selectsSyncState || !filter.search.isEmpty() || filter.from.isValid() || filter.to.isValid())
+        return QList<Record>();
+    TRY_ASSIGN(auto records, otherRecords(store));
+    const EntryFilter syncFilter{.sync = filter.sync, .errorCode = filter.errorCode};
+    records.removeIf([&](const Record &record) {
+        return !syncFilter.matches({record.id, {}, record.deleted, record.server, record.sync}) ||
+               (filter.category && record.id != Tracker::forCategory(*filter.category).id());
+    });
+    return records;
+}
+
+/// Returns the collection of \p revision, whose record may no longer exist.
+const Collection &collectionOf(const Revision &revision)
+{
+    if (revision.fields.contains(EntryOrder::timeField))
+        return entryCollection();
+    return Tracker::from(revision.fields) ? trackerCollection() : settingCollection();
 }
 
 /// Warns if a user has signed out. A user who has never signed in does not expect entries to sync.
@@ -115,38 +232,65 @@ Result<ExitCode> discardAllRejected(const CommandContext &context)
 
 Result<ExitCode> runAdd(const CommandContext &context)
 {
+    const Arguments &arguments = context.arguments;
     TRY_ASSIGN(const auto store, context.openStore());
-    EntryFields defaults;
-    defaults.recordedAt = withLocalOffset(context.clock.now());
-    TRY_ASSIGN(const auto id,
-               store->create(entryCollection().name, withFieldOptions(defaults, context.arguments)));
+    TRY_ASSIGN(const TrackerList trackers, store->trackers());
+    const Tracker tracker =
+        arguments.tracker ? trackers.resolve(*arguments.tracker) : trackers.forCategory({});
+    if (arguments.values.value(0).isEmpty() && !tracker.defaultValue)
+        return Error{ErrorKind::InvalidArgument,
+                     u"VALUE is required. Run 'daybook-cli add --help' for usage."_s};
+    const EntryFields defaults{
+        tracker.defaultValue.value_or(Decimal()), withLocalOffset(context.clock.now()), tracker.key, {}};
+    TRY_ASSIGN(const Fields fields, withFieldOptions(tracker, defaults, arguments));
+    if (!arguments.allowsLowerReading)
+        TRY(checkMeterReading(*store, tracker, EntryFields::from(fields), {}));
+    TRY_ASSIGN(const auto id, store->create(entryCollection().name, fields));
     warnIfSignedOut(context, store->account());
     return reportChange(context, *store, id);
 }
 
 Result<ExitCode> runEdit(const CommandContext &context)
 {
-    return mutateEntry(context, [&context](EntryStore &store, const RecordId &id) -> Result<void> {
+    const Arguments &arguments = context.arguments;
+    return mutateRecord(context, [&arguments](EntryStore &store, const RecordId &id) -> Result<void> {
+        TRY(checkIsEntry(store, id));
         TRY_ASSIGN(const Entry entry, store.entry(id));
+        TRY_ASSIGN(const TrackerList trackers, store.trackers());
+        const Tracker source = trackers.forCategory(entry.fields.category);
+        const Tracker tracker = arguments.tracker ? trackers.resolve(*arguments.tracker) : source;
+        EntryFields moved = entry.fields;
+        if (tracker.id() != source.id())
+            tracker.adopt(moved, source);
+        TRY_ASSIGN(const Fields fields, withFieldOptions(tracker, moved, arguments));
+        // The user may have accepted a lower reading before, so a new note or label is not checked.
+        const EntryFields edited = EntryFields::from(fields);
+        const auto reading = [](const EntryFields &e) {
+            return std::tie(e.value, e.values, e.recordedAt, e.category);
+        };
+        if (!arguments.allowsLowerReading && reading(edited) != reading(entry.fields))
+            TRY(checkMeterReading(store, tracker, edited, id));
         const auto baseVersion = entry.server ? std::optional(entry.server->version) : std::nullopt;
-        return store.update(
-            {id, entry.fields, baseVersion, withFieldOptions(entry.fields, context.arguments)});
+        return store.update({id, entry.fields, baseVersion, fields});
     });
 }
 
 Result<ExitCode> runDelete(const CommandContext &context)
 {
-    return mutateEntry(context, [](EntryStore &store, const RecordId &id) { return store.remove({id}); });
+    return mutateRecord(context, [](EntryStore &store, const RecordId &id) -> Result<void> {
+        TRY(checkIsEntry(store, id));
+        return store.remove({id});
+    });
 }
 
 Result<ExitCode> runUndelete(const CommandContext &context)
 {
-    return mutateEntry(context, &EntryStore::undoDeletion);
+    return mutateRecord(context, &EntryStore::undoDeletion);
 }
 
 Result<ExitCode> runResend(const CommandContext &context)
 {
-    return mutateEntry(context, &EntryStore::sendAsNew);
+    return mutateRecord(context, &EntryStore::sendAsNew);
 }
 
 Result<ExitCode> runDiscard(const CommandContext &context)
@@ -155,7 +299,7 @@ Result<ExitCode> runDiscard(const CommandContext &context)
         return discardAllRejected(context);
     if (context.arguments.entryId.isEmpty())
         return Error{ErrorKind::InvalidArgument, u"Specify an ENTRY-ID, or --all and --cause."_s};
-    return mutateEntry(context, &EntryStore::discardChange);
+    return mutateRecord(context, &EntryStore::discardChange);
 }
 
 Result<ExitCode> runRetry(const CommandContext &context)
@@ -164,9 +308,9 @@ Result<ExitCode> runRetry(const CommandContext &context)
         return retryAllRejected(context);
     if (context.arguments.entryId.isEmpty())
         return Error{ErrorKind::InvalidArgument, u"Specify an ENTRY-ID or --all."_s};
-    return mutateEntry(context, [](EntryStore &store, const RecordId &id) {
-        const auto entry = store.entry(id);
-        const bool isAlreadyPending = entry && entry->sync.state == SyncState::Pending;
+    return mutateRecord(context, [](EntryStore &store, const RecordId &id) {
+        const auto record = store.record(id);
+        const bool isAlreadyPending = record && record->sync.state == SyncState::Pending;
         return isAlreadyPending ? Result<void>() : store.retryChange(id);
     });
 }
@@ -174,11 +318,14 @@ Result<ExitCode> runRetry(const CommandContext &context)
 Result<ExitCode> runResolve(const CommandContext &context)
 {
     const KeptVersion kept = context.arguments.keptVersion;
-    return mutateEntry(context, [kept](EntryStore &store, const RecordId &id) -> Result<void> {
+    return mutateRecord(context, [kept](EntryStore &store, const RecordId &id) -> Result<void> {
         TRY_ASSIGN(const RecordDetails details, store.details(id));
         const auto conflict = findConflict(details);
         if (!conflict)
             return Error{ErrorKind::Stale, u"The entry is not in conflict."_s};
+        if (kept == KeptVersion::Both && conflict->collection.name != entryCollection().name)
+            return Error{ErrorKind::InvalidArgument,
+                         u"Only entries can be kept twice. Use --keep with mine or theirs."_s};
         return store.resolveConflict({id, conflict->serverVersion,
                                       kept == KeptVersion::Local ? conflict->local : conflict->remote,
                                       kept == KeptVersion::Both ? conflict->local : std::nullopt});
@@ -193,17 +340,28 @@ Result<ExitCode> runList(const CommandContext &context)
     const int limit =
         std::min(arguments.all ? EntrySource::noLimit : arguments.limit.value_or(defaultListLimit),
                  EntrySource::noLimit - 1);
-    if (arguments.filter.to.isValid() && arguments.filter.from > arguments.filter.to)
-        return Error{ErrorKind::InvalidArgument,
-                     u"The --from date is after the --to date. Swap the dates."_s};
+    TRY(checkDateRange(arguments.filter));
+    TRY_ASSIGN(const TrackerList trackers, store->trackers());
+    TRY_ASSIGN(const AccountSettings settings, store->settings());
+    EntryFilter filter = arguments.filter;
+    filter.dayStartHour = settings.dayStartHour;
+    if (arguments.tracker)
+        filter.category = trackers.resolve(*arguments.tracker).key;
     EntryOrder order = arguments.order;
     if (arguments.reverse)
         order.direction = order.direction == Qt::AscendingOrder ? Qt::DescendingOrder : Qt::AscendingOrder;
     // The extra id shows whether the list continues.
-    TRY_ASSIGN(auto ids, store->entryIds(arguments.filter, order, limit + 1));
+    TRY_ASSIGN(auto ids, store->entryIds(filter, order, limit + 1));
     const bool hasMore = ids.size() > limit;
     if (hasMore)
         ids.removeLast();
+    TRY_ASSIGN(const auto otherMatches, matchingOtherRecords(*store, filter));
+    QJsonArray others;
+    for (const Record &record : otherMatches) {
+        others.append(toJson(record, trackers));
+        if (!console.isJson())
+            console.print(toLine(record, trackers));
+    }
     QJsonArray entries;
     for (qsizetype first = 0; first < ids.size(); first += listPageSize) {
         TRY_ASSIGN(const auto page, store->entriesById(ids.mid(first, listPageSize)));
@@ -212,13 +370,13 @@ Result<ExitCode> runList(const CommandContext &context)
             const Record record{entryCollection(), entry.id,     entry.fields,
                                 entry.deleted,     entry.server, entry.sync};
             if (console.isJson())
-                entries.append(toJson(record));
+                entries.append(toJson(record, trackers));
             else
-                text += toLine(record);
+                text += toLine(record, trackers);
         }
         console.print(text);
     }
-    console.printResult({{u"entries"_s, entries}, {u"hasMore"_s, hasMore}}, {});
+    console.printResult({{u"entries"_s, entries}, {u"otherRecords"_s, others}, {u"hasMore"_s, hasMore}}, {});
     if (hasMore && !arguments.limit && !console.isJson())
         console.printDiagnostic(u"Showing the %1 %2 entries. Use --all or --limit to see more.\n"_s
                                     .arg(order == EntryOrder() ? "newest"_L1 : "first"_L1)
@@ -236,11 +394,17 @@ Result<ExitCode> runShow(const CommandContext &context)
     if (!details && (details.error().kind != ErrorKind::NotFound || operations.isEmpty()))
         return details.error();
 
-    QJsonObject json = details ? toJson(details->record) : deletedEntryJson(id);
-    QString text = details ? toLine(details->record) : u"deleted  %1\n"_s.arg(id.toString());
+    TRY_ASSIGN(const TrackerList trackers, store->trackers());
+    QJsonObject json = details ? toJson(details->record, trackers) : deletedEntryJson(id);
+    QString text = details ? toLine(details->record, trackers) : u"deleted  %1\n"_s.arg(id.toString());
+    if (details && details->record.collection.name == entryCollection().name) {
+        const EntryFields entry = EntryFields::from(details->record.fields);
+        if (const Tracker tracker = trackers.forCategory(entry.category); tracker.record)
+            text += toText(tracker, entry);
+    }
     if (const auto conflict = details ? findConflict(*details) : std::nullopt) {
         json[u"conflict"_s] = toJson(*conflict);
-        text += toText(*conflict);
+        text += toText(*conflict, trackers);
     }
     if (details &&
         details->record.sync == SyncStatus{SyncState::NeedsAttention, clientcode::lostByServer, {}})
@@ -265,13 +429,14 @@ Result<ExitCode> runHistory(const CommandContext &context)
     TRY_ASSIGN(const auto revisions, store->revisions(id));
     QString text;
     if (revisions.isEmpty()) {
-        TRY(store->entry(id));
+        TRY(store->record(id));
         text = u"The entry has no earlier revisions.\n"_s;
     }
+    TRY_ASSIGN(const TrackerList trackers, store->trackers());
     QJsonArray revisionArray;
     for (const Revision &revision : revisions) {
-        revisionArray.append(toJson(entryCollection(), revision));
-        text += toLine(entryCollection(), revision);
+        revisionArray.append(toJson(collectionOf(revision), revision));
+        text += toLine(collectionOf(revision), revision, trackers);
     }
     context.console.printResult({{u"clientEntryId"_s, id.toString()}, {u"revisions"_s, revisionArray}}, text);
     return ExitCode::Success;

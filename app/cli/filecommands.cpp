@@ -61,8 +61,8 @@ Result<ImportRequest> makeImportRequest(const Arguments &arguments)
     else
         return Error{ErrorKind::InvalidArgument, u"Cannot read standard input."_s};
     request.format = arguments.csvFormat;
-    request.format.category = arguments.category.value_or(QString());
-    if (arguments.category && !request.format.column(ColumnRole::Category))
+    request.format.category = arguments.tracker.value_or(QString());
+    if (arguments.tracker && !request.format.column(ColumnRole::Category))
         request.format.column(ColumnRole::Category) = noColumn;
     request.skipDuplicates = !arguments.addDuplicates;
     request.writeEntries = !arguments.dryRun;
@@ -102,17 +102,41 @@ void printImportReport(Console &console, const ImportReport &report, bool isDryR
                        .arg(report.changed)
                        .arg(report.duplicates)
                        .arg(report.invalid);
+    if (report.restoredTrackers > 0)
+        text += u"restored trackers: %1\n"_s.arg(report.restoredTrackers);
     if (report.isCsv)
         text += u"format: %1\n"_s.arg(options);
     if (isDryRun)
         text += u"This was a dry run. Nothing was imported.\n"_s;
     console.printResult({{u"added"_s, report.added},
                          {u"changed"_s, report.changed},
+                         {u"trackers"_s, report.restoredTrackers},
                          {u"known"_s, report.duplicates},
                          {u"bad"_s, report.invalid},
                          {u"badRows"_s, invalidRows},
                          {u"rules"_s, options}},
                         text);
+}
+
+Result<ExportScope> makeExportScope(const CommandContext &context, AccountId account)
+{
+    EntryFilter filter = context.arguments.filter;
+    TRY(checkDateRange(filter));
+    const QStringList &names = context.arguments.exportedTrackers;
+    if (names.size() > 1)
+        return Error{ErrorKind::InvalidArgument,
+                     u"Only a PDF file can have several --tracker options. Export one tracker at a time."_s};
+    if (names.isEmpty() && filter == EntryFilter())
+        return ExportScope();
+    TRY_ASSIGN(const auto store, context.openStore(account));
+    TRY_ASSIGN(const AccountSettings settings, store->settings());
+    filter.dayStartHour = settings.dayStartHour;
+    if (!names.isEmpty()) {
+        TRY_ASSIGN(const TrackerList trackers, store->trackers());
+        TRY_ASSIGN(const Tracker tracker, findTracker(trackers, names.first()));
+        filter.category = tracker.key;
+    }
+    return ExportScope{filter, {.direction = Qt::AscendingOrder}};
 }
 
 } // namespace
@@ -140,23 +164,29 @@ Result<ExitCode> runImport(const CommandContext &context)
 Result<ExitCode> runExport(const CommandContext &context)
 {
     const Arguments &arguments = context.arguments;
+    if (arguments.path.endsWith(".pdf"_L1, Qt::CaseInsensitive))
+        return runPdfExport(context);
+    if (arguments.paperSize || arguments.omitsNotes)
+        return Error{ErrorKind::InvalidArgument,
+                     u"The options --paper and --no-notes require a file name that ends in .pdf."_s};
     Console &console = context.console;
     TRY_ASSIGN(const Account account, selectAccount(context.paths, arguments.account));
+    TRY_ASSIGN(const ExportScope scope, makeExportScope(context, account.id));
     const auto showProgress = [&console](qint64 count) {
         console.showProgress(u"Exporting: %1"_s.arg(formatEntryCount(count)));
         return true;
     };
     if (arguments.path == "-"_L1) {
         // A program that reads the output may write to the same terminal, so show no progress.
-        TRY(streamEntries(context.paths, account.id, console.isJson(),
+        TRY(streamEntries(context.paths, account.id, scope, console.isJson(),
                           [&console](const QByteArray &chunk) { console.writeData(chunk); }));
         return ExitCode::Success;
     }
 
-    TRY_ASSIGN(const qint64 count,
-               exportEntries(context.paths, account.id, arguments.path, ExistingFile::Fail, showProgress));
+    TRY_ASSIGN(const qint64 count, exportEntries(context.paths, account.id, scope, arguments.path,
+                                                 ExistingFile::Fail, showProgress));
     QString text = u"Exported %1.\n"_s.arg(formatEntryCount(count));
-    if (!account.isLocalOnly() && !account.signedIn)
+    if (!account.isLocalOnly() && !account.signedIn && scope.isEverything())
         text += u"To discard the unsynced changes of %1, run: %2\n"_s.arg(
             toSingleLine(account.username),
             cliCommandLine(context.paths, u"sign-out --discard"_s, arguments.account));

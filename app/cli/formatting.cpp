@@ -1,7 +1,10 @@
 #include "app/cli/formatting.h"
 
 #include "models/entry/fieldtext.h"
+#include "models/tracker/valuetext.h"
 #include "sync/core/text.h"
+
+#include <QJsonDocument>
 
 namespace daybook {
 
@@ -20,45 +23,120 @@ QJsonValue toJsonOrNull(const std::optional<qint64> &number) { return number ? *
 constexpr qsizetype maxListedInvalidRecords = 10;
 constexpr qsizetype maxListedDifferences = 50;
 
-/// Returns the described fields. Additional fields are omitted if they are absent, and other fields are
-/// empty.
+/// A decimal has at most 15 significant digits, so a double preserves it.
+QJsonValue toJsonOrNull(const std::optional<Decimal> &number)
+{
+    return number ? static_cast<double>(number->thousandths()) / 1000.0 : QJsonValue();
+}
+
+/// Returns the described fields. An absent field is omitted, except that version 0.1 printed an empty
+/// category and note.
 QJsonObject toJson(const Collection &collection, const Fields &fields)
 {
     QJsonObject object;
     for (const FieldSpec &field : collection.fields) {
         const FieldValue value = fields.value(field.name);
-        // A decimal has at most 15 significant digits, so a double preserves it.
         if (const auto *number = std::get_if<Decimal>(&value))
-            object[field.name] = static_cast<double>(number->thousandths()) / 1000.0;
-        else if (fields.contains(field.name) || !additionalEntryFields().contains(field))
+            object[field.name] = toJsonOrNull(*number);
+        else if (const auto *flag = std::get_if<bool>(&value))
+            object[field.name] = *flag;
+        else if (const auto *nested = std::get_if<JsonText>(&value))
+            object[field.name] = QJsonDocument::fromJson('[' + nested->json + ']')[0];
+        else if (fields.contains(field.name) ||
+                 (collection.flatEndpoint && collection.flatEndpoint->fields.contains(field.name)))
             object[field.name] = formatFieldValue(value);
     }
     return object;
 }
 
-/// Returns the optional fields that have a value, each preceded by two spaces. Additional fields have the
-/// form `name=value`.
-QString formatOptionalFields(const Collection &collection, const Fields &fields)
+QString formatNumber(const TrackerField &field, const std::optional<Decimal> &value)
 {
-    QString text;
-    for (const FieldSpec &field : collection.fields) {
-        if (field.isRequired || !fields.contains(field.name))
-            continue;
-        const QString prefix = additionalEntryFields().contains(field) ? field.name + u'=' : QString();
-        text += "  "_L1 + prefix + toSingleLine(formatFieldValue(fields.value(field.name)));
+    return value ? formatValue(field, *value, QLocale::c()) : QString();
+}
+
+/// Returns the time, and the visible values in the form that `add` accepts.
+QString formatTimeAndValues(const Tracker &tracker, const EntryFields &entry)
+{
+    QStringList numbers;
+    for (const TrackerField &field : tracker.visibleFields())
+        numbers += formatNumber(field, tracker.valueOf(entry, field.key));
+    while (numbers.last().isEmpty())
+        numbers.removeLast();
+    return u"%1  %2"_s.arg(entry.recordedAt.toRfc3339(), -25).arg(numbers.join(u'/'), 12);
+}
+
+/// Returns the tracker's name and the note, followed by `name=value` for additional fields and for values
+/// without a visible field. Each part is preceded by two spaces, and empty parts are omitted.
+QString formatDescription(const Tracker &tracker, const Fields &fields)
+{
+    EntryFields entry = EntryFields::from(fields);
+    QStringList parts = {tracker.name, entry.note};
+    for (const FieldSpec &field : additionalEntryFields()) {
+        if (fields.contains(field.name))
+            parts += field.name + u'=' + formatFieldValue(fields.value(field.name));
     }
-    return text;
+    for (const TrackerField &field : tracker.visibleFields().mid(1))
+        entry.values.remove(field.key);
+    for (const auto &[key, value] : entry.values.asKeyValueRange())
+        parts += key + u'=' + value.toString();
+    parts.removeAll(QString());
+    return parts.isEmpty() ? QString() : "  "_L1 + toSingleLine(parts.join("  "_L1));
 }
 
-QString formatTimeAndValue(const Fields &fields)
+QStringList reminderDays(const Reminder &reminder)
 {
-    const EntryFields entry = EntryFields::from(fields);
-    return u"%1  %2"_s.arg(entry.recordedAt.toRfc3339(), -25).arg(entry.value.toString(), 12);
+    QStringList days;
+    for (int day = Qt::Monday; day <= Qt::Sunday; ++day) {
+        if ((reminder.weekdays >> (day - Qt::Monday) & 1) != 0)
+            days += weekdayName(day);
+    }
+    return days;
 }
 
-QString formatFields(const Collection &collection, const Fields &fields)
+/// Describes the tracker itself in the first element, and one visible field in each further element.
+QStringList describeTracker(const Tracker &tracker)
 {
-    return formatTimeAndValue(fields) + formatOptionalFields(collection, fields);
+    QStringList heading = {tracker.title(), trackerKindName(tracker.kind), tracker.color};
+    if (tracker.defaultValue)
+        heading += "default="_L1 + formatNumber(tracker.fields.first(), tracker.defaultValue);
+    if (const auto &reminder = tracker.reminder) {
+        const QStringList days =
+            reminder->weekdays == Reminder().weekdays ? QStringList() : reminderDays(*reminder);
+        heading += "reminder="_L1 + (QStringList(reminder->time.toString(u"HH:mm")) + days).join(u',');
+    }
+    if (tracker.isArchived)
+        heading += u"[archived]"_s;
+    QStringList lines = {heading.join("  "_L1)};
+    for (const TrackerField &field : tracker.visibleFields()) {
+        QString line = field.unit.isEmpty() ? field.name : u"%1 (%2)"_s.arg(field.name, field.unit);
+        if (field.isDuration || field.decimals)
+            line += field.isDuration ? u"  duration"_s : u"  decimals=%1"_s.arg(*field.decimals);
+        if (field.hasTarget())
+            line += u"  target=%1..%2"_s.arg(formatNumber(field, field.minimum),
+                                             formatNumber(field, field.maximum));
+        if (field.hasTarget() && tracker.kind != TrackerKind::Measurement)
+            line += " per "_L1 + periodUnitName(tracker.targetPeriod);
+        lines += line;
+    }
+    return lines;
+}
+
+/// Describes the content of an entry, a tracker or a setting on one line.
+QString formatFields(const Collection &collection, const Fields &fields, const TrackerList &trackers)
+{
+    if (collection.name == entryCollection().name) {
+        const EntryFields entry = EntryFields::from(fields);
+        const Tracker tracker = trackers.forCategory(entry.category);
+        return formatTimeAndValues(tracker, entry) + formatDescription(tracker, fields);
+    }
+    if (collection.name == settingCollection().name)
+        return toSingleLine(
+            u"setting  %1=%2"_s.arg(fields.get<QString>(u"name"_s), fields.get<QString>(u"value"_s)));
+    const auto tracker = Tracker::from(fields);
+    if (!tracker)
+        return toSingleLine("tracker  "_L1 + tracker.error().detail);
+    return toSingleLine(u"tracker  %1%2"_s.arg(tracker->isHidden ? "[deleted]  "_L1 : ""_L1,
+                                               describeTracker(*tracker).join("; "_L1)));
 }
 
 QLatin1StringView reasonName(RevisionReason reason)
@@ -132,17 +210,95 @@ QLatin1StringView name(SyncState state)
     return {};
 }
 
-QJsonObject toJson(const Record &entry)
+QJsonObject toJson(const Record &record, const TrackerList &trackers)
 {
-    QJsonObject object = toJson(entry.collection, entry.fields);
-    object[u"clientEntryId"_s] = entry.id.toString();
-    object[u"deleted"_s] = entry.deleted;
-    object[u"syncState"_s] = QString(name(entry.sync.state));
-    object[u"syncError"_s] = entry.sync.errorCode;
-    object[u"nextAttemptAt"_s] = toJsonOrNull(entry.sync.nextAttemptAt);
-    object[u"entryId"_s] = entry.server ? QJsonValue(entry.server->serverId) : QJsonValue();
-    object[u"version"_s] = entry.server ? QJsonValue(entry.server->version) : QJsonValue();
+    QJsonObject object = toJson(record.collection, record.fields);
+    if (record.collection.name == entryCollection().name) {
+        object[u"tracker"_s] = trackers.forCategory(record.fields.get<QString>(u"category"_s)).name;
+        object[u"clientEntryId"_s] = record.id.toString();
+        object[u"entryId"_s] = record.server ? QJsonValue(record.server->serverId) : QJsonValue();
+    } else {
+        object[u"collection"_s] = record.collection.name;
+        object[u"id"_s] = record.id.toString();
+    }
+    object[u"deleted"_s] = record.deleted;
+    object[u"syncState"_s] = QString(name(record.sync.state));
+    object[u"syncError"_s] = record.sync.errorCode;
+    object[u"nextAttemptAt"_s] = toJsonOrNull(record.sync.nextAttemptAt);
+    object[u"version"_s] = record.server ? QJsonValue(record.server->version) : QJsonValue();
     return object;
+}
+
+QJsonObject toJson(const Tracker &tracker)
+{
+    QJsonArray fields;
+    for (const TrackerField &field : tracker.visibleFields())
+        fields.append(QJsonObject{{u"key"_s, field.key},
+                                  {u"name"_s, field.name},
+                                  {u"unit"_s, field.unit},
+                                  {u"decimals"_s, field.decimals ? *field.decimals : QJsonValue()},
+                                  {u"duration"_s, field.isDuration},
+                                  {u"min"_s, toJsonOrNull(field.minimum)},
+                                  {u"max"_s, toJsonOrNull(field.maximum)}});
+    QJsonValue reminder;
+    if (tracker.reminder)
+        reminder = QJsonObject{{u"time"_s, tracker.reminder->time.toString(u"HH:mm")},
+                               {u"days"_s, QJsonArray::fromStringList(reminderDays(*tracker.reminder))}};
+    return {{u"id"_s, tracker.id().toString()},
+            {u"key"_s, tracker.key},
+            {u"name"_s, tracker.name},
+            {u"color"_s, tracker.color},
+            {u"kind"_s, trackerKindName(tracker.kind)},
+            {u"fields"_s, fields},
+            {u"targetPeriod"_s, periodUnitName(tracker.targetPeriod)},
+            {u"defaultValue"_s, toJsonOrNull(tracker.defaultValue)},
+            {u"reminder"_s, reminder},
+            {u"archived"_s, tracker.isArchived},
+            {u"latestEntryAt"_s, toJsonOrNull(tracker.latestEntryAt)},
+            {u"syncState"_s, tracker.record ? QString(name(tracker.record->sync.state)) : QJsonValue()}};
+}
+
+QString toText(const Tracker &tracker)
+{
+    QStringList lines = describeTracker(tracker);
+    if (tracker.record && isUnsynced(tracker.record->sync.state))
+        lines.first() += u"  [%1]"_s.arg(name(tracker.record->sync.state));
+    std::ranges::transform(lines, lines.begin(), toSingleLine);
+    return lines.join("\n  "_L1) + u'\n';
+}
+
+QString toText(const Tracker &tracker, const EntryFields &entry)
+{
+    QString text;
+    for (const TrackerField &field : tracker.fields) {
+        const auto addLine = [&](const QString &key, QLatin1StringView remark) {
+            if (const QString number = formatNumber(field, tracker.valueOf(entry, key)); !number.isEmpty())
+                text += toSingleLine(u"  %1%2: %3"_s.arg(field.name, remark,
+                                                         withUnit(number, field.unit, QLocale::c()))) +
+                        u'\n';
+        };
+        addLine(field.key, field.isHidden ? " (removed field)"_L1 : ""_L1);
+        addLine(field.replacedMeterKey(), " (old meter)"_L1);
+    }
+    return text;
+}
+
+QJsonObject toJson(const AccountSettings &settings)
+{
+    return {
+        {u"weekStart"_s, settings.weekStart ? weekdayName(*settings.weekStart) : QJsonValue()},
+        {u"dayStartHour"_s, settings.dayStartHour},
+        {u"timeZone"_s, settings.timeZone.isEmpty() ? QJsonValue() : QString::fromUtf8(settings.timeZone)}};
+}
+
+QString toText(const AccountSettings &settings)
+{
+    const Calendar calendar(settings);
+    const auto origin = [](bool isSet) { return isSet ? ""_L1 : " (system)"_L1; };
+    return u"week start: %1%2\nday start: %3\ntime zone: %4%5\n"_s.arg(
+        weekdayName(calendar.weekStart()), origin(settings.weekStart.has_value()),
+        QTime(settings.dayStartHour, 0).toString(u"HH:mm"), QString::fromUtf8(calendar.timeZone().id()),
+        origin(!settings.timeZone.isEmpty()));
 }
 
 QJsonObject toJson(const Operation &operation, const QList<Attempt> &attempts)
@@ -184,12 +340,16 @@ QJsonObject toJson(const QueueSummary &summary)
     };
 }
 
-QString toLine(const Record &entry)
+QString toLine(const Record &record, const TrackerList &trackers)
 {
-    return u"%1  %2  %3%4%5\n"_s.arg(QString(name(entry.sync.state)).leftJustified(21),
-                                     formatTimeAndValue(entry.fields), entry.id.toString(),
-                                     entry.deleted ? u"  [deleted]"_s : QString(),
-                                     formatOptionalFields(entry.collection, entry.fields));
+    const QString state = QString(name(record.sync.state)).leftJustified(21);
+    const QString id = record.id.toString() + (record.deleted ? "  [deleted]"_L1 : ""_L1);
+    if (record.collection.name != entryCollection().name)
+        return u"%1  %2  %3\n"_s.arg(state, id, formatFields(record.collection, record.fields, trackers));
+    const EntryFields entry = EntryFields::from(record.fields);
+    const Tracker tracker = trackers.forCategory(entry.category);
+    return u"%1  %2  %3%4\n"_s.arg(state, formatTimeAndValues(tracker, entry), id,
+                                   formatDescription(tracker, record.fields));
 }
 
 QString toText(const Operation &operation, const QList<Attempt> &attempts)
@@ -257,11 +417,11 @@ QJsonObject toJson(const Collection &collection, const Revision &revision)
     return object;
 }
 
-QString toLine(const Collection &collection, const Revision &revision)
+QString toLine(const Collection &collection, const Revision &revision, const TrackerList &trackers)
 {
     return u"%1  %2  %3\n"_s.arg(formatInstant(revision.replacedAt).leftJustified(24),
                                  QString(reasonName(revision.reason)).leftJustified(17),
-                                 formatFields(collection, revision.fields));
+                                 formatFields(collection, revision.fields, trackers));
 }
 
 QJsonObject toJson(const RecordConflict &conflict)
@@ -275,10 +435,10 @@ QJsonObject toJson(const RecordConflict &conflict)
             {u"version"_s, toJsonOrNull(conflict.serverVersion)}};
 }
 
-QString toText(const RecordConflict &conflict)
+QString toText(const RecordConflict &conflict, const TrackerList &trackers)
 {
-    const auto describe = [&conflict](const std::optional<Fields> &fields, const QString &fallback) {
-        return fields ? formatFields(conflict.collection, *fields) : fallback;
+    const auto describe = [&](const std::optional<Fields> &fields, const QString &fallback) {
+        return fields ? formatFields(conflict.collection, *fields, trackers) : fallback;
     };
     const QString cause =
         conflict.isRaisedByRepair ? u" the server no longer has the version that was synced"_s : QString();
@@ -306,7 +466,7 @@ QJsonObject toJson(const ServerComparison &comparison)
             {u"differences"_s, differences}};
 }
 
-QString toText(const ServerComparison &comparison)
+QString toText(const ServerComparison &comparison, const TrackerList &trackers)
 {
     QString text = u"compared with the server: %1, mismatches: %2, not downloaded yet: %3, unsynced: %4\n"_s
                        .arg(comparison.comparedCount)
@@ -317,9 +477,9 @@ QString toText(const ServerComparison &comparison)
          comparison.differences.mid(0, maxListedDifferences)) {
         text += u"  %1  %2\n"_s.arg(QString(differenceName(kind)).leftJustified(17), id.toString());
         if (local)
-            text += u"    mine (local):     %1\n"_s.arg(formatFields(collection, *local));
+            text += u"    mine (local):     %1\n"_s.arg(formatFields(collection, *local, trackers));
         if (kind != RecordDifference::Kind::MissingOnServer)
-            text += u"    theirs (server):  %1\n"_s.arg(remote ? formatFields(collection, *remote)
+            text += u"    theirs (server):  %1\n"_s.arg(remote ? formatFields(collection, *remote, trackers)
                                                                : u"deleted"_s);
     }
     if (comparison.differences.size() > maxListedDifferences)
@@ -352,6 +512,8 @@ QString toText(const QList<InvalidRecord> &records)
         text += u"  Use --json to list all of them.\n"_s;
     return text;
 }
+
+QString weekdayName(int day) { return QLocale::c().dayName(day).toLower(); }
 
 QString formatInstant(Instant instant) { return OffsetDateTime{instant, {}}.toRfc3339(); }
 

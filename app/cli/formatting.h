@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/tracker/trackerlist.h"
 #include "sync/client/network/faultinjection.h"
 #include "sync/core/account.h"
 #include "sync/queue/queuemetrics.h"
@@ -12,7 +13,9 @@
 namespace daybook {
 
 // JSON output. Scripts depend on the keys.
-QJsonObject toJson(const Record &entry);
+QJsonObject toJson(const Record &record, const TrackerList &trackers);
+QJsonObject toJson(const Tracker &tracker);
+QJsonObject toJson(const AccountSettings &settings);
 QJsonObject toJson(const Collection &collection, const Revision &revision);
 QJsonObject toJson(const RecordConflict &conflict);
 QJsonObject toJson(const Operation &operation, const QList<Attempt> &attempts);
@@ -23,16 +26,22 @@ QJsonObject toJson(const FaultHit &hit);
 QJsonObject toJson(const ServerComparison &comparison);
 
 // Text output. Each result ends with a line feed.
-QString toLine(const Record &entry);
-QString toLine(const Collection &collection, const Revision &revision);
+QString toLine(const Record &record, const TrackerList &trackers);
+QString toLine(const Collection &collection, const Revision &revision, const TrackerList &trackers);
 QString toLine(const FaultHit &hit);
-QString toText(const RecordConflict &conflict);
-QString toText(const ServerComparison &comparison);
+QString toText(const Tracker &tracker);
+QString toText(const AccountSettings &settings);
+/// Lists the values of \p entry with the names and units of their fields, including hidden fields.
+QString toText(const Tracker &tracker, const EntryFields &entry);
+QString toText(const RecordConflict &conflict, const TrackerList &trackers);
+QString toText(const ServerComparison &comparison, const TrackerList &trackers);
 QString toText(const QList<InvalidRecord> &records); ///< empty if there are no records
 QString toText(const Operation &operation, const QList<Attempt> &attempts);
 
 /// Returns the identifier of \p state in text and JSON output, such as `needs_attention`.
 QLatin1StringView name(SyncState state);
+/// Returns the English name of \p day in lowercase. Monday is 1.
+QString weekdayName(int day);
 /// Returns \p instant in RFC 3339 format, in UTC.
 QString formatInstant(Instant instant);
 /// Returns "1 entry" or, for example, "2 entries".

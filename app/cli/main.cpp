@@ -19,6 +19,7 @@ void runMaintenance(const CommandContext &context, ExitCode code)
     const CommandHandler handler = context.arguments.handler;
     const bool changesEntries =
         handler == runAdd || handler == runEdit || handler == runDelete || handler == runSync ||
+        handler == runTrackerMerge || handler == runTrackerDelete ||
         ((handler == runImport || handler == runRestore) && !context.arguments.dryRun);
     const bool hasCommandCompleted =
         code == ExitCode::Success || code == ExitCode::ChangesPending || code == ExitCode::NeedsAttention;

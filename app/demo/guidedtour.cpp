@@ -4,7 +4,7 @@
 #include "sync/client/auth/credentialstore.h"
 #include "sync/client/network/requestbuilder.h"
 #include "sync/protocol/messages.h"
-#include "ui/entries/entrytableview.h"
+#include "ui/entries/entrybrowser.h"
 #include "ui/networklab/networklabdialog.h"
 #include "ui/presentation/syncbadge.h"
 
@@ -16,6 +16,7 @@
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QPixmap>
+#include <QScopedValueRollback>
 
 #include <array>
 #include <cstdio>
@@ -25,21 +26,21 @@ namespace daybook {
 namespace {
 
 constexpr auto tourTimeout = std::chrono::seconds(60);
-constexpr QSize screenshotSize(1100, 680);
+constexpr QSize screenshotSize(1200, 720);
 /// Also the object name of the fault's button in the Network Lab.
 constexpr QLatin1StringView loseResponseFault("lose-reply,times=1");
 
 struct Sample
 {
     const char *value;
-    const char *category;
+    const char *tracker;
     const char *note;
 };
 
 constexpr std::array samples = {
-    Sample{"72.4", "Weight (kg)", "before breakfast"},
-    Sample{"118", "Blood pressure, systolic", "sitting, left arm"},
-    Sample{"5.6", "Glucose (mmol/l)", "two hours after lunch"},
+    Sample{"72.4", "Weight", "before breakfast"},
+    Sample{"12.5", "Expenses", "lunch"},
+    Sample{"7.5", "Sleep", "woke up once"},
 };
 
 void sendKey(QWidget *widget, Qt::Key key, const QString &text = {})
@@ -83,6 +84,7 @@ void GuidedTour::start()
     }
     m_timeout.start(tourTimeout);
     m_application.window().resize(screenshotSize);
+    m_application.window().showPage({Destination::Page::AllEntries});
     connect(session, &AccountSession::recordsChanged, this, &GuidedTour::printStates);
     connect(session, &AccountSession::recordsChanged, this, &GuidedTour::checkDrained, Qt::QueuedConnection);
     connect(&m_application.window(), &MainWindow::addEntryRequested, this, &GuidedTour::saveNext,
@@ -109,14 +111,19 @@ void GuidedTour::saveNext()
     }
     const Sample &sample = samples[static_cast<size_t>(m_ids.size())];
     MainWindow &window = m_application.window();
+    auto *tracker = window.findChild<QLineEdit *>(QStringLiteral("quickEntryCategory"));
+    tracker->setText(QString::fromLatin1(sample.tracker));
     auto *value = window.findChild<QLineEdit *>(QStringLiteral("quickEntryValue"));
     sendText(value, QLocale().toString(0.5).contains(QLatin1Char(','))
                         ? QString::fromLatin1(sample.value).replace(QLatin1Char('.'), QLatin1Char(','))
                         : QString::fromLatin1(sample.value));
-    sendText(window.findChild<QWidget *>(QStringLiteral("quickEntryCategory")),
-             QString::fromLatin1(sample.category));
     sendText(window.findChild<QWidget *>(QStringLiteral("quickEntryNote")), QString::fromLatin1(sample.note));
+    const QScopedValueRollback saving(m_isSaving, true);
+    const qsizetype savedCount = m_ids.size();
     sendKey(value, Qt::Key_Return);
+    if (m_ids.size() ==
+        savedCount) // Confirms a value that differs greatly from the account's earlier values.
+        sendKey(value, Qt::Key_Return);
 }
 
 void GuidedTour::goOnline()
@@ -130,11 +137,11 @@ void GuidedTour::goOnline()
 void GuidedTour::printStates(const QList<RecordId> &ids)
 {
     for (const RecordId &id : ids) {
-        const auto entry = m_application.sessions().session()->store().entry(id);
-        if (!entry)
-            continue;
-        if (!m_ids.contains(id))
+        if (m_isSaving && !m_ids.contains(id))
             m_ids.append(id);
+        const auto entry = m_application.sessions().session()->store().entry(id);
+        if (!entry || !m_ids.contains(id))
+            continue;
         const QString description = badgeToolTip(entry->sync, m_application.clock().now());
         if (m_lastState.value(id) == description)
             continue;
@@ -186,11 +193,8 @@ void GuidedTour::printAttempts()
 /// Selects the entry, so that the screenshot shows its sync details.
 void GuidedTour::selectEntry(const RecordId &id)
 {
-    auto *table = m_application.window().findChild<EntryTableView *>();
-    for (int row = 0; row < table->model()->rowCount(); ++row) {
-        if (table->model()->index(row, 0).data(EntryTableModel::IdRole).value<RecordId>() == id)
-            table->selectRow(row);
-    }
+    m_application.window().findChild<EntryBrowser *>()->revealEntry(id);
+    m_application.window().findChild<QAction *>(QStringLiteral("syncDetailsAction"))->setChecked(true);
 }
 
 void GuidedTour::verifyOnServer()

@@ -58,6 +58,7 @@ private:
     qsizetype m_fetchedCount = 0;
     int m_foundCount = 0;
     int m_replayedCount = 0;
+    bool m_isSaving = false; ///< distinguishes the tour's entries from entries that the server sends
     bool m_isOnline = false;
     bool m_isFinished = false;
 };

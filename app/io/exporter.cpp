@@ -1,13 +1,10 @@
 #include "app/io/exporter.h"
 
+#include "app/io/exportformatter.h"
 #include "app/platform/platform.h"
 #include "app/profile/profilepaths.h"
-#include "models/entry/fieldtext.h"
-#include "models/io/csvformat.h"
-#include "models/io/csvreader.h"
 #include "models/store/entrycursor.h"
-#include "sync/protocol/fieldcodec.h"
-#include "sync/protocol/json/jsonwriter.h"
+#include "models/store/entrystore.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -25,108 +22,45 @@ struct Exporter
     Q_DECLARE_TR_FUNCTIONS(Exporter)
 };
 
-QString changeType(const Record &entry)
-{
-    if (entry.deleted)
-        return QStringLiteral("deleted");
-    return entry.server && !entry.server->deleted ? QStringLiteral("changed") : QStringLiteral("added");
-}
-
-/// Returns the server version, or 0 for a new entry. An import uses it to detect later changes.
-qint64 serverVersion(const Record &entry) { return entry.server ? entry.server->version : 0; }
-
 bool isJsonPath(const QString &path)
 {
     return path.endsWith(QLatin1StringView(".json"), Qt::CaseInsensitive);
 }
 
-/// Formats entries as JSON or CSV.
-class ExportFormatter
+Result<TrackerList> loadTrackers(const ProfilePaths &paths, AccountId account)
 {
-public:
-    /// If \p includesSyncState is true, each entry also has its change type, error code and version.
-    /// \p additionalColumns names the optional fields for which a CSV file has a column.
-    ExportFormatter(bool isJson, bool includesSyncState, QStringList additionalColumns)
-        : m_isJson(isJson),
-          m_includesSyncState(includesSyncState),
-          m_additionalColumns(std::move(additionalColumns))
-    {
-    }
+    SystemClock clock;
+    SystemRandom random;
+    TRY_ASSIGN(const auto store, EntryStore::open(paths.databasePath(), account, clock, random));
+    return store->trackers();
+}
 
-    QByteArray header() const
-    {
-        if (m_isJson)
-            return "{\"entries\":[";
-        QByteArray names = "recordedAt,value,category,note";
-        if (m_includesSyncState)
-            names += ",change,problem,clientEntryId,version";
-        for (const QString &name : m_additionalColumns)
-            names += ',' + name.toUtf8();
-        if (!m_includesSyncState) // The id is last, so that scripts find the other columns where they were.
-            names += ",clientEntryId";
-        return names + "\r\n";
-    }
-    QByteArray format(const QList<Record> &entries)
-    {
-        QByteArray text;
-        for (const Record &entry : entries) {
-            if (m_isJson)
-                text += std::exchange(m_isFirst, false) ? "\n" : ",\n";
-            text += m_isJson ? toJsonText(entry) : toCsvRow(toCells(entry)).toUtf8();
-        }
-        return text;
-    }
-    QByteArray footer() const { return m_isJson ? "\n]}\n" : ""; }
-
-private:
-    QByteArray toJsonText(const Record &entry) const
-    {
-        JsonWriter writer;
-        const EntryFields fields = EntryFields::from(entry.fields);
-        writer.text(QLatin1StringView("clientEntryId"), entry.id.toString())
-            .number(QLatin1StringView("value"), fields.value)
-            .text(QLatin1StringView("recordedAt"), fields.recordedAt.toRfc3339())
-            .text(QLatin1StringView("category"), fields.category)
-            .text(QLatin1StringView("note"), fields.note);
-        if (const Fields nested = entry.collection.nestedFields(entry.fields); !nested.isEmpty())
-            writer.rawJson(QLatin1StringView("fields"), encodeFields(nested));
-        if (m_includesSyncState)
-            writer.text(QLatin1StringView("change"), changeType(entry))
-                .text(QLatin1StringView("problem"), entry.sync.errorCode)
-                .number(QLatin1StringView("version"), serverVersion(entry));
-        return writer.object();
-    }
-    QStringList toCells(const Record &entry) const
-    {
-        const EntryFields fields = EntryFields::from(entry.fields);
-        QStringList cells = {fields.recordedAt.toRfc3339(), fields.value.toString(),
-                             escapeFormula(fields.category), escapeFormula(fields.note)};
-        if (m_includesSyncState)
-            cells << changeType(entry) << entry.sync.errorCode << entry.id.toString()
-                  << QString::number(serverVersion(entry));
-        for (const QString &name : m_additionalColumns)
-            cells += toCsvCell(entry.fields.value(name));
-        if (!m_includesSyncState)
-            cells += entry.id.toString();
-        return cells;
-    }
-
-    bool m_isJson;
-    bool m_includesSyncState;
-    QStringList m_additionalColumns;
-    bool m_isFirst = true;
+/// An export that is ready to be written.
+struct PreparedExport
+{
+    std::unique_ptr<EntryCursor> cursor;
+    ExportFormatter formatter;
 };
 
-/// Returns a formatter for all entries of \p cursor. A CSV file has no columns for unused additional fields.
-Result<ExportFormatter> createExportFormatter(EntryCursor &cursor, bool isJson)
+Error exportCanceledError() { return {ErrorKind::Stale, QStringLiteral("the export was canceled")}; }
+
+Result<PreparedExport> prepareExport(const ProfilePaths &paths, AccountId account, const ExportScope &scope,
+                                     bool isJson, const std::function<bool()> &isCanceled)
 {
-    QStringList columns;
-    for (const FieldSpec &field : isJson ? QList<FieldSpec>() : additionalEntryFields()) {
-        TRY_ASSIGN(const bool isUsed, cursor.hasValues(field));
-        if (isUsed)
-            columns += field.name;
+    TRY_ASSIGN(const TrackerList trackers, loadTrackers(paths, account));
+    TRY_ASSIGN(auto cursor, EntryCursor::open(paths.databasePath(), account, scope, isCanceled));
+    ExportFormatter formatter(
+        isJson, scope.isEverything() ? ExportFormatter::Everything : ExportFormatter::Part, trackers);
+    while (!isJson) {
+        TRY_ASSIGN(const auto entries, cursor->next());
+        if (isCanceled())
+            return exportCanceledError();
+        if (entries.isEmpty())
+            break;
+        formatter.addColumnsFor(entries);
     }
-    return ExportFormatter(isJson, false, columns);
+    cursor->rewind();
+    return PreparedExport{std::move(cursor), formatter};
 }
 
 Error writeError(const QString &path, const QString &reason)
@@ -180,51 +114,57 @@ Result<void> writeFile(const QString &path, ExistingFile existing, const ChunkSo
 
 } // namespace
 
-Result<void> writeEntries(const QString &path, const QList<Record> &entries, ExistingFile existing)
+Result<void> writeExportFile(const QString &path, QByteArray content, ExistingFile existing)
 {
-    QStringList columns;
-    for (const FieldSpec &field : additionalEntryFields()) {
-        if (std::ranges::any_of(entries,
-                                [&field](const Record &entry) { return entry.fields.contains(field.name); }))
-            columns += field.name;
-    }
-    ExportFormatter formatter(isJsonPath(path), true, columns);
-    QList<QByteArray> chunks = {formatter.header() + formatter.format(entries) + formatter.footer()};
-    return writeFile(path, existing, [&] { return chunks.isEmpty() ? QByteArray() : chunks.takeFirst(); });
+    return writeFile(path, existing, [&content] { return std::exchange(content, {}); });
 }
 
-Result<qint64> exportEntries(const ProfilePaths &paths, AccountId account, const QString &path,
-                             ExistingFile existing, const std::function<bool(qint64)> &shouldContinue)
+Result<void> writeEntries(const ProfilePaths &paths, AccountId account, const QList<Record> &entries,
+                          const QString &path, ExistingFile existing)
 {
-    TRY_ASSIGN(const auto cursor, EntryCursor::open(paths.databasePath(), account));
-    TRY_ASSIGN(auto formatter, createExportFormatter(*cursor, isJsonPath(path)));
-    QByteArray header = formatter.header();
-    QByteArray footer = formatter.footer();
+    TRY_ASSIGN(const TrackerList trackers, loadTrackers(paths, account));
+    ExportFormatter formatter(isJsonPath(path), ExportFormatter::UnsyncedChanges, trackers);
+    formatter.addColumnsFor(entries);
+    QByteArray text = formatter.header() + formatter.format(entries);
+    text += formatter.footer();
+    return writeFile(path, existing, [&text] { return std::exchange(text, {}); });
+}
+
+Result<qint64> exportEntries(const ProfilePaths &paths, AccountId account, const ExportScope &scope,
+                             const QString &path, ExistingFile existing,
+                             const std::function<bool(qint64)> &shouldContinue)
+{
+    TRY_ASSIGN(auto source,
+               prepareExport(paths, account, scope, isJsonPath(path), [&] { return !shouldContinue(0); }));
+    QByteArray header = source.formatter.header();
+    bool isComplete = false;
     qint64 count = 0;
     TRY(writeFile(path, existing, [&]() -> Result<QByteArray> {
-        TRY_ASSIGN(const auto entries, cursor->next());
+        if (isComplete)
+            return QByteArray();
+        TRY_ASSIGN(const auto entries, source.cursor->next());
         count += entries.size();
         if (!shouldContinue(count))
-            return Error{ErrorKind::Stale, QStringLiteral("the export was canceled")};
-        return std::exchange(header, {}) + formatter.format(entries) +
-               (entries.isEmpty() ? std::exchange(footer, {}) : QByteArray());
+            return exportCanceledError();
+        isComplete = entries.isEmpty();
+        return std::exchange(header, {}) +
+               (isComplete ? source.formatter.footer() : source.formatter.format(entries));
     }));
     return count;
 }
 
-Result<void> streamEntries(const ProfilePaths &paths, AccountId account, bool isJson,
-                           const std::function<void(const QByteArray &)> &write)
+Result<void> streamEntries(const ProfilePaths &paths, AccountId account, const ExportScope &scope,
+                           bool isJson, const std::function<void(const QByteArray &)> &write)
 {
-    TRY_ASSIGN(const auto cursor, EntryCursor::open(paths.databasePath(), account));
-    TRY_ASSIGN(auto formatter, createExportFormatter(*cursor, isJson));
-    write(formatter.header());
+    TRY_ASSIGN(auto source, prepareExport(paths, account, scope, isJson, [] { return false; }));
+    write(source.formatter.header());
     for (;;) {
-        TRY_ASSIGN(const auto entries, cursor->next());
+        TRY_ASSIGN(const auto entries, source.cursor->next());
         if (entries.isEmpty())
             break;
-        write(formatter.format(entries));
+        write(source.formatter.format(entries));
     }
-    write(formatter.footer());
+    write(source.formatter.footer());
     return {};
 }
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/entry/entry.h"
+#include "models/io/exportscope.h"
 
 #include <QList>
 
@@ -17,24 +17,29 @@ enum class ExistingFile {
     Replace, ///< overwrite the file; requires the user's consent
 };
 
-/// Writes unsynced \p entries, with their change type and error code, to \p path.
+/// Writes \p content to \p path with the durability and permissions of writeEntries().
+Result<void> writeExportFile(const QString &path, QByteArray content, ExistingFile existing);
+
+/// Writes the unsynced \p entries of \p account, with their change type and error code, to \p path.
 ///
 /// The format is JSON if the name ends in `.json`, and otherwise CSV (RFC 4180, UTF-8). On success, the file
 /// is flushed to disk and only its owner can read it. On failure, an existing file is unchanged.
-Result<void> writeEntries(const QString &path, const QList<Record> &entries, ExistingFile existing);
+Result<void> writeEntries(const ProfilePaths &paths, AccountId account, const QList<Record> &entries,
+                          const QString &path, ExistingFile existing);
 
-/// Writes a snapshot of all entries of \p account to \p path, in a form that importFile() reads without loss.
+/// Writes a snapshot of the entries in \p scope to \p path, in a form that importFile() reads without loss.
 /// Formats and durability are the same as for writeEntries().
 ///
 /// Calls \p shouldContinue after each batch with the number of entries so far. If it returns false, the
 /// export fails with Stale and writes no file.
 /// \returns the number of exported entries.
-Result<qint64> exportEntries(const ProfilePaths &paths, AccountId account, const QString &path,
-                             ExistingFile existing, const std::function<bool(qint64)> &shouldContinue);
+Result<qint64> exportEntries(const ProfilePaths &paths, AccountId account, const ExportScope &scope,
+                             const QString &path, ExistingFile existing,
+                             const std::function<bool(qint64)> &shouldContinue);
 
 /// Produces the same content as exportEntries(), but passes it to \p write in chunks.
 /// The format is JSON if \p isJson is true, and otherwise CSV.
-Result<void> streamEntries(const ProfilePaths &paths, AccountId account, bool isJson,
-                           const std::function<void(const QByteArray &)> &write);
+Result<void> streamEntries(const ProfilePaths &paths, AccountId account, const ExportScope &scope,
+                           bool isJson, const std::function<void(const QByteArray &)> &write);
 
 } // namespace daybook

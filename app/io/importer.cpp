@@ -1,10 +1,12 @@
 #include "app/io/importer.h"
 
+#include "app/io/exportformatter.h"
 #include "app/profile/profilepaths.h"
 #include "models/entry/fieldtext.h"
 #include "models/io/csvreader.h"
 #include "models/io/csvsniffer.h"
 #include "models/io/jsonarraysplitter.h"
+#include "models/store/entrystore.h"
 #include "models/store/importwriter.h"
 #include "sync/protocol/fieldcodec.h"
 #include "sync/protocol/json/objectreader.h"
@@ -51,6 +53,12 @@ Result<Fields> readImportedFields(const JsonValue &object, const JsonValue *nest
     return prepareFields(collection, fields);
 }
 
+/// Removes the empty object with which an export of unsynced changes marks the removal of all further values.
+Fields withoutEmptyValues(Fields fields)
+{
+    return fields.get<JsonText>(valuesFieldName).json == "{}" ? fields.set(valuesFieldName, {}) : fields;
+}
+
 std::variant<ImportedEntry, InvalidRow> parseJsonEntry(const JsonElement &element)
 {
     const Decoded<JsonValue> json = readJson(element.text);
@@ -61,7 +69,9 @@ std::variant<ImportedEntry, InvalidRow> parseJsonEntry(const JsonElement &elemen
     const auto fields = readImportedFields(*value, members.any(QLatin1StringView("fields")));
     if (!fields)
         return InvalidRow{element.line, ErrorKind::InvalidArgument, fields.error().detail};
-    ImportedEntry entry{*fields};
+    ImportedEntry entry{withoutEmptyValues(*fields)};
+    if (!fields->contains(valuesFieldName))
+        entry.valueKeys = QStringList();
     if (members.has(QLatin1StringView("clientEntryId")))
         entry.id = members.recordId(QLatin1StringView("clientEntryId"));
     const QString change =
@@ -76,13 +86,24 @@ std::variant<ImportedEntry, InvalidRow> parseJsonEntry(const JsonElement &elemen
     return entry;
 }
 
+/// Appends \p counter to \p name, which is shortened if necessary.
+QString numberedName(const QString &name, int counter)
+{
+    const QString suffix = u' ' + QString::number(counter);
+    const auto maxLength = static_cast<size_t>(maximumTrackerNameCodePoints - suffix.size());
+    return QString::fromStdU32String(name.toStdU32String().substr(0, maxLength)) + suffix;
+}
+
 /// Holds the state of one import.
 class ImportRun
 {
 public:
-    ImportRun(const ImportRequest &request, ImportWriter &writer, const ImportProgress &shouldContinue)
+    ImportRun(const ImportRequest &request, ImportWriter &writer, EntryStore &store, TrackerList trackers,
+              const ImportProgress &shouldContinue)
         : m_request(request),
           m_writer(writer),
+          m_store(store),
+          m_trackers(std::move(trackers)),
           m_shouldContinue(shouldContinue),
           m_source(request.path.isEmpty() ? static_cast<QIODevice &>(m_buffer) : m_file)
     {
@@ -107,6 +128,7 @@ public:
             importJson();
         else if (detectFormat())
             importCsv();
+        m_report.changes = m_writer.undoableChanges() + m_report.changes;
         return m_report;
     }
 
@@ -184,6 +206,10 @@ private:
             if (m_report.format.additionalColumns.value(field.name, noColumn) == noColumn)
                 m_writer.ignoreField(field.name);
         }
+        const QStringList valueKeys = m_report.format.valueColumns.keys();
+        if (valueKeys.isEmpty())
+            m_writer.ignoreField(valuesFieldName);
+        const int categoryColumn = m_report.format.columnIndex(ColumnRole::Category);
         std::optional<Instant> previousTime;
         QStringList columnNames;
         const bool isComplete = forEachRow([&](const CsvRow &row) {
@@ -194,9 +220,15 @@ private:
             const auto parsed = readCsvEntry(row, m_report.format, previousTime);
             if (const auto *invalidRow = std::get_if<InvalidRow>(&parsed))
                 return append(*invalidRow);
-            const EntryFields &fields = std::get<EntryFields>(parsed);
+            EntryFields fields = std::get<EntryFields>(parsed);
             previousTime = fields.recordedAt.instant;
-            ImportedEntry entry{fields};
+            // Only the column `category` of an export has keys. Other columns and the user give names.
+            if (!m_report.format.isDaybookExport || columnNames.value(categoryColumn) != u"category")
+                fields.category = categoryFor(fields.category);
+            ImportedEntry entry{.fields = fields, .valueKeys = valueKeys};
+            // The server would reject a row with too many columns of further values.
+            if (!fields.values.isEmpty() && !checkFieldLimits(entryCollection(), entry.fields))
+                return append(InvalidRow{row.line, ErrorKind::InvalidArgument, {}});
             const auto cell = [&](QLatin1StringView name) {
                 return row.cells.value(columnNames.indexOf(name));
             };
@@ -209,12 +241,56 @@ private:
             flush();
     }
 
+    /// Returns the category for the tracker \p name. The spelling of the file is kept if it selects the same
+    /// tracker, so that the entries of an earlier import are recognized.
+    QString categoryFor(const QString &name)
+    {
+        if (!m_categories.contains(name)) {
+            const QString key = name.isEmpty() ? name : m_trackers.resolve(name).key;
+            m_categories.insert(name, foldCategory(key) == foldCategory(name) ? name : key);
+        }
+        return m_categories.value(name);
+    }
+
+    /// Saves the definition in \p element, unless the account has a definition for its key.
+    void restoreTracker(const JsonElement &element)
+    {
+        auto tracker = decodeExportedTracker(element.text);
+        if (!tracker)
+            return append(InvalidRow{element.line, ErrorKind::InvalidArgument, tracker.error().detail});
+        const Tracker existing = m_trackers.forCategory(tracker->key);
+        if (m_report.error || existing.record)
+            return;
+        tracker->latestEntryAt = existing.latestEntryAt;
+        tracker->isHidden = false;
+        const auto isNameTaken = [&] {
+            const auto other = m_trackers.findByName(tracker->name);
+            return other && other->id() != tracker->id();
+        };
+        const QString name = tracker->name;
+        for (int counter = 2; isNameTaken(); ++counter)
+            tracker->name = numberedName(name, counter);
+        const RecordChange change = tracker->toChange();
+        if (m_request.writeEntries) {
+            if (const auto applied = m_store.apply(MutationKind::Import, {change}); !applied) {
+                m_report.error = applied.error();
+                return;
+            }
+            m_report.changes += change;
+        }
+        ++m_report.restoredTrackers;
+    }
+
     void importJson()
     {
         JsonArraySplitter splitter;
         const bool isComplete = forEachChunk([&](const QByteArray &bytes) {
-            for (const JsonElement &element : splitter.read(bytes))
-                std::visit([this](const auto &parsed) { append(parsed); }, parseJsonEntry(element));
+            for (const JsonElement &element : splitter.read(bytes)) {
+                if (element.isTracker)
+                    restoreTracker(element);
+                else
+                    std::visit([this](const auto &parsed) { append(parsed); }, parseJsonEntry(element));
+            }
         });
         if (isComplete)
             flush();
@@ -273,6 +349,9 @@ private:
 
     const ImportRequest &m_request;
     ImportWriter &m_writer;
+    EntryStore &m_store;
+    TrackerList m_trackers;               ///< as of the start of the import
+    QHash<QString, QString> m_categories; ///< caches the results of categoryFor()
     const ImportProgress &m_shouldContinue;
     QBuffer m_buffer;
     QFile m_file;
@@ -281,27 +360,35 @@ private:
     QList<ImportedEntry> m_batch; ///< entries for the next transaction
 };
 
+/// Fails only if the import cannot start.
+Result<ImportReport> openAndImport(const ProfilePaths &paths, AccountId account, const ImportRequest &request,
+                                   const ImportProgress &shouldContinue)
+{
+    SystemClock clock;
+    SystemRandom random;
+    TRY_ASSIGN(const auto writer,
+               ImportWriter::open(paths.databasePath(), account, request.skipDuplicates, clock, random));
+    TRY_ASSIGN(const auto store, EntryStore::open(paths.databasePath(), account, clock, random));
+    TRY_ASSIGN(const TrackerList trackers, store->trackers());
+    ImportReport report = ImportRun(request, *writer, *store, trackers, shouldContinue).run();
+    if (const auto synced =
+            report.importedCount() > 0 && request.writeEntries ? writer->flush() : Result<void>();
+        !synced)
+        report.error = synced.error();
+    return report;
+}
+
 } // namespace
 
 ImportReport importFile(const ProfilePaths &paths, AccountId account, const ImportRequest &request,
                         const ImportProgress &shouldContinue)
 {
-    SystemClock clock;
-    SystemRandom random;
-    const auto writer =
-        ImportWriter::open(paths.databasePath(), account, request.skipDuplicates, clock, random);
-    if (!writer) {
-        ImportReport report;
-        report.isWriteRequested = request.writeEntries;
-        report.error = writer.error();
-        return report;
-    }
-    ImportReport report = ImportRun(request, **writer, shouldContinue).run();
-    report.changes = (*writer)->undoableChanges();
-    if (const auto synced =
-            report.importedCount() > 0 && request.writeEntries ? (*writer)->flush() : Result<void>();
-        !synced)
-        report.error = synced.error();
+    const auto result = openAndImport(paths, account, request, shouldContinue);
+    if (result)
+        return *result;
+    ImportReport report;
+    report.isWriteRequested = request.writeEntries;
+    report.error = result.error();
     return report;
 }
 

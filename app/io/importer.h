@@ -16,6 +16,8 @@ using ImportProgress = std::function<bool(const ImportReport &, double)>;
 ///
 /// Entries are added in small transactions, so that other writers are not blocked. An interrupted import
 /// keeps the entries that were added, and importing the file again adds the rest.
+///
+/// The tracker definitions in a JSON export are restored, unless the account has a definition with that key.
 ImportReport importFile(const ProfilePaths &paths, AccountId account, const ImportRequest &request,
                         const ImportProgress &shouldContinue);
 

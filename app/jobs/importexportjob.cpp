@@ -39,15 +39,16 @@ void ImportExportJob::startImport(AccountId account, const ImportRequest &reques
         });
 }
 
-void ImportExportJob::startExport(AccountId account, const QString &path)
+void ImportExportJob::startExport(AccountId account, const QString &path, const ExportScope &scope)
 {
     cancel();
     m_queue.run(
-        [paths = m_paths, account, path](JobPromise &promise) {
-            return exportEntries(paths, account, path, ExistingFile::Replace, [&promise](qint64 count) {
-                promise.addResult(JobProgress{.count = count});
-                return !promise.isCanceled();
-            });
+        [paths = m_paths, account, path, scope](JobPromise &promise) {
+            return exportEntries(paths, account, scope, path, ExistingFile::Replace,
+                                 [&promise](qint64 count) {
+                                     promise.addResult(JobProgress{.count = count});
+                                     return !promise.isCanceled();
+                                 });
         },
         [this, path](const Result<qint64> &count, bool) {
             if (count)

@@ -2,6 +2,7 @@
 
 #include "app/jobs/jobqueue.h"
 #include "app/profile/profilepaths.h"
+#include "models/io/exportscope.h"
 #include "models/io/importtypes.h"
 #include "sync/core/ids.h"
 
@@ -22,8 +23,8 @@ public:
 
     /// Starts an import or a preview, then emits imported(). A canceled preview emits nothing.
     void startImport(AccountId account, const ImportRequest &request);
-    /// Exports all entries of \p account, then emits exported() or exportFailed(). Replaces an existing file.
-    void startExport(AccountId account, const QString &path);
+    /// Exports the entries in \p scope, then emits exported() or exportFailed(). Replaces an existing file.
+    void startExport(AccountId account, const QString &path, const ExportScope &scope);
     /// Cancels the current request. Entries that are already imported are kept and reported.
     void cancel() { m_queue.cancelAll(); }
     /// Cancels the current request and emits no further signals for it.

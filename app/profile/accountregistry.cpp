@@ -150,7 +150,11 @@ Result<ProfileSummary> profileSummary(const ProfilePaths &paths)
     TRY_ASSIGN(const auto knownAccounts, accounts.serverAccounts());
     TRY_ASSIGN(const auto current, accounts.current());
     TRY_ASSIGN(auto signedOutAccounts, accounts.signedOutSummaries(daybookSchema()));
+    // Trackers and settings are counted only if there are no entries, so that they are still offered.
+    const Schema entriesOnly{{entryCollection()}};
     for (SignedOutAccountSummary &summary : signedOutAccounts) {
+        TRY_ASSIGN(const qint64 entryCount, accounts.recordCount(entriesOnly, summary.account.id));
+        summary.recordCount = entryCount > 0 ? entryCount : summary.recordCount;
         const AccountSelector selector = selectorFor(summary.account, knownAccounts);
         summary.exportCommand = cliCommandLine(paths, QStringLiteral("export entries.csv"), selector);
         if (summary.account.serverAccountId == current.serverAccountId)
@@ -158,11 +162,13 @@ Result<ProfileSummary> profileSummary(const ProfilePaths &paths)
         else if (AccountRepository::canReplace(summary.account, current))
             summary.transferCommand = cliCommandLine(paths, QStringLiteral("adopt"), selector);
     }
-    TRY_ASSIGN(const auto localEntryCount, accounts.transferableRecordCount(daybookSchema()));
+    TRY_ASSIGN(const auto localRecordCount, accounts.transferableRecordCount(daybookSchema()));
+    TRY_ASSIGN(const auto localEntryCount, accounts.transferableRecordCount(entriesOnly));
     TRY_ASSIGN(const auto lastAccount, accounts.lastSignedIn());
     TRY_ASSIGN(const auto localOnly, accounts.localOnly());
     TRY_ASSIGN(const auto localOnlyCount, accounts.recordCount(daybookSchema(), localOnly.id));
-    return ProfileSummary{signedOutAccounts, localEntryCount, lastAccount, localEntryCount > localOnlyCount};
+    return ProfileSummary{signedOutAccounts, localEntryCount > 0 ? localEntryCount : localRecordCount,
+                          lastAccount, localRecordCount > localOnlyCount};
 }
 
 Result<QList<Record>> exportUnsynced(const ProfilePaths &paths, AccountId id, const QString &exportPath,
@@ -174,9 +180,9 @@ Result<QList<Record>> exportUnsynced(const ProfilePaths &paths, AccountId id, co
     TRY_ASSIGN(auto unsynced, erase->unsyncedRecords());
     if (exportPath.isEmpty())
         return unsynced;
-    // The file holds only entries. Other records must not be discarded as if they had been exported.
+    // An import cannot apply changes to trackers and settings again, so they stay queued.
     unsynced.removeIf([](const Record &record) { return record.collection.name != entryCollection().name; });
-    TRY(writeEntries(exportPath, unsynced, existing));
+    TRY(writeEntries(paths, id, unsynced, exportPath, existing));
     return unsynced;
 }
 
@@ -191,12 +197,12 @@ Result<void> discardUnsynced(const ProfilePaths &paths, AccountId id, const QLis
     return {};
 }
 
-Result<qint64> remainingEntryCount(const ProfilePaths &paths, std::optional<AccountId> onlySource)
+Result<qint64> remainingRecordCount(const ProfilePaths &paths, const Schema &schema,
+                                    std::optional<AccountId> onlySource)
 {
     TRY_ASSIGN(const auto connection, openDatabase(paths.databasePath(), daybookSchema()));
     const AccountRepository accounts(*connection);
-    return onlySource ? accounts.recordCount(daybookSchema(), *onlySource)
-                      : accounts.transferableRecordCount(daybookSchema());
+    return onlySource ? accounts.recordCount(schema, *onlySource) : accounts.transferableRecordCount(schema);
 }
 
 Result<qint64> moveLocalEntries(const ProfilePaths &paths, AccountId id,

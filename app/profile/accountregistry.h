@@ -85,11 +85,13 @@ Result<void> discardUnsynced(const ProfilePaths &paths, AccountId id, const QLis
 /// Moves the entries of the local-only account, and of any deleted account that account \p id replaces, into
 /// account \p id. Works in batches until \p shouldContinue returns false. If \p onlySource is set, moves only
 /// the entries of that account.
-/// \returns the number of moved entries.
+/// \returns the number of moved records, including trackers and settings.
 Result<qint64> moveLocalEntries(const ProfilePaths &paths, AccountId id,
                                 const std::function<bool()> &shouldContinue,
                                 std::optional<AccountId> onlySource = {});
-/// Returns the number of entries that moveLocalEntries() has not moved into the current account yet.
-Result<qint64> remainingEntryCount(const ProfilePaths &paths, std::optional<AccountId> onlySource = {});
+/// Returns the number of records in the collections of \p schema that moveLocalEntries() has not moved into
+/// the current account yet.
+Result<qint64> remainingRecordCount(const ProfilePaths &paths, const Schema &schema,
+                                    std::optional<AccountId> onlySource);
 
 } // namespace daybook

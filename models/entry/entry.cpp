@@ -1,19 +1,78 @@
 #include "models/entry/entry.h"
 
+#include "sync/protocol/fieldcodec.h"
+
 using namespace Qt::StringLiterals;
 
 namespace daybook {
+
+namespace {
+
+constexpr int valuesMergeGroup = 1;
+
+Result<void> validateEntry(const Fields &fields)
+{
+    TRY(decodeEntryValues(fields.get<JsonText>(u"values"_s).json));
+    return {};
+}
+
+FieldValue encodeEntryValues(const EntryValues &values)
+{
+    Fields members;
+    for (auto value = values.begin(); value != values.end(); ++value)
+        members.set(value.key(), value.value());
+    return members.isEmpty() ? FieldValue() : JsonText{encodeFields(members)};
+}
+
+} // namespace
+
+QString foldCategory(const QString &category)
+{
+    return category.normalized(QString::NormalizationForm_C)
+        .toCaseFolded()
+        .normalized(QString::NormalizationForm_C);
+}
+
+QDate entryDay(const OffsetDateTime &recordedAt, int dayStartHour)
+{
+    using namespace std::chrono;
+    constexpr qint64 julianDayOfEpoch = 2440588;
+    const auto day = floor<days>(recordedAt.instant + recordedAt.utcOffset - hours(dayStartHour));
+    return QDate::fromJulianDay(julianDayOfEpoch + day.time_since_epoch().count());
+}
+
+Result<EntryValues> decodeEntryValues(const QByteArray &json)
+{
+    if (json.isEmpty())
+        return EntryValues();
+    const Error invalid{ErrorKind::InvalidValue, u"the values must be a JSON object of decimal numbers"_s};
+    const auto members = decodeFields({}, json);
+    if (!members)
+        return invalid;
+    EntryValues values;
+    for (const auto &[key, value] : *members) {
+        if (!hasType(value, FieldType::Decimal))
+            return invalid;
+        values.insert(key, std::get<Decimal>(value));
+    }
+    return values;
+}
 
 const Collection &entryCollection()
 {
     static const Collection collection{
         .name = u"entries"_s,
-        .fields = {{.name = u"value"_s, .type = FieldType::Decimal, .isRequired = true},
+        .fields = {{.name = u"value"_s,
+                    .type = FieldType::Decimal,
+                    .isRequired = true,
+                    .mergeGroup = valuesMergeGroup},
                    {.name = u"recordedAt"_s, .type = FieldType::Time, .isRequired = true},
                    {.name = u"category"_s, .maximumCodePoints = maximumCategoryCodePoints},
                    {.name = u"note"_s, .maximumCodePoints = maximumNoteCodePoints},
-                   {.name = u"label"_s, .maximumCodePoints = maximumLabelCodePoints}},
+                   {.name = u"label"_s, .maximumCodePoints = maximumLabelCodePoints},
+                   {.name = u"values"_s, .type = FieldType::Json, .mergeGroup = valuesMergeGroup}},
         .indexes = {{u"recordedAt"_s}, {u"category"_s, u"recordedAt"_s}},
+        .validate = validateEntry,
         // Released clients depend on this list. New fields must not be added to it.
         .flatEndpoint = FlatEndpoint{"/v1/entries",
                                      u"clientEntryId"_s,
@@ -24,20 +83,19 @@ const Collection &entryCollection()
 
 EntryFields EntryFields::from(const Fields &fields)
 {
+    const auto values = decodeEntryValues(fields.get<JsonText>(u"values"_s).json);
     return {.value = fields.get<Decimal>(u"value"_s),
             .recordedAt = fields.get<OffsetDateTime>(u"recordedAt"_s),
             .category = fields.get<QString>(u"category"_s),
             .note = fields.get<QString>(u"note"_s),
-            .label = fields.get<QString>(u"label"_s)};
+            .label = fields.get<QString>(u"label"_s),
+            .values = values ? *values : EntryValues()};
 }
 
 EntryFields::operator Fields() const
 {
-    return {{u"value"_s, value},
-            {u"recordedAt"_s, recordedAt},
-            {u"category"_s, category},
-            {u"note"_s, note},
-            {u"label"_s, label}};
+    return {{u"value"_s, value}, {u"recordedAt"_s, recordedAt}, {u"category"_s, category},
+            {u"note"_s, note},   {u"label"_s, label},           {u"values"_s, encodeEntryValues(values)}};
 }
 
 Entry Entry::from(const Record &record)

@@ -13,17 +13,31 @@ constexpr int maximumCategoryCodePoints = 64;
 constexpr int maximumNoteCodePoints = 2000;
 constexpr int maximumLabelCodePoints = 64;
 
+/// Returns \p category in NFC and case-folded. Categories with the same result belong to one tracker.
+QString foldCategory(const QString &category);
+
+/// Returns the day to which an entry belongs: the date on its own clock, less \p dayStartHour (0 to 23)
+/// hours.
+QDate entryDay(const OffsetDateTime &recordedAt, int dayStartHour);
+
 /// Returns the descriptor of the collection `entries`.
 const Collection &entryCollection();
+
+/// The values of an entry other than EntryFields::value, by TrackerField::key.
+using EntryValues = QMap<QString, Decimal>;
+
+/// Converts the JSON object in the field `values`. Fails with InvalidValue if a member is not a Decimal.
+Result<EntryValues> decodeEntryValues(const QByteArray &json);
 
 /// The editable fields of an entry.
 struct EntryFields
 {
-    Decimal value;
+    Decimal value; ///< belongs to the primary field of the tracker
     OffsetDateTime recordedAt;
-    QString category;
-    QString note;       ///< may contain line breaks
-    QString label = {}; ///< distinguishes entries of one category, such as "fasting"
+    QString category;        ///< the key of the tracker, in any case
+    QString note;            ///< may contain line breaks
+    QString label = {};      ///< distinguishes entries of one tracker, such as "fasting"
+    EntryValues values = {}; ///< merged as a unit with `value`
 
     /// Converts \p fields, ignoring those that entryCollection() does not describe.
     static EntryFields from(const Fields &fields);

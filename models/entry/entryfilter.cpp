@@ -2,8 +2,6 @@
 
 #include "models/entry/textsearch.h"
 
-#include <QDateTime>
-
 namespace daybook {
 
 namespace {
@@ -33,8 +31,9 @@ QString searchedText(const Fields &fields)
 
 bool EntryFilter::matches(const Entry &entry) const
 {
-    const QDate date = entry.fields.recordedAt.wallClock().date();
-    return matchesSyncFilter(sync, entry) && (!category || *category == entry.fields.category) &&
+    const QDate date = entryDay(entry.fields.recordedAt, dayStartHour);
+    return matchesSyncFilter(sync, entry) &&
+           (!category || foldCategory(*category) == foldCategory(entry.fields.category)) &&
            (!errorCode || *errorCode == entry.sync.errorCode) && (from.isNull() || date >= from) &&
            (to.isNull() || date <= to) &&
            (search.isEmpty() || TextSearch(search).matches(searchedText(entry.fields)));

@@ -13,11 +13,12 @@ struct EntryFilter
     enum class Sync { All, NotSynced, NeedsAttention, Conflicts };
 
     Sync sync = Sync::All;
-    QString search{}; ///< each word must occur in a text field; see TextSearch
-    std::optional<QString> category{};
+    QString search{};                   ///< each word must occur in a text field; see TextSearch
+    std::optional<QString> category{};  ///< the key of a tracker; compared after foldCategory()
     std::optional<QString> errorCode{}; ///< matches SyncStatus::errorCode
-    QDate from{}; ///< the first date, in the UTC offset of each entry; unbounded if null
-    QDate to{};   ///< the last date, inclusive; unbounded if null
+    QDate from{};                       ///< the first day according to entryDay(); unbounded if null
+    QDate to{};                         ///< the last day, inclusive; unbounded if null
+    int dayStartHour = 0;
 
     bool matches(const Entry &entry) const;
 

@@ -13,8 +13,19 @@ struct EntryOrder
     static constexpr QLatin1StringView timeField{"recordedAt"};
     static constexpr QLatin1StringView syncStateField{"sync"};
 
-    QString field = timeField; ///< a field of entryCollection(), or syncStateField
+    /// Followed by a key, selects a member of EntryFields::values. Absent values sort below all others.
+    static constexpr QLatin1StringView valuesPrefix{"values."};
+
+    QString field = timeField; ///< a field of entryCollection(), syncStateField, or valuesPrefix and a key
     Qt::SortOrder direction = Qt::DescendingOrder;
+    /// Maps folded categories to the names by which they are sorted. Applies if `field` is `category`.
+    QMap<QString, QString> trackerNames = {};
+
+    /// Returns the number by which \p values are ordered for a \p field that starts with valuesPrefix.
+    static qint64 sortKey(const EntryValues &values, const QString &field);
+
+    /// Returns the text by which an entry is ordered whose `field` contains \p text.
+    QString sortText(const QString &text) const;
 
     bool isByTime() const { return field == timeField; }
     /// Returns true if \p a is listed before \p b, and false if their values and times are equal.

@@ -19,7 +19,8 @@ const QList<FieldSpec> &additionalEntryFields()
     static const QList<FieldSpec> additional = [] {
         QList<FieldSpec> fields = entryCollection().fields;
         fields.removeIf([](const FieldSpec &field) {
-            return entryCollection().flatEndpoint->fields.contains(field.name);
+            return field.type == FieldType::Json ||
+                   entryCollection().flatEndpoint->fields.contains(field.name);
         });
         return fields;
     }();
@@ -33,7 +34,7 @@ QString fieldTitle(const QString &name)
     if (name == u"recordedAt")
         return FieldTitle::tr("Time");
     if (name == u"category")
-        return FieldTitle::tr("Category");
+        return FieldTitle::tr("Tracker");
     if (name == u"note")
         return FieldTitle::tr("Note");
     if (name == u"label")

@@ -33,6 +33,11 @@ bool isGroupSeparator(QChar c, QChar decimalPoint)
     return c != decimalPoint && (c.isSpace() || QStringView(u".,'’").contains(c));
 }
 
+Result<Decimal> parseCsvNumber(const QString &text, QChar decimalPoint)
+{
+    return Decimal::fromUserText(normalizeNumber(text, decimalPoint).value_or(QString()), QLocale::c());
+}
+
 InvalidRow invalidRow(const CsvRow &row, ErrorKind reason, const QString &text)
 {
     return {row.line, reason, text.left(maxRowExcerptLength)};
@@ -91,8 +96,7 @@ std::variant<EntryFields, InvalidRow> readCsvEntry(const CsvRow &row, const CsvF
     if (cell(ColumnRole::Change) == QLatin1String("deleted"))
         return invalidRow(row, ErrorKind::NotFound, cell(ColumnRole::Value));
 
-    const auto number = normalizeNumber(cell(ColumnRole::Value), *format.decimalPoint);
-    const auto value = Decimal::fromUserText(number.value_or(QString()), QLocale::c());
+    const auto value = parseCsvNumber(cell(ColumnRole::Value), *format.decimalPoint);
     if (!value)
         return invalidRow(row, ErrorKind::InvalidValue, cell(ColumnRole::Value));
 
@@ -128,7 +132,17 @@ std::variant<EntryFields, InvalidRow> readCsvEntry(const CsvRow &row, const CsvF
             return invalidRow(row, parsed.error().kind, text);
         fields.set(field.name, *parsed);
     }
-    return EntryFields::from(fields);
+    EntryFields entry = EntryFields::from(fields);
+    for (const auto &[key, column] : format.valueColumns.asKeyValueRange()) {
+        const QString text = row.cells.value(column).trimmed();
+        if (text.isEmpty())
+            continue;
+        const auto parsed = parseCsvNumber(text, *format.decimalPoint);
+        if (!parsed)
+            return invalidRow(row, ErrorKind::InvalidValue, text);
+        entry.values.insert(key, *parsed);
+    }
+    return entry;
 }
 
 } // namespace daybook

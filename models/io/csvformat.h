@@ -26,6 +26,11 @@ constexpr size_t columnRoleCount = 6;
 constexpr int noColumn = -1;
 /// The column of a Daybook export that holds the RecordId.
 constexpr QLatin1StringView entryIdColumnName("clientEntryId");
+/// The column of a Daybook export that shows the name of the tracker. An import prefers the key in
+/// `category`.
+constexpr QLatin1StringView trackerColumnName("tracker");
+/// Followed by a key, names the column of a Daybook export that holds a member of EntryFields::values.
+constexpr QLatin1StringView valueColumnPrefix("values.");
 
 /// Describes how to parse a CSV file.
 ///
@@ -38,12 +43,13 @@ struct CsvFormat
     std::array<std::optional<int>, columnRoleCount> columns; ///< zero-based index per role, or noColumn
     std::optional<QChar> decimalPoint;                       ///< a point or a comma
     std::optional<DateOrder> dateOrder;
-    QString category;                   ///< used for all entries if there is no category column
+    QString category; ///< the name of the tracker for all entries if there is no category column
     std::optional<qint64> headerLine{}; ///< 0 if there is no header; earlier lines are skipped
     bool isDaybookExport = false;       ///< if true, whitespace around categories is preserved
     /// The zero-based index or noColumn for additionalEntryFields(), by field name. A field that is not
     /// listed is detected by its column name.
     QMap<QString, int> additionalColumns{};
+    QMap<QString, int> valueColumns{}; ///< the zero-based index for members of EntryFields::values, by key
 
     std::optional<int> &column(ColumnRole role) { return columns[static_cast<size_t>(role)]; }
     int columnIndex(ColumnRole role) const { return columns[static_cast<size_t>(role)].value_or(noColumn); }

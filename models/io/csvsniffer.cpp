@@ -24,17 +24,18 @@ struct KnownColumnName
 };
 
 constexpr std::array knownColumnNames = {
-    KnownColumnName{ColumnRole::Value, u"value"},    KnownColumnName{ColumnRole::Value, u"amount"},
-    KnownColumnName{ColumnRole::Value, u"값"},       KnownColumnName{ColumnRole::Value, u"금액"},
-    KnownColumnName{ColumnRole::Value, u"수치"},     KnownColumnName{ColumnRole::Time, u"recordedat"},
-    KnownColumnName{ColumnRole::Time, u"date"},      KnownColumnName{ColumnRole::Time, u"time"},
-    KnownColumnName{ColumnRole::Time, u"날짜"},      KnownColumnName{ColumnRole::Time, u"일시"},
-    KnownColumnName{ColumnRole::Time, u"시간"},      KnownColumnName{ColumnRole::TimeOfDay, u"time"},
-    KnownColumnName{ColumnRole::TimeOfDay, u"시간"}, KnownColumnName{ColumnRole::Category, u"category"},
-    KnownColumnName{ColumnRole::Category, u"분류"},  KnownColumnName{ColumnRole::Category, u"카테고리"},
-    KnownColumnName{ColumnRole::Note, u"note"},      KnownColumnName{ColumnRole::Note, u"notes"},
-    KnownColumnName{ColumnRole::Note, u"comment"},   KnownColumnName{ColumnRole::Note, u"description"},
-    KnownColumnName{ColumnRole::Note, u"메모"},      KnownColumnName{ColumnRole::Note, u"비고"},
+    KnownColumnName{ColumnRole::Value, u"value"},      KnownColumnName{ColumnRole::Value, u"amount"},
+    KnownColumnName{ColumnRole::Value, u"값"},         KnownColumnName{ColumnRole::Value, u"금액"},
+    KnownColumnName{ColumnRole::Value, u"수치"},       KnownColumnName{ColumnRole::Time, u"recordedat"},
+    KnownColumnName{ColumnRole::Time, u"date"},        KnownColumnName{ColumnRole::Time, u"time"},
+    KnownColumnName{ColumnRole::Time, u"날짜"},        KnownColumnName{ColumnRole::Time, u"일시"},
+    KnownColumnName{ColumnRole::Time, u"시간"},        KnownColumnName{ColumnRole::TimeOfDay, u"time"},
+    KnownColumnName{ColumnRole::TimeOfDay, u"시간"},   KnownColumnName{ColumnRole::Category, u"category"},
+    KnownColumnName{ColumnRole::Category, u"분류"},    KnownColumnName{ColumnRole::Category, u"카테고리"},
+    KnownColumnName{ColumnRole::Note, u"note"},        KnownColumnName{ColumnRole::Note, u"notes"},
+    KnownColumnName{ColumnRole::Note, u"comment"},     KnownColumnName{ColumnRole::Note, u"description"},
+    KnownColumnName{ColumnRole::Note, u"메모"},        KnownColumnName{ColumnRole::Note, u"비고"},
+    KnownColumnName{ColumnRole::Category, u"tracker"}, KnownColumnName{ColumnRole::Category, u"트래커"},
     KnownColumnName{ColumnRole::Change, u"change"},
 };
 
@@ -72,9 +73,10 @@ bool isDateCell(const QString &cell) { return ParsedDateTime::parse(cell).has_va
 
 bool isAssignedColumn(const CsvFormat &format, int column)
 {
-    return std::find(format.columns.begin(), format.columns.end(), column) != format.columns.end() ||
-           std::find(format.additionalColumns.begin(), format.additionalColumns.end(), column) !=
-               format.additionalColumns.end();
+    const auto isIn = [column](const auto &columns) {
+        return std::find(columns.begin(), columns.end(), column) != columns.end();
+    };
+    return isIn(format.columns) || isIn(format.additionalColumns) || isIn(format.valueColumns);
 }
 
 qsizetype nonEmptyCellCount(const QStringList &cells) { return cells.size() - cells.count(QString()); }
@@ -155,7 +157,8 @@ int CsvSniffer::findColumn(ColumnRole role, const CsvFormat &assigned) const
     const bool isText = role >= ColumnRole::Category; // A matching header is sufficient for text columns.
     int firstMatch = noColumn;
     for (int i = 0; i < m_columns.size(); ++i) {
-        if (isAssignedColumn(assigned, i) || m_columnNames.value(i) == entryIdColumnName)
+        if (isAssignedColumn(assigned, i) || m_columnNames.value(i) == entryIdColumnName ||
+            (m_columnNames.value(i) == trackerColumnName && m_columnNames.contains(u"category")))
             continue;
         const bool matches = m_columns[i].matchesRole(role);
         if (isColumnNameForRole(role, m_columnNames.value(i)) && (matches || isText))
@@ -206,9 +209,28 @@ void CsvSniffer::findAdditionalColumns(CsvFormat &format) const
     }
 }
 
+/// Assigns the columns in which an export or copied entries have further values.
+void CsvSniffer::findValueColumns(CsvFormat &format) const
+{
+    for (int i = 0; i < m_columnNames.size(); ++i) {
+        if (m_columnNames[i].startsWith(valueColumnPrefix) && !isAssignedColumn(format, i))
+            format.valueColumns.insert(m_columnNames[i].sliced(valueColumnPrefix.size()), i);
+    }
+}
+
+/// Scores the decimal points over all columns with values, because the first may have only integers.
+FormatCandidates<QString, 2> CsvSniffer::numberCandidates(const CsvFormat &format) const
+{
+    auto candidates = m_columns.value(format.columnIndex(ColumnRole::Value)).numbers;
+    for (const int column : format.valueColumns)
+        candidates.merge(m_columns.value(column).numbers);
+    return candidates;
+}
+
 CsvFormat CsvSniffer::completeFormat(CsvFormat format) const
 {
     format.isDaybookExport = m_columnNames.contains(exportTimeColumnName);
+    findValueColumns(format);
     findAdditionalColumns(format);
     for (const ColumnRole role : {ColumnRole::Time, ColumnRole::TimeOfDay, ColumnRole::Value,
                                   ColumnRole::Change, ColumnRole::Category, ColumnRole::Note}) {
@@ -221,9 +243,8 @@ CsvFormat CsvSniffer::completeFormat(CsvFormat format) const
         format.column(role) =
             role != ColumnRole::Value || isUnambiguousValueColumn(detected, format) ? detected : noColumn;
     }
-    const Column valueColumn = m_columns.value(format.columnIndex(ColumnRole::Value));
     // Detect the decimal point even in a Daybook export, because a spreadsheet may have rewritten the file.
-    if (const auto best = valueColumn.numbers.best(); best && !format.decimalPoint)
+    if (const auto best = numberCandidates(format).best(); best && !format.decimalPoint)
         format.decimalPoint = decimalPoints[*best];
     if (!format.decimalPoint && format.isDaybookExport)
         format.decimalPoint = decimalPoints[0];
@@ -237,9 +258,7 @@ CsvFormat CsvSniffer::completeFormat(CsvFormat format) const
 
 QString CsvSniffer::ambiguousNumber(const CsvFormat &format) const
 {
-    return format.decimalPoint
-               ? QString()
-               : m_columns.value(format.columnIndex(ColumnRole::Value)).numbers.ambiguousExample;
+    return format.decimalPoint ? QString() : numberCandidates(format).ambiguousExample;
 }
 
 QString CsvSniffer::ambiguousDate(const CsvFormat &format) const

@@ -24,6 +24,17 @@ struct FormatCandidates
         }
     }
 
+    /// Adds the cells that \p other has recorded.
+    void merge(const FormatCandidates &other)
+    {
+        for (size_t a = 0; a < count; ++a) {
+            parsedCount[a] += other.parsedCount[a];
+            for (size_t b = 0; b < count; ++b)
+                disagree[a][b] = disagree[a][b] || other.disagree[a][b];
+        }
+        ambiguousExample = ambiguousExample.isEmpty() ? other.ambiguousExample : ambiguousExample;
+    }
+
     /// Returns the index of the format that parses the most cells, or no value if another format parses as
     /// many cells but yields different values.
     std::optional<size_t> best() const
@@ -79,6 +90,8 @@ private:
     void addCell(Column &column, const QString &cell) const;
     int findColumn(ColumnRole role, const CsvFormat &assigned) const;
     void findAdditionalColumns(CsvFormat &format) const;
+    void findValueColumns(CsvFormat &format) const;
+    FormatCandidates<QString, 2> numberCandidates(const CsvFormat &format) const;
     bool isUnambiguousValueColumn(int valueColumn, const CsvFormat &assigned) const;
 
     QStringList m_columnNames;

@@ -29,12 +29,13 @@ struct ImportReport
     qint64 changed = 0;    ///< existing entries to which an exported unsynced change was applied
     qint64 duplicates = 0; ///< entries that were skipped because they already exist
     qint64 invalid = 0;
+    qint64 restoredTrackers = 0;   ///< definitions from a JSON export that the account did not have
     QList<InvalidRow> invalidRows; ///< the first few invalid rows
     QList<EntryFields> preview;    ///< the first few parsed entries
     QList<RecordChange> changes;   ///< for undo; see ImportWriter::undoableChanges()
     std::optional<Error> error;    ///< the error that stopped the import; earlier entries remain imported
 
-    qint64 importedCount() const { return added + changed; }
+    qint64 importedCount() const { return added + changed + restoredTrackers; }
 };
 
 } // namespace daybook

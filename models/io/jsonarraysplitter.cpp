@@ -23,11 +23,16 @@ void JsonArraySplitter::consume(char c)
     m_line += c == '\n' ? 1 : 0;
     if (m_depth > 0 && m_element.text.size() < maxJsonElementSize)
         m_element.text += c;
+    const bool isTopLevel = m_depth == 0 && m_outerBrackets == "{";
     if (m_isInString) {
         m_isInString = c != '"' || m_isEscaped;
         m_isEscaped = c == '\\' && !m_isEscaped;
+        if (isTopLevel && m_isInString && m_memberName.size() <= trackersMemberName.size())
+            m_memberName += c;
     } else if (c == '"') {
         m_isInString = true;
+        if (isTopLevel)
+            m_memberName.clear();
     } else if (c == '{' || c == '[') {
         openBracket(c);
     } else if (c == '}' || c == ']') {
@@ -37,11 +42,12 @@ void JsonArraySplitter::consume(char c)
 
 void JsonArraySplitter::openBracket(char c)
 {
+    const bool isTracker = m_outerBrackets == "{{" && m_memberName == trackersMemberName;
     if (m_depth > 0) {
         ++m_depth;
-    } else if (c == '{' && m_outerBrackets.endsWith('[')) {
+    } else if (c == '{' && (m_outerBrackets.endsWith('[') || isTracker)) {
         m_depth = 1;
-        m_element = {m_line, "{"};
+        m_element = {m_line, "{", isTracker};
     } else {
         m_outerBrackets += c;
         m_hasArray |= c == '[';

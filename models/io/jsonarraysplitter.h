@@ -5,15 +5,20 @@
 
 namespace daybook {
 
-/// The JSON text of one array element.
+/// The member of a JSON export that maps ids to tracker definitions.
+constexpr QByteArrayView trackersMemberName("trackers");
+
+/// The JSON text of one array element, or of one tracker definition.
 struct JsonElement
 {
     qint64 line = 1; ///< the line on which the element starts
     QByteArray text;
+    bool isTracker = false;
 };
 
 /// Splits a JSON stream into the objects of its outermost arrays, so that a large file can be parsed one
-/// object at a time. Does not validate the objects.
+/// object at a time. Also returns the objects in the top-level member `trackers`. Does not validate the
+/// objects.
 class JsonArraySplitter
 {
 public:
@@ -29,6 +34,7 @@ private:
     void closeBracket();
 
     QByteArray m_outerBrackets; ///< open brackets that enclose the elements
+    QByteArray m_memberName;    ///< the last string in the top-level object
     int m_depth = 0;            ///< bracket depth inside the current element
     bool m_hasArray = false;
     bool m_isInString = false;

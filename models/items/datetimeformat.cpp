@@ -73,8 +73,6 @@ QString timeOfDayText(const OffsetDateTime &recordedAt, const QLocale &locale)
     return withOffset(locale.toString(recordedAt.wallClock().time(), timeFormat(locale)), recordedAt);
 }
 
-QDate recordedDay(const OffsetDateTime &recordedAt) { return recordedAt.wallClock().date(); }
-
 QString dayText(QDate day, QDate today, const QLocale &locale)
 {
     if (day == today)

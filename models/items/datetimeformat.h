@@ -17,8 +17,6 @@ QString dateTimeFormat(const QLocale &locale);
 QString dateTimeText(const OffsetDateTime &recordedAt, const QLocale &locale);
 /// Formats the time of day as recorded. Appends the UTC offset like dateTimeText().
 QString timeOfDayText(const OffsetDateTime &recordedAt, const QLocale &locale);
-/// Returns the date in the recorded offset. The result does not depend on the local time zone.
-QDate recordedDay(const OffsetDateTime &recordedAt);
 /// Returns "Today", "Yesterday", or the localized weekday and date. Includes the year if it differs from that
 /// of \p today.
 QString dayText(QDate day, QDate today, const QLocale &locale);

@@ -21,12 +21,19 @@ DateWatcher::DateWatcher(const Clock &clock, QObject *parent) : QObject(parent),
     checkDate();
 }
 
+void DateWatcher::setCalendar(const Calendar &calendar)
+{
+    m_calendar = calendar;
+    checkDate();
+}
+
 void DateWatcher::checkDate()
 {
-    const QDateTime now = toUtcDateTime(m_clock.now()).toLocalTime();
-    const Milliseconds untilMidnight(now.msecsTo(now.date().addDays(1).startOfDay()));
-    m_timer.start(std::clamp(untilMidnight, Milliseconds(1), maxDateCheckInterval));
-    if (std::exchange(m_today, now.date()) != now.date())
+    const Instant now = m_clock.now();
+    const QDate today = m_calendar.dayAt(now);
+    const Milliseconds untilTomorrow = m_calendar.startOf(today.addDays(1)) - now;
+    m_timer.start(std::clamp(untilTomorrow, Milliseconds(1), maxDateCheckInterval));
+    if (std::exchange(m_today, today) != today)
         Q_EMIT dateChanged();
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/tracker/calendar.h"
 #include "sync/core/clock.h"
 
 #include <QObject>
@@ -7,8 +8,8 @@
 
 namespace daybook {
 
-/// Tracks the local date and emits dateChanged() when it changes, either at midnight or within a minute of a
-/// clock adjustment.
+/// Tracks the current day and emits dateChanged() when it changes, either at the start of the day or within a
+/// minute of a clock adjustment.
 class DateWatcher final : public QObject
 {
     Q_OBJECT
@@ -17,6 +18,8 @@ public:
     /// \p clock must outlive the watcher.
     explicit DateWatcher(const Clock &clock, QObject *parent = nullptr);
 
+    /// Sets the time zone and the hour at which a day starts. The default is local midnight.
+    void setCalendar(const Calendar &calendar);
     /// Returns the date as of the last dateChanged() signal.
     QDate today() const { return m_today; }
 
@@ -27,6 +30,7 @@ private:
     void checkDate();
 
     const Clock &m_clock;
+    Calendar m_calendar;
     QDate m_today;
     QTimer m_timer;
 };

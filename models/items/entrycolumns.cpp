@@ -3,9 +3,8 @@
 #include "models/entry/fieldtext.h"
 #include "models/items/datetimeformat.h"
 #include "models/items/entrytablemodel.h"
+#include "models/tracker/valuetext.h"
 
-#include <QCoreApplication>
-#include <QLocale>
 #include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
@@ -14,13 +13,7 @@ namespace daybook {
 
 namespace {
 
-/// Provides the translation context.
-struct EntryColumns
-{
-    Q_DECLARE_TR_FUNCTIONS(EntryColumns)
-};
-
-/// Returns the field of each column, in the order of EntryTableModel::Column.
+/// Returns the field of each common column, in the order of EntryTableModel::Column.
 const QStringList &columnFields()
 {
     static const QStringList fields = [] {
@@ -37,9 +30,9 @@ const QStringList &columnFields()
     return fields;
 }
 
-QString fieldText(int column, const Entry &entry)
+QString fieldText(int column, const EntryFields &entry)
 {
-    return formatFieldValue(Fields(entry.fields).value(columnField(column)), QLocale());
+    return formatFieldValue(Fields(entry).value(columnFields().at(column)), QLocale());
 }
 
 /// Replaces line breaks with a return symbol.
@@ -51,46 +44,166 @@ QString withVisibleLineBreaks(const QString &text)
 
 } // namespace
 
-int entryColumnCount() { return static_cast<int>(columnFields().size()); }
-
-QString columnField(int column) { return columnFields().at(column); }
-
-QString columnTitle(int column)
+QString readingText(const Tracker &tracker, const TrackerField &field, const EntryFields &entry,
+                    const QLocale &locale)
 {
-    switch (column) {
-    case EntryTableModel::Badge: return EntryColumns::tr("Sync");
-    case EntryTableModel::Day: return EntryColumns::tr("Day");
-    default: return fieldTitle(columnField(column));
+    const auto value = tracker.valueOf(entry, field.key);
+    const QString text = value ? formatValue(field, *value, locale) : QString();
+    const auto oldReading =
+        tracker.kind == TrackerKind::Meter ? tracker.valueOf(entry, field.replacedMeterKey()) : std::nullopt;
+    return oldReading ? formatValue(field, *oldReading, locale) + u" → "_s + text : text;
+}
+
+QString readingsText(const Tracker &tracker, const EntryFields &entry, const QLocale &locale)
+{
+    const QList<TrackerField> fields = tracker.visibleFields();
+    QStringList numbers;
+    for (const TrackerField &field : fields)
+        numbers += readingText(tracker, field, entry, locale);
+    return joinValues(fields, numbers, locale);
+}
+
+EntryColumns::EntryColumns(TrackerList trackers, const std::optional<QString> &key, Calendar calendar)
+    : m_trackers(std::move(trackers)),
+      m_calendar(std::move(calendar))
+{
+    if (key) {
+        m_tracker = m_trackers.forCategory(*key);
+        m_fields = m_tracker->visibleFields();
     }
 }
 
-Qt::Alignment columnAlignment(int column)
+bool EntryColumns::appliesTo(const EntryFields &entry) const
 {
-    return Qt::AlignVCenter | (column == EntryTableModel::Value ? Qt::AlignRight : Qt::AlignLeft);
+    return !m_tracker || entry.category == m_tracker->key ||
+           foldCategory(entry.category) == foldCategory(m_tracker->key);
 }
 
-QString columnText(int column, const Entry &entry, QDate today)
+int EntryColumns::commonCount() { return static_cast<int>(columnFields().size()); }
+
+int EntryColumns::count() const { return commonCount() + std::max(static_cast<int>(m_fields.size()) - 1, 0); }
+
+/// Returns the field that \p column shows in the table of one tracker, or null.
+const TrackerField *EntryColumns::trackerField(int column) const
 {
-    const EntryFields &fields = entry.fields;
+    const int position = column == EntryTableModel::Value ? 0 : column - commonCount() + 1;
+    const bool isValue = column == EntryTableModel::Value || column >= commonCount();
+    return isValue && position < m_fields.size() ? &m_fields[position] : nullptr;
+}
+
+Tracker EntryColumns::trackerOf(const EntryFields &entry) const
+{
+    return m_tracker ? *m_tracker : m_trackers.forCategory(entry.category);
+}
+
+/// Returns the fields whose values \p column shows for an entry of \p tracker.
+QList<TrackerField> EntryColumns::fieldsIn(int column, const Tracker &tracker) const
+{
+    if (const TrackerField *field = trackerField(column))
+        return {*field};
+    return column == EntryTableModel::Value ? tracker.visibleFields() : QList<TrackerField>();
+}
+
+QString EntryColumns::title(int column) const
+{
+    if (const TrackerField *field = trackerField(column))
+        return field->name;
+    switch (column) {
+    case EntryTableModel::Badge: return tr("Sync");
+    case EntryTableModel::Day: return tr("Date");
+    default: return fieldTitle(columnFields().value(column));
+    }
+}
+
+QString EntryColumns::fullTitle(int column) const
+{
+    const TrackerField *field = trackerField(column);
+    return field && !field->unit.isEmpty() ? tr("%1 (%2)").arg(field->name, field->unit) : title(column);
+}
+
+Qt::Alignment EntryColumns::alignment(int column) const
+{
+    return Qt::AlignVCenter | (isNumeric(column) ? Qt::AlignRight : Qt::AlignLeft);
+}
+
+EntryOrder EntryColumns::order(int column, Qt::SortOrder direction) const
+{
+    if (column < 0 || column >= count() || (column == EntryTableModel::Category && m_tracker))
+        return {};
+    if (column >= commonCount())
+        return {EntryOrder::valuesPrefix + trackerField(column)->key, direction};
+    EntryOrder order{columnFields().at(column), direction};
+    if (column == EntryTableModel::Category) {
+        for (const Tracker &tracker : m_trackers.listed()) {
+            if (tracker.name != tracker.key)
+                order.trackerNames.insert(foldCategory(tracker.key), tracker.name);
+        }
+    }
+    return order;
+}
+
+QString EntryColumns::text(int column, const EntryFields &entry, QDate today) const
+{
+    if (const TrackerField *field = trackerField(column))
+        return readingText(*m_tracker, *field, entry, QLocale());
     switch (column) {
     case EntryTableModel::Badge: return {};
-    case EntryTableModel::Day: return dayText(recordedDay(fields.recordedAt), today, QLocale());
-    case EntryTableModel::Time: return timeOfDayText(fields.recordedAt, QLocale());
-    case EntryTableModel::Category: return fields.category;
-    case EntryTableModel::Value: return fields.value.toUserText(QLocale());
+    case EntryTableModel::Day: return dayText(m_calendar.dayOf(entry.recordedAt), today, QLocale());
+    case EntryTableModel::Time: return timeOfDayText(entry.recordedAt, QLocale());
+    case EntryTableModel::Category: return trackerOf(entry).name;
+    case EntryTableModel::Value: return readingsText(trackerOf(entry), entry, QLocale());
     default: return withVisibleLineBreaks(fieldText(column, entry));
     }
 }
 
-QString fullColumnText(int column, const Entry &entry, QDate today)
+QString EntryColumns::fullText(int column, const EntryFields &entry) const
 {
-    const EntryFields &fields = entry.fields;
+    if (column == EntryTableModel::Value || isNumeric(column))
+        return describeValues(column, entry);
     switch (column) {
-    case EntryTableModel::Day: return QLocale().toString(recordedDay(fields.recordedAt), QLocale::LongFormat);
-    case EntryTableModel::Time: return dateTimeText(fields.recordedAt, QLocale());
-    case EntryTableModel::Value: return columnText(column, entry, today);
+    case EntryTableModel::Day:
+        return QLocale().toString(m_calendar.dayOf(entry.recordedAt), QLocale::LongFormat);
+    case EntryTableModel::Time: return dateTimeText(entry.recordedAt, QLocale());
+    case EntryTableModel::Category: return trackerOf(entry).name;
     default: return fieldText(column, entry);
     }
+}
+
+/// Returns one line for each value in the cell.
+QString EntryColumns::describeValues(int column, const EntryFields &entry) const
+{
+    const Tracker tracker = trackerOf(entry);
+    const QList<TrackerField> fields = fieldsIn(column, tracker);
+    QStringList lines;
+    for (const TrackerField &field : fields) {
+        const auto value = tracker.valueOf(entry, field.key);
+        if (!value)
+            continue;
+        QString line = withUnit(formatValue(field, *value), field.unit);
+        const auto oldReading = tracker.valueOf(entry, field.replacedMeterKey());
+        if (tracker.kind == TrackerKind::Meter && oldReading)
+            line = tr("Meter replaced. The old meter ended at %1, and the new meter started at %2.")
+                       .arg(withUnit(formatValue(field, *oldReading), field.unit), line);
+        else if (tracker.kind == TrackerKind::Measurement && field.compareWithTarget(*value) != 0)
+            line = (field.compareWithTarget(*value) < 0 ? tr("%1, below the target")
+                                                        : tr("%1, above the target"))
+                       .arg(line);
+        lines += fields.size() > 1 ? tr("%1: %2").arg(field.name, line) : line;
+    }
+    return lines.join(u'\n');
+}
+
+int EntryColumns::compareWithTarget(int column, const EntryFields &entry) const
+{
+    if (column != EntryTableModel::Value && !isNumeric(column))
+        return 0;
+    const Tracker tracker = trackerOf(entry);
+    for (const TrackerField &field : fieldsIn(column, tracker)) {
+        const auto value = tracker.valueOf(entry, field.key);
+        if (tracker.kind == TrackerKind::Measurement && value && field.compareWithTarget(*value) != 0)
+            return field.compareWithTarget(*value);
+    }
+    return 0;
 }
 
 } // namespace daybook

@@ -1,22 +1,66 @@
 #pragma once
 
-#include "models/entry/entry.h"
+#include "models/entry/entryorder.h"
+#include "models/tracker/trackerlist.h"
 
-#include <QDate>
+#include <QCoreApplication>
+#include <QLocale>
 
 namespace daybook {
 
-// These functions describe the columns of EntryTableModel.
+/// Formats the value of \p field in \p entry without its unit. A meter replacement has both readings, as in
+/// `5550 → 3`. Returns an empty string if the value is absent.
+QString readingText(const Tracker &tracker, const TrackerField &field, const EntryFields &entry,
+                    const QLocale &locale);
+/// Joins the readingText() of all visible fields with their units.
+QString readingsText(const Tracker &tracker, const EntryFields &entry, const QLocale &locale);
 
-int entryColumnCount();
-/// Returns the EntryOrder::field that sorts by \p column.
-QString columnField(int column);
-QString columnTitle(int column);
-Qt::Alignment columnAlignment(int column);
-/// Returns the single-line text of a cell. The badge column is empty, because the view provides its text.
-QString columnText(int column, const Entry &entry, QDate today);
-/// Returns the unabridged text of a cell: the date with its year, the time with its date, and text with its
-/// line breaks.
-QString fullColumnText(int column, const Entry &entry, QDate today);
+/// Describes the columns of EntryTableModel, and formats their cells.
+class EntryColumns
+{
+    Q_DECLARE_TR_FUNCTIONS(EntryColumns)
+
+public:
+    /// Describes a table of all trackers, or of the tracker \p key if it is set.
+    explicit EntryColumns(TrackerList trackers = {}, const std::optional<QString> &key = {},
+                          Calendar calendar = Calendar());
+
+    const TrackerList &trackers() const { return m_trackers; }
+    const std::optional<Tracker> &tracker() const { return m_tracker; } ///< empty for all trackers
+    const Calendar &calendar() const { return m_calendar; }
+
+    /// Returns false if \p entry belongs to another tracker than tracker().
+    bool appliesTo(const EntryFields &entry) const;
+
+    /// Returns the number of columns that every table has. The columns of further values follow them.
+    static int commonCount();
+    int count() const;
+    /// Returns true if \p column holds the numbers of one tracker field.
+    bool isNumeric(int column) const { return trackerField(column) != nullptr; }
+    QString title(int column) const;
+    /// Returns the title with the unit of a numeric column.
+    QString fullTitle(int column) const;
+    Qt::Alignment alignment(int column) const;
+    EntryOrder order(int column, Qt::SortOrder direction) const;
+
+    /// Returns the single-line text of a cell. The badge column is empty, because the view provides its text.
+    QString text(int column, const EntryFields &entry, QDate today) const;
+    /// Returns the unabridged text of a cell: the date with its year, the time with its date, values with
+    /// their units and their relation to the target, and text with its line breaks.
+    QString fullText(int column, const EntryFields &entry) const;
+    /// Returns -1 or 1 if a value in the cell is below or above the target of a measurement, and 0 otherwise.
+    int compareWithTarget(int column, const EntryFields &entry) const;
+
+private:
+    const TrackerField *trackerField(int column) const;
+    Tracker trackerOf(const EntryFields &entry) const;
+    QList<TrackerField> fieldsIn(int column, const Tracker &tracker) const;
+    QString describeValues(int column, const EntryFields &entry) const;
+
+    TrackerList m_trackers;
+    std::optional<Tracker> m_tracker;
+    QList<TrackerField> m_fields; ///< the visible fields of m_tracker
+    Calendar m_calendar;
+};
 
 } // namespace daybook

@@ -1,8 +1,5 @@
 #include "models/items/entrytablemodel.h"
 
-#include "models/items/datetimeformat.h"
-#include "models/items/entrycolumns.h"
-
 #include <QtConcurrentRun>
 
 #include <algorithm>
@@ -57,13 +54,51 @@ EntryTableModel::~EntryTableModel() { m_scan.cancel(); }
 
 void EntryTableModel::setFilter(const EntryFilter &filter)
 {
-    if (std::exchange(m_filter, filter) != filter)
+    const EntryFilter previous = std::exchange(m_filter, filter);
+    if (previous.category != filter.category)
+        setColumns(EntryColumns(m_columns.trackers(), filter.category, m_columns.calendar()));
+    if (previous != filter)
         restartScan();
+}
+
+void EntryTableModel::setTrackers(const TrackerList &trackers)
+{
+    if (trackers != m_columns.trackers())
+        setColumns(EntryColumns(trackers, m_filter.category, m_columns.calendar()));
+}
+
+void EntryTableModel::setCalendar(const Calendar &calendar)
+{
+    if (calendar == m_columns.calendar())
+        return;
+    m_dateWatcher.setCalendar(calendar);
+    setColumns(EntryColumns(m_columns.trackers(), m_filter.category, calendar));
+}
+
+void EntryTableModel::setColumns(const EntryColumns &columns)
+{
+    const int oldCount = m_columns.count();
+    if (columns.count() > oldCount) {
+        beginInsertColumns({}, oldCount, columns.count() - 1);
+        m_columns = columns;
+        endInsertColumns();
+    } else if (columns.count() < oldCount) {
+        beginRemoveColumns({}, columns.count(), oldCount - 1);
+        m_columns = columns;
+        endRemoveColumns();
+    } else {
+        m_columns = columns;
+    }
+    const bool hasSortColumn = columns.order(m_sortColumn, m_order.direction).field == m_order.field;
+    sort(hasSortColumn ? m_sortColumn : -1, m_order.direction);
+    Q_EMIT headerDataChanged(Qt::Horizontal, 0, columns.count() - 1);
+    emitRowsChanged(0, rowCount() - 1);
 }
 
 void EntryTableModel::sort(int column, Qt::SortOrder direction)
 {
-    const EntryOrder order = column < 0 ? EntryOrder() : EntryOrder{columnField(column), direction};
+    m_sortColumn = column;
+    const EntryOrder order = m_columns.order(column, direction);
     if (std::exchange(m_order, order) != order)
         restartScan();
 }
@@ -129,7 +164,7 @@ int EntryTableModel::rowCount(const QModelIndex &parent) const
 
 int EntryTableModel::columnCount(const QModelIndex &parent) const
 {
-    return parent.isValid() ? 0 : entryColumnCount();
+    return parent.isValid() ? 0 : m_columns.count();
 }
 
 QVariant EntryTableModel::data(const QModelIndex &index, int role) const
@@ -137,17 +172,17 @@ QVariant EntryTableModel::data(const QModelIndex &index, int role) const
     if (!checkIndex(index, CheckIndexOption::IndexIsValid))
         return {};
     if (role == Qt::TextAlignmentRole)
-        return QVariant(columnAlignment(index.column()));
-    if (role == DayStartRole)
-        return startsDay(index.row());
+        return QVariant(m_columns.alignment(index.column()));
     const bool isText = role == Qt::DisplayRole || role == Qt::ToolTipRole || role == Qt::AccessibleTextRole;
     const auto shown = isText || role >= EntryRole ? entry(index.row()) : std::nullopt;
-    if (!shown)
+    // The rows of the previous tracker remain until the scan has finished, but do not fit the new columns.
+    if (!shown || ((isText || role == TargetRole) && !m_columns.appliesTo(shown->fields)))
         return {};
     switch (role) {
-    case Qt::DisplayRole: return columnText(index.column(), *shown, m_dateWatcher.today());
+    case Qt::DisplayRole: return m_columns.text(index.column(), shown->fields, m_dateWatcher.today());
     case Qt::ToolTipRole:
-    case Qt::AccessibleTextRole: return fullColumnText(index.column(), *shown, m_dateWatcher.today());
+    case Qt::AccessibleTextRole: return m_columns.fullText(index.column(), shown->fields);
+    case TargetRole: return m_columns.compareWithTarget(index.column(), shown->fields);
     case EntryRole: return QVariant::fromValue(*shown);
     case IdRole: return QVariant::fromValue(shown->id);
     case SyncStatusRole: return QVariant::fromValue(shown->sync);
@@ -155,22 +190,14 @@ QVariant EntryTableModel::data(const QModelIndex &index, int role) const
     }
 }
 
-QVariant EntryTableModel::startsDay(int row) const
-{
-    const auto current = m_rowOrder.isByTime() ? entry(row) : std::nullopt;
-    if (!current)
-        return {};
-    const auto above = entry(row - 1);
-    return !above || recordedDay(above->fields.recordedAt) != recordedDay(current->fields.recordedAt);
-}
-
 QVariant EntryTableModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
-    if (orientation != Qt::Horizontal || section < 0 || section >= entryColumnCount())
+    if (orientation != Qt::Horizontal || section < 0 || section >= m_columns.count())
         return {};
     switch (role) {
-    case Qt::DisplayRole: return columnTitle(section);
-    case Qt::TextAlignmentRole: return QVariant(columnAlignment(section));
+    case Qt::DisplayRole: return m_columns.title(section);
+    case Qt::AccessibleTextRole: return m_columns.fullTitle(section);
+    case Qt::TextAlignmentRole: return QVariant(m_columns.alignment(section));
     case Qt::InitialSortOrderRole:
         return section == Day || section == Time ? Qt::DescendingOrder : Qt::AscendingOrder;
     default: return {};
@@ -178,11 +205,11 @@ QVariant EntryTableModel::headerData(int section, Qt::Orientation orientation, i
 }
 
 /// Emits dataChanged() for the rows from \p first to \p last that exist.
-void EntryTableModel::emitRowsChanged(int first, int last, const QList<int> &roles)
+void EntryTableModel::emitRowsChanged(int first, int last)
 {
     last = std::min(last, rowCount() - 1);
     if (first <= last)
-        Q_EMIT dataChanged(index(first, 0), index(last, columnCount() - 1), roles);
+        Q_EMIT dataChanged(index(first, 0), index(last, columnCount() - 1));
 }
 
 void EntryTableModel::recordsChanged(const QList<RecordId> &ids)
@@ -235,12 +262,8 @@ void EntryTableModel::updateRow(const RecordId &id, const std::optional<Entry> &
         m_ids.move(from, to);
         endMoveRows();
     }
-    if (from >= 0 && from != to)
-        emitRowsChanged(from, from + 1, {DayStartRole});
     if (from >= 0 && to >= 0)
         emitRowsChanged(to, to);
-    if (to >= 0)
-        emitRowsChanged(to + 1, to + 1, {DayStartRole});
 }
 
 /// Returns the row that \p entry should have. \p currentRow is -1 if it has no row.
@@ -319,13 +342,11 @@ void EntryTableModel::finishScan()
         reportError(update.error());
         return;
     }
-    const bool wasReordered = std::exchange(m_rowOrder, m_order) != m_order;
+    m_rowOrder = m_order;
     applyUpdate(*update);
     if (std::exchange(m_isCacheStale, false)) {
         m_cache.clear();
         emitRowsChanged(0, rowCount() - 1);
-    } else if (wasReordered || update->removedCount + update->addedCount > 0) {
-        emitRowsChanged(0, rowCount() - 1, {DayStartRole});
     }
     Q_EMIT loaded();
 }

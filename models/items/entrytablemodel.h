@@ -2,6 +2,7 @@
 
 #include "models/entry/entrysource.h"
 #include "models/items/datewatcher.h"
+#include "models/items/entrycolumns.h"
 #include "models/items/rowupdate.h"
 
 #include <QAbstractTableModel>
@@ -25,13 +26,15 @@ class EntryTableModel final : public QAbstractTableModel
 
 public:
     /// Each of the additionalEntryFields() has a column, starting at FirstExtraColumn.
+    ///
+    /// If the filter selects a tracker, Value holds only its primary value, and each further visible field
+    /// has a column at the end.
     enum Column : int { Badge, Day, Time, Category, Value, Note, FirstExtraColumn };
     enum Role {
         EntryRole = Qt::UserRole, ///< daybook::Entry
         IdRole,                   ///< daybook::RecordId
         SyncStatusRole,           ///< daybook::SyncStatus
-        DayStartRole, ///< bool: true for the first row of each day; invalid unless the rows are sorted by
-                      ///< time
+        TargetRole,               ///< int: see EntryColumns::compareWithTarget()
     };
 
     static constexpr int pageSize = 64;
@@ -43,6 +46,11 @@ public:
 
     const EntryFilter &filter() const { return m_filter; }
     void setFilter(const EntryFilter &filter);
+    void setTrackers(const TrackerList &trackers);
+    /// Sets the rules for the day of an entry and for "Today". Does not change EntryFilter::dayStartHour.
+    void setCalendar(const Calendar &calendar);
+    const EntryColumns &columns() const { return m_columns; }
+    /// Returns the order. It reverts to the default if the sorted column disappears or shows another field.
     const EntryOrder &order() const { return m_order; }
     void sort(int column, Qt::SortOrder direction = Qt::AscendingOrder) override;
     /// Returns true while a scan is scheduled or running.
@@ -50,6 +58,10 @@ public:
 
     /// Returns the entry in \p row and loads its page if necessary. Returns nothing if loading fails.
     std::optional<Entry> entry(int row) const;
+    /// Returns the ids of all rows.
+    const QList<RecordId> &ids() const { return m_ids; }
+    /// Reads the entries \p ids without caching them. See EntrySource::entriesById().
+    Result<QList<Entry>> readEntries(const QList<RecordId> &ids) const { return m_source.entriesById(ids); }
     /// Returns the row of the entry \p id, or -1 if it has none. Takes linear time.
     int rowOf(const RecordId &id) const { return static_cast<int>(m_ids.indexOf(id)); }
     /// Returns true if the source has the entry \p id and it matches the filter, even if it has no row yet.
@@ -64,7 +76,7 @@ public Q_SLOTS:
     /// Updates the rows of entries that were added, edited or deleted, or whose sync status changed.
     ///
     /// Cached entries are updated immediately. Rows are inserted, moved and removed immediately if there are
-    /// few \p ids, and otherwise by the next scan.
+    /// few \p ids, and otherwise by the next scan. Ignores the ids of trackers and settings.
     void recordsChanged(const QList<daybook::RecordId> &ids);
     /// Schedules a scan and reloads the cached entries afterwards. Call this if the changed ids are unknown,
     /// for example after another process has written.
@@ -78,9 +90,9 @@ Q_SIGNALS:
 private:
     std::optional<Entry> readEntry(const RecordId &id) const;
     void loadPage(int row) const;
-    QVariant startsDay(int row) const;
+    void setColumns(const EntryColumns &columns);
     void reportError(const Error &error) const;
-    void emitRowsChanged(int first, int last, const QList<int> &roles = {});
+    void emitRowsChanged(int first, int last);
 
     void updateRow(const RecordId &id, const std::optional<Entry> &entry);
     int sortedRow(const Entry &entry, int currentRow) const;
@@ -93,6 +105,8 @@ private:
 
     const EntrySource &m_source;
     EntryFilter m_filter;
+    EntryColumns m_columns;
+    int m_sortColumn = -1;
     EntryOrder m_order;
     EntryOrder m_rowOrder; ///< the order of m_ids; differs from m_order until a scan has finished
     QList<RecordId> m_ids;

@@ -1,6 +1,7 @@
 #include "models/store/entrycursor.h"
 
 #include "models/store/daybookschema.h"
+#include "models/store/entryquery.h"
 #include "sync/store/database.h"
 
 namespace daybook {
@@ -11,51 +12,77 @@ constexpr qsizetype entriesPerPage = 500;
 
 } // namespace
 
-Result<std::unique_ptr<EntryCursor>> EntryCursor::open(const QString &databasePath, AccountId account)
+Result<std::unique_ptr<EntryCursor>> EntryCursor::open(const QString &databasePath, AccountId account,
+                                                       const ExportScope &scope,
+                                                       const std::function<bool()> &isCanceled)
 {
     TRY_ASSIGN(auto connection, openDatabase(databasePath, daybookSchema()));
     TRY_ASSIGN(auto snapshot, ReadTransaction::begin(*connection));
-    return std::unique_ptr<EntryCursor>(new EntryCursor(std::move(connection), std::move(snapshot), account));
+    std::optional<QList<RecordId>> ids;
+    if (scope.filter) {
+        TRY_ASSIGN(ids, EntryQuery(*connection, account)
+                            .entryIds(*scope.filter, scope.order, EntrySource::noLimit, isCanceled));
+    } else if (!scope.isEverything()) {
+        ids = scope.ids;
+    }
+    return std::unique_ptr<EntryCursor>(
+        new EntryCursor(std::move(connection), std::move(snapshot), account, std::move(ids)));
 }
 
-EntryCursor::EntryCursor(std::unique_ptr<Connection> connection, ReadTransaction snapshot, AccountId account)
+EntryCursor::EntryCursor(std::unique_ptr<Connection> connection, ReadTransaction snapshot, AccountId account,
+                         std::optional<QList<RecordId>> ids)
     : m_connection(std::move(connection)),
       m_snapshot(std::move(snapshot)),
       m_account(account),
-      m_rows(
-          *m_connection,
-          QStringLiteral(
-              "SELECT %1 FROM entries WHERE account_id = ? AND deleted = 0 ORDER BY recorded_at, record_key")
-              .arg(m_table.recordColumns()))
+      m_ids(std::move(ids))
 {
-    m_rows.bind(account);
 }
 
 Result<QList<Record>> EntryCursor::next()
 {
     QList<Record> page;
-    while (!m_isAtEnd && page.size() < entriesPerPage) {
-        TRY_ASSIGN(const bool hasRow, m_rows.next());
-        m_isAtEnd = !hasRow;
-        if (hasRow) {
-            TRY_ASSIGN(page.emplaceBack(), m_table.readRecord(m_rows));
-        }
-    }
+    TRY(m_ids ? readListedEntries(page) : readAllEntries(page));
     return page;
 }
 
-Result<bool> EntryCursor::hasValues(const FieldSpec &field)
+void EntryCursor::rewind()
 {
-    // Absent text is stored as '', and other absent values as NULL. Neither satisfies the comparison.
-    TRY_ASSIGN(
-        const qint64 exists,
-        selectOne(
-            *m_connection,
-            QStringLiteral(
-                "SELECT EXISTS (SELECT 1 FROM entries WHERE account_id = ? AND deleted = 0 AND \"%1\" <> '')")
-                .arg(CollectionTable::columnsOf(field).first().name),
-            readNumber, m_account));
-    return exists != 0;
+    m_rows.reset();
+    m_isAtEnd = false;
+    m_nextIndex = 0;
+}
+
+Result<void> EntryCursor::readAllEntries(QList<Record> &page)
+{
+    if (!m_rows) {
+        m_rows.emplace(*m_connection,
+                       QStringLiteral("SELECT %1 FROM entries WHERE account_id = ? AND deleted = 0 "
+                                      "ORDER BY recorded_at, record_key")
+                           .arg(m_table.recordColumns()));
+        m_rows->bind(m_account);
+    }
+    while (!m_isAtEnd && page.size() < entriesPerPage) {
+        TRY_ASSIGN(const bool hasRow, m_rows->next());
+        m_isAtEnd = !hasRow;
+        if (hasRow) {
+            TRY_ASSIGN(page.emplaceBack(), m_table.readRecord(*m_rows));
+        }
+    }
+    return {};
+}
+
+Result<void> EntryCursor::readListedEntries(QList<Record> &page)
+{
+    const QString sql =
+        QStringLiteral("SELECT %1 FROM entries WHERE account_id = ? AND local_id = ? AND deleted = 0")
+            .arg(m_table.recordColumns());
+    const auto readRecord = [this](const Statement &row) { return m_table.readRecord(row); };
+    while (m_nextIndex < m_ids->size() && page.size() < entriesPerPage) {
+        TRY_ASSIGN(const auto records,
+                   selectAll(*m_connection, sql, readRecord, m_account, m_ids->at(m_nextIndex++)));
+        page += records;
+    }
+    return {};
 }
 
 } // namespace daybook

@@ -1,35 +1,46 @@
 #pragma once
 
-#include "models/entry/entry.h"
+#include "models/io/exportscope.h"
 #include "sync/core/account.h"
 #include "sync/sql/connection.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/collectiontable.h"
 
+#include <functional>
+
 namespace daybook {
 
-/// Iterates over a snapshot of an account's entries in pages, oldest first.
+/// Iterates over a snapshot of an account's entries in pages.
 ///
 /// The cursor has its own connection and does not block writers. Use it only in the thread that created it.
 class EntryCursor
 {
 public:
-    static Result<std::unique_ptr<EntryCursor>> open(const QString &databasePath, AccountId account);
+    /// Opens a cursor over the entries in \p scope. Fails with Stale once \p isCanceled returns true.
+    static Result<std::unique_ptr<EntryCursor>> open(const QString &databasePath, AccountId account,
+                                                     const ExportScope &scope = {},
+                                                     const std::function<bool()> &isCanceled = {});
 
     /// Returns the next page, or an empty list at the end.
     Result<QList<Record>> next();
-    /// Returns true if any entry in the snapshot has a value in \p field. Can scan all entries.
-    Result<bool> hasValues(const FieldSpec &field);
+    /// Starts again at the first entry of the same snapshot.
+    void rewind();
 
 private:
-    EntryCursor(std::unique_ptr<Connection> connection, ReadTransaction snapshot, AccountId account);
+    EntryCursor(std::unique_ptr<Connection> connection, ReadTransaction snapshot, AccountId account,
+                std::optional<QList<RecordId>> ids);
+
+    Result<void> readAllEntries(QList<Record> &page);
+    Result<void> readListedEntries(QList<Record> &page);
 
     std::unique_ptr<Connection> m_connection;
     ReadTransaction m_snapshot; ///< must be destroyed before m_connection
     AccountId m_account;
     CollectionTable m_table{entryCollection()};
-    Statement m_rows;
+    std::optional<QList<RecordId>> m_ids; ///< empty if the scope is everything
+    qsizetype m_nextIndex = 0;            ///< in m_ids
+    std::optional<Statement> m_rows;      ///< used if there are no ids
     bool m_isAtEnd = false;
 };
 

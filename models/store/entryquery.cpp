@@ -19,6 +19,14 @@ namespace {
 constexpr int maxSampledCategories = 500;
 constexpr int maxRecentEntries = 2000;
 
+/// Defines the table `used`, which has each category of `@account` and a final NULL. The recursion emulates a
+/// loose index scan, which SQLite lacks.
+constexpr QLatin1StringView usedCategoriesSql(
+    "WITH RECURSIVE used (category) AS (SELECT min(category) FROM entries WHERE account_id = @account AND "
+    "deleted = 0 "
+    "UNION ALL SELECT (SELECT min(entries.category) FROM entries WHERE account_id = @account AND deleted = 0 "
+    "AND entries.category > used.category) FROM used WHERE used.category IS NOT NULL) ");
+
 /// A piece of SQL together with the values of its parameters.
 struct SqlFragment
 {
@@ -45,20 +53,31 @@ QString syncStateCondition(EntryFilter::Sync sync)
     Q_UNREACHABLE();
 }
 
-Instant startOfUtcDay(QDate date)
+/// Returns a condition that the category is one of \p spellings.
+SqlFragment categoryCondition(const QStringList &spellings)
 {
-    return fromEpochMilliseconds(date.startOfDay(Qt::UTC).toMSecsSinceEpoch());
+    SqlFragment condition{u"category IN (%1)"_s.arg(QStringList(spellings.size(), u"?"_s).join(u','))};
+    for (const QString &spelling : spellings)
+        condition.values += toColumn(spelling);
+    return condition;
 }
 
-/// Returns the condition for \p filter without its search text.
-SqlFragment filterCondition(const EntryFilter &filter, AccountId account)
+/// Returns the condition for \p filter without its search text. \p spellings are those of its category.
+SqlFragment filterCondition(const EntryFilter &filter, const QStringList &spellings, AccountId account)
 {
+    const auto startOfUtcDay = [&filter](QDate date) {
+        return fromEpochMilliseconds(date.startOfDay(Qt::UTC).toMSecsSinceEpoch()) +
+               std::chrono::hours(filter.dayStartHour);
+    };
     SqlFragment condition;
     condition.add(u"account_id = ? AND "_s + syncStateCondition(filter.sync), account);
     if (filter.errorCode)
         condition.add(u" AND sync_error = ?"_s, *filter.errorCode);
-    if (filter.category)
-        condition.add(u" AND category = ?"_s, *filter.category);
+    if (filter.category) {
+        const SqlFragment category = categoryCondition(spellings);
+        condition.sql += u" AND "_s + category.sql;
+        condition.values += category.values;
+    }
     // A UTC offset is less than a day. The first comparison of each pair limits the index range accordingly.
     if (filter.from.isValid())
         condition.add(u" AND recorded_at > ? AND recorded_at + recorded_at_offset * 60000 >= ?"_s,
@@ -108,7 +127,8 @@ QList<RecordId> sortedIds(const QList<RecordId> &ids, const QList<Value> &values
 Result<QList<RecordId>> EntryQuery::entryIds(const EntryFilter &filter, const EntryOrder &order, int limit,
                                              const std::function<bool()> &isCanceled) const
 {
-    const FieldSpec *sortField = entryCollection().field(order.field);
+    const bool isByMember = order.field.startsWith(EntryOrder::valuesPrefix);
+    const FieldSpec *sortField = entryCollection().field(isByMember ? u"values"_s : order.field);
     if (!sortField && order.field != EntryOrder::syncStateField)
         return Error{ErrorKind::InvalidArgument, u"Entries have no field '%1'."_s.arg(order.field)};
     const bool isByTime = order.isByTime();
@@ -121,7 +141,8 @@ Result<QList<RecordId>> EntryQuery::entryIds(const EntryFilter &filter, const En
     if (!search.isEmpty())
         columns += searchedTextSql();
     const int searchColumn = static_cast<int>(columns.size()) - 1;
-    const SqlFragment condition = filterCondition(filter, m_account);
+    TRY_ASSIGN(const QStringList spellings, filter.category ? spellingsOf(*filter.category) : QStringList());
+    const SqlFragment condition = filterCondition(filter, spellings, m_account);
     Statement row(m_connection,
                   u"SELECT %1 FROM entries WHERE %2 ORDER BY recorded_at %3, record_key %3"_s.arg(
                       columns.join(u", "_s), condition.sql,
@@ -140,10 +161,14 @@ Result<QList<RecordId>> EntryQuery::entryIds(const EntryFilter &filter, const En
         if (!search.isEmpty() && !search.matches(row.text(searchColumn)))
             continue;
         ids += row.id<RecordId>(0);
-        if (isByText)
-            texts += foldText(row.text(1));
-        else if (!isByTime)
+        if (isByText) {
+            texts += order.sortText(row.text(1));
+        } else if (isByMember) {
+            TRY_ASSIGN(const EntryValues values, decodeEntryValues(row.bytes(1)));
+            numbers += EntryOrder::sortKey(values, order.field);
+        } else if (!isByTime) {
             numbers += row.number(1);
+        }
     }
     if (isByTime)
         return ids;
@@ -164,6 +189,42 @@ Result<QList<Entry>> EntryQuery::entriesById(const QList<RecordId> &ids) const
             entries += Entry::from(*record);
     }
     return entries;
+}
+
+Result<QMap<QString, Instant>> EntryQuery::categoriesInUse() const
+{
+    using Use = std::pair<QString, Instant>;
+    TRY_ASSIGN(
+        const auto uses,
+        selectAll(
+            m_connection,
+            usedCategoriesSql +
+                u"SELECT category, (SELECT max(recorded_at) FROM entries WHERE account_id = @account "
+                "AND deleted = 0 AND entries.category = used.category) FROM used WHERE category IS NOT NULL"_s,
+            [](const Statement &row) -> Result<Use> { return Use(row.text(0), row.instant(1)); }, m_account));
+    return QMap<QString, Instant>(std::map<QString, Instant>(uses.begin(), uses.end()));
+}
+
+Result<QStringList> EntryQuery::spellingsOf(const QString &key) const
+{
+    TRY_ASSIGN(auto spellings,
+               selectAll(m_connection,
+                         usedCategoriesSql + u"SELECT category FROM used WHERE category IS NOT NULL"_s,
+                         readText, m_account));
+    spellings.removeIf(
+        [folded = foldCategory(key)](const QString &category) { return foldCategory(category) != folded; });
+    return spellings.isEmpty() ? QStringList{key} : spellings;
+}
+
+/// Ignores other spellings of \p key, because it runs in the GUI thread and finding them reads all
+/// categories.
+Result<QStringList> EntryQuery::labels(const QString &key, int limit) const
+{
+    return selectAll(
+        m_connection,
+        u"SELECT label FROM (SELECT label FROM entries WHERE account_id = ? AND deleted = 0 AND category = ? "
+        "ORDER BY recorded_at DESC LIMIT ?) WHERE label <> '' GROUP BY label ORDER BY count(*) DESC, label LIMIT ?"_s,
+        readText, m_account, key, maxRecentEntries, limit);
 }
 
 /// Considers only the first maxSampledCategories categories in alphabetical order. Imported bank data can

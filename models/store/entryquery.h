@@ -20,6 +20,14 @@ public:
     /// Implements EntrySource::entriesById().
     Result<QList<Entry>> entriesById(const QList<RecordId> &ids) const;
 
+    /// Returns every category that an entry has, including the empty one, with the time of its newest entry.
+    Result<QMap<QString, Instant>> categoriesInUse() const;
+    /// Returns the categories in use that belong to the tracker \p key. They differ at most in case. The list
+    /// is never empty: it contains \p key if the tracker has no entries.
+    Result<QStringList> spellingsOf(const QString &key) const;
+    /// Implements EntryStore::labels().
+    Result<QStringList> labels(const QString &key, int limit) const;
+
     /// Returns up to \p limit categories, ordered by their newest entry that is not later than \p now.
     ///
     /// The cost does not depend on the number of entries. If there are very many categories, the result has

@@ -5,7 +5,21 @@
 #include "sync/store/database.h"
 #include "sync/store/storecontext.h"
 
+using namespace Qt::StringLiterals;
+
 namespace daybook {
+
+namespace {
+
+/// Returns the change that hides \p tracker. A tracker without a record needs none, because it disappears
+/// with its entries.
+QList<RecordChange> changesToHide(Tracker tracker)
+{
+    tracker.isHidden = true;
+    return tracker.record ? QList{tracker.toChange()} : QList<RecordChange>();
+}
+
+} // namespace
 
 Result<std::unique_ptr<EntryStore>> EntryStore::open(const QString &databasePath, AccountId account,
                                                      Clock &clock, Random &random, const Schema &schema)
@@ -33,6 +47,8 @@ Result<RecordId> EntryStore::addEntry(const EntryFields &fields)
 Result<Entry> EntryStore::entry(const RecordId &id) const
 {
     TRY_ASSIGN(const auto stored, record(id));
+    if (stored.collection.name != entryCollection().name)
+        return Error{ErrorKind::NotFound, u"the record is not an entry"_s};
     return Entry::from(stored);
 }
 
@@ -54,6 +70,99 @@ EntrySource::IdScan EntryStore::idScan(const EntryFilter &filter, const EntryOrd
 Result<QList<Entry>> EntryStore::entriesById(const QList<RecordId> &ids) const
 {
     return EntryQuery(*context().connection, account().id).entriesById(ids);
+}
+
+Result<TrackerList> EntryStore::trackers() const
+{
+    TRY_ASSIGN(const auto stored, records(trackerCollection().name));
+    TRY_ASSIGN(const auto categories, EntryQuery(*context().connection, account().id).categoriesInUse());
+    return TrackerList(stored, categories);
+}
+
+Result<void> EntryStore::saveTracker(const Tracker &tracker)
+{
+    // Two devices can give different trackers the same name. That must not prevent other changes to them.
+    const bool isNameUnchanged = tracker.record && !tracker.record->fields.get<bool>(u"hidden"_s) &&
+                                 tracker.record->fields.get<QString>(u"name"_s) == tracker.name;
+    if (!isNameUnchanged) {
+        TRY_ASSIGN(const auto all, trackers());
+        if (const auto other = all.findByName(tracker.name); other && other->id() != tracker.id())
+            return Error{ErrorKind::InvalidArgument, u"another tracker has this name"_s,
+                         duplicateTrackerName};
+    }
+    Tracker listed = tracker;
+    listed.isHidden = false;
+    return apply(tracker.isListed() && (tracker.record || tracker.latestEntryAt) ? MutationKind::Edit
+                                                                                 : MutationKind::Add,
+                 {listed.toChange()});
+}
+
+Result<void> EntryStore::mergeTracker(const Tracker &source, const Tracker &target)
+{
+    if (!source.canMergeInto(target))
+        return Error{ErrorKind::InvalidArgument,
+                     u"the trackers must be different, and have the same kind and units"_s,
+                     incompatibleTrackers};
+    TRY_ASSIGN(const auto ids, entryIds({.category = source.key}));
+    TRY_ASSIGN(const auto edits, editsOf(ids, [&](EntryFields &fields) { target.adopt(fields, source); }));
+    return apply(MutationKind::Edit, changesToHide(source) + edits);
+}
+
+Result<void> EntryStore::deleteTracker(const Tracker &tracker)
+{
+    TRY_ASSIGN(const auto ids, entryIds({.category = tracker.key}));
+    QList<RecordChange> changes = changesToHide(tracker);
+    for (const RecordId &id : ids)
+        changes.append({id, Fields(), std::nullopt, entryCollection().name});
+    return apply(MutationKind::Delete, changes);
+}
+
+Result<void> EntryStore::moveEntries(const QList<RecordId> &ids, const Tracker &target)
+{
+    TRY_ASSIGN(const auto stored, records(trackerCollection().name));
+    const TrackerList sources(stored, {});
+    TRY_ASSIGN(const auto edits, editsOf(ids, [&](EntryFields &fields) {
+                   target.adopt(fields, sources.forCategory(fields.category));
+               }));
+    return apply(MutationKind::Edit, edits);
+}
+
+Result<void> EntryStore::setLabel(const QList<RecordId> &ids, const QString &label)
+{
+    TRY_ASSIGN(const auto edits, editsOf(ids, [&label](EntryFields &fields) { fields.label = label; }));
+    return apply(MutationKind::Edit, edits);
+}
+
+/// Returns the changes that \p edit makes to the entries \p ids.
+Result<QList<RecordChange>> EntryStore::editsOf(const QList<RecordId> &ids,
+                                                const std::function<void(EntryFields &)> &edit) const
+{
+    TRY_ASSIGN(const auto stored, entriesById(ids));
+    QList<RecordChange> changes;
+    for (const Entry &entry : stored) {
+        EntryFields edited = entry.fields;
+        edit(edited);
+        if (edited != entry.fields)
+            changes.append({entry.id, entry.fields, edited, entryCollection().name});
+    }
+    return changes;
+}
+
+Result<QStringList> EntryStore::labels(const QString &key, int limit) const
+{
+    return EntryQuery(*context().connection, account().id).labels(key, limit);
+}
+
+Result<AccountSettings> EntryStore::settings() const
+{
+    TRY_ASSIGN(const auto stored, records(settingCollection().name));
+    return AccountSettings::from(stored);
+}
+
+Result<void> EntryStore::saveSettings(const AccountSettings &settings)
+{
+    TRY_ASSIGN(const auto stored, records(settingCollection().name));
+    return apply(MutationKind::Edit, settings.changesTo(stored));
 }
 
 Result<QStringList> EntryStore::categories(int limit) const

@@ -3,6 +3,8 @@
 #include "models/entry/entry.h"
 #include "models/entry/entrysource.h"
 #include "models/store/daybookschema.h"
+#include "models/tracker/calendar.h"
+#include "models/tracker/trackerlist.h"
 #include "sync/store/recordstore.h"
 
 #include <QStringList>
@@ -31,6 +33,31 @@ public:
     IdScan idScan(const EntryFilter &filter, const EntryOrder &order) const override;
     Result<QList<Entry>> entriesById(const QList<RecordId> &ids) const override;
 
+    /// Returns the trackers that have a record or entries. The cost is proportional to their number.
+    Result<TrackerList> trackers() const;
+    /// Saves \p tracker, which must come from trackers() or TrackerList::prepareNew(). Changes that another
+    /// device made to other members meanwhile are kept.
+    ///
+    /// Fails with InvalidArgument if the definition is invalid, and with the code duplicateTrackerName if
+    /// another listed tracker has the name.
+    Result<void> saveTracker(const Tracker &tracker);
+    /// Moves all entries of \p source to \p target and hides \p source, as one undo step.
+    ///
+    /// Fails with the code incompatibleTrackers unless Tracker::canMergeInto() is true.
+    Result<void> mergeTracker(const Tracker &source, const Tracker &target);
+    /// Deletes the entries of \p tracker and hides it, as one undo step.
+    Result<void> deleteTracker(const Tracker &tracker);
+    /// Moves the entries \p ids to \p target as one undo step. See Tracker::adopt().
+    Result<void> moveEntries(const QList<RecordId> &ids, const Tracker &target);
+    /// Sets the label of the entries \p ids as one undo step. An empty \p label removes it.
+    Result<void> setLabel(const QList<RecordId> &ids, const QString &label);
+    /// Returns up to \p limit labels of the newest entries of the tracker \p key, most frequent first.
+    Result<QStringList> labels(const QString &key, int limit) const;
+
+    Result<AccountSettings> settings() const;
+    /// Writes a record for each member in which \p settings differs from the stored settings.
+    Result<void> saveSettings(const AccountSettings &settings);
+
     /// Returns up to \p limit categories that are in use, most recently used first.
     Result<QStringList> categories(int limit) const;
     /// Returns up to \p limit ids that start or end with the hexadecimal \p digits, in ascending order.
@@ -39,6 +66,9 @@ public:
 
 private:
     EntryStore(std::unique_ptr<StoreContext> context, QString databasePath);
+
+    Result<QList<RecordChange>> editsOf(const QList<RecordId> &ids,
+                                        const std::function<void(EntryFields &)> &edit) const;
 
     QString m_databasePath;
     QString m_lastUsedCategory; ///< the category of the entry that was added last, whatever its timestamp

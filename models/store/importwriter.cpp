@@ -25,6 +25,20 @@ bool hasServerVersion(const Record &record, qint64 version)
            record.server->fields == record.fields;
 }
 
+/// Returns the fields of \p entry together with the parts of \p stored that the file cannot express.
+Fields withStoredParts(const ImportedEntry &entry, const Fields &stored)
+{
+    Fields fields = entryCollection().withUnknownFields(entry.fields, stored);
+    const QString name = QStringLiteral("values");
+    if (!entry.valueKeys || !stored.contains(name))
+        return fields;
+    EntryFields merged = EntryFields::from(stored);
+    for (const QString &key : *entry.valueKeys)
+        merged.values.remove(key);
+    merged.values.insert(EntryFields::from(entry.fields).values);
+    return fields.set(name, Fields(merged).value(name));
+}
+
 } // namespace
 
 Result<std::unique_ptr<ImportWriter>> ImportWriter::open(const QString &databasePath, AccountId account,
@@ -77,7 +91,7 @@ Result<qint64> ImportWriter::add(const QList<ImportedEntry> &entries)
                        const RecordId target =
                            isNewId ? RecordId::timeOrdered(m_context->random, m_context->clock.now()) : *id;
                        TRY_ASSIGN(const auto restored,
-                                  isNewId ? Result<bool>(false) : restore(transaction, target, entry.fields));
+                                  isNewId ? Result<bool>(false) : restore(transaction, target, entry));
                        if (!restored)
                            TRY(writer.add(transaction, entryCollection(), target, entry.fields, !isNewId));
                        // If the server already has this id, undoing the import would delete an entry that
@@ -132,10 +146,9 @@ Result<std::optional<Record>> ImportWriter::entryToEdit(const ImportedEntry &ent
     if (!stored)
         return stored;
     const Record &current = *stored;
-    const bool isApplied =
-        current.fields == entryCollection().withUnknownFields(entry.fields, current.fields) ||
-        (!hasServerVersion(current, *entry.baseVersion) &&
-         m_revisions.value(contentKey(entry.fields)).notDiscarded.contains(current.id));
+    const bool isApplied = current.fields == withStoredParts(entry, current.fields) ||
+                           (!hasServerVersion(current, *entry.baseVersion) &&
+                            m_revisions.value(contentKey(entry.fields)).notDiscarded.contains(current.id));
     if (isApplied || (current.deleted && current.sync.state != SyncState::Conflict))
         return std::optional<Record>();
     countOccurrence(entry.fields); // The edited entry must not also match a later row as a duplicate.
@@ -147,7 +160,7 @@ Result<std::optional<RecordChange>> ImportWriter::applyEdit(Transaction &transac
                                                             const ImportedEntry &entry)
 {
     const Collection &collection = entryCollection();
-    const Fields fields = collection.withUnknownFields(entry.fields, stored.fields);
+    const Fields fields = withStoredParts(entry, stored.fields);
     if (stored.sync.state == SyncState::Conflict) { // A conflict has only one local side.
         TRY(m_context->revisions.append(transaction, {collection, stored.id, fields}, RevisionReason::Merged,
                                         m_context->clock.now()));
@@ -204,7 +217,7 @@ Result<std::optional<RecordId>> ImportWriter::idToAdd(const ImportedEntry &entry
 }
 
 /// Restores an entry that was deleted on this device. Returns false if no such deletion is recorded.
-Result<bool> ImportWriter::restore(Transaction &transaction, const RecordId &id, const Fields &fields)
+Result<bool> ImportWriter::restore(Transaction &transaction, const RecordId &id, const ImportedEntry &entry)
 {
     TRY_ASSIGN(const auto stored, m_context->records.find(id));
     std::optional<Record> deleted = stored;
@@ -217,14 +230,13 @@ Result<bool> ImportWriter::restore(Transaction &transaction, const RecordId &id,
         if (deletion == operations.rend())
             return false;
         TRY_ASSIGN(deleted, m_context->records.insertFromTombstone(transaction, entryCollection(), id,
-                                                                   deletion->base.value_or(fields)));
+                                                                   deletion->base.value_or(entry.fields)));
         if (!deleted)
             return false;
     }
     MutationWriter writer(*m_context);
     TRY_ASSIGN(const auto pending, writer.pendingOperations(id));
-    Mutation mutation{entryCollection().withUnknownFields(fields, deleted->fields), deleted->fields,
-                      serverVersion(*deleted)};
+    Mutation mutation{withStoredParts(entry, deleted->fields), deleted->fields, serverVersion(*deleted)};
     mutation.isUndo = true;
     TRY(writer.write(transaction, *deleted, mutation, pending));
     return true;

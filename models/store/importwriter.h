@@ -22,6 +22,9 @@ struct ImportedEntry
     std::optional<RecordId> id{}; ///< the exported id, if the file has one
     /// For an exported unsynced edit, the server version that it is based on, or 0 if that is unknown.
     std::optional<qint64> baseVersion{};
+    /// If set, the file can express only these keys of EntryFields::values, and an existing entry keeps its
+    /// other values.
+    std::optional<QStringList> valueKeys{};
 };
 
 /// Adds imported entries to an account and queues an operation for each. Use it only in the thread that
@@ -70,7 +73,7 @@ private:
 
     ImportWriter(std::unique_ptr<StoreContext> context, bool skipDuplicates);
     Result<std::optional<RecordId>> idToAdd(const ImportedEntry &entry);
-    Result<bool> restore(Transaction &transaction, const RecordId &id, const Fields &fields);
+    Result<bool> restore(Transaction &transaction, const RecordId &id, const ImportedEntry &entry);
     Result<bool> isDuplicate(const ImportedEntry &entry);
     Result<std::optional<Record>> entryToEdit(const ImportedEntry &entry);
     Result<std::optional<RecordChange>> applyEdit(Transaction &transaction, const Record &stored,

@@ -53,6 +53,7 @@ set(CPACK_COMPONENT_CLI_DESCRIPTION "command-line client for Daybook
 set(CPACK_DEBIAN_CLI_PACKAGE_SECTION utils)
 set(CPACK_DEBIAN_CLI_PACKAGE_DEPENDS "libqt6sql6-sqlite")
 set(CPACK_DEBIAN_CLI_PACKAGE_RECOMMENDS ca-certificates)
+set(CPACK_DEBIAN_CLI_PACKAGE_SUGGESTS daybook) # Draws PDF reports.
 
 set(CPACK_COMPONENT_SERVER_DESCRIPTION "sync server for Daybook
  Syncs the entries of each user between their devices. The server stores its

@@ -9,13 +9,15 @@
   <developer_name>The Daybook authors</developer_name>
   <description>
     <p>
-      Daybook records timestamped values such as weight, blood glucose, meter readings and expenses. Entries are saved on your
-      device first, and are synced to your other devices when a network is available.
+      Daybook tracks blood pressure, weight, expenses, meter readings, sleep, habits and anything else that you can count.
+      Entries are saved on your device first, and are synced to your other devices when a network is available.
     </p>
     <ul>
+      <li>Offers templates and custom trackers with several fields, units, targets and reminders</li>
+      <li>Shows averages, totals, consumption and streaks, with a chart for any period</li>
+      <li>Prints reports and saves them as PDF</li>
       <li>Works offline, without losing or duplicating entries</li>
       <li>Shows the sync status of each entry and explains sync errors</li>
-      <li>Charts your values over time</li>
       <li>Imports and exports CSV and JSON files</li>
     </ul>
   </description>

@@ -2,6 +2,26 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="en_US">
 <context>
+    <name>ChartData</name>
+    <message numerus="yes">
+        <source>%1: %Ln value(s) from %2 to %3.</source>
+        <translation>
+            <numerusform>%1: %Ln value from %2 to %3.</numerusform>
+            <numerusform>%1: %Ln values from %2 to %3.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>EntryText</name>
+    <message numerus="yes">
+        <source>%n decimal place(s)</source>
+        <translation>
+            <numerusform>%n decimal place</numerusform>
+            <numerusform>%n decimal places</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>EntryValidation</name>
     <message numerus="yes">
         <source>The field “%1” has %n character(s). Shorten it to %2 or fewer.</source>
@@ -22,12 +42,74 @@
     </message>
 </context>
 <context>
+    <name>FigureText</name>
+    <message numerus="yes">
+        <source>%n day(s) ago</source>
+        <translation>
+            <numerusform>%n day ago</numerusform>
+            <numerusform>%n days ago</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln reading(s)</source>
+        <translation>
+            <numerusform>%Ln reading</numerusform>
+            <numerusform>%Ln readings</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln day(s)</source>
+        <translation>
+            <numerusform>%Ln day</numerusform>
+            <numerusform>%Ln days</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln week(s)</source>
+        <translation>
+            <numerusform>%Ln week</numerusform>
+            <numerusform>%Ln weeks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln month(s)</source>
+        <translation>
+            <numerusform>%Ln month</numerusform>
+            <numerusform>%Ln months</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s)</source>
+        <translation>
+            <numerusform>%Ln entry</numerusform>
+            <numerusform>%Ln entries</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>daybook::BackupController</name>
     <message numerus="yes">
         <source>%Ln entry(s) backed up to %1.</source>
         <translation>
             <numerusform>%Ln entry backed up to %1.</numerusform>
             <numerusform>%Ln entries backed up to %1.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::BannerArea</name>
+    <message numerus="yes">
+        <source>%Ln change(s) could not be synced.</source>
+        <translation>
+            <numerusform>%Ln change could not be synced.</numerusform>
+            <numerusform>%Ln changes could not be synced.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) conflict with another device.</source>
+        <translation>
+            <numerusform>%Ln change conflicts with another device.</numerusform>
+            <numerusform>%Ln changes conflict with another device.</numerusform>
         </translation>
     </message>
 </context>
@@ -129,6 +211,20 @@
             <numerusform>Cannot copy %Ln entries at once. Select at most %1, or use File &gt; Export.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Move %Ln entry(s) &amp;to:</source>
+        <translation>
+            <numerusform>Move %Ln entry &amp;to:</numerusform>
+            <numerusform>Move %Ln entries &amp;to:</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Label for %Ln entry(s):</source>
+        <translation>
+            <numerusform>&amp;Label for %Ln entry:</numerusform>
+            <numerusform>&amp;Label for %Ln entries:</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>daybook::EntryBrowser</name>
@@ -137,6 +233,26 @@
         <translation>
             <numerusform>This device has %Ln local entry outside this account. To sync local entries, choose Account &gt; Move Local Entries to Account.</numerusform>
             <numerusform>This device has %Ln local entries outside this account. To sync local entries, choose Account &gt; Move Local Entries to Account.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::EntryController</name>
+    <message numerus="yes">
+        <source>%Ln entry(s) moved to “%1”.</source>
+        <translation>
+            <numerusform>%Ln entry moved to “%1”.</numerusform>
+            <numerusform>%Ln entries moved to “%1”.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::ExportScopeDialog</name>
+    <message numerus="yes">
+        <source>%Ln selected entry(s)</source>
+        <translation>
+            <numerusform>%Ln selected entry</numerusform>
+            <numerusform>%Ln selected entries</numerusform>
         </translation>
     </message>
 </context>
@@ -215,6 +331,20 @@
             <numerusform>%Ln rows cannot be read.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln tracker(s) restored.</source>
+        <translation>
+            <numerusform>%Ln tracker restored.</numerusform>
+            <numerusform>%Ln trackers restored.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln tracker(s) can be restored.</source>
+        <translation>
+            <numerusform>%Ln tracker can be restored.</numerusform>
+            <numerusform>%Ln trackers can be restored.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>daybook::ImportExportController</name>
@@ -275,12 +405,39 @@
     </message>
 </context>
 <context>
+    <name>daybook::OverviewPage</name>
+    <message numerus="yes">
+        <source>The sidebar lists %Ln more tracker(s).</source>
+        <translation>
+            <numerusform>The sidebar lists %Ln more tracker.</numerusform>
+            <numerusform>The sidebar lists %Ln more trackers.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>daybook::RemoveDataDialog</name>
     <message numerus="yes">
         <source>%Ln entry(s) on this device did not match the server.</source>
         <translation>
             <numerusform>%Ln entry on this device does not match the server.</numerusform>
             <numerusform>%Ln entries on this device do not match the server.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::ReportDialog</name>
+    <message numerus="yes">
+        <source>The preview shows %1 of %Ln page(s).</source>
+        <translation>
+            <numerusform>The preview shows %1 of %Ln page.</numerusform>
+            <numerusform>The preview shows %1 of %Ln pages.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln page(s)</source>
+        <translation>
+            <numerusform>%Ln page</numerusform>
+            <numerusform>%Ln pages</numerusform>
         </translation>
     </message>
 </context>
@@ -452,12 +609,22 @@ Select a single entry to see its sync details.</numerusform>
     </message>
 </context>
 <context>
-    <name>daybook::TrendChart</name>
+    <name>daybook::TrackerFieldsEditor</name>
     <message numerus="yes">
-        <source>%Ln value(s) from %1 to %2</source>
+        <source>%n decimal(s)</source>
         <translation>
-            <numerusform>%Ln value from %1 to %2</numerusform>
-            <numerusform>%Ln values from %1 to %2</numerusform>
+            <numerusform>%n decimal</numerusform>
+            <numerusform>%n decimals</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::WelcomePage</name>
+    <message numerus="yes">
+        <source>This device has %Ln local entry(s) outside this account. To sync local entries, choose Account &gt; Move Local Entries to Account.</source>
+        <translation>
+            <numerusform>This device has %Ln local entry outside this account. To sync local entries, choose Account &gt; Move Local Entries to Account.</numerusform>
+            <numerusform>This device has %Ln local entries outside this account. To sync local entries, choose Account &gt; Move Local Entries to Account.</numerusform>
         </translation>
     </message>
 </context>

@@ -173,6 +173,103 @@
     </message>
 </context>
 <context>
+    <name>ChartAxis</name>
+    <message>
+        <source>MMM d</source>
+        <extracomment>A QDate format for the axis of a chart, such as &quot;Dec 21&quot;</extracomment>
+        <translation>M월 d일</translation>
+    </message>
+</context>
+<context>
+    <name>ChartData</name>
+    <message>
+        <source>%1 (partial)</source>
+        <translation>%1 (일부 기간)</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>Consumption</source>
+        <translation>사용량</translation>
+    </message>
+    <message>
+        <source>Consumption per day</source>
+        <translation>일별 사용량</translation>
+    </message>
+    <message>
+        <source>Total per day</source>
+        <translation>일별 합계</translation>
+    </message>
+    <message>
+        <source>Consumption per week</source>
+        <translation>주별 사용량</translation>
+    </message>
+    <message>
+        <source>Total per week</source>
+        <translation>주별 합계</translation>
+    </message>
+    <message>
+        <source>Consumption per month</source>
+        <translation>월별 사용량</translation>
+    </message>
+    <message>
+        <source>Total per month</source>
+        <translation>월별 합계</translation>
+    </message>
+    <message>
+        <source>Consumption per year</source>
+        <translation>연도별 사용량</translation>
+    </message>
+    <message>
+        <source>Total per year</source>
+        <translation>연도별 합계</translation>
+    </message>
+    <message>
+        <source>Line: 7-day average</source>
+        <translation>선: 7일 평균</translation>
+    </message>
+    <message>
+        <source>Dashed: target</source>
+        <translation>점선: 목표</translation>
+    </message>
+    <message>
+        <source>Band: target</source>
+        <translation>띠: 목표</translation>
+    </message>
+    <message>
+        <source>Outlined: partial</source>
+        <translation>테두리 막대: 일부 기간</translation>
+    </message>
+    <message>
+        <source>Select a field in the legend.</source>
+        <translation>범례에서 필드를 선택하세요.</translation>
+    </message>
+    <message>
+        <source>No entries in this period</source>
+        <translation>이 기간에는 기록이 없습니다</translation>
+    </message>
+    <message>
+        <source>Consumption is shown between two readings. Add another reading.</source>
+        <translation>사용량은 두 검침값 사이에 표시됩니다. 검침값을 하나 더 추가하세요.</translation>
+    </message>
+    <message>
+        <source>No values in this period</source>
+        <translation>이 기간에는 값이 없습니다</translation>
+    </message>
+    <message>
+        <source>%1: %2 in total.</source>
+        <translation>%1: 합계 %2.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %Ln value(s) from %2 to %3.</source>
+        <translation>
+            <numerusform>%1: 값 %Ln개, 최저 %2, 최고 %3.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>DateTimeFormat</name>
     <message>
         <source>Today</source>
@@ -249,8 +346,28 @@
         <translation>동기화</translation>
     </message>
     <message>
-        <source>Day</source>
+        <source>Date</source>
         <translation>날짜</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>Meter replaced. The old meter ended at %1, and the new meter started at %2.</source>
+        <translation>계량기를 교체했습니다. 이전 계량기의 마지막 지침은 %1, 새 계량기의 첫 지침은 %2입니다.</translation>
+    </message>
+    <message>
+        <source>%1, below the target</source>
+        <translation>%1, 목표보다 낮음</translation>
+    </message>
+    <message>
+        <source>%1, above the target</source>
+        <translation>%1, 목표보다 높음</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
     </message>
 </context>
 <context>
@@ -258,6 +375,156 @@
     <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>duration</source>
+        <translation>시간 형식</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n decimal place(s)</source>
+        <translation>
+            <numerusform>소수점 이하 %n자리</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>target %1</source>
+        <translation>목표 %1</translation>
+    </message>
+    <message>
+        <source>removed</source>
+        <translation>제거됨</translation>
+    </message>
+    <message>
+        <source>Measurement (averaged)</source>
+        <translation>측정값(평균)</translation>
+    </message>
+    <message>
+        <source>Amount (added up)</source>
+        <translation>수량(합계)</translation>
+    </message>
+    <message>
+        <source>Meter (consumption)</source>
+        <translation>계량기(사용량)</translation>
+    </message>
+    <message>
+        <source>Daily target</source>
+        <translation>일간 목표</translation>
+    </message>
+    <message>
+        <source>Weekly target</source>
+        <translation>주간 목표</translation>
+    </message>
+    <message>
+        <source>Monthly target</source>
+        <translation>월간 목표</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>예</translation>
+    </message>
+    <message>
+        <source>No</source>
+        <translation>아니요</translation>
+    </message>
+    <message>
+        <source>System default</source>
+        <translation>시스템 기본값</translation>
+    </message>
+    <message>
+        <source>Gray</source>
+        <translation>회색</translation>
+    </message>
+    <message>
+        <source>Red</source>
+        <translation>빨강</translation>
+    </message>
+    <message>
+        <source>Orange</source>
+        <translation>주황</translation>
+    </message>
+    <message>
+        <source>Yellow</source>
+        <translation>노랑</translation>
+    </message>
+    <message>
+        <source>Green</source>
+        <translation>초록</translation>
+    </message>
+    <message>
+        <source>Teal</source>
+        <translation>청록</translation>
+    </message>
+    <message>
+        <source>Cyan</source>
+        <translation>하늘색</translation>
+    </message>
+    <message>
+        <source>Blue</source>
+        <translation>파랑</translation>
+    </message>
+    <message>
+        <source>Purple</source>
+        <translation>보라</translation>
+    </message>
+    <message>
+        <source>Pink</source>
+        <translation>분홍</translation>
+    </message>
+    <message>
+        <source>Original name</source>
+        <translation>원래 이름</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>이름</translation>
+    </message>
+    <message>
+        <source>Color</source>
+        <translation>색상</translation>
+    </message>
+    <message>
+        <source>Kind and fields</source>
+        <translation>종류와 필드</translation>
+    </message>
+    <message>
+        <source>Default value</source>
+        <translation>기본값</translation>
+    </message>
+    <message>
+        <source>Reminder</source>
+        <translation>알림</translation>
+    </message>
+    <message>
+        <source>Archived</source>
+        <translation>보관됨</translation>
+    </message>
+    <message>
+        <source>Deleted or merged</source>
+        <translation>삭제 또는 병합됨</translation>
+    </message>
+    <message>
+        <source>Tracker “%1”</source>
+        <translation>트래커 “%1”</translation>
+    </message>
+    <message>
+        <source>Week starts on</source>
+        <translation>주 시작 요일</translation>
+    </message>
+    <message>
+        <source>Day starts at</source>
+        <translation>하루 시작 시각</translation>
+    </message>
+    <message>
+        <source>Time zone</source>
+        <translation>시간대</translation>
+    </message>
+    <message>
+        <source>Setting “%1”</source>
+        <translation>설정 “%1”</translation>
     </message>
 </context>
 <context>
@@ -290,15 +557,31 @@
         <source>Enter the value without a unit. Did you mean %1?</source>
         <translation>단위 없이 값을 입력하세요. %1 값을 사용하시겠습니까?</translation>
     </message>
-    <message>
-        <source>This time does not exist because the clocks move forward. Choose another time.</source>
-        <translation>일광 절약 시간 전환으로 존재하지 않는 시간입니다. 다른 시간을 선택하세요.</translation>
-    </message>
     <message numerus="yes">
         <source>The field “%1” has %n character(s). Shorten it to %2 or fewer.</source>
         <translation>
             <numerusform>“%1” 항목이 %n자입니다. %2자 이하로 줄이세요.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>“%1” has more values than the tracker has fields. Enter one number in each field.</source>
+        <translation>“%1”에는 트래커의 필드 수보다 많은 값이 있습니다. 필드마다 숫자를 하나씩 입력하세요.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a duration. Enter hours and minutes, for example 1:30.</source>
+        <translation>“%1”은(는) 올바른 시간이 아닙니다. 1:30처럼 시간과 분을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>%1 is far from the previous value, %2. Is it correct?</source>
+        <translation>입력한 값(%1)이 이전 값(%2)과 크게 다릅니다. 올바른 값입니까?</translation>
+    </message>
+    <message>
+        <source>%1 is below the previous reading, %2. Is it correct?</source>
+        <translation>입력한 지침(%1)이 이전 지침(%2)보다 작습니다. 올바른 값입니까?</translation>
+    </message>
+    <message>
+        <source>%1 is below the previous reading, %2. Was the meter replaced?</source>
+        <translation>입력한 지침(%1)이 이전 지침(%2)보다 작습니다. 계량기를 교체했습니까?</translation>
     </message>
 </context>
 <context>
@@ -611,16 +894,247 @@
         <translation>시간</translation>
     </message>
     <message>
-        <source>Category</source>
-        <translation>분류</translation>
-    </message>
-    <message>
         <source>Note</source>
         <translation>메모</translation>
     </message>
     <message>
         <source>Label</source>
-        <translation>레이블</translation>
+        <translation>라벨</translation>
+    </message>
+    <message>
+        <source>Tracker</source>
+        <translation>트래커</translation>
+    </message>
+</context>
+<context>
+    <name>FigureText</name>
+    <message>
+        <source>MMM d, yyyy</source>
+        <extracomment>Date formats; see QDate::toString().</extracomment>
+        <translation>yyyy년 M월 d일</translation>
+    </message>
+    <message>
+        <source>MMM d</source>
+        <translation>M월 d일</translation>
+    </message>
+    <message>
+        <source>%1 – %2, %3</source>
+        <extracomment>A range of days in one year, such as &quot;Dec 21 – Dec 27, 2026&quot;.</extracomment>
+        <translation>%3년 %1 – %2</translation>
+    </message>
+    <message>
+        <source>%1–%2</source>
+        <comment>days of a month</comment>
+        <extracomment>A range of days in one month, such as &quot;Dec 21–27&quot;. %2 is the number of the last day.</extracomment>
+        <translation>%1–%2일</translation>
+    </message>
+    <message>
+        <source>today</source>
+        <translation>오늘</translation>
+    </message>
+    <message>
+        <source>yesterday</source>
+        <translation>어제</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n day(s) ago</source>
+        <translation>
+            <numerusform>%n일 전</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln reading(s)</source>
+        <translation>
+            <numerusform>측정 %Ln회</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>this week</source>
+        <translation>이번 주</translation>
+    </message>
+    <message>
+        <source>this month</source>
+        <translation>이번 달</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln day(s)</source>
+        <translation>
+            <numerusform>%Ln일</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln week(s)</source>
+        <translation>
+            <numerusform>%Ln주</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln month(s)</source>
+        <translation>
+            <numerusform>%Ln개월</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>in target</source>
+        <translation>목표 범위 내</translation>
+    </message>
+    <message>
+        <source>%1 below target</source>
+        <translation>목표보다 %1 낮음</translation>
+    </message>
+    <message>
+        <source>%1 above target</source>
+        <translation>목표보다 %1 높음</translation>
+    </message>
+    <message>
+        <source>%1 to go</source>
+        <translation>목표까지 %1</translation>
+    </message>
+    <message>
+        <source>target reached</source>
+        <translation>목표 달성</translation>
+    </message>
+    <message>
+        <source>%1 left of %2</source>
+        <translation>%2 중 %1 남음</translation>
+    </message>
+    <message>
+        <source>Average</source>
+        <translation>평균</translation>
+    </message>
+    <message>
+        <source>Morning</source>
+        <translation>아침</translation>
+    </message>
+    <message>
+        <source>Evening</source>
+        <translation>저녁</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>변화</translation>
+    </message>
+    <message>
+        <source>Consumption</source>
+        <translation>사용량</translation>
+    </message>
+    <message>
+        <source>Total</source>
+        <translation>합계</translation>
+    </message>
+    <message>
+        <source>Change per day</source>
+        <translation>하루 평균 변화</translation>
+    </message>
+    <message>
+        <source>7-day average</source>
+        <translation>7일 평균</translation>
+    </message>
+    <message>
+        <source>Lowest</source>
+        <translation>최저</translation>
+    </message>
+    <message>
+        <source>highest %1</source>
+        <translation>최고 %1</translation>
+    </message>
+    <message>
+        <source>In target</source>
+        <translation>목표 범위 내</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <extracomment>A part of a whole, such as &quot;36 of 47&quot; or &quot;9 of 12 months&quot;.</extracomment>
+        <translation>%2 중 %1</translation>
+    </message>
+    <message>
+        <source>no entries in %1</source>
+        <translation>%1 기록 없음</translation>
+    </message>
+    <message>
+        <source>compared with %1</source>
+        <translation>%1 대비</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s)</source>
+        <translation>
+            <numerusform>기록 %Ln개</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>not enough readings</source>
+        <translation>검침값 부족</translation>
+    </message>
+    <message>
+        <source>partly covered by readings</source>
+        <translation>일부 기간만 검침됨</translation>
+    </message>
+    <message>
+        <source>Target</source>
+        <translation>목표</translation>
+    </message>
+    <message>
+        <source>Streak</source>
+        <translation>연속 달성</translation>
+    </message>
+    <message>
+        <source>best: %1</source>
+        <translation>최고 %1</translation>
+    </message>
+    <message>
+        <source>per day</source>
+        <translation>하루 기준</translation>
+    </message>
+    <message>
+        <source>Reading fell</source>
+        <translation>검침값 감소</translation>
+    </message>
+    <message>
+        <source>typo or replaced meter?</source>
+        <translation>오타 또는 계량기 교체?</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <comment>total and period</comment>
+        <extracomment>A total and its period, such as &quot;186 kWh this month&quot;.</extracomment>
+        <translation>%2 %1</translation>
+    </message>
+    <message>
+        <source>No entries yet</source>
+        <translation>아직 기록이 없습니다</translation>
+    </message>
+    <message>
+        <source>Streak: %1</source>
+        <translation>%1 연속 달성</translation>
+    </message>
+    <message>
+        <source>All Time</source>
+        <translation>전체 기간</translation>
+    </message>
+    <message>
+        <source>Until %1</source>
+        <translation>%1까지</translation>
+    </message>
+    <message>
+        <source>Since %1</source>
+        <translation>%1부터</translation>
+    </message>
+    <message>
+        <source>MMMM yyyy</source>
+        <extracomment>Date formats; see QDate::toString().</extracomment>
+        <translation>yyyy년 M월</translation>
+    </message>
+    <message>
+        <source>yyyy</source>
+        <translation>yyyy년</translation>
+    </message>
+    <message>
+        <source>at least %1</source>
+        <translation>%1 이상</translation>
+    </message>
+    <message>
+        <source>at most %1</source>
+        <translation>%1 이하</translation>
     </message>
 </context>
 <context>
@@ -652,14 +1166,6 @@
         <translation>충돌(&amp;C)</translation>
     </message>
     <message>
-        <source>&amp;Light</source>
-        <translation>밝게(&amp;L)</translation>
-    </message>
-    <message>
-        <source>&amp;Dark</source>
-        <translation>어둡게(&amp;D)</translation>
-    </message>
-    <message>
         <source>&amp;Undo</source>
         <translation>실행 취소(&amp;U)</translation>
     </message>
@@ -674,10 +1180,6 @@
     <message>
         <source>&amp;Find</source>
         <translation>찾기(&amp;F)</translation>
-    </message>
-    <message>
-        <source>Search categories and notes</source>
-        <translation>분류 및 메모 검색</translation>
     </message>
     <message>
         <source>&amp;Edit…</source>
@@ -712,18 +1214,6 @@
         <translation>Daybook 정보(&amp;A)</translation>
     </message>
     <message>
-        <source>Undo</source>
-        <translation>실행 취소</translation>
-    </message>
-    <message>
-        <source>Redo</source>
-        <translation>다시 실행</translation>
-    </message>
-    <message>
-        <source>Edit</source>
-        <translation>수정</translation>
-    </message>
-    <message>
         <source>&amp;File</source>
         <translation>파일(&amp;F)</translation>
     </message>
@@ -732,16 +1222,8 @@
         <translation>편집(&amp;E)</translation>
     </message>
     <message>
-        <source>Ent&amp;ry</source>
-        <translation>기록(&amp;R)</translation>
-    </message>
-    <message>
         <source>Vie&amp;w</source>
         <translation>보기(&amp;W)</translation>
-    </message>
-    <message>
-        <source>&amp;Theme</source>
-        <translation>테마(&amp;T)</translation>
     </message>
     <message>
         <source>S&amp;ync</source>
@@ -756,10 +1238,6 @@
         <translation>도움말(&amp;H)</translation>
     </message>
     <message>
-        <source>Lan&amp;guage</source>
-        <translation>언어(&amp;G)</translation>
-    </message>
-    <message>
         <source>&amp;Import…</source>
         <translation>가져오기(&amp;I)…</translation>
     </message>
@@ -772,32 +1250,12 @@
         <translation>차트(&amp;H)</translation>
     </message>
     <message>
-        <source>Show the values of a category over time</source>
-        <translation>분류별 값의 추이를 표시합니다</translation>
-    </message>
-    <message>
-        <source>Delete</source>
-        <translation>삭제</translation>
-    </message>
-    <message>
-        <source>Chart</source>
-        <translation>차트</translation>
-    </message>
-    <message>
         <source>Copy the selected entries as rows for a spreadsheet</source>
         <translation>선택한 기록을 스프레드시트용 행으로 복사합니다</translation>
     </message>
     <message>
         <source>C&amp;olumns</source>
         <translation>열(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Certificate</source>
-        <translation>인증서</translation>
-    </message>
-    <message>
-        <source>&amp;Undo Deletion</source>
-        <translation>삭제 취소(&amp;U)</translation>
     </message>
     <message>
         <source>Restore the deleted entry</source>
@@ -810,14 +1268,6 @@
     <message>
         <source>&amp;Not Synced</source>
         <translation>동기화 안 됨(&amp;N)</translation>
-    </message>
-    <message>
-        <source>Needs Attent&amp;ion</source>
-        <translation>조치 필요(&amp;I)</translation>
-    </message>
-    <message>
-        <source>&amp;System Default</source>
-        <translation>시스템 기본값(&amp;S)</translation>
     </message>
     <message>
         <source>&amp;Undo Add</source>
@@ -864,20 +1314,8 @@
         <translation>CSV 또는 JSON 파일에서 기록을 가져옵니다</translation>
     </message>
     <message>
-        <source>Export all entries to a file</source>
-        <translation>모든 기록을 파일로 내보냅니다</translation>
-    </message>
-    <message>
         <source>Quit Daybook</source>
         <translation>Daybook을 종료합니다</translation>
-    </message>
-    <message>
-        <source>&amp;Keep Running in System Tray</source>
-        <translation>시스템 트레이에서 계속 실행(&amp;K)</translation>
-    </message>
-    <message>
-        <source>Keep Daybook running when the window is closed</source>
-        <translation>창을 닫아도 Daybook을 계속 실행합니다</translation>
     </message>
     <message>
         <source>Undo the last action</source>
@@ -916,10 +1354,6 @@
         <translation>변경 사항을 즉시 전송합니다</translation>
     </message>
     <message>
-        <source>&amp;Send as New</source>
-        <translation>새 요청으로 전송(&amp;S)</translation>
-    </message>
-    <message>
         <source>Send the entry again as a new operation</source>
         <translation>기록을 새 작업으로 다시 전송합니다</translation>
     </message>
@@ -930,10 +1364,6 @@
     <message>
         <source>Discard the unsynced change</source>
         <translation>동기화되지 않은 변경 사항을 폐기합니다</translation>
-    </message>
-    <message>
-        <source>Copy Detai&amp;ls</source>
-        <translation>세부 정보 복사(&amp;L)</translation>
     </message>
     <message>
         <source>Copy IDs, times and error codes, without the contents of the entry</source>
@@ -962,14 +1392,6 @@
     <message>
         <source>Stop syncing until this option is turned off</source>
         <translation>이 옵션을 끌 때까지 동기화를 중지합니다</translation>
-    </message>
-    <message>
-        <source>Show &amp;Notifications</source>
-        <translation>알림 표시(&amp;N)</translation>
-    </message>
-    <message>
-        <source>Show a desktop notification when a sync problem needs attention</source>
-        <translation>조치가 필요한 동기화 문제가 생기면 데스크톱 알림을 표시합니다</translation>
     </message>
     <message>
         <source>Network &amp;Lab…</source>
@@ -1024,22 +1446,6 @@
         <translation>오프라인으로 작업</translation>
     </message>
     <message>
-        <source>Details</source>
-        <translation>동기화 정보</translation>
-    </message>
-    <message>
-        <source>Sign In</source>
-        <translation>로그인</translation>
-    </message>
-    <message>
-        <source>Sign Out</source>
-        <translation>로그아웃</translation>
-    </message>
-    <message>
-        <source>Main Toolbar</source>
-        <translation>기본 도구 모음</translation>
-    </message>
-    <message>
         <source>Move entries that have no account, or whose account was replaced, to this account</source>
         <translation>계정이 없거나 계정이 대체된 기록을 이 계정으로 이동합니다</translation>
     </message>
@@ -1060,10 +1466,6 @@
         <translation>백업이나 스냅샷에서 기록을 복원합니다</translation>
     </message>
     <message>
-        <source>&amp;Compare with Server…</source>
-        <translation>서버와 비교(&amp;C)…</translation>
-    </message>
-    <message>
         <source>Check that the server has all synced entries</source>
         <translation>동기화된 모든 항목이 서버에 있는지 확인</translation>
     </message>
@@ -1082,6 +1484,134 @@
     <message>
         <source>&amp;Keep Entry</source>
         <translation>기록 유지(&amp;K)</translation>
+    </message>
+    <message>
+        <source>&amp;Undo Tracker Change</source>
+        <translation>트래커 변경 실행 취소(&amp;U)</translation>
+    </message>
+    <message>
+        <source>&amp;Undo Settings Change</source>
+        <translation>설정 변경 실행 취소(&amp;U)</translation>
+    </message>
+    <message>
+        <source>&amp;Redo Tracker Change</source>
+        <translation>트래커 변경 다시 실행(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Redo Settings Change</source>
+        <translation>설정 변경 다시 실행(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Export entries to a file</source>
+        <translation>기록을 파일로 내보냅니다</translation>
+    </message>
+    <message>
+        <source>Re&amp;port…</source>
+        <translation>보고서(&amp;P)…</translation>
+    </message>
+    <message>
+        <source>Print a report or save it as a PDF file</source>
+        <translation>보고서를 인쇄하거나 PDF 파일로 저장합니다</translation>
+    </message>
+    <message>
+        <source>Search the entries</source>
+        <translation>기록 검색</translation>
+    </message>
+    <message>
+        <source>&amp;Settings…</source>
+        <translation>설정(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>Change the settings of this device and of the account</source>
+        <translation>이 기기와 계정의 설정을 변경합니다</translation>
+    </message>
+    <message>
+        <source>Undo Dele&amp;tion</source>
+        <translation>삭제 취소(&amp;T)</translation>
+    </message>
+    <message>
+        <source>&amp;Move to Tracker…</source>
+        <translation>트래커로 이동(&amp;M)…</translation>
+    </message>
+    <message>
+        <source>Move the selected entries to another tracker</source>
+        <translation>선택한 기록을 다른 트래커로 이동합니다</translation>
+    </message>
+    <message>
+        <source>Change &amp;Label…</source>
+        <translation>라벨 변경(&amp;L)…</translation>
+    </message>
+    <message>
+        <source>Change the label of the selected entries</source>
+        <translation>선택한 기록의 라벨을 변경합니다</translation>
+    </message>
+    <message>
+        <source>Send as &amp;New</source>
+        <translation>새 요청으로 전송(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Cop&amp;y Details</source>
+        <translation>세부 정보 복사(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>Show or hide the chart</source>
+        <translation>차트를 표시하거나 숨깁니다</translation>
+    </message>
+    <message>
+        <source>Go to Side&amp;bar</source>
+        <translation>사이드바로 이동(&amp;B)</translation>
+    </message>
+    <message>
+        <source>Choose a page or a tracker</source>
+        <translation>페이지나 트래커를 선택합니다</translation>
+    </message>
+    <message>
+        <source>&amp;Previous Period</source>
+        <translation>이전 기간(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Ne&amp;xt Period</source>
+        <translation>다음 기간(&amp;X)</translation>
+    </message>
+    <message>
+        <source>&amp;Today</source>
+        <translation>오늘(&amp;T)</translation>
+    </message>
+    <message>
+        <source>&amp;Go to Month…</source>
+        <translation>월로 이동(&amp;G)…</translation>
+    </message>
+    <message>
+        <source>Co&amp;mpare with Server…</source>
+        <translation>서버와 비교(&amp;M)…</translation>
+    </message>
+    <message>
+        <source>&amp;User Guide</source>
+        <translation>사용 설명서(&amp;U)</translation>
+    </message>
+    <message>
+        <source>O&amp;verview</source>
+        <translation>개요(&amp;V)</translation>
+    </message>
+    <message>
+        <source>&amp;Errors</source>
+        <translation>오류(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Network Lab</source>
+        <translation>네트워크 실험실</translation>
+    </message>
+    <message>
+        <source>Sidebar</source>
+        <translation>사이드바</translation>
+    </message>
+    <message>
+        <source>Sign In…</source>
+        <translation>로그인…</translation>
+    </message>
+    <message>
+        <source>&amp;Tracker</source>
+        <translation>트래커(&amp;T)</translation>
     </message>
 </context>
 <context>
@@ -1247,10 +1777,6 @@
         <translation>서버가 이미 이 변경 사항을 적용했습니다</translation>
     </message>
     <message>
-        <source>the entry was changed on another device</source>
-        <translation>다른 기기에서 기록이 변경되었습니다</translation>
-    </message>
-    <message>
         <source>Shorten the note or discard the change.</source>
         <translation>메모를 줄이거나 변경 사항을 폐기하세요.</translation>
     </message>
@@ -1350,12 +1876,158 @@
         <source>the server lost this change</source>
         <translation>서버에서 이 변경 사항이 유실되었습니다</translation>
     </message>
+    <message>
+        <source>another device made a different change</source>
+        <translation>다른 기기에서 다르게 변경했습니다</translation>
+    </message>
 </context>
 <context>
     <name>RecoveryFlow</name>
     <message>
         <source>Recovering entries…</source>
         <translation>기록을 복구하는 중…</translation>
+    </message>
+</context>
+<context>
+    <name>ReportDocument</name>
+    <message>
+        <source>The report could not be printed. Check the printer, or save a PDF instead.</source>
+        <translation>보고서를 인쇄하지 못했습니다. 프린터를 확인하거나 PDF로 저장하세요.</translation>
+    </message>
+    <message>
+        <source>Report</source>
+        <translation>보고서</translation>
+    </message>
+    <message>
+        <source>Created on %1</source>
+        <translation>작성일: %1</translation>
+    </message>
+    <message>
+        <source>Page %1 of %2</source>
+        <translation>%1 / %2쪽</translation>
+    </message>
+</context>
+<context>
+    <name>ReportLoader</name>
+    <message>
+        <source>A report can have at most %L1 entries. Choose a shorter period or fewer trackers.</source>
+        <translation>보고서에는 기록을 %L1개까지 넣을 수 있습니다. 기간을 줄이거나 트래커를 더 적게 선택하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>ReportTables</name>
+    <message>
+        <source>Values</source>
+        <translation>값</translation>
+    </message>
+    <message>
+        <source>▲ above target   ▼ below target</source>
+        <translation>▲ 목표 초과   ▼ 목표 미만</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Readings</source>
+        <translation>측정 횟수</translation>
+    </message>
+    <message>
+        <source>Average</source>
+        <translation>평균</translation>
+    </message>
+    <message>
+        <source>Lowest</source>
+        <translation>최저</translation>
+    </message>
+    <message>
+        <source>Highest</source>
+        <translation>최고</translation>
+    </message>
+    <message>
+        <source>Target</source>
+        <translation>목표</translation>
+    </message>
+    <message>
+        <source>Below</source>
+        <translation>미만</translation>
+    </message>
+    <message>
+        <source>Within</source>
+        <translation>범위 내</translation>
+    </message>
+    <message>
+        <source>Above</source>
+        <translation>초과</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>요약</translation>
+    </message>
+    <message>
+        <source>Morning</source>
+        <translation>아침</translation>
+    </message>
+    <message>
+        <source>Afternoon</source>
+        <translation>오후</translation>
+    </message>
+    <message>
+        <source>Evening</source>
+        <translation>저녁</translation>
+    </message>
+    <message>
+        <source>Averages by Time of Day</source>
+        <translation>시간대별 평균</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>시간</translation>
+    </message>
+    <message>
+        <source>%1 (n = %2)</source>
+        <extracomment>An average and the number of values, such as &quot;64 (n = 12)&quot;</extracomment>
+        <translation>%1 (%2회)</translation>
+    </message>
+    <message>
+        <source>Consumption</source>
+        <translation>사용량</translation>
+    </message>
+    <message>
+        <source>Totals</source>
+        <translation>합계</translation>
+    </message>
+    <message>
+        <source>Period</source>
+        <translation>기간</translation>
+    </message>
+    <message>
+        <source>Totals by Label</source>
+        <translation>라벨별 합계</translation>
+    </message>
+    <message>
+        <source>Label</source>
+        <translation>라벨</translation>
+    </message>
+    <message>
+        <source>Entries</source>
+        <translation>기록</translation>
+    </message>
+    <message>
+        <source>Share</source>
+        <translation>비율</translation>
+    </message>
+    <message>
+        <source>Date</source>
+        <translation>날짜</translation>
+    </message>
+    <message>
+        <source>%1, then new meter at %2</source>
+        <translation>%1, 새 계량기 %2</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>메모</translation>
     </message>
 </context>
 <context>
@@ -1536,6 +2208,239 @@
     </message>
 </context>
 <context>
+    <name>Tracker</name>
+    <message>
+        <source>No Tracker</source>
+        <translation>트래커 없음</translation>
+    </message>
+</context>
+<context>
+    <name>TrackerTemplates</name>
+    <message>
+        <source>Reading</source>
+        <translation>지침</translation>
+    </message>
+    <message>
+        <source>Glucose</source>
+        <translation>혈당</translation>
+    </message>
+    <message>
+        <source>Trend and goal</source>
+        <translation>추세와 목표</translation>
+    </message>
+    <message>
+        <source>Weight</source>
+        <translation>체중</translation>
+    </message>
+    <message>
+        <source>Systolic, diastolic and pulse</source>
+        <translation>수축기, 이완기 혈압과 맥박</translation>
+    </message>
+    <message>
+        <source>Blood Pressure</source>
+        <translation>혈압</translation>
+    </message>
+    <message>
+        <source>Systolic</source>
+        <translation>수축기</translation>
+    </message>
+    <message>
+        <source>Diastolic</source>
+        <translation>이완기</translation>
+    </message>
+    <message>
+        <source>Pulse</source>
+        <translation>맥박</translation>
+    </message>
+    <message>
+        <source>Blood sugar in mmol/L</source>
+        <translation>mmol/L 단위의 혈당</translation>
+    </message>
+    <message>
+        <source>Blood sugar in mg/dL</source>
+        <translation>mg/dL 단위의 혈당</translation>
+    </message>
+    <message>
+        <source>Monthly total and budget</source>
+        <translation>월별 합계와 예산</translation>
+    </message>
+    <message>
+        <source>Expenses</source>
+        <translation>지출</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>금액</translation>
+    </message>
+    <message>
+        <source>Meter readings in kWh</source>
+        <translation>kWh 단위의 계량기 지침</translation>
+    </message>
+    <message>
+        <source>Electricity</source>
+        <translation>전기</translation>
+    </message>
+    <message>
+        <source>Meter readings in m³</source>
+        <translation>m³ 단위의 계량기 지침</translation>
+    </message>
+    <message>
+        <source>Gas</source>
+        <translation>가스</translation>
+    </message>
+    <message>
+        <source>Water</source>
+        <translation>수도</translation>
+    </message>
+    <message>
+        <source>Hours and minutes per night</source>
+        <translation>하룻밤 수면 시간</translation>
+    </message>
+    <message>
+        <source>Sleep</source>
+        <translation>수면</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>시간</translation>
+    </message>
+    <message>
+        <source>One-click entries and streaks</source>
+        <translation>클릭 한 번으로 기록, 연속 달성</translation>
+    </message>
+    <message>
+        <source>Habit</source>
+        <translation>습관</translation>
+    </message>
+    <message>
+        <source>Count</source>
+        <translation>횟수</translation>
+    </message>
+    <message>
+        <source>Your own fields and units</source>
+        <translation>필드와 단위를 직접 지정</translation>
+    </message>
+    <message>
+        <source>Custom</source>
+        <translation>사용자 지정</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>값</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::AboutDialog</name>
+    <message>
+        <source>Daybook %1</source>
+        <translation>Daybook %1</translation>
+    </message>
+    <message>
+        <source>Track measurements and expenses, online or offline.</source>
+        <translation>온라인에서도 오프라인에서도 측정값과 지출을 기록하세요.</translation>
+    </message>
+    <message>
+        <source>Copyright:</source>
+        <translation>저작권:</translation>
+    </message>
+    <message>
+        <source>© 2026 The Daybook authors</source>
+        <translation>© 2026 The Daybook authors</translation>
+    </message>
+    <message>
+        <source>License:</source>
+        <translation>라이선스:</translation>
+    </message>
+    <message>
+        <source>Qt version:</source>
+        <translation>Qt 버전:</translation>
+    </message>
+    <message>
+        <source>System:</source>
+        <translation>시스템:</translation>
+    </message>
+    <message>
+        <source>&amp;Data folder:</source>
+        <translation>데이터 폴더(&amp;D):</translation>
+    </message>
+    <message>
+        <source>License</source>
+        <translation>라이선스</translation>
+    </message>
+    <message>
+        <source>Components</source>
+        <translation>구성 요소</translation>
+    </message>
+    <message>
+        <source>Component</source>
+        <translation>구성 요소</translation>
+    </message>
+    <message>
+        <source>Purpose</source>
+        <translation>용도</translation>
+    </message>
+    <message>
+        <source>User interface, network</source>
+        <translation>사용자 인터페이스, 네트워크</translation>
+    </message>
+    <message>
+        <source>LGPL-3 or GPL-2</source>
+        <translation>LGPL-3 또는 GPL-2</translation>
+    </message>
+    <message>
+        <source>Qt translations</source>
+        <translation>Qt 번역</translation>
+    </message>
+    <message>
+        <source>Standard dialogs</source>
+        <translation>표준 대화 상자</translation>
+    </message>
+    <message>
+        <source>GPL-3 with Qt exception 1.0</source>
+        <translation>GPL-3(Qt 예외 1.0 포함)</translation>
+    </message>
+    <message>
+        <source>Session storage</source>
+        <translation>세션 저장</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>데이터베이스</translation>
+    </message>
+    <message>
+        <source>Public domain</source>
+        <translation>퍼블릭 도메인</translation>
+    </message>
+    <message>
+        <source>JSON parsing</source>
+        <translation>JSON 구문 분석</translation>
+    </message>
+    <message>
+        <source>Encrypted connections</source>
+        <translation>암호화된 연결</translation>
+    </message>
+    <message>
+        <source>About Daybook</source>
+        <translation>Daybook 정보</translation>
+    </message>
+    <message>
+        <source>About</source>
+        <translation>정보</translation>
+    </message>
+    <message>
+        <source>Copy &amp;Version Information</source>
+        <translation>버전 정보 복사(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Copy the versions for a bug report</source>
+        <translation>버그 보고에 사용할 버전 정보를 복사합니다</translation>
+    </message>
+    <message>
+        <source>The version information was copied.</source>
+        <translation>버전 정보를 복사했습니다.</translation>
+    </message>
+</context>
+<context>
     <name>daybook::AttemptProxyModel</name>
     <message>
         <source>Operation ID: %1</source>
@@ -1586,10 +2491,61 @@ Last error: %2</source>
     </message>
 </context>
 <context>
-    <name>daybook::Chip</name>
+    <name>daybook::BannerArea</name>
     <message>
-        <source>%1 (%2)</source>
-        <translation>%1 (%2)</translation>
+        <source>Your session has expired. Changes are saved on this device and will be synced after you sign in.</source>
+        <translation>세션이 만료되었습니다. 변경 사항은 이 기기에 저장되며 로그인하면 동기화됩니다.</translation>
+    </message>
+    <message>
+        <source>Sign In…</source>
+        <translation>로그인…</translation>
+    </message>
+    <message>
+        <source>Syncing has stopped because the server’s certificate is not trusted.</source>
+        <translation>서버 인증서를 신뢰할 수 없어 동기화가 중지되었습니다.</translation>
+    </message>
+    <message>
+        <source>Review Certificate…</source>
+        <translation>인증서 검토…</translation>
+    </message>
+    <message>
+        <source>Add Entry</source>
+        <translation>기록 추가</translation>
+    </message>
+    <message>
+        <source>Dismiss</source>
+        <translation>닫기</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) could not be synced.</source>
+        <translation>
+            <numerusform>변경 사항 %Ln개를 동기화하지 못했습니다.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) conflict with another device.</source>
+        <translation>
+            <numerusform>변경 사항 %Ln개가 다른 기기와 충돌합니다.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Show Errors</source>
+        <translation>오류 표시</translation>
+    </message>
+    <message>
+        <source>Show Conflicts</source>
+        <translation>충돌 표시</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::ChartView</name>
+    <message>
+        <source>Chart</source>
+        <translation>차트</translation>
+    </message>
+    <message>
+        <source>Chart of %1</source>
+        <translation>%1 차트</translation>
     </message>
 </context>
 <context>
@@ -1763,10 +2719,6 @@ Last error: %2</source>
         <translation>이미 해결된 충돌입니다.</translation>
     </message>
     <message>
-        <source>The entry has changed again. Review your selection before saving.</source>
-        <translation>기록이 다시 변경되었습니다. 저장하기 전에 선택 내용을 확인하세요.</translation>
-    </message>
-    <message>
         <source>The server version will be kept, and your version will be saved as a new entry.</source>
         <translation>서버 버전은 유지되고 이 기기 버전은 새 기록으로 저장됩니다.</translation>
     </message>
@@ -1785,6 +2737,18 @@ Last error: %2</source>
     <message>
         <source>The server no longer has the version that this device synced, possibly because it was restored from a backup. Choose which version to keep.</source>
         <translation>이 기기가 동기화한 버전이 더 이상 서버에 없습니다. 서버가 백업에서 복원되었을 수 있습니다. 유지할 버전을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Another device made a different change. Choose which version to keep.</source>
+        <translation>다른 기기에서 다르게 변경했습니다. 유지할 버전을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>A version has changed again. Review your selection before saving.</source>
+        <translation>버전이 다시 변경되었습니다. 저장하기 전에 선택 내용을 확인하세요.</translation>
+    </message>
+    <message>
+        <source>Your selection will apply on all devices.</source>
+        <translation>선택한 내용이 모든 기기에 적용됩니다.</translation>
     </message>
 </context>
 <context>
@@ -1810,16 +2774,16 @@ Last error: %2</source>
         <translation>서버의 %1: %2</translation>
     </message>
     <message>
-        <source>Entry on this device: %1</source>
-        <translation>이 기기의 기록: %1</translation>
-    </message>
-    <message>
-        <source>Entry on the server: %1</source>
-        <translation>서버의 기록: %1</translation>
-    </message>
-    <message>
         <source>Local</source>
         <translation>이 기기</translation>
+    </message>
+    <message>
+        <source>On this device: %1</source>
+        <translation>이 기기: %1</translation>
+    </message>
+    <message>
+        <source>On the server: %1</source>
+        <translation>서버: %1</translation>
     </message>
 </context>
 <context>
@@ -1889,16 +2853,8 @@ Last error: %2</source>
         <translation>시각(&amp;F):</translation>
     </message>
     <message>
-        <source>Cate&amp;gory:</source>
-        <translation>분류(&amp;G):</translation>
-    </message>
-    <message>
         <source>&amp;Note:</source>
         <translation>메모(&amp;N):</translation>
-    </message>
-    <message>
-        <source>&amp;Assign category:</source>
-        <translation>분류 지정(&amp;A):</translation>
     </message>
     <message>
         <source>Choose…</source>
@@ -1915,6 +2871,14 @@ Last error: %2</source>
     <message>
         <source>%1:</source>
         <translation>%1:</translation>
+    </message>
+    <message>
+        <source>Trac&amp;ker:</source>
+        <translation>트래커(&amp;K):</translation>
+    </message>
+    <message>
+        <source>&amp;Assign to tracker:</source>
+        <translation>트래커 지정(&amp;A):</translation>
     </message>
 </context>
 <context>
@@ -2026,57 +2990,6 @@ Last error: %2</source>
     <message>
         <source>If entries are missing after the recovery, choose File &gt; Restore to get them from an automatic snapshot or a backup.</source>
         <translation>복구 후 빠진 기록이 있으면 파일 &gt; 복원을 선택하여 자동 스냅샷이나 백업에서 가져오세요.</translation>
-    </message>
-</context>
-<context>
-    <name>daybook::DateFilter</name>
-    <message>
-        <source>Dates</source>
-        <translation>날짜</translation>
-    </message>
-    <message>
-        <source>Show only entries in this period</source>
-        <translation>이 기간의 기록만 표시합니다</translation>
-    </message>
-    <message>
-        <source>All Dates</source>
-        <translation>모든 날짜</translation>
-    </message>
-    <message>
-        <source>Today</source>
-        <translation>오늘</translation>
-    </message>
-    <message>
-        <source>Last 7 Days</source>
-        <translation>최근 7일</translation>
-    </message>
-    <message>
-        <source>Last 30 Days</source>
-        <translation>최근 30일</translation>
-    </message>
-    <message>
-        <source>This Month</source>
-        <translation>이번 달</translation>
-    </message>
-    <message>
-        <source>Last Month</source>
-        <translation>지난달</translation>
-    </message>
-    <message>
-        <source>This Year</source>
-        <translation>올해</translation>
-    </message>
-    <message>
-        <source>Custom Range</source>
-        <translation>직접 지정</translation>
-    </message>
-    <message>
-        <source>From:</source>
-        <translation>시작:</translation>
-    </message>
-    <message>
-        <source>To:</source>
-        <translation>끝:</translation>
     </message>
 </context>
 <context>
@@ -2288,6 +3201,54 @@ Last error: %2</source>
         <source>The deletion will be discarded, and the entry will be kept.</source>
         <translation>삭제가 폐기되고 항목이 유지됩니다.</translation>
     </message>
+    <message>
+        <source>Move to Tracker</source>
+        <translation>트래커로 이동</translation>
+    </message>
+    <message>
+        <source>&amp;Move</source>
+        <translation>이동(&amp;M)</translation>
+    </message>
+    <message numerus="yes">
+        <source>Move %Ln entry(s) &amp;to:</source>
+        <translation>
+            <numerusform>기록 %Ln개를 옮길 트래커(&amp;T):</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Choose a tracker or type a new name. The values keep their order and are not converted.</source>
+        <translation>트래커를 선택하거나 새 이름을 입력하세요. 값은 순서대로 옮겨지며 단위는 변환되지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Choose a tracker.</source>
+        <translation>트래커를 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Change Label</source>
+        <translation>라벨 변경</translation>
+    </message>
+    <message>
+        <source>C&amp;hange</source>
+        <translation>변경(&amp;H)</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Label for %Ln entry(s):</source>
+        <translation>
+            <numerusform>기록 %Ln개의 라벨(&amp;L):</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Leave the field empty to remove the label.</source>
+        <translation>라벨을 없애려면 비워 두세요.</translation>
+    </message>
+    <message>
+        <source>The version on the server will be restored. No entries will be deleted.</source>
+        <translation>서버 버전으로 되돌립니다. 기록은 삭제되지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The default will be restored. No entries will be deleted.</source>
+        <translation>기본값으로 되돌립니다. 기록은 삭제되지 않습니다.</translation>
+    </message>
 </context>
 <context>
     <name>daybook::EntryBrowser</name>
@@ -2337,6 +3298,39 @@ Sign in to sync your entries with other devices.</source>
             <numerusform>이 계정에 속하지 않은 로컬 기록이 이 기기에 %Ln개 있습니다. 동기화하려면 계정 &gt; 로컬 기록을 계정으로 이동을 선택하세요.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Loading…</source>
+        <translation>불러오는 중…</translation>
+    </message>
+    <message>
+        <source>Entries</source>
+        <translation>기록</translation>
+    </message>
+    <message>
+        <source>Close Sync Details</source>
+        <translation>동기화 정보 닫기</translation>
+    </message>
+    <message>
+        <source>Sync Details</source>
+        <translation>동기화 정보</translation>
+    </message>
+    <message>
+        <source>No conflicting entries.</source>
+        <translation>충돌하는 기록이 없습니다.</translation>
+    </message>
+    <message>
+        <source>No entries in this period.</source>
+        <translation>이 기간에는 기록이 없습니다.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::EntryController</name>
+    <message numerus="yes">
+        <source>%Ln entry(s) moved to “%1”.</source>
+        <translation>
+            <numerusform>기록 %Ln개를 “%1” 트래커로 옮겼습니다.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>daybook::EntryEditDialog</name>
@@ -2345,40 +3339,117 @@ Sign in to sync your entries with other devices.</source>
         <translation>기록 편집</translation>
     </message>
     <message>
-        <source>&amp;Value:</source>
-        <translation>값(&amp;V):</translation>
+        <source>Ti&amp;me</source>
+        <translation>시간(&amp;M)</translation>
     </message>
     <message>
-        <source>Value</source>
-        <translation>값</translation>
+        <source>&amp;Note</source>
+        <translation>메모(&amp;N)</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::EntryForm</name>
+    <message>
+        <source>&amp;Note</source>
+        <translation>메모(&amp;N)</translation>
     </message>
     <message>
-        <source>&amp;Category:</source>
-        <translation>분류(&amp;C):</translation>
+        <source>Ti&amp;me</source>
+        <translation>시간(&amp;M)</translation>
     </message>
     <message>
-        <source>Category</source>
-        <translation>분류</translation>
+        <source>A&amp;dd</source>
+        <translation>추가(&amp;D)</translation>
     </message>
     <message>
-        <source>&amp;Time:</source>
-        <translation>시간(&amp;T):</translation>
+        <source>Save the entry (Enter)</source>
+        <translation>기록 저장(Enter)</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::EntryInputs</name>
+    <message>
+        <source>Meter re&amp;placed</source>
+        <translation>계량기 교체(&amp;P)</translation>
     </message>
     <message>
-        <source>Time</source>
-        <translation>시간</translation>
+        <source>Tracker</source>
+        <translation>트래커</translation>
     </message>
     <message>
-        <source>&amp;Note:</source>
-        <translation>메모(&amp;N):</translation>
+        <source>Trac&amp;ker</source>
+        <translation>트래커(&amp;K)</translation>
     </message>
     <message>
-        <source>Note</source>
-        <translation>메모</translation>
+        <source>&amp;Label</source>
+        <translation>라벨(&amp;L)</translation>
     </message>
     <message>
-        <source>%1:</source>
-        <translation>%1:</translation>
+        <source>%1 (old meter)</source>
+        <translation>%1(이전 계량기)</translation>
+    </message>
+    <message>
+        <source>%1 (new meter)</source>
+        <translation>%1(새 계량기)</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>h:mm</source>
+        <translation>시:분</translation>
+    </message>
+    <message>
+        <source>This time does not exist because the clocks move forward. Choose another time.</source>
+        <translation>일광 절약 시간 전환으로 존재하지 않는 시간입니다. 다른 시간을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Enter the last reading of the old meter.</source>
+        <translation>이전 계량기의 마지막 지침을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Save Anyway</source>
+        <translation>그대로 저장</translation>
+    </message>
+    <message>
+        <source>Enter Replacement</source>
+        <translation>교체 입력</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::EntryPage</name>
+    <message>
+        <source>Report…</source>
+        <translation>보고서…</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>내보내기…</translation>
+    </message>
+    <message>
+        <source>Chart</source>
+        <translation>차트</translation>
+    </message>
+    <message>
+        <source>Not Synced</source>
+        <translation>동기화 안 됨</translation>
+    </message>
+    <message>
+        <source>Errors</source>
+        <translation>오류</translation>
+    </message>
+    <message>
+        <source>Conflicts</source>
+        <translation>충돌</translation>
+    </message>
+    <message>
+        <source>All Entries</source>
+        <translation>모든 기록</translation>
+    </message>
+    <message>
+        <source>A change to this tracker has not been synced. %1</source>
+        <translation>이 트래커의 변경 사항이 동기화되지 않았습니다. %1</translation>
     </message>
 </context>
 <context>
@@ -2390,6 +3461,47 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>Entries</source>
         <translation>기록</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::ExportScopeDialog</name>
+    <message>
+        <source>Export Entries</source>
+        <translation>기록 내보내기</translation>
+    </message>
+    <message>
+        <source>&amp;Selection</source>
+        <translation>선택한 기록(&amp;S)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln selected entry(s)</source>
+        <translation>
+            <numerusform>선택한 기록 %Ln개</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Current &amp;view</source>
+        <translation>현재 보기(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Ever&amp;ything</source>
+        <translation>전체(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>All entries of all trackers</source>
+        <translation>모든 트래커의 모든 기록</translation>
+    </message>
+    <message>
+        <source>&amp;Export…</source>
+        <translation>내보내기(&amp;E)…</translation>
+    </message>
+    <message>
+        <source>All trackers</source>
+        <translation>모든 트래커</translation>
+    </message>
+    <message>
+        <source>Only the listed entries</source>
+        <translation>목록에 표시된 기록만</translation>
     </message>
 </context>
 <context>
@@ -2634,65 +3746,6 @@ Sign in to sync your entries with other devices.</source>
     </message>
 </context>
 <context>
-    <name>daybook::FilterBar</name>
-    <message>
-        <source>All</source>
-        <translation>전체</translation>
-    </message>
-    <message>
-        <source>Show all entries</source>
-        <translation>모든 기록을 표시합니다</translation>
-    </message>
-    <message>
-        <source>Conflicts</source>
-        <translation>충돌</translation>
-    </message>
-    <message>
-        <source>Category</source>
-        <translation>분류</translation>
-    </message>
-    <message>
-        <source>Search</source>
-        <translation>검색</translation>
-    </message>
-    <message>
-        <source>Not Synced</source>
-        <translation>동기화 안 됨</translation>
-    </message>
-    <message>
-        <source>Show only entries with unsynced changes</source>
-        <translation>동기화되지 않은 변경 사항이 있는 기록만 표시합니다</translation>
-    </message>
-    <message>
-        <source>Needs Attention</source>
-        <translation>조치 필요</translation>
-    </message>
-    <message>
-        <source>Show only entries that could not be synced</source>
-        <translation>동기화하지 못한 기록만 표시합니다</translation>
-    </message>
-    <message>
-        <source>Show only entries that were also changed on another device</source>
-        <translation>다른 기기에서도 변경된 기록만 표시합니다</translation>
-    </message>
-    <message>
-        <source>Show only entries in this category</source>
-        <translation>이 분류의 기록만 표시합니다</translation>
-    </message>
-    <message>
-        <source>All Categories</source>
-        <translation>모든 분류</translation>
-    </message>
-    <message>
-        <source>Search entries</source>
-        <translation>기록 검색</translation>
-    </message>
-    <message>
-        <source>Show only entries that contain these words (Ctrl+F)</source>
-        <translation>이 단어가 포함된 기록만 표시합니다 (Ctrl+F)</translation>
-    </message>
-</context>
-<context>
     <name>daybook::HistoryView</name>
     <message>
         <source>Edited on this device</source>
@@ -2723,10 +3776,6 @@ Sign in to sync your entries with other devices.</source>
         <translation>복원</translation>
     </message>
     <message>
-        <source>Restore the selected version of the entry</source>
-        <translation>기록을 선택한 버전으로 복원합니다</translation>
-    </message>
-    <message>
         <source>Copy</source>
         <translation>복사</translation>
     </message>
@@ -2745,6 +3794,10 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>%1 (%2)</source>
         <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>Restore the selected version</source>
+        <translation>선택한 버전을 복원합니다</translation>
     </message>
 </context>
 <context>
@@ -2915,6 +3968,18 @@ Sign in to sync your entries with other devices.</source>
         <source>Text too long</source>
         <translation>텍스트가 너무 김</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln tracker(s) restored.</source>
+        <translation>
+            <numerusform>트래커 %Ln개를 복원했습니다.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln tracker(s) can be restored.</source>
+        <translation>
+            <numerusform>트래커 %Ln개를 복원할 수 있습니다.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>daybook::ImportExportController</name>
@@ -2996,14 +4061,32 @@ Sign in to sync your entries with other devices.</source>
     </message>
 </context>
 <context>
+    <name>daybook::LabelBreakdown</name>
+    <message>
+        <source>Totals by label</source>
+        <translation>라벨별 합계</translation>
+    </message>
+    <message>
+        <source>No label</source>
+        <translation>라벨 없음</translation>
+    </message>
+    <message>
+        <source>%1: %2 (%3)</source>
+        <translation>%1: %2 (%3)</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::LegendButton</name>
+    <message>
+        <source>Show or hide this field in the chart</source>
+        <translation>차트에서 이 필드 표시 또는 숨기기</translation>
+    </message>
+</context>
+<context>
     <name>daybook::MainWindow</name>
     <message>
         <source>Daybook</source>
         <translation>Daybook</translation>
-    </message>
-    <message>
-        <source>Daybook %1</source>
-        <translation>Daybook %1</translation>
     </message>
     <message>
         <source>Quit now?</source>
@@ -3026,10 +4109,6 @@ Sign in to sync your entries with other devices.</source>
         <translation>서버가 로그아웃을 확인하지 않아 이전 세션이 아직 유효할 수 있습니다. 세션을 끝내려면 서버 관리자에게 비밀번호 재설정을 요청하세요.</translation>
     </message>
     <message>
-        <source>Sign In…</source>
-        <translation>로그인…</translation>
-    </message>
-    <message>
         <source>The previous session could not be removed from this device. Check that the keychain is unlocked, then restart Daybook to try again.</source>
         <translation>이 기기에서 이전 세션을 삭제하지 못했습니다. 키체인이 잠금 해제되어 있는지 확인한 후 Daybook을 다시 시작하세요.</translation>
     </message>
@@ -3050,14 +4129,6 @@ Sign in to sync your entries with other devices.</source>
         <translation>동기화되지 않은 변경 사항이 있는지 확인할 수 없어 로그아웃하지 않았습니다. 동기화 &gt; 진단에서 데이터베이스를 검사하세요.</translation>
     </message>
     <message>
-        <source>Your session has expired. Changes are saved on this device and will be synced after you sign in.</source>
-        <translation>세션이 만료되었습니다. 변경 사항은 이 기기에 저장되며 로그인하면 동기화됩니다.</translation>
-    </message>
-    <message>
-        <source>Track measurements and expenses, online or offline.</source>
-        <translation>온라인에서도 오프라인에서도 측정값과 지출을 기록하세요.</translation>
-    </message>
-    <message>
         <source>The entry was saved, but the current filter hides it.</source>
         <translation>기록을 저장했지만 현재 필터 때문에 표시되지 않습니다.</translation>
     </message>
@@ -3066,10 +4137,6 @@ Sign in to sync your entries with other devices.</source>
         <translation>
             <numerusform>서버가 백업에서 복원되었습니다. 변경 사항 %Ln개를 다시 업로드했습니다.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Choose View &gt; Needs Attention to review the remaining entries.</source>
-        <translation>보기 &gt; 조치 필요를 선택하여 나머지 항목을 검토하세요.</translation>
     </message>
     <message>
         <source>Does this account replace “%1” at %2?</source>
@@ -3124,6 +4191,14 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>The entry that you are adding or editing has not been saved.</source>
         <translation>추가하거나 편집 중인 기록이 저장되지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>Choose View &gt; Errors to review the remaining entries.</source>
+        <translation>보기 &gt; 오류를 선택하여 나머지 기록을 검토하세요.</translation>
+    </message>
+    <message>
+        <source>The tracker that you are editing has not been saved.</source>
+        <translation>편집 중인 트래커가 저장되지 않았습니다.</translation>
     </message>
 </context>
 <context>
@@ -3256,50 +4331,83 @@ Sign in to sync your entries with other devices.</source>
     </message>
 </context>
 <context>
-    <name>daybook::QuickEntryBar</name>
+    <name>daybook::OverviewPage</name>
     <message>
-        <source>&amp;Save</source>
-        <translation>저장(&amp;S)</translation>
+        <source>Overview</source>
+        <translation>개요</translation>
     </message>
     <message>
-        <source>&amp;Value</source>
-        <translation>값(&amp;V)</translation>
+        <source>Added an entry to %1.</source>
+        <translation>%1에 기록을 추가했습니다.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The sidebar lists %Ln more tracker(s).</source>
+        <translation>
+            <numerusform>사이드바에 트래커가 %Ln개 더 있습니다.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::PeriodSelector</name>
+    <message>
+        <source>Previous period</source>
+        <translation>이전 기간</translation>
     </message>
     <message>
-        <source>Value of the new entry</source>
-        <translation>새 기록의 값</translation>
+        <source>First day</source>
+        <translation>시작일</translation>
     </message>
     <message>
-        <source>&amp;Category</source>
-        <translation>분류(&amp;C)</translation>
+        <source>Last day</source>
+        <translation>종료일</translation>
     </message>
     <message>
-        <source>Category of the new entry</source>
-        <translation>새 기록의 분류</translation>
+        <source>Next period</source>
+        <translation>다음 기간</translation>
     </message>
     <message>
-        <source>&amp;Time</source>
-        <translation>시간(&amp;T)</translation>
+        <source>Go to a month or to today</source>
+        <translation>특정 월이나 오늘로 이동합니다</translation>
     </message>
     <message>
-        <source>Time of the new entry</source>
-        <translation>새 기록의 시간</translation>
+        <source>Length of the period</source>
+        <translation>기간 단위</translation>
     </message>
     <message>
-        <source>&amp;Note</source>
-        <translation>메모(&amp;N)</translation>
+        <source>Week</source>
+        <translation>주</translation>
     </message>
     <message>
-        <source>Note of the new entry</source>
-        <translation>새 기록의 메모</translation>
+        <source>Month</source>
+        <translation>월</translation>
     </message>
     <message>
-        <source>e.g. %1</source>
-        <translation>예: %1</translation>
+        <source>Year</source>
+        <translation>연</translation>
     </message>
     <message>
-        <source>Save the entry (Enter)</source>
-        <translation>기록 저장(Enter)</translation>
+        <source>All Time</source>
+        <translation>전체 기간</translation>
+    </message>
+    <message>
+        <source>Custom</source>
+        <translation>사용자 지정</translation>
+    </message>
+    <message>
+        <source>&amp;Today</source>
+        <translation>오늘(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Period: %1</source>
+        <translation>기간: %1</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::ReminderScheduler</name>
+    <message>
+        <source>Reminder: there is no entry for %1 today.</source>
+        <extracomment>%1 is a list of trackers.</extracomment>
+        <translation>알림: 오늘 %1 기록이 아직 없습니다.</translation>
     </message>
 </context>
 <context>
@@ -3385,6 +4493,148 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>The removal includes the damaged database files that Recover Entries kept.</source>
         <translation>기록 복구 시 보관한 손상된 데이터베이스 파일도 함께 제거됩니다.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::ReportController</name>
+    <message>
+        <source>The report was saved to %1.</source>
+        <translation>보고서를 %1에 저장했습니다.</translation>
+    </message>
+    <message>
+        <source>The report was sent to the printer.</source>
+        <translation>보고서를 프린터로 보냈습니다.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::ReportDialog</name>
+    <message>
+        <source>Include n&amp;otes</source>
+        <translation>메모 포함(&amp;O)</translation>
+    </message>
+    <message>
+        <source>&amp;Save PDF…</source>
+        <translation>PDF 저장(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>&amp;Print…</source>
+        <translation>인쇄(&amp;P)…</translation>
+    </message>
+    <message>
+        <source>Report</source>
+        <translation>보고서</translation>
+    </message>
+    <message>
+        <source>Optional</source>
+        <translation>선택 사항</translation>
+    </message>
+    <message>
+        <source>A4</source>
+        <translation>A4</translation>
+    </message>
+    <message>
+        <source>Letter</source>
+        <translation>레터</translation>
+    </message>
+    <message>
+        <source>T&amp;rackers:</source>
+        <translation>트래커(&amp;R):</translation>
+    </message>
+    <message>
+        <source>P&amp;eriod:</source>
+        <translation>기간(&amp;E):</translation>
+    </message>
+    <message>
+        <source>&amp;From:</source>
+        <translation>시작(&amp;F):</translation>
+    </message>
+    <message>
+        <source>&amp;To:</source>
+        <translation>끝(&amp;T):</translation>
+    </message>
+    <message>
+        <source>&amp;Name:</source>
+        <translation>이름(&amp;N):</translation>
+    </message>
+    <message>
+        <source>P&amp;aper:</source>
+        <translation>용지(&amp;A):</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>미리 보기</translation>
+    </message>
+    <message>
+        <source>This Month</source>
+        <translation>이번 달</translation>
+    </message>
+    <message>
+        <source>Last Month</source>
+        <translation>지난달</translation>
+    </message>
+    <message>
+        <source>Last 90 Days</source>
+        <translation>최근 90일</translation>
+    </message>
+    <message>
+        <source>This Year</source>
+        <translation>올해</translation>
+    </message>
+    <message>
+        <source>Last Year</source>
+        <translation>작년</translation>
+    </message>
+    <message>
+        <source>All Time</source>
+        <translation>전체 기간</translation>
+    </message>
+    <message>
+        <source>Custom</source>
+        <translation>사용자 지정</translation>
+    </message>
+    <message>
+        <source>There are no trackers yet. Add an entry first.</source>
+        <translation>아직 트래커가 없습니다. 먼저 기록을 추가하세요.</translation>
+    </message>
+    <message>
+        <source>Select at least one tracker.</source>
+        <translation>트래커를 하나 이상 선택하세요.</translation>
+    </message>
+    <message>
+        <source>The first day is after the last day. Change one of the dates.</source>
+        <translation>시작 날짜가 끝 날짜보다 늦습니다. 날짜를 변경하세요.</translation>
+    </message>
+    <message>
+        <source>Preparing the preview…</source>
+        <translation>미리 보기 준비 중…</translation>
+    </message>
+    <message numerus="yes">
+        <source>The preview shows %1 of %Ln page(s).</source>
+        <translation>
+            <numerusform>전체 %Ln쪽 중 %1쪽만 미리 보기에 표시됩니다.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln page(s)</source>
+        <translation>
+            <numerusform>%Ln쪽</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Save Report</source>
+        <translation>보고서 저장</translation>
+    </message>
+    <message>
+        <source>PDF files (*.pdf)</source>
+        <translation>PDF 파일 (*.pdf)</translation>
+    </message>
+    <message>
+        <source>Saving…</source>
+        <translation>저장 중…</translation>
+    </message>
+    <message>
+        <source>Printing…</source>
+        <translation>인쇄 중…</translation>
     </message>
 </context>
 <context>
@@ -3494,6 +4744,161 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>&amp;Close</source>
         <translation>닫기(&amp;C)</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::SearchField</name>
+    <message>
+        <source>Search</source>
+        <translation>검색</translation>
+    </message>
+    <message>
+        <source>Show only entries that contain these words (Ctrl+F)</source>
+        <translation>이 단어가 포함된 기록만 표시합니다 (Ctrl+F)</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::SelectionSummary</name>
+    <message>
+        <source>%L1 selected</source>
+        <translation>%L1개 선택됨</translation>
+    </message>
+    <message>
+        <source>Sum %1</source>
+        <translation>합계 %1</translation>
+    </message>
+    <message>
+        <source>Mean %1</source>
+        <translation>평균 %1</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::SettingsDialog</name>
+    <message>
+        <source>Settings</source>
+        <translation>설정</translation>
+    </message>
+    <message>
+        <source>This Device</source>
+        <translation>이 기기</translation>
+    </message>
+    <message>
+        <source>&amp;Theme:</source>
+        <translation>테마(&amp;T):</translation>
+    </message>
+    <message>
+        <source>System default</source>
+        <translation>시스템 기본값</translation>
+    </message>
+    <message>
+        <source>Light</source>
+        <translation>밝게</translation>
+    </message>
+    <message>
+        <source>Dark</source>
+        <translation>어둡게</translation>
+    </message>
+    <message>
+        <source>&amp;Language:</source>
+        <translation>언어(&amp;L):</translation>
+    </message>
+    <message>
+        <source>Show &amp;notifications</source>
+        <translation>알림 표시(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;Keep running in the system tray</source>
+        <translation>시스템 트레이에서 계속 실행(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Syncing and reminders continue after you close the window.</source>
+        <translation>창을 닫아도 동기화와 미리 알림이 계속됩니다.</translation>
+    </message>
+    <message>
+        <source>Has no effect now, because this desktop has no system tray.</source>
+        <translation>이 데스크톱에는 시스템 트레이가 없어 지금은 적용되지 않습니다.</translation>
+    </message>
+    <message>
+        <source>All Devices of This Account</source>
+        <translation>이 계정의 모든 기기</translation>
+    </message>
+    <message>
+        <source>&amp;Week starts on:</source>
+        <translation>한 주의 시작(&amp;W):</translation>
+    </message>
+    <message>
+        <source>System default (%1)</source>
+        <translation>시스템 기본값(%1)</translation>
+    </message>
+    <message>
+        <source>&amp;Day starts at:</source>
+        <translation>하루의 시작(&amp;D):</translation>
+    </message>
+    <message>
+        <source>Midnight</source>
+        <translation>자정</translation>
+    </message>
+    <message>
+        <source>Entries before this time count toward the previous day.</source>
+        <translation>이 시각 이전의 기록은 전날에 포함됩니다.</translation>
+    </message>
+    <message>
+        <source>Time &amp;zone:</source>
+        <translation>시간대(&amp;Z):</translation>
+    </message>
+    <message>
+        <source>Determines “today” and the periods of meters.</source>
+        <translation>“오늘”과 계량기의 기간을 정하는 기준입니다.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::Sidebar</name>
+    <message>
+        <source>Pages and trackers</source>
+        <translation>페이지와 트래커</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::SidebarModel</name>
+    <message>
+        <source>Expanded</source>
+        <translation>펼쳐짐</translation>
+    </message>
+    <message>
+        <source>Collapsed</source>
+        <translation>접힘</translation>
+    </message>
+    <message>
+        <source>Trackers</source>
+        <translation>트래커</translation>
+    </message>
+    <message>
+        <source>New Tracker…</source>
+        <translation>새 트래커…</translation>
+    </message>
+    <message>
+        <source>Archived (%L1)</source>
+        <translation>보관됨 (%L1)</translation>
+    </message>
+    <message>
+        <source>Overview</source>
+        <translation>개요</translation>
+    </message>
+    <message>
+        <source>All Entries</source>
+        <translation>모든 기록</translation>
+    </message>
+    <message>
+        <source>Not Synced</source>
+        <translation>동기화 안 됨</translation>
+    </message>
+    <message>
+        <source>Errors</source>
+        <translation>오류</translation>
+    </message>
+    <message>
+        <source>Conflicts</source>
+        <translation>충돌</translation>
     </message>
 </context>
 <context>
@@ -3727,10 +5132,6 @@ Sign in to sync your entries with other devices.</source>
         <translation>모든 변경 사항이 동기화되면 로그아웃합니다.</translation>
     </message>
     <message>
-        <source>Save unsynced changes to a file, then discard them.</source>
-        <translation>동기화되지 않은 변경 사항을 파일로 저장한 후 폐기합니다.</translation>
-    </message>
-    <message>
         <source>Permanently discard unsynced changes. Unconfirmed changes may remain on the server until %1 signs in again on this device.</source>
         <translation>동기화되지 않은 변경 사항을 영구적으로 폐기합니다. 응답 대기 중인 변경 사항은 이 기기에서 %1 계정으로 다시 로그인할 때까지 서버에 남을 수 있습니다.</translation>
     </message>
@@ -3789,10 +5190,6 @@ Sign in to sync your entries with other devices.</source>
         <translation>JSON 파일 (*.json)</translation>
     </message>
     <message>
-        <source>Save unsynced changes to a file, then discard them. Unconfirmed changes are kept until %1 signs in again.</source>
-        <translation>동기화되지 않은 변경 사항을 파일로 저장한 후 폐기합니다. 응답 대기 중인 변경 사항은 %1 계정으로 다시 로그인할 때까지 보관됩니다.</translation>
-    </message>
-    <message>
         <source>&amp;Keep the data of %1 on this device</source>
         <translation>%1 계정의 데이터를 이 기기에 보관(&amp;K)</translation>
     </message>
@@ -3815,6 +5212,28 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>The entries are available immediately when %1 signs in again.</source>
         <translation>%1 계정으로 다시 로그인하면 기록을 바로 사용할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Save unsynced entries to a file, then discard them. Unconfirmed changes, and changes to trackers and settings, are kept until %1 signs in again.</source>
+        <translation>동기화되지 않은 기록을 파일로 저장한 후 폐기합니다. 응답 대기 중인 변경 사항과 트래커 및 설정의 변경 사항은 %1 계정으로 다시 로그인할 때까지 보관됩니다.</translation>
+    </message>
+    <message>
+        <source>Save unsynced entries to a file, then discard them. Changes to trackers and settings are kept.</source>
+        <translation>동기화되지 않은 기록을 파일로 저장한 후 폐기합니다. 트래커와 설정의 변경 사항은 보관됩니다.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::StatusBarButtons</name>
+    <message>
+        <source>Account: %1</source>
+        <translation>계정: %1</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::SuggestionEdit</name>
+    <message>
+        <source>Show suggestions</source>
+        <translation>추천 목록 표시</translation>
     </message>
 </context>
 <context>
@@ -3865,10 +5284,6 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>Send as New</source>
         <translation>새 요청으로 전송</translation>
-    </message>
-    <message>
-        <source>Send the entry again as a new operation</source>
-        <translation>기록을 새 작업으로 다시 전송합니다</translation>
     </message>
     <message>
         <source>Discard Change…</source>
@@ -3937,6 +5352,10 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>Keep Entry</source>
         <translation>기록 유지</translation>
+    </message>
+    <message>
+        <source>Send the change again as a new operation</source>
+        <translation>변경 사항을 새 작업으로 다시 전송합니다</translation>
     </message>
 </context>
 <context>
@@ -4134,6 +5553,404 @@ Select a single entry to see its sync details.</source>
         <source>Does not exist</source>
         <translation>존재하지 않음</translation>
     </message>
+    <message>
+        <source>Time</source>
+        <translation>시간</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <translation>지금</translation>
+    </message>
+    <message>
+        <source>Earlier Today</source>
+        <translation>오늘 다른 시각</translation>
+    </message>
+    <message>
+        <source>Yesterday</source>
+        <translation>어제</translation>
+    </message>
+    <message>
+        <source>Other Day</source>
+        <translation>다른 날</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::TrackerActions</name>
+    <message>
+        <source>&amp;New Tracker…</source>
+        <translation>새 트래커(&amp;N)…</translation>
+    </message>
+    <message>
+        <source>&amp;Edit Tracker…</source>
+        <translation>트래커 편집(&amp;E)…</translation>
+    </message>
+    <message>
+        <source>&amp;Rename…</source>
+        <translation>이름 바꾸기(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>&amp;Merge Into…</source>
+        <translation>다른 트래커에 병합(&amp;M)…</translation>
+    </message>
+    <message>
+        <source>&amp;Delete Tracker…</source>
+        <translation>트래커 삭제(&amp;D)…</translation>
+    </message>
+    <message>
+        <source>Un&amp;archive</source>
+        <translation>보관 해제(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Archive</source>
+        <translation>보관(&amp;A)</translation>
+    </message>
+    <message>
+        <source>New Tracker</source>
+        <translation>새 트래커</translation>
+    </message>
+    <message>
+        <source>&amp;Next</source>
+        <translation>다음(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Choose a template. You can adjust it in the next step.</source>
+        <translation>템플릿을 선택하세요. 다음 단계에서 조정할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Rename Tracker</source>
+        <translation>트래커 이름 바꾸기</translation>
+    </message>
+    <message>
+        <source>&amp;Rename</source>
+        <translation>이름 바꾸기(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Name:</source>
+        <translation>이름(&amp;N):</translation>
+    </message>
+    <message>
+        <source>No other tracker has the same kind and units as “%1”. To merge it, first edit the trackers so that they match.</source>
+        <translation>“%1” 트래커와 종류와 단위가 같은 트래커가 없습니다. 병합하려면 먼저 트래커를 편집하여 서로 맞추세요.</translation>
+    </message>
+    <message>
+        <source>Choose the tracker that receives all entries of “%1”. You can undo the merge.</source>
+        <translation>“%1”의 모든 기록을 받을 트래커를 선택하세요. 병합은 실행 취소할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Merge Tracker</source>
+        <translation>트래커 병합</translation>
+    </message>
+    <message>
+        <source>&amp;Merge</source>
+        <translation>병합(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Not offered because the kind differs: %1</source>
+        <translation>종류가 달라 제외됨: %1</translation>
+    </message>
+    <message>
+        <source>Not offered because the fields or units differ: %1</source>
+        <translation>필드나 단위가 달라 제외됨: %1</translation>
+    </message>
+    <message>
+        <source>“%1” was merged into “%2”.</source>
+        <translation>“%1” 트래커를 “%2”에 병합했습니다.</translation>
+    </message>
+    <message>
+        <source>“%1” was archived. Its entries are kept.</source>
+        <translation>“%1” 트래커를 보관했습니다. 기록은 그대로 유지됩니다.</translation>
+    </message>
+    <message>
+        <source>“%1” is no longer archived.</source>
+        <translation>“%1” 트래커의 보관을 해제했습니다.</translation>
+    </message>
+    <message>
+        <source>Delete the tracker “%1” and all of its entries?</source>
+        <translation>“%1” 트래커와 모든 기록을 삭제하시겠습니까?</translation>
+    </message>
+    <message>
+        <source>Edit &gt; Undo restores them until you quit Daybook. To keep the entries, archive the tracker instead.</source>
+        <translation>Daybook을 종료하기 전까지는 편집 &gt; 실행 취소로 복원할 수 있습니다. 기록을 유지하려면 트래커를 보관하세요.</translation>
+    </message>
+    <message>
+        <source>Delete Tracker</source>
+        <translation>트래커 삭제</translation>
+    </message>
+    <message>
+        <source>&amp;Delete</source>
+        <translation>삭제(&amp;D)</translation>
+    </message>
+    <message>
+        <source>“%1” was deleted. To restore it, choose Edit &gt; Undo.</source>
+        <translation>“%1” 트래커를 삭제했습니다. 복원하려면 편집 &gt; 실행 취소를 선택하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::TrackerCard</name>
+    <message>
+        <source>Value</source>
+        <translation>값</translation>
+    </message>
+    <message>
+        <source>The changes to this tracker are not synced.</source>
+        <translation>이 트래커의 변경 사항이 동기화되지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>%1 · last entry %2</source>
+        <extracomment>%1 is a period such as &quot;this month&quot;, and %2 is a day such as &quot;yesterday&quot;.</extracomment>
+        <translation>%1 · 마지막 기록 %2</translation>
+    </message>
+    <message>
+        <source>New entry for %1</source>
+        <translation>%1의 새 기록</translation>
+    </message>
+    <message>
+        <source>Add %1</source>
+        <translation>%1 추가</translation>
+    </message>
+    <message>
+        <source>Add</source>
+        <translation>추가</translation>
+    </message>
+    <message>
+        <source>“%1” is not valid. Enter numbers in this order: %2.</source>
+        <translation>“%1”은(는) 올바르지 않습니다. 다음 순서로 숫자를 입력하세요: %2.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::TrackerDialog</name>
+    <message>
+        <source>Another tracker has this name. Choose a different name, or merge the two trackers.</source>
+        <translation>같은 이름의 트래커가 있습니다. 다른 이름을 입력하거나 두 트래커를 병합하세요.</translation>
+    </message>
+    <message>
+        <source>The trackers differ in kind or units. Edit one of them, then try again.</source>
+        <translation>두 트래커의 종류나 단위가 다릅니다. 한쪽을 편집한 후 다시 시도하세요.</translation>
+    </message>
+    <message>
+        <source>The tracker has changed or has a conflict. Resolve any conflict, then try again.</source>
+        <translation>트래커가 변경되었거나 충돌이 있습니다. 충돌을 해결한 후 다시 시도하세요.</translation>
+    </message>
+    <message>
+        <source>Enter a name.</source>
+        <translation>이름을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>The name is too long. Shorten it to %1 characters.</source>
+        <translation>이름이 너무 깁니다. %1자 이하로 줄이세요.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::TrackerEditDialog</name>
+    <message>
+        <source>Values are averaged, as for weight or blood pressure.</source>
+        <translation>체중이나 혈압처럼 값의 평균을 냅니다.</translation>
+    </message>
+    <message>
+        <source>Values are added up, as for expenses or habits.</source>
+        <translation>지출이나 습관처럼 값을 합산합니다.</translation>
+    </message>
+    <message>
+        <source>You enter meter readings, and Daybook calculates the consumption.</source>
+        <translation>계량기 지침을 입력하면 사용량을 계산합니다.</translation>
+    </message>
+    <message>
+        <source>New Tracker</source>
+        <translation>새 트래커</translation>
+    </message>
+    <message>
+        <source>Edit Tracker</source>
+        <translation>트래커 편집</translation>
+    </message>
+    <message>
+        <source>C&amp;reate</source>
+        <translation>만들기(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Save</source>
+        <translation>저장(&amp;S)</translation>
+    </message>
+    <message>
+        <source>C&amp;olor:</source>
+        <translation>색상(&amp;O):</translation>
+    </message>
+    <message>
+        <source>&amp;Name:</source>
+        <translation>이름(&amp;N):</translation>
+    </message>
+    <message>
+        <source>Measurement</source>
+        <translation>측정값</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>합산</translation>
+    </message>
+    <message>
+        <source>Meter</source>
+        <translation>계량기</translation>
+    </message>
+    <message>
+        <source>&amp;Kind:</source>
+        <translation>종류(&amp;K):</translation>
+    </message>
+    <message>
+        <source>Day</source>
+        <translation>일</translation>
+    </message>
+    <message>
+        <source>Week</source>
+        <translation>주</translation>
+    </message>
+    <message>
+        <source>Month</source>
+        <translation>월</translation>
+    </message>
+    <message>
+        <source>Target &amp;period:</source>
+        <translation>목표 기간(&amp;P):</translation>
+    </message>
+    <message>
+        <source>If the day has no entry, remind me at</source>
+        <translation>그날 기록이 없으면 다음 시각에 알림</translation>
+    </message>
+    <message>
+        <source>Reminder time</source>
+        <translation>미리 알림 시각</translation>
+    </message>
+    <message>
+        <source>R&amp;eminder:</source>
+        <translation>미리 알림(&amp;E):</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>없음</translation>
+    </message>
+    <message>
+        <source>Lets you add an entry with one click.</source>
+        <translation>한 번의 클릭으로 기록을 추가할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>&amp;Default value:</source>
+        <translation>기본값(&amp;D):</translation>
+    </message>
+    <message>
+        <source>&amp;More Options</source>
+        <translation>추가 옵션(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Add or remove fields, and set formats and a default value</source>
+        <translation>필드를 추가하거나 제거하고 형식과 기본값을 설정합니다</translation>
+    </message>
+    <message>
+        <source>The values of existing entries stay unchanged.</source>
+        <translation>기존 기록의 값은 바뀌지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The target is optional and applies to each value. Set one limit or both.</source>
+        <translation>목표는 선택 사항이며 각 값에 적용됩니다. 한쪽 한계만 설정해도 됩니다.</translation>
+    </message>
+    <message>
+        <source>The target is optional and applies to the total of each period. Set a minimum for a goal, or a maximum for a budget.</source>
+        <translation>목표는 선택 사항이며 각 기간의 합계에 적용됩니다. 달성 목표는 최솟값에, 예산은 최댓값에 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Select at least one day, or turn off the reminder.</source>
+        <translation>요일을 하나 이상 선택하거나 미리 알림을 끄세요.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::TrackerFieldsEditor</name>
+    <message>
+        <source>Field</source>
+        <translation>필드</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>형식</translation>
+    </message>
+    <message>
+        <source>&amp;Add Field</source>
+        <translation>필드 추가(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Record another value with each entry</source>
+        <translation>기록마다 값을 하나 더 입력합니다</translation>
+    </message>
+    <message>
+        <source>Unit</source>
+        <translation>단위</translation>
+    </message>
+    <message>
+        <source>Target minimum</source>
+        <translation>목표 최솟값</translation>
+    </message>
+    <message>
+        <source>Target maximum</source>
+        <translation>목표 최댓값</translation>
+    </message>
+    <message>
+        <source>Restore</source>
+        <translation>복원</translation>
+    </message>
+    <message>
+        <source>Show this field again</source>
+        <translation>이 필드를 다시 표시합니다</translation>
+    </message>
+    <message>
+        <source>Automatic</source>
+        <translation>자동</translation>
+    </message>
+    <message>
+        <source>Whole number</source>
+        <translation>정수</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n decimal(s)</source>
+        <translation>
+            <numerusform>소수 %n자리</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>시간(시:분)</translation>
+    </message>
+    <message>
+        <source>Remove field</source>
+        <translation>필드 제거</translation>
+    </message>
+    <message>
+        <source>“%1” is removed. Entries keep its values.</source>
+        <translation>“%1” 필드가 제거되었습니다. 기록의 값은 유지됩니다.</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>이름</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>없음</translation>
+    </message>
+    <message>
+        <source>“%1” is not a duration. Enter hours and minutes, for example 7:30.</source>
+        <translation>“%1”은(는) 올바른 시간이 아닙니다. 7:30처럼 시간과 분을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid number. Enter a number with at most 3 decimals, for example %2.</source>
+        <translation>“%1”은(는) 올바른 숫자가 아닙니다. %2처럼 소수 셋째 자리까지의 숫자를 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Another field has this name. Choose a different name.</source>
+        <translation>같은 이름의 필드가 있습니다. 다른 이름을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>The unit is too long. Shorten it to %1 characters.</source>
+        <translation>단위가 너무 깁니다. %1자 이하로 줄이세요.</translation>
+    </message>
+    <message>
+        <source>The minimum is above the maximum. Correct or clear one of them.</source>
+        <translation>최솟값이 최댓값보다 큽니다. 둘 중 하나를 고치거나 지우세요.</translation>
+    </message>
 </context>
 <context>
     <name>daybook::TrayIcon</name>
@@ -4147,65 +5964,78 @@ Select a single entry to see its sync details.</source>
     </message>
 </context>
 <context>
-    <name>daybook::TrendChart</name>
+    <name>daybook::UnsyncedRecordList</name>
     <message>
-        <source>%1 on %2</source>
-        <translation>%2에 %1</translation>
-    </message>
-    <message>
-        <source>No values</source>
-        <translation>값 없음</translation>
-    </message>
-    <message>
-        <source>Single value: %1</source>
-        <translation>값 1개: %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln value(s) from %1 to %2</source>
-        <translation>
-            <numerusform>값 %Ln개, 최소 %1, 최대 %2</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No values to show.
-Choose a longer period or another category.</source>
-        <translation>표시할 값이 없습니다.
-더 긴 기간이나 다른 분류를 선택하세요.</translation>
+        <source>Trackers and settings</source>
+        <translation>트래커 및 설정</translation>
     </message>
 </context>
 <context>
-    <name>daybook::TrendPanel</name>
+    <name>daybook::UserGuideWindow</name>
     <message>
-        <source>Week</source>
-        <translation>1주</translation>
+        <source>User Guide</source>
+        <translation>사용 설명서</translation>
     </message>
     <message>
-        <source>Month</source>
-        <translation>1개월</translation>
+        <source>Contents</source>
+        <translation>목차</translation>
     </message>
     <message>
-        <source>Year</source>
-        <translation>1년</translation>
+        <source>Search the guide</source>
+        <translation>설명서 검색(영어)</translation>
     </message>
     <message>
-        <source>Chart of %1</source>
-        <translation>%1 차트</translation>
+        <source>&amp;Previous</source>
+        <translation>이전(&amp;P)</translation>
     </message>
     <message>
-        <source>Chart</source>
-        <translation>차트</translation>
+        <source>&amp;Next</source>
+        <translation>다음(&amp;N)</translation>
     </message>
     <message>
-        <source>All Time</source>
-        <translation>전체 기간</translation>
+        <source>The guide does not contain this text. Try another word.</source>
+        <translation>설명서에 이 내용이 없습니다. 다른 영어 단어로 검색하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::WelcomePage</name>
+    <message>
+        <source>Welcome to Daybook</source>
+        <translation>Daybook에 오신 것을 환영합니다</translation>
     </message>
     <message>
-        <source>Chart period (press + or − in the chart to change it)</source>
-        <translation>차트 기간(차트에서 + 또는 − 키로 변경)</translation>
+        <source>Already have data?</source>
+        <translation>이미 데이터가 있나요?</translation>
     </message>
     <message>
-        <source>No category</source>
-        <translation>분류 없음</translation>
+        <source>&amp;Import…</source>
+        <translation>가져오기(&amp;I)…</translation>
+    </message>
+    <message>
+        <source>&amp;Sign In…</source>
+        <translation>로그인(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>Choose what you want to track. Daybook works offline and needs no account.</source>
+        <translation>기록할 항목을 선택하세요. Daybook은 계정 없이 오프라인에서도 동작합니다.</translation>
+    </message>
+    <message>
+        <source>Choose what you want to track.</source>
+        <translation>기록할 항목을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Downloading your trackers and entries…</source>
+        <translation>트래커와 기록을 내려받는 중…</translation>
+    </message>
+    <message>
+        <source>The entries of this account have not been downloaded yet.</source>
+        <translation>이 계정의 기록을 아직 내려받지 않았습니다.</translation>
+    </message>
+    <message numerus="yes">
+        <source>This device has %Ln local entry(s) outside this account. To sync local entries, choose Account &gt; Move Local Entries to Account.</source>
+        <translation>
+            <numerusform>이 계정에 속하지 않은 로컬 기록이 이 기기에 %Ln개 있습니다. 동기화하려면 계정 &gt; 로컬 기록을 계정으로 이동을 선택하세요.</numerusform>
+        </translation>
     </message>
 </context>
 </TS>

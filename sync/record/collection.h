@@ -64,6 +64,10 @@ struct Collection
     /// An optional check for rules that involve several fields. It can be called in any thread.
     Result<void> (*validate)(const Fields &) = nullptr;
     std::optional<FlatEndpoint> flatEndpoint = {};
+    /// An optional function that combines two records which two devices created with the same id; see
+    /// RecordStore::apply(). If it is null or returns no value, differing records are a conflict. It can be
+    /// called in any thread.
+    std::optional<Fields> (*mergeCreates)(const Fields &local, const Fields &remote) = nullptr;
 
     /// Returns the description of the field \p fieldName, or null if there is none.
     const FieldSpec *field(const QString &fieldName) const;

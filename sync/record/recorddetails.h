@@ -88,6 +88,8 @@ struct UndoState
     std::optional<MutationKind> redo;
     qsizetype undoRecordCount = 1; ///< records that the step affects
     qsizetype redoRecordCount = 1;
+    QString undoCollection = {}; ///< the collection of the first record that the step affects
+    QString redoCollection = {};
 
     bool operator==(const UndoState &) const = default;
 };

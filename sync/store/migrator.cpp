@@ -149,8 +149,7 @@ Result<void> migrate(Connection &connection, const Schema &schema,
             TRY(upgradeDatabase(connection, transaction, schema, version));
         return adaptLayouts(connection, transaction, schema);
     }));
-    if (version < latestSchemaVersion)
-        compactDatabase(connection);
+    compactDatabase(connection); // A new collection also changes the root pages; see createDatabase().
     return execute(connection, u"PRAGMA cache_size = -2000"_s); // SQLite's default
 }
 

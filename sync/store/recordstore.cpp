@@ -113,32 +113,46 @@ Result<void> RecordStore::update(const RecordEdit &edit)
 
 Result<void> RecordStore::remove(const QList<RecordId> &ids)
 {
+    QList<RecordChange> deletions;
+    for (const RecordId &id : ids)
+        deletions.append({id, Fields(), std::nullopt, {}});
+    return applyChanges(MutationKind::Delete, deletions, ids.size() > 1);
+}
+
+Result<void> RecordStore::apply(MutationKind kind, const QList<RecordChange> &changes)
+{
+    return applyChanges(kind, changes, true);
+}
+
+Result<void> RecordStore::applyChanges(MutationKind kind, const QList<RecordChange> &changes,
+                                       bool skipsMissing)
+{
     using Changes = QList<RecordChange>;
-    const auto removeBatch = [&](Transaction &transaction, const QList<RecordId> &batch) -> Result<Changes> {
-        Changes changes;
-        for (const RecordId &id : batch) {
-            const auto removed = d->writer.remove(transaction, id);
-            const bool isMissing = !removed && removed.error().kind == ErrorKind::NotFound;
-            if (!removed && !(isMissing && ids.size() > 1))
-                return removed.error();
-            if (removed && *removed)
-                changes.append(**removed);
+    const auto applyBatch = [&](Transaction &transaction, const Changes &batch) -> Result<Changes> {
+        Changes applied;
+        for (const RecordChange &change : batch) {
+            const auto written = d->writer.apply(transaction, change);
+            if (!written && !(skipsMissing && written.error().kind == ErrorKind::NotFound))
+                return written.error();
+            if (written && *written)
+                applied.append(**written);
         }
-        return changes;
+        return applied;
     };
-    QList<RecordId> deleted;
+    QList<RecordId> ids;
     Changes undoable;
     const auto result = inBatches(
-        *d->context->connection, ids, removeBatch,
-        [&](const QList<RecordId> &batch, const Changes &changes) {
-            deleted += batch;
-            undoable += changes;
+        *d->context->connection, changes, applyBatch,
+        [&](const Changes &batch, const Changes &applied) {
+            for (const RecordChange &change : batch)
+                ids += change.id;
+            undoable += applied;
         },
         d->shouldContinue);
     if (!undoable.isEmpty())
-        recordUndo(MutationKind::Delete, undoable);
-    if (!deleted.isEmpty())
-        notifyChanged(deleted);
+        recordUndo(kind, undoable);
+    if (!ids.isEmpty())
+        notifyChanged(ids);
     return result;
 }
 

@@ -56,6 +56,15 @@ public:
     /// Missing records are skipped, unless \p ids has only one element; then the function fails with
     /// NotFound. The records are deleted in batches, so some may have been deleted when an error is returned.
     Result<void> remove(const QList<RecordId> &ids);
+    /// Edits and deletes several records, in any collections, as one undo step of \p kind.
+    ///
+    /// RecordChange::before is the merge base and must be set, and an empty RecordChange::after deletes the
+    /// record. Changes to missing records are skipped, unless the collection has
+    /// Collection::mergeCreates. The ids of such a collection are derived from a natural key, so the record
+    /// is created with its id, and `before` is the default state to which undo() returns it.
+    ///
+    /// Works in batches, so some changes may have been applied when an error is returned.
+    Result<void> apply(MutationKind kind, const QList<RecordChange> &changes);
 
     /// Resolves a conflict in one transaction and clears the undo history.
     ///
@@ -158,6 +167,7 @@ private:
     Result<void> save(const RecordId &id, const Work &work);
     template<typename Work>
     Result<qint64> forEachRejected(const QString &errorCode, const Work &work);
+    Result<void> applyChanges(MutationKind kind, const QList<RecordChange> &changes, bool skipsMissing);
     void notifyChanged(const QList<RecordId> &ids);
     Result<void> revert(UndoHistory::Direction direction);
 

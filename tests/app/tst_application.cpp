@@ -11,10 +11,7 @@
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
 #include "ui/account/signoutdialog.h"
-#include "ui/chart/trendchart.h"
-#include "ui/chart/trendpanel.h"
 #include "ui/entries/entrytableview.h"
-#include "ui/entries/filterbar.h"
 #include "ui/importexport/importdialog.h"
 #include "ui/importexport/importexportcontroller.h"
 #include "ui/mainwindow/syncstatusbar.h"
@@ -58,7 +55,7 @@ private Q_SLOTS:
     void pendingSignOutIgnoresNewAccount();
     void promptsAfterSignInByOtherProcess();
     void startsWhileServerIsDown();
-    void chartUpdatesAndSurvivesRestart();
+    void trackerPageUpdatesAndSurvivesRestart();
     void importsInBackground();
     void importResultDoesNotReachNextAccount();
     void copyAndPastePreservesFields();
@@ -99,6 +96,9 @@ QString TestApplication::allVisibleText() const
     for (int row = 0; row < model.rowCount(); ++row)
         for (int column = 0; column < model.columnCount(); ++column)
             texts << model.index(row, column).data().toString();
+    const QAbstractItemModel &pages = *childNamed<QAbstractItemView>(window(), "sidebar")->model();
+    for (int row = 0; row < pages.rowCount(); ++row)
+        texts << pages.index(row, 0).data().toString();
     return texts.join(QLatin1Char('\n'));
 }
 
@@ -133,14 +133,18 @@ void TestApplication::signOutAbortsRequestAndClearsWindow()
 {
     signIn(QStringLiteral("ana"));
     add(QStringLiteral("private-note"));
-    QTest::keyClicks(window().findChild<FilterBar *>()->findChild<QLineEdit *>(), QStringLiteral("private"));
+    QTest::keyClicks(childNamed<QLineEdit>(window(), "searchEdit"), QStringLiteral("private"));
     const QString account = accountText(current());
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().unfinished(), 0, syncTimeoutMs);
     m_server->suspend();
-    add(QStringLiteral("private-second"));
+    driver().addEntry(QStringLiteral("0"), QStringLiteral("private-tracker"),
+                      QStringLiteral("private-second"));
+    WAIT_VERIFY(allVisibleText().count(QStringLiteral("private-tracker")) >=
+                2); // In the table and the sidebar.
     childNamed<QLineEdit>(window(), "quickEntryValue")->setText(QStringLiteral("4711"));
-    QVERIFY(driver().showsText(account));
+    QVERIFY(allVisibleText().contains(account));
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().sending, 1, syncTimeoutMs);
+    window().showTracker(QStringLiteral("private-tracker"));
     WAIT_VERIFY(allVisibleText().contains(QStringLiteral("private-second")));
 
     driver().signOut();
@@ -461,26 +465,29 @@ void TestApplication::startupWritesNoSettings()
     QVERIFY(!QFile::exists(paths().path() + QStringLiteral("/settings.ini")));
 }
 
-void TestApplication::chartUpdatesAndSurvivesRestart()
+void TestApplication::trackerPageUpdatesAndSurvivesRestart()
 {
-    const auto summary = [this] { return window().findChild<TrendChart *>()->summary(); };
-    // Covers the chart's maximum cooldown after a slow query.
-    constexpr int chartTimeoutMs = 60'000 + syncTimeoutMs;
-    window().setChart(true, TrendSpan::Week);
-    driver().addEntry(QStringLiteral("7.5"));
-    QTRY_VERIFY_WITH_TIMEOUT(summary().contains(QStringLiteral("7.5")), chartTimeoutMs);
-    driver().addEntry(QStringLiteral("9.5"));
-    QTRY_VERIFY_WITH_TIMEOUT(summary().contains(QStringLiteral("9.5")), chartTimeoutMs);
-    const QString twoValues = summary();
-    QVERIFY(twoValues.contains(u'2') && twoValues.contains(QStringLiteral("7.5")));
+    const QString key = QStringLiteral("Secret habit");
+    const auto average = [this] {
+        const auto *tile = window().findChild<QWidget *>(QStringLiteral("averageTile"));
+        return tile ? visibleText(*tile, "figureValue") : QString();
+    };
+    driver().addEntry(QStringLiteral("7.5"), key);
+    WAIT_VERIFY(allVisibleText().count(key) >= 2); // In the table and the sidebar.
+    window().showTracker(key);
+    WAIT_COMPARE(average(), QStringLiteral("7.5"));
+    childNamed<QLineEdit>(window(), "quickEntryValue")->setText(QStringLiteral("9.5"));
+    WindowDriver::click(window(), "quickEntrySaveButton");
+    WAIT_COMPARE(average(), QStringLiteral("8.5"));
 
+    window().close();
     m_application.reset();
+    QFile settings(paths().path() + QStringLiteral("/settings.ini"));
+    QVERIFY(settings.open(QIODevice::ReadOnly) && !settings.readAll().contains("Secret"));
     m_application = std::make_unique<Application>(paths());
     QVERIFY(m_application->start());
-    const auto *panel = window().findChild<TrendPanel *>();
-    QVERIFY(panel->isVisible());
-    QCOMPARE(panel->span(), TrendSpan::Week);
-    WAIT_COMPARE(summary(), twoValues);
+    QCOMPARE(window().currentPage(), Destination::forTracker(key));
+    WAIT_COMPARE(average(), QStringLiteral("8.5"));
 }
 
 DAYBOOK_TEST(TestApplication)

@@ -3,7 +3,6 @@
 #include "tests/integration/systemfixture.h"
 #include "tests/support/testing.h"
 #include "ui/entries/entrytableview.h"
-#include "ui/entries/filterbar.h"
 
 #include <QAction>
 #include <QPushButton>
@@ -43,8 +42,8 @@ private Q_SLOTS:
         QCOMPARE(store.queueSummary().value().queued(), 1);
         QCOMPARE(store.recordCounts().value().notSynced, 1);
 
-        const MainWindow &window = application.window();
-        window.findChild<FilterBar *>()->setSyncFilter(EntryFilter::Sync::NotSynced);
+        MainWindow &window = application.window();
+        window.showPage({Destination::Page::NotSynced});
         auto *table = window.findChild<EntryTableView *>();
         WAIT_COMPARE(table->model()->rowCount(), 1);
         const QModelIndex value = table->model()->index(0, EntryTableModel::Value);

@@ -75,11 +75,10 @@ private Q_SLOTS:
         driver().setWorkingOffline(false);
 
         const MainWindow &window = m_application->window();
-        const auto *message =
-            window.centralWidget()->findChild<InlineMessage *>({}, Qt::FindDirectChildrenOnly);
+        const auto *message = childNamed<InlineMessage>(window, "windowMessage");
         WAIT_VERIFY(message->isVisible());
         VERIFY_CONTAINS(message->text(), "1");
-        driver().trigger("needsAttentionFilterAction");
+        driver().trigger("errorsAction");
         QCOMPARE(visibleChildren<QPushButton>(window, "discardCauseButton").size(), 1);
         WindowDriver::click(window, "discardCauseButton");
         QCOMPARE(storedNotes(*m_application).size(), 2);

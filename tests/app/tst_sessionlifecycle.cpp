@@ -107,9 +107,7 @@ private Q_SLOTS:
         m_application->sessions().signOut();
         QVERIFY(viewState().account.isLocalOnly());
         WAIT_VERIFY(!m_application->sessions().findChild<SignOutJob *>());
-        const auto *message = m_application->window().centralWidget()->findChild<InlineMessage *>(
-            QString(), Qt::FindDirectChildrenOnly);
-        QVERIFY(message);
+        const auto *message = childNamed<InlineMessage>(m_application->window(), "windowMessage");
         QCOMPARE(message->isVisible(), isServerDown);
     }
 

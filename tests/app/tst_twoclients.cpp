@@ -8,13 +8,11 @@
 #include "tests/support/testing.h"
 #include "ui/conflict/conflictdialog.h"
 #include "ui/entries/entrytableview.h"
-#include "ui/entries/filterbar.h"
 #include "ui/mainwindow/mainwindowactions.h"
 #include "ui/mainwindow/syncstatusbar.h"
 #include "ui/widgets/inlinemessage.h"
 
 #include <QAction>
-#include <QComboBox>
 #include <QTemporaryDir>
 
 #include <functional>
@@ -75,9 +73,10 @@ public:
     /// Returns true if the queue is empty.
     bool isSynced() { return store().queueSummary()->unfinished() == 0; }
 
-    bool offersCategory(const QString &category)
+    bool listsTracker(const QString &name)
     {
-        return window().findChild<FilterBar *>()->findChild<QComboBox *>()->findText(category) > 0;
+        const QAbstractItemModel &pages = *childNamed<QAbstractItemView>(window(), "sidebar")->model();
+        return !pages.match(pages.index(0, 0), Qt::DisplayRole, name).isEmpty();
     }
 
     bool showsSessionExpired()
@@ -90,7 +89,7 @@ public:
     /// Selects the only conflicting entry and opens its dialog through the menu action.
     ConflictDialog *openConflictDialog()
     {
-        driver().trigger("conflictsFilterAction");
+        driver().trigger("conflictsAction");
         auto &table = *window().findChild<EntryTableView *>();
         if (!QTest::qWaitFor([&] { return table.model()->rowCount() == 1; }, longTimeoutMs))
             return nullptr;
@@ -292,7 +291,7 @@ void TestTwoClients::undoPreservesRemoteEdit()
 {
     const RecordId id = m_home->add(72);
     QVERIFY(waitForConvergence(id, QStringLiteral("72 ")));
-    QTRY_VERIFY_WITH_TIMEOUT(m_work->offersCategory(QStringLiteral("Weight")), longTimeoutMs);
+    QTRY_VERIFY_WITH_TIMEOUT(m_work->listsTracker(QStringLiteral("Weight")), longTimeoutMs);
     m_home->edit(id, 73);
     QVERIFY(waitForConvergence(id, QStringLiteral("73 ")));
     m_work->edit(id, 73, QStringLiteral("work"));

@@ -16,6 +16,7 @@
 #include <QMessageBox>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QSignalSpy>
 #include <QUrl>
 
 #include <algorithm>
@@ -78,17 +79,26 @@ public:
         QFAIL("The message box has no button with this role");
     }
 
+    void showAllEntries() const { window().showPage({Destination::Page::AllEntries}); }
+
+    /// Opens All Entries and saves an entry with its form.
     void addEntry(const QString &value, const QString &category = {}, const QString &note = {}) const
     {
-        childNamed<QLineEdit>(window(), "quickEntryValue")->setText(value);
+        showAllEntries();
         childNamed<QLineEdit>(window(), "quickEntryCategory")->setText(category);
+        childNamed<QLineEdit>(window(), "quickEntryValue")->setText(value);
         childNamed<QLineEdit>(window(), "quickEntryNote")->setText(note);
+        const QSignalSpy addSpy(&window(), &MainWindow::addEntryRequested);
         click(window(), "quickEntrySaveButton");
+        if (addSpy.isEmpty()) // Confirms a value that the form considers implausible.
+            click(window(), "quickEntrySaveButton");
     }
 
-    /// Waits until the table shows the stored state of the entry, then selects its row.
+    /// Waits until the table shows the stored state of the entry, then selects its row. Leaves the Overview.
     void selectEntry(const RecordId &id) const
     {
+        if (window().currentPage() == Destination())
+            showAllEntries();
         int row = -1;
         WAIT_VERIFY((row = upToDateRow(id)) >= 0);
         table().selectRowInPlace(row);
@@ -102,7 +112,7 @@ public:
         trigger("editAction");
         const auto *editor = dialog<EntryEditDialog>();
         QVERIFY(editor);
-        auto *valueEdit = childNamed<QLineEdit>(*editor, "valueEdit");
+        auto *valueEdit = childNamed<QLineEdit>(*editor, "editorValue");
         valueEdit->selectAll();
         valueEdit->insert(value);
         auto *noteEdit = childNamed<QPlainTextEdit>(*editor, "noteEdit");

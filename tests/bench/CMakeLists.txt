@@ -24,6 +24,7 @@ add_executable(daybook-bench
   searchbenchmark.cpp
   serverbenchmark.cpp
   startupbenchmark.cpp
+  statisticsbenchmark.cpp
   storesetup.cpp storesetup.h
   syncrunner.cpp syncrunner.h
   testbed.cpp testbed.h)

@@ -41,6 +41,7 @@ Result<QList<ReportRow>> measureIdle(const QDir &folder, const Scale &scale);   
 Result<QList<ReportRow>> measurePull(const QDir &folder, const Scale &scale);            ///< P10
 Result<QList<ReportRow>> measureImport(const QDir &folder, const Scale &scale);          ///< P11
 Result<QList<ReportRow>> measureSearch(const QDir &folder, const Scale &scale);          ///< P12
+Result<QList<ReportRow>> measureStatistics(const QDir &folder, const Scale &scale);      ///< P12
 Result<QList<ReportRow>> measureClientLatencies(const QDir &folder, const Scale &scale); ///< L1
 Result<QList<ReportRow>> measureServerLatencies(const QDir &folder, const Scale &scale); ///< L2
 

@@ -54,9 +54,11 @@ Result<QList<ReportRow>> measureLongList(const QString &folder, qint64 entries)
     TRY_ASSIGN(const auto search, measureStalls({QStringLiteral("search"), folder}));
     TRY_ASSIGN(const auto sort, measureStalls({QStringLiteral("sort"), folder}));
     TRY_ASSIGN(const auto scroll, measureStalls({QStringLiteral("scroll"), folder}));
+    TRY_ASSIGN(const auto statistics, measureStalls({QStringLiteral("statistics"), folder}));
     return stallRows(QStringLiteral("search as you type in %L1 entries").arg(entries), search) +
            stallRows(QStringLiteral("sort %L1 entries by each column").arg(entries), sort) +
-           stallRows(QStringLiteral("scroll through %L1 entries").arg(entries), scroll);
+           stallRows(QStringLiteral("scroll through %L1 entries").arg(entries), scroll) +
+           stallRows(QStringLiteral("show the statistics of %L1 entries").arg(entries), statistics);
 }
 
 /// Measures stalls while a device with \p queued new entries syncs with a server that has \p serverEntries

@@ -1,4 +1,4 @@
-// Usage: daybook-bench-stalls search|sort|scroll FOLDER
+// Usage: daybook-bench-stalls search|sort|scroll|statistics FOLDER
 //        daybook-bench-stalls import FOLDER FILE
 //        daybook-bench-stalls drain FOLDER URL USERNAME < PASSWORD
 //
@@ -6,6 +6,7 @@
 
 #include "app/accountsession.h"
 #include "app/jobs/importexportjob.h"
+#include "app/jobs/statisticsloader.h"
 #include "app/profile/profilepaths.h"
 #include "models/store/daybookschema.h"
 #include "sync/core/clock.h"
@@ -15,6 +16,7 @@
 #include "tests/bench/eventloopmonitor.h"
 #include "tests/bench/syncrunner.h"
 #include "ui/mainwindow/mainwindow.h"
+#include "ui/pages/periodselector.h"
 
 #include <QApplication>
 #include <QScrollBar>
@@ -33,13 +35,23 @@ constexpr Milliseconds scrollStartDelay(50);
 constexpr Milliseconds startupDelay(500); ///< Excludes the first paint, which P3 measures.
 constexpr int scrollSteps = 4'000;
 constexpr Milliseconds saveInterval(200);
-constexpr int maxCategories = 200;
 
 /// Shows one account in the main window, connected as in the application but without a sync service.
 class WindowFixture final : public QObject
 {
 public:
-    explicit WindowFixture(const QString &dataFolder) : m_folder(dataFolder), m_window(m_clock) {}
+    explicit WindowFixture(const QString &dataFolder)
+        : m_folder(dataFolder),
+          m_window(m_clock),
+          m_loader(m_folder.databasePath(), m_clock)
+    {
+        connect(&m_window, &MainWindow::statisticsRequested, &m_loader, &StatisticsLoader::setRequest);
+        connect(&m_loader, &StatisticsLoader::statisticsLoaded, &m_window, &MainWindow::setStatistics);
+        connect(&m_loader, &StatisticsLoader::overviewLoaded, this, [this](const TrackerOverview &overview) {
+            m_window.setTrackers(overview.trackers);
+            m_window.setSummaries(overview.summaries);
+        });
+    }
 
     Result<void> showCurrent()
     {
@@ -55,14 +67,20 @@ public:
         m_session = std::move(session);
         connect(m_session.get(), &AccountSession::viewStateChanged, this,
                 [this] { m_window.setViewState(m_session->viewState()); });
+        connect(m_session.get(), &AccountSession::recordsChanged, &m_loader,
+                &StatisticsLoader::scheduleReload);
+        m_loader.setAccount(account.id);
         m_window.setEntryModel(&model());
         m_window.setViewState(m_session->viewState());
+        m_window.showPage({Destination::Page::AllEntries});
         m_window.resize(windowSize);
         m_window.show();
         return {};
     }
 
     EntryTableModel &model() { return m_session->model(); }
+    StatisticsLoader &loader() { return m_loader; }
+    MainWindow &window() { return m_window; }
     AccountSession &session() { return *m_session; }
     QTableView &table() { return *m_window.findChild<QTableView *>(); }
 
@@ -71,6 +89,7 @@ private:
     SystemClock m_clock;
     SystemRandom m_random;
     MainWindow m_window;
+    StatisticsLoader m_loader;
     std::unique_ptr<AccountSession> m_session;
 };
 
@@ -166,6 +185,33 @@ int runScroll(WindowFixture &fixture)
     return printResult(monitor);
 }
 
+/// Opens the page of each tracker in turn and shows its whole history.
+int runStatistics(WindowFixture &fixture)
+{
+    const auto trackers = fixture.session().store().trackers();
+    if (!trackers)
+        return fail(trackers.error());
+    EventLoopMonitor monitor;
+    QList<Tracker> remaining = trackers->listed();
+    const auto showNext = [&] {
+        if (remaining.isEmpty())
+            return QApplication::quit();
+        fixture.window().showTracker(remaining.takeFirst().key);
+        fixture.window().findChild<PeriodSelector *>()->setPeriod({});
+    };
+    QObject::connect(&fixture.loader(), &StatisticsLoader::statisticsLoaded, &fixture,
+                     [&] { QTimer::singleShot(keyInterval, &fixture, showNext); });
+    QObject::connect(&fixture.loader(), &StatisticsLoader::loadFailed, &fixture,
+                     [](const Error &error) { QApplication::exit(fail(error)); });
+    fixture.window().setTrackers(*trackers);
+    QTimer::singleShot(startupDelay, &fixture, [&] {
+        monitor.start();
+        showNext();
+    });
+    const int exitCode = QApplication::exec();
+    return exitCode != 0 ? exitCode : printResult(monitor);
+}
+
 /// Imports a file while saving an entry at regular intervals.
 int runImport(WindowFixture &fixture, const QStringList &arguments)
 {
@@ -174,7 +220,7 @@ int runImport(WindowFixture &fixture, const QStringList &arguments)
     EntryStore &store = fixture.session().store();
     QObject::connect(&job, &ImportExportJob::recordsChanged, &fixture, [&] {
         fixture.session().reload();
-        [[maybe_unused]] const auto categories = store.categories(maxCategories);
+        fixture.loader().scheduleReload();
     });
     QObject::connect(&job, &ImportExportJob::imported, &fixture, [](const ImportReport &report) {
         QApplication::exit(report.error ? fail(*report.error) : EXIT_SUCCESS);
@@ -223,17 +269,19 @@ int main(int argc, char **argv)
     if (command == QLatin1String("drain") && arguments.size() == 5)
         return runDrain(fixture, arguments);
     const bool isImport = command == QLatin1String("import") && arguments.size() == 4;
-    if (!isImport &&
-        (arguments.size() != 3 || (command != QLatin1String("search") && command != QLatin1String("sort") &&
-                                   command != QLatin1String("scroll"))))
-        return fail(
-            {ErrorKind::InvalidArgument, QStringLiteral("usage: daybook-bench-stalls search|sort|scroll "
-                                                        "FOLDER | import FOLDER FILE | drain FOLDER URL "
-                                                        "USERNAME")});
+    if (!isImport && (arguments.size() != 3 ||
+                      (command != QLatin1String("search") && command != QLatin1String("sort") &&
+                       command != QLatin1String("scroll") && command != QLatin1String("statistics"))))
+        return fail({ErrorKind::InvalidArgument,
+                     QStringLiteral("usage: daybook-bench-stalls search|sort|scroll|statistics "
+                                    "FOLDER | import FOLDER FILE | drain FOLDER URL "
+                                    "USERNAME")});
     if (const auto shown = fixture.showCurrent(); !shown)
         return fail(shown.error());
     if (isImport)
         return runImport(fixture, arguments);
+    if (command == QLatin1String("statistics"))
+        return runStatistics(fixture);
     if (command == QLatin1String("sort"))
         return runSort(fixture);
     return command == QLatin1String("search") ? runSearch(fixture) : runScroll(fixture);

@@ -76,9 +76,14 @@ int showEntries(const ProfilePaths &folder)
     EntryTableModel model(**store, clock);
     MainWindow window(clock);
     window.setEntryModel(&model);
+    const auto trackers = (*store)->trackers();
+    if (!trackers)
+        return fail(trackers.error().detail);
+    window.setTrackers(*trackers);
     ViewState state;
     state.account = *account;
     window.setViewState(state);
+    window.showPage({Destination::Page::AllEntries});
     auto *table = window.findChild<QTableView *>();
     if (table == nullptr || model.rowCount() == 0)
         return fail(QStringLiteral("the window has no rows to paint"));

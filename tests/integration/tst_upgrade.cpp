@@ -96,6 +96,22 @@ private Q_SLOTS:
         QCOMPARE(stringField(revisions[0], "note"), u"공복혈당 revised"_s);
     }
 
+    void listsCategoriesAsTrackers()
+    {
+        QSet<QString> categories;
+        for (const QJsonValue &entry :
+             m_client->runCli({u"list"_s, u"--json"_s}).json()["entries"_L1].toArray())
+            categories += stringField(entry, "category");
+        QSet<QString> names;
+        const QJsonObject listed = m_client->runCli({u"tracker"_s, u"list"_s, u"--json"_s}).json();
+        for (const QJsonValue &tracker : listed["trackers"_L1].toArray()) {
+            names += stringField(tracker, "name");
+            QVERIFY(tracker["syncState"_L1].isNull()); // The upgrade has nothing to upload.
+        }
+        QVERIFY(names.contains(u"synced"_s));
+        QCOMPARE(names, categories);
+    }
+
     void queueConvergesWithoutDuplicates()
     {
         QVERIFY(signIn(*m_client));

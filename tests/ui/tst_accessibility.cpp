@@ -9,11 +9,17 @@
 #include "ui/diagnostics/databaseerrordialog.h"
 #include "ui/diagnostics/diagnosticsdialog.h"
 #include "ui/editor/entryeditdialog.h"
+#include "ui/help/aboutdialog.h"
+#include "ui/help/userguidewindow.h"
 #include "ui/importexport/importdialog.h"
 #include "ui/importexport/importexportcontroller.h"
 #include "ui/mainwindow/dialogcontroller.h"
 #include "ui/networklab/networklabdialog.h"
 #include "ui/presentation/translations.h"
+#include "ui/settings/settingsdialog.h"
+#include "ui/trackers/trackeractions.h"
+#include "ui/trackers/trackerchoicedialog.h"
+#include "ui/trackers/trackereditdialog.h"
 #include "ui/widgets/elidedlabel.h"
 
 #include <QAccessible>
@@ -177,8 +183,12 @@ private Q_SLOTS:
                 QTest::addRow("%s (%s)", name, qPrintable(language)) << open << language << className;
         };
         add("main window", MainWindow::staticMetaObject, [](WindowFixture &) {});
-        add("chart", MainWindow::staticMetaObject,
-            [](WindowFixture &f) { f.window.setChart(true, TrendSpan::Month); });
+        add("tracker page", MainWindow::staticMetaObject, [](WindowFixture &f) {
+            const QString key = SyntheticEntrySource::entry(0).fields.category;
+            f.window.setViewState(WindowFixture::signedInState());
+            f.setTrackers({key});
+            f.window.showTracker(key);
+        });
         add("import", ImportDialog::staticMetaObject, [](WindowFixture &f) {
             ImportReport report;
             report.columns = {QStringLiteral("Date"), QStringLiteral("Amount")};
@@ -188,7 +198,7 @@ private Q_SLOTS:
             f.window.importExport().setImportReport(report);
         });
         add("editor", EntryEditDialog::staticMetaObject,
-            [](WindowFixture &f) { dialogs(f).openEditor(SyntheticEntrySource::entry(1), {}, f.clock); });
+            [](WindowFixture &f) { dialogs(f).openEditor(SyntheticEntrySource::entry(1), f.clock); });
         add("conflict", ConflictDialog::staticMetaObject, [](WindowFixture &f) {
             EntryFields local = SyntheticEntrySource::entry(1).fields;
             local.note = QStringLiteral("local");
@@ -218,9 +228,25 @@ private Q_SLOTS:
         add("local entries prompt", QMessageBox::staticMetaObject, [](WindowFixture &f) {
             dialogs(f).askAboutLocalEntries(WindowFixture::signedInState().account, 3, false);
         });
-        add("about", QMessageBox::staticMetaObject, [](WindowFixture &f) {
-            dialogs(f).showInformation(QStringLiteral("Daybook"), QStringLiteral("Text"));
+        add("about", AboutDialog::staticMetaObject,
+            [](WindowFixture &f) { (new AboutDialog(QStringLiteral("/data"), &f.window))->open(); });
+        add("templates", TrackerChoiceDialog::staticMetaObject,
+            [](WindowFixture &f) { f.window.trackerActions().newAction()->trigger(); });
+        add("tracker editor", TrackerEditDialog::staticMetaObject, [](WindowFixture &f) {
+            Tracker tracker = Tracker::forCategory(QStringLiteral("Running"));
+            tracker.kind = TrackerKind::Amount;
+            tracker.reminder = Reminder{QTime(7, 0)};
+            tracker.addField({.key = {}, .name = QStringLiteral("Distance")});
+            tracker.addField({.key = {}, .name = QStringLiteral("Pace"), .isHidden = true});
+            auto *dialog = new TrackerEditDialog(tracker, false, &f.window);
+            dialog->open();
+            childNamed<QPushButton>(*dialog, "moreOptionsButton")->click();
+            childNamed<QPushButton>(*dialog, "addFieldButton")->click();
         });
+        add("settings", SettingsDialog::staticMetaObject,
+            [](WindowFixture &f) { (new SettingsDialog({}, {}, &f.window))->open(); });
+        add("user guide", UserGuideWindow::staticMetaObject,
+            [](WindowFixture &f) { (new UserGuideWindow(&f.window))->show(); });
         add("certificate", QMessageBox::staticMetaObject,
             [](WindowFixture &f) { dialogs(f).askAboutCertificate({}); });
         add("restore", RestoreDialog::staticMetaObject, [](WindowFixture &f) {
@@ -265,6 +291,7 @@ private Q_SLOTS:
         WindowFixture fixture(std::move(entries));
         fixture.window.setViewState(fixture.crowdedState());
         QTest::keyClick(&fixture.window, Qt::Key_3, Qt::ControlModifier);
+        fixture.action("syncDetailsAction").trigger();
         fixture.select(0);
         fixture.window.requestFailed({ErrorKind::StoreBusy, {}});
         open(fixture);

@@ -6,6 +6,7 @@
 #include "ui/details/attemptproxymodel.h"
 #include "ui/importexport/importdialog.h"
 #include "ui/mainwindow/dialogcontroller.h"
+#include "ui/mainwindow/mainwindow.h"
 #include "ui/mainwindow/syncstatusbar.h"
 
 #include <QAbstractItemView>
@@ -36,6 +37,16 @@ private Q_SLOTS:
         SyncStatusBar bar(m_clock);
         bar.setViewState(m_state);
         verifyLiteral(bar);
+    }
+
+    void mainWindowShowsTrackerNameLiterally()
+    {
+        MainWindow window(m_clock);
+        window.setTrackers(TrackerList({}, {{m_markup, m_clock.now()}}));
+        window.setViewState(m_state);
+        window.showTracker(m_markup);
+        window.setReminder(m_markup, m_markup);
+        verifyLiteral(window);
     }
 
     void signOutDialogShowsServerTextLiterally() { verifyLiteral(SignOutDialog(m_state)); }

@@ -8,6 +8,7 @@
 #include "tests/ui/widgetlookup.h"
 #include "ui/entries/entrytableview.h"
 #include "ui/mainwindow/mainwindow.h"
+#include "ui/widgets/inlinemessage.h"
 
 #include <QAbstractButton>
 #include <QAction>
@@ -17,7 +18,8 @@
 
 namespace daybook {
 
-/// A shown and active MainWindow with a given entry source. Responds to detailsRequested() synchronously.
+/// A shown and active MainWindow that shows All Entries of a given entry source. Responds to
+/// detailsRequested() synchronously.
 class WindowFixture
 {
 public:
@@ -40,6 +42,7 @@ public:
                          });
         window.setEntryModel(&model);
         window.setViewState(signedInState());
+        window.showPage({Destination::Page::AllEntries});
         window.resize(size);
         window.show();
         activate();
@@ -126,6 +129,15 @@ public:
             sendDetails();
     }
 
+    /// Lists a tracker without a record for each of \p keys. Each tracker has an entry at \p latestEntryAt.
+    void setTrackers(const QStringList &keys, Instant latestEntryAt = SyntheticEntrySource::newest())
+    {
+        QMap<QString, Instant> categories;
+        for (const QString &key : keys)
+            categories.insert(key, latestEntryAt);
+        window.setTrackers(TrackerList({}, categories));
+    }
+
     void waitUntilLoaded() const { WAIT_VERIFY(!model.isLoading()); }
 
     /// Focuses the table and selects only \p row, regardless of the keyboard modifiers.
@@ -155,6 +167,7 @@ public:
 
     EntryTableView &table() const { return *window.findChild<EntryTableView *>(); }
     QLineEdit &valueEdit() const { return *window.findChild<QLineEdit *>(QStringLiteral("quickEntryValue")); }
+    InlineMessage &message() const { return *childNamed<InlineMessage>(window, "windowMessage"); }
     QMessageBox *messageBox() const { return window.findChild<QMessageBox *>(); }
     /// Returns the action with this object name, for example "signOutAction".
     QAction &action(const char *name) const { return *childNamed<QAction>(window, name); }

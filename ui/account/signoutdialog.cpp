@@ -92,10 +92,12 @@ void SignOutDialog::updateHints()
             hasFailed ? tr("Sync pending changes, then choose how to handle the rest.")
                       : tr("Sign out as soon as all changes are synced."));
     setHint(ui->exportRadioButton, ui->exportHintLabel,
-            hasUnacknowledged ? tr("Save unsynced changes to a file, then discard them. Unconfirmed changes "
-                                   "are kept until %1 signs in again.")
-                                    .arg(name)
-                              : tr("Save unsynced changes to a file, then discard them."));
+            hasUnacknowledged
+                ? tr("Save unsynced entries to a file, then discard them. Unconfirmed changes, and "
+                     "changes to trackers and settings, are kept until %1 signs in again.")
+                      .arg(name)
+                : tr("Save unsynced entries to a file, then discard them. Changes to trackers "
+                     "and settings are kept."));
     setHint(ui->discardRadioButton, ui->discardHintLabel,
             hasUnacknowledged
                 ? tr("Permanently discard unsynced changes. Unconfirmed changes may remain on the server "

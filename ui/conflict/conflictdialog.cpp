@@ -19,14 +19,15 @@ constexpr int maxVisibleGridLines = 11;
 
 } // namespace
 
-ConflictDialog::ConflictDialog(const RecordConflict &conflict, QWidget *parent)
+ConflictDialog::ConflictDialog(const RecordConflict &conflict, TrackerList trackers, QWidget *parent)
     : QDialog(parent),
       ui(std::make_unique<Ui::ConflictDialog>()),
-      m_conflict(conflict)
+      m_conflict(conflict),
+      m_trackers(std::move(trackers))
 {
     ui->setupUi(this);
     setMinimumWidth(fontMetrics().averageCharWidth() * 76);
-    resize(fontMetrics().averageCharWidth() * 92, 0);
+    resize(fontMetrics().averageCharWidth() * 100, 0);
     ui->conflictIcon->setIcon(themedIcon(QLatin1StringView("conflict"), Severity::Conflict));
     QPushButton *saveButton = ui->buttonBox->button(QDialogButtonBox::Save);
     saveButton->setObjectName(QStringLiteral("saveButton"));
@@ -52,11 +53,12 @@ ConflictDialog::~ConflictDialog() = default;
 
 void ConflictDialog::updateConflict()
 {
-    const bool isDeletedLocally = !m_conflict.local;
-    const bool isDeletedOnServer = !m_conflict.remote;
+    const bool isEntry = holdsEntries(m_conflict.collection);
+    const bool isDeletedLocally = isEntry && !m_conflict.local;
+    const bool isDeletedOnServer = isEntry && !m_conflict.remote;
     for (const auto &side : {m_conflict.local, m_conflict.remote, m_conflict.base})
         if (side) {
-            ui->headlineLabel->setText(headlineText(EntryFields::from(*side), locale()));
+            ui->headlineLabel->setText(headlineText(m_conflict.collection, *side, m_trackers, locale()));
             break;
         }
     if (isDeletedLocally) {
@@ -69,7 +71,8 @@ void ConflictDialog::updateConflict()
         ui->keepServerButton->setText(tr("&Delete Entry"));
     } else {
         ui->descriptionLabel->setText(
-            tr("This entry was also changed on another device. Choose which version to keep."));
+            isEntry ? tr("This entry was also changed on another device. Choose which version to keep.")
+                    : tr("Another device made a different change. Choose which version to keep."));
         ui->keepLocalButton->setText(tr("Keep &Local Version"));
         ui->keepServerButton->setText(tr("Keep Server &Version"));
     }
@@ -77,8 +80,8 @@ void ConflictDialog::updateConflict()
         ui->descriptionLabel->setText(
             tr("The server no longer has the version that this device synced, possibly because it was "
                "restored from a backup. Choose which version to keep."));
-    ui->keepBothButton->setHidden(isDeletedLocally || isDeletedOnServer);
-    ui->grid->setConflict(m_conflict);
+    ui->keepBothButton->setVisible(canKeepBoth());
+    ui->grid->setConflict(m_conflict, m_trackers);
     updateControls();
 }
 
@@ -95,12 +98,18 @@ void ConflictDialog::setConflict(const std::optional<RecordConflict> &conflict)
         showError(tr("This conflict has already been resolved."));
     if (isResolved || *conflict == m_conflict)
         return;
-    const bool keepsBoth = ui->keepBothButton->isChecked() && conflict->local && conflict->remote;
     m_conflict = *conflict;
+    const bool keepsBoth = ui->keepBothButton->isChecked() && canKeepBoth();
     updateConflict();
     if (keepsBoth)
         setKeepBoth(true);
-    showError(tr("The entry has changed again. Review your selection before saving."));
+    showError(tr("A version has changed again. Review your selection before saving."));
+}
+
+/// Returns false for trackers and settings, whose ids derive from their keys and so cannot be duplicated.
+bool ConflictDialog::canKeepBoth() const
+{
+    return holdsEntries(m_conflict.collection) && m_conflict.local && m_conflict.remote;
 }
 
 /// Checks or unchecks Keep Both. Checking it clears the per-field selection, which no longer applies.
@@ -140,11 +149,13 @@ QString ConflictDialog::outcomeText() const
         return tr("The server version will be kept, and your version will be saved as a new entry.");
     if (!ui->grid->isComplete())
         return tr("Select the version to keep in each row.");
+    if (!holdsEntries(m_conflict.collection))
+        return tr("Your selection will apply on all devices.");
     const std::optional<Fields> fields = ui->grid->selectedFields();
     if (!fields)
         return tr("The entry will be deleted on all devices.");
     return tr("The entry will be saved as “%1”. The other values remain in its history.")
-        .arg(headlineText(EntryFields::from(*fields), locale()));
+        .arg(headlineText(m_conflict.collection, *fields, m_trackers, locale()));
 }
 
 void ConflictDialog::submit()

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/tracker/trackerlist.h"
 #include "sync/record/conflict.h"
 
 #include <QDialog>
@@ -12,7 +13,7 @@ namespace Ui {
 class ConflictDialog;
 }
 
-/// Lets the user resolve a conflict between the local and the server version of an entry.
+/// Lets the user resolve a conflict between the local and the server version of an entry, tracker or setting.
 ///
 /// The dialog emits resolveRequested() and stays open. The owner closes it after saving, or calls
 /// showError().
@@ -21,12 +22,14 @@ class ConflictDialog final : public QDialog
     Q_OBJECT
 
 public:
-    explicit ConflictDialog(const RecordConflict &conflict, QWidget *parent = nullptr);
+    /// \p trackers provides the names and units with which entries are shown.
+    explicit ConflictDialog(const RecordConflict &conflict, TrackerList trackers = {},
+                            QWidget *parent = nullptr);
     ~ConflictDialog() override;
 
     const RecordId &entryId() const { return m_conflict.id; }
     /// Updates the versions and keeps the user's selection. If \p conflict is empty or belongs to another
-    /// entry, the conflict counts as resolved and the controls are disabled.
+    /// record, the conflict counts as resolved and the controls are disabled.
     void setConflict(const std::optional<RecordConflict> &conflict);
     void showError(const QString &text);
 
@@ -39,6 +42,7 @@ protected:
 
 private:
     void updateConflict();
+    bool canKeepBoth() const;
     void setKeepBoth(bool enabled);
     void updateControls();
     void updateGridHeight();
@@ -47,6 +51,7 @@ private:
 
     std::unique_ptr<Ui::ConflictDialog> ui;
     RecordConflict m_conflict;
+    TrackerList m_trackers;
     bool m_isResolved = false; ///< The conflict was resolved outside this dialog.
 };
 

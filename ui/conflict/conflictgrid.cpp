@@ -1,6 +1,5 @@
 #include "ui/conflict/conflictgrid.h"
 
-#include "models/entry/fieldtext.h"
 #include "sync/record/merge.h"
 #include "ui/conflict/wrappingradiobutton.h"
 #include "ui/presentation/entrytext.h"
@@ -82,8 +81,9 @@ void ConflictGrid::createFieldRows()
     m_grid->setRowStretch(m_grid->rowCount(), 1);
 }
 
-void ConflictGrid::setConflict(const RecordConflict &conflict)
+void ConflictGrid::setConflict(const RecordConflict &conflict, const TrackerList &trackers)
 {
+    m_trackers = trackers;
     m_conflict = conflict;
     if (m_fieldRows.isEmpty())
         createFieldRows();
@@ -106,15 +106,19 @@ void ConflictGrid::showFieldRows()
             return std::ranges::any_of(differingFields(a, b),
                                        [&row](const QString &field) { return row.fields.contains(field); });
         };
+        QStringList titledFields = row.fields;
+        titledFields.removeIf([this](const QString &field) {
+            return recordFieldTitle(m_conflict.collection, field).isEmpty();
+        });
         const auto describe = [&](const Fields &fields) {
             QStringList values;
-            for (const QString &field : std::as_const(row.fields))
-                values += fieldText(fields.value(field), locale());
+            for (const QString &field : std::as_const(titledFields))
+                values += recordFieldText(m_conflict.collection, fields, field, m_trackers, locale());
             return values.join(u'\n');
         };
         QStringList titles;
-        for (const QString &field : std::as_const(row.fields))
-            titles += fieldTitle(field);
+        for (const QString &field : std::as_const(titledFields))
+            titles += recordFieldTitle(m_conflict.collection, field);
         const QString name = titles.join(u'\n');
         const QString localText = describe(local);
         const QString serverText = describe(server);
@@ -136,13 +140,13 @@ void ConflictGrid::showDeletionRow()
     for (Row &row : m_fieldRows)
         setRowActive(row, false);
     const auto describe = [this](const std::optional<Fields> &side) {
-        return side ? entryText(m_conflict.collection, *side, locale()) : tr("Deleted");
+        return side ? recordText(m_conflict.collection, *side, m_trackers, locale()) : tr("Deleted");
     };
     const QString localText = describe(m_conflict.local);
     const QString serverText = describe(m_conflict.remote);
     m_deletionRow.base->setText(m_conflict.base ? describe(m_conflict.base) : QString());
-    m_deletionRow.local->setPlainText(localText, tr("Entry on this device: %1").arg(localText));
-    m_deletionRow.server->setPlainText(serverText, tr("Entry on the server: %1").arg(serverText));
+    m_deletionRow.local->setPlainText(localText, tr("On this device: %1").arg(localText));
+    m_deletionRow.server->setPlainText(serverText, tr("On the server: %1").arg(serverText));
     setRowActive(m_deletionRow, true);
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/tracker/trackerlist.h"
 #include "sync/record/conflict.h"
 
 #include <QWidget>
@@ -12,10 +13,10 @@ namespace daybook {
 
 class WrappingRadioButton;
 
-/// Shows the merge base, the local version and the server version of an entry side by side.
+/// Shows the merge base, the local version and the server version of a record side by side.
 ///
 /// Each differing field or merge group has a row in which the user selects a side. If one side deleted the
-/// entry, a single row represents the whole entry.
+/// record, a single row represents the whole record.
 class ConflictGrid final : public QWidget
 {
     Q_OBJECT
@@ -27,7 +28,7 @@ public:
 
     /// Shows \p conflict and keeps the existing selection. In a new row, a side is preselected if only that
     /// side changed the field. Every call must pass a conflict of the same collection.
-    void setConflict(const RecordConflict &conflict);
+    void setConflict(const RecordConflict &conflict, const TrackerList &trackers);
     void selectAll(Side side);
     void clearSelection();
     bool isAllSelected(Side side) const;
@@ -61,6 +62,7 @@ private:
     bool isDeleteConflict() const { return !m_conflict.local || !m_conflict.remote; }
 
     RecordConflict m_conflict;
+    TrackerList m_trackers;
     QGridLayout *m_grid;
     QLabel *m_baseHeader;
     QList<Row> m_fieldRows;

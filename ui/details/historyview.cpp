@@ -51,8 +51,8 @@ HistoryView::HistoryView(const Clock &clock, QWidget *parent)
       m_clock(clock),
       m_model(new QStandardItemModel(this)),
       m_view(new WrappingTreeView),
-      m_restoreButton(createIconButton(QLatin1StringView("undo"), tr("Restore"),
-                                       tr("Restore the selected version of the entry"))),
+      m_restoreButton(
+          createIconButton(QLatin1StringView("undo"), tr("Restore"), tr("Restore the selected version"))),
       m_copyButton(
           createIconButton(QLatin1StringView("copy"), tr("Copy"), tr("Copy the selected version as text")))
 {
@@ -80,17 +80,19 @@ HistoryView::HistoryView(const Clock &clock, QWidget *parent)
         const Revision *revision = selectedRevision();
         if (revision == nullptr)
             return;
-        QGuiApplication::clipboard()->setText(entryText(m_current.collection, revision->fields, locale()));
+        QGuiApplication::clipboard()->setText(
+            recordText(m_current.collection, revision->fields, m_trackers, locale()));
         QToolTip::showText(m_copyButton->mapToGlobal(m_copyButton->rect().bottomLeft()), tr("Copied"),
                            m_copyButton);
     });
     updateControls();
 }
 
-void HistoryView::setRevisions(const QList<Revision> &revisions, const Record &current)
+void HistoryView::setRevisions(const QList<Revision> &revisions, const Record &current,
+                               const TrackerList &trackers)
 {
     m_current = current;
-    if (revisions != m_revisions) {
+    if (std::exchange(m_trackers, trackers) != trackers || revisions != m_revisions) {
         const Revision *previous = selectedRevision();
         const qsizetype row = previous == nullptr ? -1 : revisions.indexOf(*previous);
         m_revisions = revisions;
@@ -113,10 +115,11 @@ void HistoryView::populate()
     for (const Revision &revision : std::as_const(m_revisions)) {
         const QString heading =
             tr("%1 (%2)").arg(historyReasonText(revision.reason), timeText(revision.replacedAt, now));
-        auto *item = new QStandardItem(themedIcon(historyReasonIcon(revision.reason), Severity::Muted),
-                                       heading + QLatin1Char('\n') +
-                                           entryText(m_current.collection, revision.fields, locale())
-                                               .replace(QLatin1Char('\n'), QStringLiteral(" · ")));
+        auto *item =
+            new QStandardItem(themedIcon(historyReasonIcon(revision.reason), Severity::Muted),
+                              heading + QLatin1Char('\n') +
+                                  recordText(m_current.collection, revision.fields, m_trackers, locale())
+                                      .replace(QLatin1Char('\n'), QStringLiteral(" · ")));
         item->setEditable(false);
         m_model->appendRow(item);
     }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/tracker/trackerlist.h"
 #include "sync/core/clock.h"
 #include "sync/record/recorddetails.h"
 
@@ -12,7 +13,7 @@ namespace daybook {
 
 class WrappingTreeView;
 
-/// Lists the earlier revisions of an entry, newest first, with buttons to restore or copy a revision.
+/// Lists the earlier revisions of a record, newest first, with buttons to restore or copy a revision.
 class HistoryView final : public QWidget
 {
     Q_OBJECT
@@ -22,7 +23,7 @@ public:
     explicit HistoryView(const Clock &clock, QWidget *parent = nullptr);
 
     /// Updates the list and keeps the selection. A revision that equals \p current cannot be restored.
-    void setRevisions(const QList<Revision> &revisions, const Record &current);
+    void setRevisions(const QList<Revision> &revisions, const Record &current, const TrackerList &trackers);
     /// Sets whether revisions can be restored. Restoring is disabled during a conflict, for example.
     void setRestoreEnabled(bool enabled);
 
@@ -37,6 +38,7 @@ private:
     const Clock &m_clock;
     QList<Revision> m_revisions;
     Record m_current;
+    TrackerList m_trackers;
     bool m_isRestoreEnabled = true;
     QStandardItemModel *m_model;
     WrappingTreeView *m_view;

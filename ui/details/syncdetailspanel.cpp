@@ -1,7 +1,6 @@
 #include "ui/details/syncdetailspanel.h"
 
 #include "models/items/attemptmodel.h"
-#include "models/items/datetimeformat.h"
 #include "sync/core/text.h"
 #include "ui/details/attemptproxymodel.h"
 #include "ui/details/attemptreport.h"
@@ -60,6 +59,7 @@ struct SyncDetailsPanel::Private
     SyncDetailsPanel *q;
     const Clock &clock;
     std::optional<RecordDetails> details;
+    TrackerList trackers;
     SyncBlocker blocker;
 
     AttemptModel attemptModel;
@@ -82,7 +82,7 @@ struct SyncDetailsPanel::Private
     QPushButton *resolveButton = createIconButton(QLatin1StringView("conflict"), tr("Resolve Conflict…"),
                                                   tr("Compare both versions and choose which to keep"));
     QPushButton *sendAsNewButton = createIconButton(QLatin1StringView("send-as-new"), tr("Send as New"),
-                                                    tr("Send the entry again as a new operation"));
+                                                    tr("Send the change again as a new operation"));
     QPushButton *discardButton = createIconButton(QLatin1StringView("discard"), tr("Discard Change…"),
                                                   tr("Discard the unsynced change"));
     QPushButton *copyButton =
@@ -215,23 +215,22 @@ void SyncDetailsPanel::Private::connectButtons()
 void SyncDetailsPanel::Private::showDetails(const RecordDetails &newDetails)
 {
     const Record &record = newDetails.record;
-    const EntryFields fields = EntryFields::from(record.fields);
-    setTextOrHide(headlineLabel, headlineText(fields, q->locale()));
-    const QString recorded = dateTimeText(fields.recordedAt, q->locale());
+    setTextOrHide(headlineLabel, headlineText(record.collection, record.fields, trackers, q->locale()));
+    const QString recorded = recordedAtText(record.collection, record.fields, q->locale());
     setTextOrHide(timeLabel, record.deleted ? tr("%1 (deleted on this device)").arg(recorded) : recorded);
     Fields shortened = record.fields;
     for (const auto &[name, value] : record.fields) {
         if (const auto *text = std::get_if<QString>(&value))
             shortened.set(name, truncatedText(*text));
     }
-    setTextOrHide(fieldsLabel, detailLines(record.collection, shortened, q->locale()).join(u'\n'));
+    setTextOrHide(fieldsLabel, detailLines(record.collection, shortened, trackers, q->locale()).join(u'\n'));
     attemptView->saveScrollPosition();
     attemptModel.setOperations(newDetails.operations);
     attemptView->restoreScrollPosition();
     attemptView->setHidden(newDetails.operations.isEmpty());
     noOperationsLabel->setVisible(newDetails.operations.isEmpty() &&
                                   record.sync.state != SyncState::LocalOnly);
-    historyView->setRevisions(newDetails.revisions, record);
+    historyView->setRevisions(newDetails.revisions, record, trackers);
     tabBar->setVisible(!newDetails.revisions.isEmpty());
     if (newDetails.revisions.isEmpty())
         tabBar->setCurrentIndex(0);
@@ -271,7 +270,8 @@ void SyncDetailsPanel::Private::updateButtons(const AvailableActions &available)
     setAvailable(undoDeletionButton, available.canUndoDeletion);
     setAvailable(retryButton, available.canRetry);
     setAvailable(resolveButton, available.canResolve);
-    setAvailable(editButton, available.canResend && available.canEdit);
+    setAvailable(editButton,
+                 available.canResend && available.canEdit && holdsEntries(details->record.collection));
     setAvailable(sendAsNewButton, available.canResend);
     setAvailable(discardButton, available.canDiscard);
     historyView->setRestoreEnabled(!available.canResolve && available.canEdit);
@@ -297,6 +297,14 @@ void SyncDetailsPanel::setDetails(const std::optional<RecordDetails> &details)
     d->placeholderLabel->setVisible(!details);
     d->page->setVisible(details.has_value());
     d->refresh();
+}
+
+const std::optional<RecordDetails> &SyncDetailsPanel::details() const { return d->details; }
+
+void SyncDetailsPanel::setTrackers(const TrackerList &trackers)
+{
+    if (std::exchange(d->trackers, trackers) != trackers && d->details)
+        d->showDetails(*d->details);
 }
 
 void SyncDetailsPanel::setSelectedCount(int count)

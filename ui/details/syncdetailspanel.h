@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/tracker/trackerlist.h"
 #include "sync/record/recorddetails.h"
 #include "ui/presentation/syncbadge.h"
 
@@ -9,8 +10,8 @@
 
 namespace daybook {
 
-/// Shows the sync state of the selected entry, the available actions, its operations with their attempts, and
-/// its earlier revisions.
+/// Shows the sync state of an entry, tracker or setting, the available actions, its operations with their
+/// attempts, and its earlier revisions.
 class SyncDetailsPanel final : public QWidget
 {
     Q_OBJECT
@@ -20,13 +21,16 @@ public:
     explicit SyncDetailsPanel(const Clock &clock, QWidget *parent = nullptr);
     ~SyncDetailsPanel() override;
 
-    /// Shows \p details, or a placeholder if they are empty. Updating the same entry keeps the selection and
+    /// Shows \p details, or a placeholder if they are empty. Updating the same record keeps the selection and
     /// scroll position.
     void setDetails(const std::optional<RecordDetails> &details);
+    const std::optional<RecordDetails> &details() const;
+    /// Sets the names and units with which entries are shown.
+    void setTrackers(const TrackerList &trackers);
     /// Sets the number of selected entries, which determines the placeholder text.
     void setSelectedCount(int count);
     void setBlocker(const SyncBlocker &blocker);
-    /// Returns the attemptReport() for the current entry, or an empty string if there is no entry.
+    /// Returns the attemptReport() for the current record, or an empty string if there is none.
     QString detailsText() const;
 
 Q_SIGNALS:

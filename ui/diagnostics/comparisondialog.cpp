@@ -1,6 +1,5 @@
 #include "ui/diagnostics/comparisondialog.h"
 
-#include "models/items/datetimeformat.h"
 #include "ui/presentation/entrytext.h"
 #include "ui/presentation/themedicon.h"
 #include "ui/widgets/accessibility.h"
@@ -125,12 +124,13 @@ void ComparisonDialog::addRow(const RecordDifference &difference)
             item->setText(column, fieldText({}, locale()));
             return;
         }
-        const EntryFields entry = EntryFields::from(*fields);
-        const QString details = detailLines(difference.collection, *fields, locale()).join(u' ').simplified();
-        const QStringList lines{headlineText(entry, locale()), dateTimeText(entry.recordedAt, locale()),
-                                details};
-        item->setText(column, lines.join(u'\n').trimmed());
-        item->setToolTip(column, plainToolTip(entryText(difference.collection, *fields, locale())));
+        const Collection &collection = difference.collection;
+        QStringList lines{headlineText(collection, *fields, m_trackers, locale()),
+                          recordedAtText(collection, *fields, locale()),
+                          detailLines(collection, *fields, m_trackers, locale()).join(u' ').simplified()};
+        lines.removeAll(QString());
+        item->setText(column, lines.join(u'\n'));
+        item->setToolTip(column, plainToolTip(recordText(collection, *fields, m_trackers, locale())));
     };
     setVersion(LocalVersionColumn, difference.local);
     setVersion(ServerVersionColumn, difference.remote);

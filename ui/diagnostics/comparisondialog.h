@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/tracker/trackerlist.h"
 #include "sync/record/recorddifference.h"
 
 #include <QDialog>
@@ -24,6 +25,8 @@ public:
     explicit ComparisonDialog(QWidget *parent = nullptr);
     ~ComparisonDialog() override;
 
+    /// Sets the names and units for the next showResult().
+    void setTrackers(const TrackerList &trackers) { m_trackers = trackers; }
 public Q_SLOTS:
     /// Shows that a comparison is running and has read \p receivedCount entries from the server.
     void showProgress(qint64 receivedCount);
@@ -42,6 +45,7 @@ private:
     void addRow(const RecordDifference &difference);
 
     std::unique_ptr<Ui::ComparisonDialog> ui;
+    TrackerList m_trackers;
 };
 
 } // namespace daybook

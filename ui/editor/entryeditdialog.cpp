@@ -1,117 +1,121 @@
 #include "ui/editor/entryeditdialog.h"
 
 #include "models/entry/fieldtext.h"
-#include "ui/editor/entryvalidation.h"
+#include "ui/editor/entryinputs.h"
+#include "ui/editor/timestampedit.h"
+#include "ui/widgets/dialogsize.h"
+#include "ui/widgets/inlinemessage.h"
 #include "ui/widgets/widgetutils.h"
-#include "ui_entryeditdialog.h"
 
+#include <QDialogButtonBox>
+#include <QEvent>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPlainTextEdit>
 #include <QShortcut>
+#include <QVBoxLayout>
 
 namespace daybook {
 
 using namespace Qt::StringLiterals;
 
-EntryEditDialog::EntryEditDialog(const Entry &entry, const QStringList &categories, const Clock &clock,
-                                 QWidget *parent)
+EntryEditDialog::EntryEditDialog(const Entry &entry, const TrackerList &trackers, const EntryLookup *lookup,
+                                 const Clock &clock, QWidget *parent)
     : QDialog(parent),
-      ui(std::make_unique<Ui::EntryEditDialog>()),
-      m_entry(entry)
+      m_entry(entry),
+      m_inputs(new EntryInputs(u"editor"_s)),
+      m_time(new TimestampEdit(clock)),
+      m_note(new QPlainTextEdit(entry.fields.note))
 {
-    ui->setupUi(this);
-    ui->timeEdit->setClock(clock);
-    ui->timeEdit->setEditorAccessibleName(ui->timeEdit->accessibleName());
-    ui->valueEdit->setText(entry.fields.value.toUserText(locale()));
-    ui->categoryEdit->setCategories(categories);
-    ui->categoryEdit->setText(entry.fields.category);
-    ui->timeEdit->setRecordedAt(entry.fields.recordedAt);
-    ui->noteEdit->setPlainText(entry.fields.note);
-    ui->valueEdit->selectAll();
-    m_initialValue = ui->valueEdit->text();
-    m_lineEditors[u"category"_s] = {ui->categoryEdit, ui->categoryEdit->text()};
+    setWindowTitle(tr("Edit Entry"));
+    m_inputs->setLookup(lookup);
+    m_inputs->setTrackers(trackers);
+    m_inputs->setEntry(entry);
     addAdditionalEditors();
-    m_initialNote = ui->noteEdit->document()->toRawText();
-    m_initialOptionalFields = optionalFields();
+    m_time->setRecordedAt(entry.fields.recordedAt);
+    m_inputs->addInput(u"recordedAt"_s, tr("Ti&me"), m_time);
+    m_note->setObjectName(u"noteEdit"_s);
+    m_note->setAccessibleName(fieldTitle(u"note"_s));
+    m_note->setTabChangesFocus(true);
+    m_note->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+    m_note->setMinimumHeight(fontMetrics().height() * 4);
+    m_inputs->setExternalInput(u"note"_s, m_note);
+    m_initialTexts = texts();
 
-    connect(ui->buttonBox, &QDialogButtonBox::accepted, this, &EntryEditDialog::save);
-    connect(ui->buttonBox, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    auto *noteLabel = new QLabel(tr("&Note"));
+    noteLabel->setForegroundRole(QPalette::PlaceholderText);
+    auto *buttonBox = new QDialogButtonBox(QDialogButtonBox::Save | QDialogButtonBox::Cancel);
+    auto *mainLayout = new QVBoxLayout(this);
+    mainLayout->addWidget(m_inputs);
+    mainLayout->addWidget(noteLabel);
+    mainLayout->addWidget(m_note, 1);
+    mainLayout->addWidget(buttonBox);
+    noteLabel->setBuddy(m_note);
+    assignMissingMnemonics(*this);
+    resize(fontMetrics().averageCharWidth() * 90, fontMetrics().height() * 17);
+    m_inputs->focusFirstValue();
 
-    connect(ui->valueEdit, &QLineEdit::textEdited, ui->errorMessage, &InlineMessage::clear);
-    connect(ui->errorMessage, &InlineMessage::suggestionChosen, this, [this](const QString &value) {
-        ui->valueEdit->setText(value);
-        save();
-    });
-
+    connect(buttonBox, &QDialogButtonBox::accepted, this, &EntryEditDialog::save);
+    connect(buttonBox, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    connect(m_inputs, &EntryInputs::submitRequested, this, &EntryEditDialog::save);
     // A plain Enter starts a new line in the note.
     for (const Qt::Key enter : {Qt::Key_Return, Qt::Key_Enter})
         new QShortcut(Qt::CTRL | enter, this, this, &EntryEditDialog::save);
 }
 
-EntryEditDialog::~EntryEditDialog() = default;
-
-/// Inserts a row for each of the additionalEntryFields() between the category and the time.
+/// Adds an input for each of the additionalEntryFields() that EntryInputs does not cover.
 void EntryEditDialog::addAdditionalEditors()
 {
-    QWidget *previous = ui->categoryEdit;
     for (const FieldSpec &field : additionalEntryFields()) {
+        if (field.name == u"label")
+            continue;
         auto *edit = new QLineEdit(formatFieldValue(Fields(m_entry.fields).value(field.name), locale()));
         edit->setObjectName(field.name + "Edit"_L1);
         edit->setAccessibleName(fieldTitle(field.name));
-        auto *label = new QLabel(tr("%1:").arg(fieldTitle(field.name)));
-        int timeRow = 0;
-        ui->formLayout->getWidgetPosition(ui->timeEdit, &timeRow, nullptr);
-        ui->formLayout->insertRow(timeRow, label, edit);
-        label->setBuddy(edit);
-        setTabOrder(std::exchange(previous, edit), edit);
-        m_lineEditors[field.name] = {edit, edit->text()};
+        m_inputs->addInput(field.name, fieldTitle(field.name), edit, 1);
+        m_additionalEditors[field.name] = edit;
     }
-    assignMissingMnemonics(*this);
 }
 
-void EntryEditDialog::showError(const QString &text) { ui->errorMessage->showError(text); }
+void EntryEditDialog::showError(const QString &text) { m_inputs->message().showError(text); }
 
 bool EntryEditDialog::hasUnsavedChanges() const
 {
-    const auto recordedAt = ui->timeEdit->recordedAt();
-    return ui->valueEdit->text() != m_initialValue || !recordedAt ||
-           *recordedAt != m_entry.fields.recordedAt || optionalFields() != m_initialOptionalFields;
+    const auto recordedAt = m_time->recordedAt();
+    return !recordedAt || *recordedAt != m_entry.fields.recordedAt || texts() != m_initialTexts;
 }
 
-/// Returns the text to save for each optional field. An unchanged field keeps its stored text, including
-/// surrounding spaces and the line endings that the widgets normalize.
-QMap<QString, QString> EntryEditDialog::optionalFields() const
+/// Makes room for a message and for the inputs of another tracker.
+bool EntryEditDialog::event(QEvent *event)
 {
-    const Fields stored = m_entry.fields;
-    QMap<QString, QString> texts;
-    for (const auto &[name, editor] : m_lineEditors.asKeyValueRange()) {
-        const QString text = editor.edit->text();
-        texts[name] =
-            text == editor.initialText ? formatFieldValue(stored.value(name), locale()) : text.trimmed();
-    }
-    QString note = ui->noteEdit->document()->toRawText();
-    texts[u"note"_s] =
-        note == m_initialNote ? m_entry.fields.note : note.replace(QChar::ParagraphSeparator, u'\n');
+    const bool isHandled = QDialog::event(event);
+    if (event->type() == QEvent::LayoutRequest || event->type() == QEvent::Resize)
+        growToFit(*this);
+    return isHandled;
+}
+
+QMap<QString, QString> EntryEditDialog::texts() const
+{
+    QMap<QString, QString> texts = m_inputs->texts();
+    for (const auto &[name, edit] : m_additionalEditors.asKeyValueRange())
+        texts[name] = edit->text().trimmed();
+    texts[u"note"_s] = m_note->document()->toRawText().replace(QChar::ParagraphSeparator, u'\n');
     return texts;
 }
 
 void EntryEditDialog::save()
 {
-    const auto result =
-        validateEntry({ui->valueEdit->text(), ui->timeEdit->recordedAt(), optionalFields()}, locale());
-    if (const auto *error = std::get_if<FieldError>(&result)) {
-        ui->errorMessage->showSuggestions(error->text, error->suggestions, ui->valueEdit);
-        if (m_lineEditors.contains(error->field))
-            m_lineEditors[error->field].edit->setFocus();
-        else if (error->field == u"note")
-            ui->noteEdit->setFocus();
-        else if (error->field == u"recordedAt")
-            ui->timeEdit->setFocus();
-        else
-            ui->valueEdit->setFocus();
-        return;
+    // An unchanged field keeps its stored text, including the line endings that the widgets normalize.
+    const QMap<QString, QString> current = texts();
+    QMap<QString, QString> changed;
+    const QStringList names = QStringList{u"note"_s} + m_additionalEditors.keys();
+    for (const QString &name : names) {
+        if (current[name] != m_initialTexts[name])
+            changed[name] = current[name];
     }
-    ui->errorMessage->clear();
     const auto baseVersion = m_entry.server ? std::optional(m_entry.server->version) : std::nullopt;
-    Q_EMIT saveRequested({m_entry.id, m_entry.fields, baseVersion, std::get<EntryFields>(result)});
+    if (const auto fields = m_inputs->validate(m_time->recordedAt(), changed))
+        Q_EMIT saveRequested({m_entry.id, m_entry.fields, baseVersion, *fields});
 }
 
 } // namespace daybook

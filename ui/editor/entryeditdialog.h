@@ -1,20 +1,19 @@
 #pragma once
 
-#include "models/entry/entry.h"
+#include "models/tracker/trackerlist.h"
 
 #include <QDialog>
 
-#include <memory>
-
 class QLineEdit;
+class QPlainTextEdit;
 
 namespace daybook {
 
-namespace Ui {
-class EntryEditDialog;
-}
+class EntryInputs;
+class EntryLookup;
+class TimestampEdit;
 
-/// A dialog for editing an entry.
+/// A dialog for editing an entry. Values that it has no input for, such as those of hidden fields, are kept.
 ///
 /// The dialog emits saveRequested() and stays open. The owner closes it after saving, or calls showError().
 class EntryEditDialog final : public QDialog
@@ -22,39 +21,33 @@ class EntryEditDialog final : public QDialog
     Q_OBJECT
 
 public:
-    /// \p clock must outlive the dialog.
-    EntryEditDialog(const Entry &entry, const QStringList &categories, const Clock &clock,
-                    QWidget *parent = nullptr);
-    ~EntryEditDialog() override;
+    /// \p lookup may be null. It and \p clock must outlive the dialog.
+    EntryEditDialog(const Entry &entry, const TrackerList &trackers, const EntryLookup *lookup,
+                    const Clock &clock, QWidget *parent = nullptr);
 
     const RecordId &entryId() const { return m_entry.id; }
     void showError(const QString &text);
-    /// Returns true if any field differs from its initial value.
+    /// Returns true if any input differs from its initial value.
     bool hasUnsavedChanges() const;
 
 Q_SIGNALS:
     void saveRequested(const daybook::RecordEdit &edit);
 
-private:
-    /// The input field of an optional entry field other than the note.
-    struct LineEditor
-    {
-        QLineEdit *edit = nullptr;
-        QString initialText;
-    };
+protected:
+    bool event(QEvent *event) override;
 
+private:
     void addAdditionalEditors();
     void save();
-    QMap<QString, QString> optionalFields() const;
+    QMap<QString, QString> texts() const;
 
-    std::unique_ptr<Ui::EntryEditDialog> ui;
     Entry m_entry;
-    QMap<QString, LineEditor> m_lineEditors; ///< By field name.
-
-    // The initial widget contents. The widgets' modified flags miss changes such as a completion.
-    QString m_initialValue;
-    QString m_initialNote;
-    QMap<QString, QString> m_initialOptionalFields;
+    EntryInputs *m_inputs;
+    TimestampEdit *m_time;
+    QPlainTextEdit *m_note;
+    QMap<QString, QLineEdit *> m_additionalEditors; ///< By field name.
+    /// The initial result of texts(). The widgets' modified flags miss changes such as a completion.
+    QMap<QString, QString> m_initialTexts;
 };
 
 } // namespace daybook

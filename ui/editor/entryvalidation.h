@@ -1,12 +1,12 @@
 #pragma once
 
-#include "models/entry/entry.h"
+#include "models/tracker/tracker.h"
 
 #include <variant>
 
 namespace daybook {
 
-/// Identifies an invalid form field and explains how to correct it.
+/// Explains how to correct an invalid input.
 struct FieldError
 {
     QString field; ///< The name in entryCollection().
@@ -14,17 +14,28 @@ struct FieldError
     QStringList suggestions{}; ///< Values that the user may have meant, formatted for the locale.
 };
 
-/// The unvalidated contents of an entry form.
-struct EntryInput
-{
-    QString value;
-    Result<OffsetDateTime> recordedAt;
-    QMap<QString, QString> optionalFields; ///< The text of the other input fields, by field name.
-};
+/// Converts \p text to a value of \p field.
+std::variant<Decimal, FieldError> validateValue(const TrackerField &field, const QString &text,
+                                                const QLocale &locale);
 
-/// Converts \p input to entry fields, or returns the first error.
+/// Returns \p entry with the optional fields in \p texts replaced, or the first error. The keys of \p texts
+/// are names in entryCollection().
 ///
 /// Characters that cannot be stored are removed. Text that is too long is rejected, not truncated.
-std::variant<EntryFields, FieldError> validateEntry(const EntryInput &input, const QLocale &locale);
+std::variant<EntryFields, FieldError>
+validateTexts(const EntryFields &entry, const QMap<QString, QString> &texts, const QLocale &locale);
+
+/// Asks the user to confirm an unusual value.
+struct ValueQuestion
+{
+    QString fieldKey; ///< Can be a TrackerField::replacedMeterKey().
+    QString text;
+    bool mayBeReplacement = false; ///< A meter reading has fallen.
+};
+
+/// Returns a question about the first value of \p entry that is probably a typing error, or that is below the
+/// previous reading of a meter. \p preceding holds the previous entries of \p tracker, newest first.
+std::optional<ValueQuestion> findUnusualValue(const Tracker &tracker, const EntryFields &entry,
+                                              const QList<Entry> &preceding, const QLocale &locale);
 
 } // namespace daybook

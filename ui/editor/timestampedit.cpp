@@ -2,6 +2,7 @@
 
 #include "models/items/datetimeformat.h"
 #include "ui/presentation/themedicon.h"
+#include "ui/widgets/widgetutils.h"
 
 #include <QComboBox>
 #include <QDateTimeEdit>
@@ -10,7 +11,6 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QSignalBlocker>
-#include <QTimer>
 #include <QToolButton>
 
 namespace daybook {
@@ -27,17 +27,9 @@ protected:
         return QAbstractSpinBox::focusNextPrevChild(next); // NOLINT(bugprone-parent-virtual-call)
     }
 
-    /// Leaves Undo and Redo to the window's shortcuts if the line edit has nothing to undo or redo.
     bool event(QEvent *event) override
     {
-        const auto *key =
-            event->type() == QEvent::ShortcutOverride ? static_cast<QKeyEvent *>(event) : nullptr;
-        const bool isWindowShortcut =
-            key && ((key->matches(QKeySequence::Undo) && !lineEdit()->isUndoAvailable()) ||
-                    (key->matches(QKeySequence::Redo) && !lineEdit()->isRedoAvailable()));
-        if (isWindowShortcut)
-            event->ignore();
-        return isWindowShortcut || QDateTimeEdit::event(event);
+        return releaseUndoShortcut(*lineEdit(), *event) || QDateTimeEdit::event(event);
     }
 };
 
@@ -51,13 +43,14 @@ QDateTime toEditorDateTime(const OffsetDateTime &recordedAt)
 
 } // namespace
 
-TimestampEdit::TimestampEdit(QWidget *parent)
+TimestampEdit::TimestampEdit(const Clock &clock, QWidget *parent)
     : QWidget(parent),
+      m_clock(clock),
+      m_presets(new QComboBox),
       m_edit(new SingleTabStopDateTimeEdit),
       m_offset(new QLabel),
       m_occurrence(new QComboBox),
-      m_nowButton(new QToolButton),
-      m_tickTimer(new QTimer(this))
+      m_nowButton(new QToolButton)
 {
 #if QT_VERSION >= QT_VERSION_CHECK(6, 7, 0)
     m_edit->setTimeZone(utcZone);
@@ -69,62 +62,72 @@ TimestampEdit::TimestampEdit(QWidget *parent)
     m_edit->setDateTimeRange(QDate(100, 1, 1).startOfDay(utcZone), QDate(9999, 12, 31).endOfDay(utcZone));
     m_edit->setDisplayFormat(dateTimeFormat(locale()));
     m_edit->setCalendarPopup(true);
-    connect(m_edit, &QDateTimeEdit::dateTimeChanged, this, &TimestampEdit::stopFollowingClock);
-    connect(m_edit, &QDateTimeEdit::dateTimeChanged, this, &TimestampEdit::updateCandidates);
-    connect(m_occurrence, &QComboBox::activated, this, &TimestampEdit::stopFollowingClock);
+    m_edit->setAccessibleName(tr("Time"));
+    connect(m_edit, &QDateTimeEdit::dateTimeChanged, this, [this] { setFollowingClock(false); });
+    m_occurrence->setObjectName(QStringLiteral("occurrenceComboBox"));
     m_occurrence->setToolTip(tr("This time occurs twice because the clocks move back"));
     m_occurrence->setAccessibleName(m_occurrence->toolTip());
-    // Partial input does not emit dateTimeChanged(), but the clock must not overwrite it.
-    connect(m_edit->findChild<QLineEdit *>(), &QLineEdit::textEdited, this,
-            &TimestampEdit::stopFollowingClock);
+    m_occurrence->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+
+    // The data of an item is the number of days by which the editor starts before the current time.
+    m_presets->setObjectName(QStringLiteral("timePresetComboBox"));
+    m_presets->setAccessibleName(m_edit->accessibleName());
+    m_presets->addItem(tr("Now"));
+    m_presets->addItem(tr("Earlier Today"), 0);
+    m_presets->addItem(tr("Yesterday"), 1);
+    m_presets->addItem(tr("Other Day"), 0);
+    connect(m_presets, &QComboBox::activated, this, [this](int index) {
+        if (index == 0)
+            return;
+        setRecordedAt(withLocalOffset(m_clock.now()));
+        m_edit->setDateTime(m_edit->dateTime().addDays(-m_presets->itemData(index).toInt()));
+        m_edit->setSelectedSection(index + 1 == m_presets->count() ? QDateTimeEdit::DaySection
+                                                                   : QDateTimeEdit::HourSection);
+    });
 
     m_nowButton->setIcon(themedIcon(QLatin1StringView("waiting")));
-    m_nowButton->setCheckable(true);
     m_nowButton->setAutoRaise(true);
     m_nowButton->setToolTip(tr("Use the current time"));
     m_nowButton->setAccessibleName(m_nowButton->toolTip());
-    connect(m_nowButton, &QToolButton::clicked, this,
-            [this](bool on) { on ? followClock() : stopFollowingClock(); });
-    m_tickTimer->setSingleShot(true);
-    connect(m_tickTimer, &QTimer::timeout, this, &TimestampEdit::tick);
+    connect(m_nowButton, &QToolButton::clicked, this, &TimestampEdit::followClock);
 
+    setFocusPolicy(Qt::StrongFocus); // A label ignores its mnemonic if the buddy accepts no focus.
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(2);
+    row->addWidget(m_presets, 1);
     row->addWidget(m_edit, 1);
     row->addWidget(m_offset);
     row->addWidget(m_occurrence);
     row->addWidget(m_nowButton);
-    setFocusProxy(m_edit);
 }
-
-void TimestampEdit::setEditorAccessibleName(const QString &name) { m_edit->setAccessibleName(name); }
 
 void TimestampEdit::followClock()
 {
-    m_nowButton->setChecked(true);
-    tick();
+    m_canFollowClock = true;
+    m_presets->setCurrentIndex(0);
+    display(withLocalOffset(m_clock.now()));
+    setFollowingClock(true);
 }
 
-void TimestampEdit::tick()
+void TimestampEdit::setFollowingClock(bool isFollowing)
 {
-    display(withLocalOffset(m_clock->now()));
-    constexpr auto minute = std::chrono::minutes(1);
-    const Instant now = m_initial.instant;
-    m_tickTimer->start(std::chrono::floor<std::chrono::minutes>(now) + minute - now);
-}
-
-void TimestampEdit::stopFollowingClock()
-{
-    m_tickTimer->stop();
-    m_nowButton->setChecked(false);
+    m_isFollowingClock = isFollowing;
+    QWidget *shown = isFollowing ? static_cast<QWidget *>(m_presets) : m_edit;
+    QWidget *hidden = isFollowing ? static_cast<QWidget *>(m_edit) : m_presets;
+    shown->show();
+    if (hidden->hasFocus() || (isFollowing && m_nowButton->hasFocus()))
+        shown->setFocus();
+    setFocusProxy(shown);
+    hidden->hide();
+    m_nowButton->setVisible(m_canFollowClock && !isFollowing);
+    updateCandidates();
 }
 
 void TimestampEdit::setRecordedAt(const OffsetDateTime &recordedAt)
 {
-    m_nowButton->hide();
-    stopFollowingClock();
     display(recordedAt);
+    setFollowingClock(false);
 }
 
 void TimestampEdit::display(const OffsetDateTime &recordedAt)
@@ -157,15 +160,15 @@ void TimestampEdit::updateCandidates()
         m_occurrence->addItems({tr("%1 (first)").arg(offsetText(m_candidates.first())),
                                 tr("%1 (second)").arg(offsetText(m_candidates.last()))});
     m_occurrence->setCurrentIndex(isAmbiguous ? std::max(occurrence, 0) : -1);
-    m_occurrence->setVisible(isAmbiguous);
+    m_occurrence->setVisible(isAmbiguous && !m_isFollowingClock);
     m_offset->setText(isLocalZone ? tr("Does not exist") : offsetText(m_initial));
-    m_offset->setVisible(!isLocalZone || m_candidates.isEmpty());
+    m_offset->setVisible((!isLocalZone || m_candidates.isEmpty()) && !m_isFollowingClock);
 }
 
 Result<OffsetDateTime> TimestampEdit::recordedAt() const
 {
-    if (m_nowButton->isChecked())
-        return withLocalOffset(m_clock->now());
+    if (m_isFollowingClock)
+        return withLocalOffset(m_clock.now());
     if (m_candidates.isEmpty())
         return Error{ErrorKind::InvalidTime,
                      QStringLiteral("the time does not exist in the local time zone")};

@@ -7,14 +7,13 @@
 class QComboBox;
 class QDateTimeEdit;
 class QLabel;
-class QTimer;
 class QToolButton;
 
 namespace daybook {
 
 /// Edits the time of an entry as wall-clock time.
 ///
-/// The widget either follows the clock until the user edits it, or shows a given time. An unedited time keeps
+/// The widget either follows the clock or shows a given time. An unedited time keeps
 /// its milliseconds and UTC offset. If a time occurs twice at the end of daylight saving time, the user can
 /// select the occurrence.
 class TimestampEdit final : public QWidget
@@ -22,33 +21,29 @@ class TimestampEdit final : public QWidget
     Q_OBJECT
 
 public:
-    explicit TimestampEdit(QWidget *parent = nullptr);
+    /// \p clock must outlive the widget.
+    explicit TimestampEdit(const Clock &clock, QWidget *parent = nullptr);
 
-    /// Sets the source of the current time. Call this function first. \p clock must outlive the widget.
-    void setClock(const Clock &clock) { m_clock = &clock; }
-
-    /// Shows the current time and updates it every minute until the user edits the field.
+    /// Shows "Now" until the user chooses another time. After the first call, a button returns to "Now".
     void followClock();
-    /// Shows \p recordedAt and hides the button that selects the current time.
+    bool isFollowingClock() const { return m_isFollowingClock; }
     void setRecordedAt(const OffsetDateTime &recordedAt);
     /// Returns the time. Fails with InvalidTime if the time is skipped at the start of daylight saving time.
     Result<OffsetDateTime> recordedAt() const;
 
-    /// Sets the accessible name of the inner date and time field, which receives the focus.
-    void setEditorAccessibleName(const QString &name);
-
 private:
     void display(const OffsetDateTime &recordedAt);
     void updateCandidates();
-    void stopFollowingClock();
-    void tick();
+    void setFollowingClock(bool isFollowing);
 
-    const Clock *m_clock = nullptr;
+    const Clock &m_clock;
+    QComboBox *m_presets; ///< Replaces the other widgets while the widget follows the clock.
     QDateTimeEdit *m_edit;
     QLabel *m_offset;
     QComboBox *m_occurrence; ///< Selects an element of m_candidates.
     QToolButton *m_nowButton;
-    QTimer *m_tickTimer;
+    bool m_isFollowingClock = false;
+    bool m_canFollowClock = false;
     OffsetDateTime m_initial;
     QDateTime m_initialDateTime;
     QList<OffsetDateTime> m_candidates; ///< The instants that match the wall-clock time: none, one or two.

@@ -2,8 +2,33 @@
 
 #include <QKeyEvent>
 #include <QLocale>
+#include <QPainter>
 
 namespace daybook {
+
+void ValueEdit::setUnit(const QString &unit)
+{
+    m_unit = unit;
+    const int width =
+        unit.isEmpty() ? 0 : fontMetrics().horizontalAdvance(unit) + fontMetrics().averageCharWidth();
+    setTextMargins(isRightToLeft() ? width : 0, 0, isRightToLeft() ? 0 : width, 0);
+}
+
+QSize ValueEdit::sizeHint() const
+{
+    const int digitWidth = fontMetrics().horizontalAdvance(u'0');
+    return {std::max(14 * digitWidth, 9 * digitWidth + fontMetrics().horizontalAdvance(m_unit)),
+            QLineEdit::sizeHint().height()};
+}
+
+void ValueEdit::paintEvent(QPaintEvent *event)
+{
+    QLineEdit::paintEvent(event);
+    QPainter painter(this);
+    painter.setPen(palette().color(QPalette::PlaceholderText));
+    const int margin = fontMetrics().averageCharWidth();
+    painter.drawText(rect().adjusted(margin, 0, -margin, 0), Qt::AlignTrailing | Qt::AlignVCenter, m_unit);
+}
 
 void ValueEdit::keyPressEvent(QKeyEvent *event)
 {

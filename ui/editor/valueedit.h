@@ -4,7 +4,9 @@
 
 namespace daybook {
 
-/// A line edit for numbers. The keypad's decimal key always inserts the locale's decimal separator.
+/// A line edit for numbers that shows a unit at its trailing edge.
+///
+/// The keypad's decimal key always inserts the locale's decimal separator.
 class ValueEdit final : public QLineEdit
 {
     Q_OBJECT
@@ -12,8 +14,15 @@ class ValueEdit final : public QLineEdit
 public:
     using QLineEdit::QLineEdit;
 
+    void setUnit(const QString &unit);
+    QSize sizeHint() const override;
+
 protected:
     void keyPressEvent(QKeyEvent *event) override;
+    void paintEvent(QPaintEvent *event) override;
+
+private:
+    QString m_unit;
 };
 
 } // namespace daybook

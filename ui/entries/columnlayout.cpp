@@ -1,15 +1,14 @@
 #include "ui/entries/columnlayout.h"
 
 #include "models/items/datetimeformat.h"
-#include "models/items/entrycolumns.h"
 #include "ui/entries/entrydelegate.h"
+#include "ui/entries/entrytableview.h"
 #include "ui/presentation/syncbadge.h"
 
 #include <QAction>
 #include <QHeaderView>
 #include <QMenu>
 #include <QScopedValueRollback>
-#include <QTableView>
 
 #include <algorithm>
 
@@ -19,45 +18,34 @@ namespace {
 
 using Column = EntryTableModel::Column;
 
-/// Returns \p columns followed by the columns of the optional fields.
-QList<int> withExtraColumns(QList<int> columns)
-{
-    for (int column = Column::FirstExtraColumn; column < entryColumnCount(); ++column)
-        columns += column;
-    return columns;
-}
-
 QList<int> defaultColumnOrder()
 {
-    return withExtraColumns({Column::Day, Column::Time, Column::Value, Column::Category}) +
-           QList<int>{Column::Note, Column::Badge};
+    QList<int> columns{Column::Day, Column::Time, Column::Category, Column::Value};
+    for (int column = Column::FirstExtraColumn; column < EntryColumns::commonCount(); ++column)
+        columns += column;
+    return columns << Column::Note << Column::Badge;
 }
 
-QList<int> fittedColumns() { return withExtraColumns({Column::Day, Column::Time, Column::Value}); }
+bool isValueColumn(int column) { return column == Column::Value || column >= EntryColumns::commonCount(); }
+
+QString menuText(QString title) { return title.replace(u'&', QLatin1StringView("&&")); }
 
 } // namespace
 
-ColumnLayout::ColumnLayout(QTableView *table)
+ColumnLayout::ColumnLayout(EntryTableView *table)
     : QObject(table),
       m_table(table),
       m_header(table->horizontalHeader()),
-      m_order(defaultColumnOrder()),
-      m_userWidths(entryColumnCount()),
-      m_contentWidths(entryColumnCount())
+      m_order(defaultColumnOrder())
 {
     for (const int column : std::as_const(m_order)) {
-        if (column == Column::Value) // The value column cannot be hidden.
+        if (column == Column::Value) // Values cannot be hidden.
             continue;
-        if (column >= Column::FirstExtraColumn)
-            m_unusedColumns.insert(column);
-        auto *action = new QAction(columnTitle(column), this);
+        auto *action = new QAction(m_columns.title(column), this);
         action->setCheckable(true);
         action->setData(column);
-        action->setChecked(!m_unusedColumns.contains(column));
-        connect(action, &QAction::toggled, this, [this, column] {
-            m_unusedColumns.remove(column);
-            updateWidths();
-        });
+        action->setChecked(true);
+        connect(action, &QAction::toggled, this, &ColumnLayout::updateWidths);
         m_visibilityActions.insert(column, action);
         m_actions.append(action);
     }
@@ -71,9 +59,10 @@ ColumnLayout::ColumnLayout(QTableView *table)
     m_header->setSectionsMovable(true);
     connect(m_header, &QHeaderView::sectionMoved, this, &ColumnLayout::readOrder);
     connect(m_header, &QHeaderView::sectionResized, this, [this](int column, int, int width) {
-        const bool isStretched = m_header->sectionResizeMode(column) == QHeaderView::Stretch;
-        if (!m_isUpdating && !isStretched && hasColumns())
-            m_userWidths[column] = width;
+        if (m_isUpdating || !m_table->entryModel())
+            return;
+        m_userWidths[column] = width;
+        updateWidths();
     });
 }
 
@@ -84,10 +73,14 @@ QMenu *ColumnLayout::createMoveMenu(const QString &title, int step)
     menu->setObjectName(step < 0 ? QStringLiteral("moveLeftMenu") : QStringLiteral("moveRightMenu"));
     connect(menu, &QMenu::aboutToShow, this, [this, menu, step] {
         menu->clear();
-        for (const int column : m_order) {
-            if (const int position = neighborIndex(column, step); position >= 0)
-                menu->addAction(columnTitle(column), this, [this, column, position] {
-                    m_header->moveSection(m_header->visualIndex(column), position);
+        QList<int> visible = m_order;
+        visible.removeIf([this](int column) { return m_header->isSectionHidden(column); });
+        for (qsizetype position = 0; position < visible.size(); ++position) {
+            const int column = visible[position];
+            if (const int neighbor = visible.value(position + step, -1); neighbor >= 0)
+                menu->addAction(menuText(m_columns.title(column)), this, [this, column, neighbor] {
+                    m_order.move(m_order.indexOf(column), m_order.indexOf(neighbor));
+                    applyOrder();
                 });
         }
     });
@@ -109,9 +102,9 @@ QMenu *ColumnLayout::createSortMenu()
             action->setCheckable(true);
             action->setChecked(column == sortColumn && order == direction);
         };
-        for (const int column : std::as_const(m_order)) {
+        for (const int column : visualOrder()) {
             if (isColumnShown(column))
-                addChoice(columnTitle(column), column, direction);
+                addChoice(menuText(m_columns.title(column)), column, direction);
         }
         menu->addSeparator();
         addChoice(tr("&Ascending"), sortColumn, Qt::AscendingOrder);
@@ -120,37 +113,30 @@ QMenu *ColumnLayout::createSortMenu()
     return menu;
 }
 
-/// Returns the visual index of the next visible column in the direction of \p step, or -1 if there is none or
-/// \p column is hidden.
-int ColumnLayout::neighborIndex(int column, int step) const
+/// Returns the logical indexes of all columns from left to right.
+QList<int> ColumnLayout::visualOrder() const
 {
-    int position = m_header->visualIndex(column) + step;
-    while (position >= 0 && position < m_header->count() &&
-           m_header->isSectionHidden(m_header->logicalIndex(position)))
-        position += step;
-    return m_header->isSectionHidden(column) || position >= m_header->count() ? -1 : position;
-}
-
-bool ColumnLayout::hasColumns() const
-{
-    return m_table->model() && m_table->model()->columnCount() == entryColumnCount();
+    QList<int> order = m_order;
+    for (int column = m_columns.count() - 1; column >= EntryColumns::commonCount(); --column)
+        order.insert(order.indexOf(Column::Value) + 1, column);
+    return order;
 }
 
 bool ColumnLayout::isColumnShown(int column) const
 {
     const QAction *action = m_visibilityActions.value(column);
-    return !action || action->isChecked();
+    return !action || (action->isChecked() && action->isVisible());
 }
 
 QStringList ColumnLayout::saveState() const
 {
     QStringList columns;
     for (const int column : m_order) {
-        if (!m_unusedColumns.contains(column))
-            columns += QStringLiteral("%1 %2 %3")
-                           .arg(column)
-                           .arg(m_userWidths[column])
-                           .arg(isColumnShown(column) ? 1 : 0);
+        const QAction *action = m_visibilityActions.value(column);
+        columns += QStringLiteral("%1 %2 %3")
+                       .arg(column)
+                       .arg(m_userWidths.value(column))
+                       .arg(!action || action->isChecked() ? 1 : 0);
     }
     return columns;
 }
@@ -158,12 +144,12 @@ QStringList ColumnLayout::saveState() const
 void ColumnLayout::restoreState(const QStringList &state)
 {
     QList<int> order;
-    QList<int> widths(entryColumnCount());
+    QHash<int, int> widths;
     QList<int> hidden;
     for (const QString &columnState : state) {
         const QStringList numbers = columnState.split(QLatin1Char(' '));
         const int column = numbers.first().toInt();
-        if (numbers.size() != 3 || column < 0 || column >= entryColumnCount() || order.contains(column))
+        if (numbers.size() != 3 || !m_order.contains(column) || order.contains(column))
             return;
         order += column;
         widths[column] = std::clamp(numbers[1].toInt(), 0, 10'000);
@@ -172,11 +158,8 @@ void ColumnLayout::restoreState(const QStringList &state)
     }
     if (order.size() < Column::FirstExtraColumn)
         return;
-    for (const int column : std::as_const(order)) {
-        m_unusedColumns.remove(column);
-        if (QAction *action = m_visibilityActions.value(column))
-            action->setChecked(!hidden.contains(column));
-    }
+    for (const auto &[column, action] : m_visibilityActions.asKeyValueRange())
+        action->setChecked(!hidden.contains(column));
     const QList<int> defaults = defaultColumnOrder();
     for (qsizetype position = 0; position < defaults.size(); ++position) {
         if (!order.contains(defaults[position]))
@@ -188,125 +171,149 @@ void ColumnLayout::restoreState(const QStringList &state)
     updateWidths();
 }
 
-void ColumnLayout::reset()
+void ColumnLayout::updateColumns()
 {
-    m_contentWidths.fill(0);
+    const EntryTableModel *model = m_table->entryModel();
+    const EntryColumns previous = std::exchange(m_columns, model ? model->columns() : EntryColumns());
+    const auto fieldsOf = [](const EntryColumns &columns) {
+        return columns.tracker() ? columns.tracker()->fields : QList<TrackerField>();
+    };
+    if (!model || fieldsOf(previous) != fieldsOf(m_columns)) {
+        m_contentWidths.clear();
+        // The widths of one tracker's values do not suit another tracker.
+        m_userWidths.removeIf(
+            [](const QHash<int, int>::iterator &width) { return isValueColumn(width.key()); });
+    }
+    m_visibilityActions[Column::Category]->setVisible(!m_columns.tracker());
     applyOrder();
+    updateWidths();
 }
 
 /// Applies m_order to the header, which loses its order whenever the model has no columns.
 void ColumnLayout::applyOrder()
 {
-    if (!hasColumns())
+    if (m_header->count() != m_columns.count())
         return;
     const QScopedValueRollback guard(m_isUpdating, true);
-    for (int position = 0; position < m_order.size(); ++position)
-        m_header->moveSection(m_header->visualIndex(m_order[position]), position);
+    const QList<int> order = visualOrder();
+    for (int position = 0; position < order.size(); ++position)
+        m_header->moveSection(m_header->visualIndex(order[position]), position);
 }
 
 void ColumnLayout::readOrder()
 {
-    if (m_isUpdating || !hasColumns())
+    if (m_isUpdating)
         return;
-    for (int position = 0; position < m_order.size(); ++position)
-        m_order[position] = m_header->logicalIndex(position);
+    std::ranges::sort(m_order, {}, [this](int column) { return m_header->visualIndex(column); });
+    applyOrder();
 }
 
 void ColumnLayout::updateFontMetrics()
 {
-    m_contentWidths.fill(0);
+    m_contentWidths.clear();
     m_badgeLabelWidth = 0;
     for (const QString &label : allBadgeLabels())
-        m_badgeLabelWidth =
-            std::max(m_badgeLabelWidth, EntryDelegate::cellWidth(label, Column::Badge, m_table->font()));
+        m_badgeLabelWidth = std::max(m_badgeLabelWidth, m_table->fontMetrics().horizontalAdvance(label));
     updateWidths();
 }
 
-/// Sizes the day, time, value, optional and badge columns to their contents, and gives the rest to the
-/// category and note.
+/// Gives each column its preferred width, and the rest to the note.
 ///
-/// A narrow table hides the note and shows the badge without its label. Optional columns take their
-/// space from that label first.
+/// A narrow table first shows the badge without its label, then hides the note and the optional fields, and
+/// then shortens the tracker and the value of a mixed list. If the values still do not fit, the table
+/// scrolls.
 void ColumnLayout::updateWidths()
 {
-    if (!hasColumns())
+    if (m_header->count() != m_columns.count())
         return;
     const QScopedValueRollback guard(m_isUpdating, true);
-    const int digitWidth = m_table->fontMetrics().horizontalAdvance(QLatin1Char('0'));
-    const int width = m_table->viewport()->width();
-    const QList<int> extraColumns = withExtraColumns({});
-    const int extraCount = static_cast<int>(
-        std::ranges::count_if(extraColumns, [this](int column) { return isColumnShown(column); }));
-    const bool isNarrow = width < 68 * digitWidth;
-    const bool hasBadgeLabel = width >= (68 + 24 * extraCount) * digitWidth;
-    const bool hasNote = isColumnShown(Column::Note) && !isNarrow;
-    for (const int column : std::as_const(m_order))
-        m_table->setColumnHidden(column, !isColumnShown(column));
-    m_table->setColumnHidden(Column::Note, !hasNote);
-    for (const int column : fittedColumns()) {
-        const int contentWidth = m_contentWidths[column];
-        const int lowerBound = minWidth(column);
-        const int upperBound =
-            std::max(lowerBound, column == Column::Value
-                                     ? contentWidth
-                                     : width * (column >= Column::FirstExtraColumn ? 15 : 26) / 100);
-        setWidth(column, std::clamp(contentWidth, lowerBound, upperBound), isNarrow);
+    m_userWidths.remove(Column::Note);
+    m_header->setSectionResizeMode(Column::Note, QHeaderView::Fixed);
+    const int digitWidth = m_table->fontMetrics().horizontalAdvance(u'0');
+    const int padding = 2 * EntryDelegate::padding(m_table->fontMetrics());
+    QMap<int, int> widths;
+    int spare = m_table->viewport()->width();
+    for (const int column : visualOrder()) {
+        if (!isColumnShown(column))
+            continue;
+        widths[column] = m_userWidths.value(column) > 0 ? m_userWidths.value(column) : preferredWidth(column);
+        spare -= widths[column];
     }
-    m_header->setSectionResizeMode(Column::Note, QHeaderView::Stretch);
-    m_header->setSectionResizeMode(Column::Category,
-                                   hasNote ? QHeaderView::Interactive : QHeaderView::Stretch);
-    if (hasNote)
-        setWidth(Column::Category, std::min(width * (extraCount > 0 ? 15 : 18) / 100, 30 * digitWidth),
-                 isNarrow);
-    const int titleWidth = m_header->fontMetrics().horizontalAdvance(columnTitle(Column::Badge));
-    const int iconWidth = m_table->iconSize().width();
-    setWidth(Column::Badge,
-             !hasBadgeLabel ? std::max(iconWidth + 3 * digitWidth, titleWidth + 2 * digitWidth)
-                            : iconWidth + m_badgeLabelWidth + digitWidth,
-             !hasBadgeLabel);
-}
-
-/// Resizes \p column to the width that the user chose, or to \p width if the user has not resized it. In a
-/// narrow table, \p width is the upper limit.
-void ColumnLayout::setWidth(int column, int width, bool isNarrow)
-{
-    const int userWidth = m_userWidths[column];
-    m_table->setColumnWidth(column, userWidth == 0 ? width
-                                    : isNarrow     ? std::min(userWidth, width)
-                                                   : userWidth);
-}
-
-/// Returns the width that the title and a typical value of \p column need.
-int ColumnLayout::minWidth(int column) const
-{
-    const QLocale locale;
-    const QDate sampleDate(2028, 9, 27);
-    const auto sample = [&]() -> QString {
-        switch (column) {
-        case Column::Day: return dayText(sampleDate, sampleDate.addDays(30), locale);
-        case Column::Time: return locale.toString(QTime(22, 58), timeFormat(locale));
-        default: return QStringLiteral("00000.0");
-        }
+    const auto shrink = [&](int column, int width) {
+        if (spare < 0 && widths.value(column) > width)
+            spare += std::exchange(widths[column], width) - width;
     };
-    return std::max(EntryDelegate::cellWidth(sample(), column, m_table->font()),
-                    EntryDelegate::cellWidth(columnTitle(column), column, m_table->font()));
+    const int badgeTitleWidth = m_header->fontMetrics().horizontalAdvance(m_columns.title(Column::Badge));
+    if (!m_columns.tracker()) // One entry with many values must not hide the labels of all badges.
+        shrink(Column::Value, std::max(widths.value(Column::Value) + spare, 26 * digitWidth));
+    shrink(Column::Badge, std::max(m_table->iconSize().width(), badgeTitleWidth) + padding + 1);
+    const QMap<int, int> unshrunkWidths = widths;
+    if (m_contentWidths.value(Column::FirstExtraColumn).leading == 0) // No label has been displayed.
+        shrink(Column::FirstExtraColumn, 0);
+    shrink(Column::Note, 0);
+    for (int column = Column::FirstExtraColumn; column < EntryColumns::commonCount(); ++column)
+        shrink(column, 0);
+    for (const int digitCount : {22, 14, 5}) {
+        for (const int column : {Column::Value, Column::Category}) {
+            if (!m_columns.isNumeric(column))
+                shrink(column, std::max(widths.value(column) + spare, digitCount * digitWidth));
+        }
+    }
+    if (spare < 0)
+        widths = unshrunkWidths;
+
+    for (const int column : {Column::Note, Column::FirstExtraColumn, Column::Category, Column::Value}) {
+        if (spare > 0 && widths.value(column) > 0 && m_userWidths.value(column) == 0)
+            widths[column] += std::exchange(spare, 0);
+    }
+    for (int column = 0; column < m_columns.count(); ++column) {
+        m_table->setColumnHidden(column, widths.value(column) == 0);
+        if (widths.value(column) > 0)
+            m_table->setColumnWidth(column, widths[column]);
+    }
+}
+
+/// Returns the width that the title, a typical value and the measured contents of \p column need.
+int ColumnLayout::preferredWidth(int column) const
+{
+    const QFontMetrics metrics = m_table->fontMetrics();
+    const int digitWidth = metrics.horizontalAdvance(u'0');
+    const int margins = 2 * EntryDelegate::padding(metrics) + digitWidth;
+    const QDate sampleDate(2028, 9, 27);
+    int typical = 6 * digitWidth;
+    if (column == Column::Badge)
+        return m_table->iconSize().width() + m_badgeLabelWidth + margins + digitWidth;
+    if (column == Column::Note)
+        return 14 * digitWidth;
+    if (column == Column::Day)
+        typical = metrics.horizontalAdvance(dayText(sampleDate, sampleDate.addDays(30), QLocale()));
+    else if (column == Column::Time)
+        typical = metrics.horizontalAdvance(QLocale().toString(QTime(22, 58), timeFormat(QLocale())));
+    const ContentWidth content = m_contentWidths.value(column);
+    const int title = metrics.horizontalAdvance(m_columns.title(column)) + digitWidth; // with the sort arrow
+    const int limit = (isValueColumn(column) ? 40 : 22) * digitWidth;
+    return std::min(std::max({typical, title, content.leading + content.fraction}), limit) + margins;
 }
 
 void ColumnLayout::fitToRows(int firstRow, int endRow)
 {
-    bool grew = false;
-    for (int row = firstRow; row < endRow; ++row) {
-        for (const int column : fittedColumns()) {
-            const QString text = m_table->model()->index(row, column).data().toString();
-            if (!text.isEmpty() && m_unusedColumns.contains(column))
-                m_visibilityActions[column]->setChecked(true);
-            const int contentWidth = EntryDelegate::cellWidth(text, column, m_table->font());
-            grew = grew || contentWidth > m_contentWidths[column];
-            m_contentWidths[column] = std::max(m_contentWidths[column], contentWidth);
+    const QFontMetrics metrics = m_table->fontMetrics();
+    const QHash<int, ContentWidth> previous = m_contentWidths;
+    for (int column = 0; column < m_columns.count(); ++column) {
+        for (int row = firstRow; row < endRow && column != Column::Badge && column != Column::Note; ++row) {
+            const QModelIndex index = m_table->model()->index(row, column);
+            const QString text = EntryDelegate::cellText(index);
+            const int fraction =
+                m_columns.isNumeric(column) ? EntryDelegate::fractionWidth(text, metrics) : 0;
+            ContentWidth &width = m_contentWidths[column];
+            width = {std::max(width.leading, metrics.horizontalAdvance(text) - fraction),
+                     std::max(width.fraction, fraction)};
         }
     }
-    if (grew)
-        updateWidths();
+    if (m_contentWidths == previous)
+        return;
+    updateWidths();
+    m_table->viewport()->update();
 }
 
 } // namespace daybook

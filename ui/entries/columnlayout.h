@@ -2,72 +2,78 @@
 
 #include "models/items/entrytablemodel.h"
 
-#include <QList>
+#include <QHash>
 #include <QMap>
 #include <QObject>
-#include <QSet>
 #include <QStringList>
 
 class QAction;
 class QHeaderView;
 class QMenu;
-class QTableView;
 
 namespace daybook {
 
+class EntryTableView;
+
 /// Manages the visibility, order and widths of the entry table's columns.
 ///
-/// Columns that the user has not resized are sized from their contents and the available width. The
-/// column of an optional field, such as the label, is hidden until a value is displayed in it or the user
-/// shows it.
+/// Columns that the user has not resized are sized from their contents and the available width. The user's
+/// choices apply to all pages. The columns of a tracker's further values always follow the value column.
 class ColumnLayout final : public QObject
 {
     Q_OBJECT
 
 public:
-    explicit ColumnLayout(QTableView *table);
+    explicit ColumnLayout(EntryTableView *table);
 
     /// Returns the menu actions that show, hide, move and sort columns.
     const QList<QAction *> &actions() const { return m_actions; }
-    /// Returns one "column width visible" string per column, from left to right. Omits the columns
-    /// that are waiting for their first value.
+    /// Returns one "column width visible" string per common column, from left to right.
     QStringList saveState() const;
     /// Restores a \p state from saveState(). An invalid state is ignored. Columns that it omits keep their
     /// defaults.
     void restoreState(const QStringList &state);
 
-    /// Clears the measured content widths and applies the column order. Call this after a model reset.
-    void reset();
+    /// Adapts to the columns of the model. Call this after a model reset and after the header data changes.
+    void updateColumns();
     void updateFontMetrics();
     void updateWidths();
-    /// Widens the day, time, value and optional columns to fit the rows from \p firstRow up to, but
-    /// excluding, \p endRow.
+    /// Widens the columns to fit the rows from \p firstRow up to, but excluding, \p endRow.
     ///
-    /// The measured widths are kept until reset() or updateFontMetrics(), so the columns stay steady during
+    /// The measured widths are kept until the tracker or the font changes, so the columns stay steady during
     /// scrolling.
     void fitToRows(int firstRow, int endRow);
+    /// Returns the largest EntryDelegate::fractionWidth() that fitToRows() has found in \p column.
+    int fractionWidth(int column) const { return m_contentWidths.value(column).fraction; }
 
 private:
-    bool hasColumns() const;
+    /// The widest parts of the measured texts of a column, in pixels.
+    struct ContentWidth
+    {
+        int leading = 0; ///< everything before the decimal point of a number, or the whole text
+        int fraction = 0;
+
+        bool operator==(const ContentWidth &) const = default;
+    };
+
+    QList<int> visualOrder() const;
     bool isColumnShown(int column) const;
     QMenu *createMoveMenu(const QString &title, int step);
     QMenu *createSortMenu();
-    int neighborIndex(int column, int step) const;
     void applyOrder();
     void readOrder();
-    void setWidth(int column, int width, bool isNarrow);
-    int minWidth(int column) const;
+    int preferredWidth(int column) const;
 
-    QTableView *m_table;
+    EntryTableView *m_table;
     QHeaderView *m_header;
+    EntryColumns m_columns;
     QMap<int, QAction *> m_visibilityActions; ///< One action for each column that can be hidden.
-    QSet<int> m_unusedColumns;                ///< Optional columns that are hidden until they have a value.
     QList<QAction *> m_actions;
-    QList<int> m_order;         ///< Logical indexes from left to right.
-    QList<int> m_userWidths;    ///< 0 if not resized by the user.
-    QList<int> m_contentWidths; ///< The widest text measured so far.
-    int m_badgeLabelWidth = 0;  ///< The width of the widest badge label.
-    bool m_isUpdating = false;  ///< True while this class, not the user, changes the header.
+    QList<int> m_order;           ///< The logical indexes of the common columns from left to right.
+    QHash<int, int> m_userWidths; ///< By logical index.
+    QHash<int, ContentWidth> m_contentWidths;
+    int m_badgeLabelWidth = 0; ///< The width of the widest badge label.
+    bool m_isUpdating = false; ///< True while this class, not the user, changes the header.
 };
 
 } // namespace daybook

@@ -1,16 +1,21 @@
 #include "ui/entries/entryactions.h"
 
-#include "models/items/datetimeformat.h"
 #include "ui/details/syncdetailspanel.h"
+#include "ui/editor/entrylookup.h"
+#include "ui/editor/entryvalidation.h"
+#include "ui/editor/suggestionedit.h"
 #include "ui/entries/entrybrowser.h"
 #include "ui/entries/entrytableview.h"
 #include "ui/mainwindow/dialogcontroller.h"
 #include "ui/mainwindow/mainwindowactions.h"
 #include "ui/presentation/entrytext.h"
+#include "ui/trackers/trackerdialog.h"
+#include "ui/widgets/widgetutils.h"
 
 #include <QAction>
 #include <QClipboard>
 #include <QGuiApplication>
+#include <QLabel>
 #include <QLocale>
 
 namespace daybook {
@@ -20,11 +25,19 @@ namespace {
 /// Limits deleting and copying, which read every selected entry on the GUI thread.
 constexpr int maxEntriesPerAction = 10'000;
 
-QString confirmationSummary(const Entry &entry)
+QString confirmationSummary(const Collection &collection, const Fields &fields, const TrackerList &trackers)
 {
-    const QLocale locale;
-    return headlineText(entry.fields, locale) + QStringLiteral(", ") +
-           dateTimeText(entry.fields.recordedAt, locale);
+    const QString headline = headlineText(collection, fields, trackers, QLocale());
+    const QString time = recordedAtText(collection, fields, QLocale());
+    return time.isEmpty() ? headline : headline + QStringLiteral(", ") + time;
+}
+
+/// Explains why \p text cannot be stored in the entry field \p name. Returns an empty string if it can.
+QString textProblem(const QString &name, const QString &text)
+{
+    const auto result = validateTexts({}, {{name, text}}, QLocale());
+    const auto *error = std::get_if<FieldError>(&result);
+    return error ? error->text : QString();
 }
 
 } // namespace
@@ -40,12 +53,13 @@ EntryActions::EntryActions(const MainWindowActions &actions, EntryBrowser &brows
     };
     connectAction(actions.edit, [this] { edit(); });
     connectAction(actions.remove, [this] { remove(); });
-    connectAction(actions.undoDeletion,
-                  [this] { emitForSelectedEntry(&EntryActions::undoDeletionRequested); });
+    connectAction(actions.moveToTracker, [this] { moveToTracker(); });
+    connectAction(actions.changeLabel, [this] { changeLabel(); });
+    connectAction(actions.undoDeletion, [this] { emitForShownRecord(&EntryActions::undoDeletionRequested); });
     connectAction(actions.copyEntries, [this] { copyEntries(); });
     connectAction(actions.resolveConflict, [this] { resolveConflict(); });
-    connectAction(actions.retry, [this] { emitForSelectedEntry(&EntryActions::retryRequested); });
-    connectAction(actions.sendAsNew, [this] { emitForSelectedEntry(&EntryActions::sendAsNewRequested); });
+    connectAction(actions.retry, [this] { emitForShownRecord(&EntryActions::retryRequested); });
+    connectAction(actions.sendAsNew, [this] { emitForShownRecord(&EntryActions::sendAsNewRequested); });
     connectAction(actions.discard, [this] { discard(); });
     connectAction(actions.copyDetails, [this] { copyDetails(); });
     connect(&browser.table(), &EntryTableView::openRequested, this, &EntryActions::edit);
@@ -55,10 +69,88 @@ EntryActions::EntryActions(const MainWindowActions &actions, EntryBrowser &brows
     connect(panel, &SyncDetailsPanel::discardRequested, this, &EntryActions::discard);
 }
 
-void EntryActions::emitForSelectedEntry(void (EntryActions::*signal)(const RecordId &))
+void EntryActions::emitForShownRecord(void (EntryActions::*signal)(const RecordId &))
 {
-    if (const auto entry = m_browser.selectedEntry())
-        Q_EMIT(this->*signal)(entry->id);
+    if (const auto details = m_browser.detailsPanel().details())
+        Q_EMIT(this->*signal)(details->record.id);
+}
+
+TrackerList EntryActions::trackers() const
+{
+    const EntryTableModel *model = m_browser.table().entryModel();
+    return model ? model->columns().trackers() : TrackerList();
+}
+
+/// Opens a dialog that passes the entered text to \p submit. If \p submit returns an error message, the
+/// dialog shows it and stays open.
+void EntryActions::askForText(const TextPrompt &prompt, const std::function<QString(const QString &)> &submit)
+{
+    auto *dialog = new TrackerDialog(prompt.title, prompt.acceptText, m_browser.window());
+    dialog->setObjectName(QStringLiteral("bulkEditDialog"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    auto *edit = new SuggestionEdit;
+    edit->setObjectName(QStringLiteral("textEdit"));
+    edit->setSuggestions(prompt.suggestions);
+    edit->setText(prompt.initialText);
+    edit->selectAll();
+    edit->setMinimumWidth(edit->fontMetrics().averageCharWidth() * 50);
+    auto *label = new QLabel(prompt.label);
+    QLabel *hint = createWrappingLabel();
+    hint->setText(prompt.hint);
+    hint->setForegroundRole(QPalette::PlaceholderText);
+    for (QWidget *widget : QWidgetList{label, edit, hint})
+        dialog->addWidget(widget);
+    label->setBuddy(edit);
+    connect(dialog, &TrackerDialog::submitted, this, [dialog, edit, submit] {
+        const QString problem = submit(TrackerDialog::cleanText(*edit));
+        if (problem.isEmpty()) {
+            dialog->accept();
+            return;
+        }
+        dialog->showMessage(problem);
+        edit->setFocus();
+    });
+    // The model is reset only if the account changes.
+    connect(m_browser.table().model(), &QAbstractItemModel::modelReset, dialog, &QDialog::reject);
+    edit->setFocus();
+    dialog->open();
+}
+
+void EntryActions::moveToTracker()
+{
+    const QList<RecordId> ids = m_browser.table().selectedIds();
+    if (ids.isEmpty())
+        return;
+    askForText({tr("Move to Tracker"), tr("&Move"),
+                tr("Move %Ln entry(s) &to:", nullptr, static_cast<int>(ids.size())),
+                tr("Choose a tracker or type a new name. The values keep their order and are not converted."),
+                activeTrackerNames(trackers())},
+               [this, ids](const QString &name) {
+                   QString problem = name.isEmpty() ? tr("Choose a tracker.")
+                                                    : textProblem(QStringLiteral("category"), name);
+                   if (problem.isEmpty())
+                       Q_EMIT moveRequested(ids, trackers().resolve(name));
+                   return problem;
+               });
+}
+
+void EntryActions::changeLabel()
+{
+    const EntryTableView &table = m_browser.table();
+    const QList<RecordId> ids = table.selectedIds();
+    if (ids.isEmpty())
+        return;
+    const EntryFields first = table.entryModel()->entry(table.firstSelectedRow()).value_or(Entry()).fields;
+    askForText({tr("Change Label"), tr("C&hange"),
+                tr("&Label for %Ln entry(s):", nullptr, static_cast<int>(ids.size())),
+                tr("Leave the field empty to remove the label."),
+                m_lookup ? m_lookup->labels(first.category) : QStringList(), first.label},
+               [this, ids](const QString &label) {
+                   QString problem = textProblem(QStringLiteral("label"), label);
+                   if (problem.isEmpty())
+                       Q_EMIT labelChangeRequested(ids, label);
+                   return problem;
+               });
 }
 
 /// Requests the conflict dialog for an entry in conflict, because the editor shows only the local version.
@@ -106,8 +198,9 @@ void EntryActions::remove()
         ids.append(entry.id);
     const bool isSingle = ids.size() == 1;
     m_dialogs.confirm(tr("Delete %Ln entry(s)?", nullptr, static_cast<int>(ids.size())),
-                      isSingle ? confirmationSummary(entries.first()) : QString(), tr("&Delete"),
-                      [this, ids] {
+                      isSingle ? confirmationSummary(entryCollection(), entries.first().fields, trackers())
+                               : QString(),
+                      tr("&Delete"), [this, ids] {
                           const int row = m_browser.table().firstSelectedRow();
                           Q_EMIT deleteRequested(ids);
                           m_browser.table().selectNearestRow(row);
@@ -116,21 +209,28 @@ void EntryActions::remove()
 
 void EntryActions::discard()
 {
-    const auto entry = m_browser.selectedEntry();
-    if (!entry)
+    const std::optional<RecordDetails> details = m_browser.detailsPanel().details();
+    if (!details)
         return;
+    const Record &record = details->record;
     // Keeping an entry whose deletion the server has lost needs no confirmation, because no input is lost.
     if (const auto available = m_browser.availableActions(); available && available->isLostDeletion) {
-        Q_EMIT discardRequested(entry->id);
+        Q_EMIT discardRequested(record.id);
         return;
     }
-    const bool existsOnServer = entry->server && !entry->server->deleted;
+    const bool existsOnServer = record.server && !record.server->deleted;
     QString outcome = tr("The entry will be deleted, including any copy that has reached the server.");
-    if (existsOnServer)
-        outcome = entry->deleted ? tr("The deletion will be discarded, and the entry will be kept.")
+    if (!holdsEntries(record.collection))
+        outcome = existsOnServer
+                      ? tr("The version on the server will be restored. No entries will be deleted.")
+                      : tr("The default will be restored. No entries will be deleted.");
+    else if (existsOnServer)
+        outcome = record.deleted ? tr("The deletion will be discarded, and the entry will be kept.")
                                  : tr("The entry will be reverted to the version on the server.");
-    m_dialogs.confirm(tr("Discard this change?"), confirmationSummary(*entry) + QLatin1Char('\n') + outcome,
-                      tr("&Discard"), [this, id = entry->id] { Q_EMIT discardRequested(id); });
+    m_dialogs.confirm(tr("Discard this change?"),
+                      confirmationSummary(record.collection, record.fields, trackers()) + QLatin1Char('\n') +
+                          outcome,
+                      tr("&Discard"), [this, id = record.id] { Q_EMIT discardRequested(id); });
 }
 
 void EntryActions::copyEntries()
@@ -141,7 +241,7 @@ void EntryActions::copyEntries()
             tr("Cannot copy %Ln entry(s) at once. Select at most %1, or use File > Export.", nullptr, count)
                 .arg(locale.toString(maxEntriesPerAction)));
     else if (const QList<Entry> entries = selectedEntries(); !entries.isEmpty())
-        QGuiApplication::clipboard()->setText(clipboardText(entries, locale));
+        QGuiApplication::clipboard()->setText(clipboardText(entries, trackers(), locale));
 }
 
 void EntryActions::copyDetails()

@@ -1,18 +1,21 @@
 #pragma once
 
-#include "models/entry/entry.h"
+#include "models/tracker/trackerlist.h"
 #include "sync/record/conflict.h"
 
 #include <QObject>
 
+#include <functional>
+
 namespace daybook {
 
 class EntryBrowser;
+class EntryLookup;
 class DialogController;
 struct MainWindowActions;
 
 /// Performs the actions on the selected entries, whether they come from a menu, a shortcut or the Sync
-/// Details panel.
+/// Details panel. The sync actions also apply to a tracker or setting that the panel shows.
 ///
 /// Asks for confirmation before deleting or discarding. The constructor's arguments must outlive this object.
 class EntryActions final : public QObject
@@ -22,10 +25,14 @@ class EntryActions final : public QObject
 public:
     EntryActions(const MainWindowActions &actions, EntryBrowser &browser, DialogController &dialogs,
                  QObject *parent);
-    void resolveConflict(); ///< Requests the conflict dialog if the selected entry has a conflict.
+    void resolveConflict(); ///< Requests the conflict dialog if the selected record has a conflict.
+    /// Sets the source of label suggestions. \p lookup may be null and is not owned.
+    void setLookup(const EntryLookup *lookup) { m_lookup = lookup; }
 
 Q_SIGNALS:
     void deleteRequested(const QList<daybook::RecordId> &ids);
+    void moveRequested(const QList<daybook::RecordId> &ids, const daybook::Tracker &target);
+    void labelChangeRequested(const QList<daybook::RecordId> &ids, const QString &label);
     void retryRequested(const daybook::RecordId &id);
     void undoDeletionRequested(const daybook::RecordId &id);
     void sendAsNewRequested(const daybook::RecordId &id);
@@ -35,7 +42,22 @@ Q_SIGNALS:
     void failed(const QString &reason); ///< \p reason is a message for the user.
 
 private:
-    void emitForSelectedEntry(void (EntryActions::*signal)(const RecordId &));
+    /// The contents of a dialog that asks for one line of text.
+    struct TextPrompt
+    {
+        QString title;
+        QString acceptText;
+        QString label;
+        QString hint;
+        QStringList suggestions;
+        QString initialText = {};
+    };
+
+    TrackerList trackers() const;
+    void askForText(const TextPrompt &prompt, const std::function<QString(const QString &)> &submit);
+    void moveToTracker();
+    void changeLabel();
+    void emitForShownRecord(void (EntryActions::*signal)(const RecordId &));
     void edit();
     QList<Entry> selectedEntries();
     void remove();
@@ -45,6 +67,7 @@ private:
 
     EntryBrowser &m_browser;
     DialogController &m_dialogs;
+    const EntryLookup *m_lookup = nullptr;
 };
 
 } // namespace daybook

@@ -1,83 +1,143 @@
 #include "ui/entries/entrybrowser.h"
 
 #include "models/items/entrytablemodel.h"
-#include "ui/chart/trendpanel.h"
 #include "ui/details/syncdetailspanel.h"
 #include "ui/entries/entrytableview.h"
 #include "ui/entries/failuresummary.h"
-#include "ui/entries/filterbar.h"
+#include "ui/entries/searchfield.h"
+#include "ui/entries/selectionsummary.h"
 #include "ui/entries/syncbadgeproxymodel.h"
+#include "ui/entries/unsyncedrecordlist.h"
+#include "ui/presentation/themedicon.h"
+#include "ui/widgets/painting.h"
 
+#include <QHeaderView>
+#include <QLabel>
 #include <QScrollArea>
 #include <QSplitter>
+#include <QStyle>
+#include <QToolButton>
 #include <QVBoxLayout>
 
 namespace daybook {
 
 namespace {
 
-constexpr QLatin1StringView chartSplitterKey("chart-share");
 constexpr QLatin1StringView detailsSplitterKey("why-share");
+
+QLabel *createSectionHeading(const QString &text)
+{
+    auto *heading = new QLabel(text);
+    heading->setFont(scaledFont(heading->font(), 1.15, QFont::Bold));
+    return heading;
+}
 
 } // namespace
 
 EntryBrowser::EntryBrowser(const Clock &clock, QWidget *parent)
     : QWidget(parent),
       m_proxyModel(new SyncBadgeProxyModel(clock, this)),
-      m_filterBar(new FilterBar(clock)),
+      m_busyLabel(new QLabel(tr("Loading…"))),
+      m_searchField(new SearchField),
       m_failureSummary(new FailureSummary),
+      m_recordList(new UnsyncedRecordList(clock)),
       m_table(new EntryTableView),
       m_detailsPanel(new SyncDetailsPanel(clock)),
-      m_trendPanel(new TrendPanel(clock)),
-      m_detailsScrollArea(new QScrollArea),
-      m_detailsSplitter(new QSplitter(Qt::Horizontal)),
-      m_chartSplitter(new QSplitter(Qt::Vertical))
+      m_detailsPane(new QWidget),
+      m_detailsSplitter(new QSplitter(Qt::Horizontal))
 {
     m_table->setModel(m_proxyModel);
-    setupSplitters();
-    auto *mainLayout = new QVBoxLayout(this);
-    mainLayout->setContentsMargins(0, 0, 0, 0);
-    mainLayout->addWidget(m_filterBar);
-    mainLayout->addWidget(m_failureSummary);
-    mainLayout->addWidget(m_detailsSplitter, 1);
-    m_failureSummary->hide();
+    setupUi();
+    m_busyTimer.setSingleShot(true);
+    m_busyTimer.setInterval(std::chrono::milliseconds(200));
 
-    connect(m_filterBar, &FilterBar::filterChanged, this, &EntryBrowser::applyFilter);
-    connect(m_filterBar, &FilterBar::tableFocusRequested, m_table, qOverload<>(&QWidget::setFocus));
-    connect(m_failureSummary, &FailureSummary::causeSelected, m_filterBar, &FilterBar::setCause);
-    connect(m_failureSummary, &FailureSummary::conflictsRequested, this, [this] {
-        m_filterBar->setSyncFilter(EntryFilter::Sync::Conflicts);
-        m_table->setFocus();
+    connect(&m_busyTimer, &QTimer::timeout, m_busyLabel, &QWidget::show);
+    connect(m_searchField, &SearchField::searchChanged, this, &EntryBrowser::applyFilter);
+    connect(m_searchField, &SearchField::tableFocusRequested, m_table, qOverload<>(&QWidget::setFocus));
+    connect(m_failureSummary, &FailureSummary::causeSelected, this, &EntryBrowser::applyFilter);
+    connect(m_failureSummary, &FailureSummary::conflictsRequested, this, &EntryBrowser::conflictsRequested);
+    connect(m_recordList, &UnsyncedRecordList::openRequested, this, &EntryBrowser::badgeActivated);
+    connect(m_recordList, &UnsyncedRecordList::itemSelectionChanged, this, [this] {
+        if (m_recordList->selectedId())
+            m_table->clearSelection();
+        handleSelectionChange();
     });
     connect(m_table, &EntryTableView::showAllRequested, this, [this] {
-        m_failureSummary->selectCause({});
-        m_filterBar->reset();
+        resetSearch();
+        Q_EMIT showAllRequested();
+        applyFilter();
         m_table->setFocus();
     });
+    connect(m_table, &EntryTableView::badgeClicked, this, &EntryBrowser::badgeActivated);
     connect(m_table, &EntryTableView::selectionChangedOrUpdated, this, &EntryBrowser::handleSelectionChange);
-    connect(m_trendPanel, &TrendPanel::entryActivated, this, &EntryBrowser::revealEntry);
+    connect(m_table->horizontalHeader(), &QHeaderView::sortIndicatorChanged, this,
+            &EntryBrowser::startBusyState, Qt::QueuedConnection);
     updatePlaceholderText();
 }
 
-void EntryBrowser::setupSplitters()
+void EntryBrowser::setupUi()
 {
-    m_detailsScrollArea->setWidget(m_detailsPanel);
-    m_detailsScrollArea->setWidgetResizable(true);
-    m_detailsScrollArea->setFrameShape(QFrame::NoFrame);
-    m_detailsScrollArea->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_detailsScrollArea->setFocusPolicy(Qt::NoFocus);
-    m_detailsScrollArea->setMinimumWidth(fontMetrics().averageCharWidth() * 28);
-    m_detailsScrollArea->hide();
-    m_chartSplitter->addWidget(m_table);
-    m_chartSplitter->addWidget(m_trendPanel);
-    m_chartSplitter->setStretchFactor(0, 1);
-    m_chartSplitter->setChildrenCollapsible(false);
-    m_trendPanel->hide();
-    m_detailsSplitter->addWidget(m_chartSplitter);
-    m_detailsSplitter->addWidget(m_detailsScrollArea);
+    m_busyLabel->setObjectName(QStringLiteral("busyLabel"));
+    m_busyLabel->setForegroundRole(QPalette::PlaceholderText);
+    m_searchField->setFixedWidth(fontMetrics().averageCharWidth() * 30);
+    auto *headerRow = new QHBoxLayout;
+    headerRow->setSpacing(fontMetrics().height() * 2 / 3);
+    headerRow->addWidget(createSectionHeading(tr("Entries")));
+    headerRow->addWidget(new SelectionSummary(*m_table), 1);
+    headerRow->addWidget(m_busyLabel);
+    headerRow->addWidget(m_searchField);
+
+    setupDetailsPane();
+    auto *lists = new QWidget;
+    auto *listsLayout = new QVBoxLayout(lists);
+    listsLayout->setContentsMargins(0, 0, 0, 0);
+    listsLayout->addWidget(m_recordList);
+    listsLayout->addLayout(headerRow);
+    listsLayout->addWidget(m_table, 1);
+    m_detailsSplitter->setObjectName(QStringLiteral("detailsSplitter"));
+    m_detailsSplitter->addWidget(lists);
+    m_detailsSplitter->addWidget(m_detailsPane);
     m_detailsSplitter->setStretchFactor(0, 3);
     m_detailsSplitter->setStretchFactor(1, 1);
     m_detailsSplitter->setChildrenCollapsible(false);
+    m_detailsSplitter->setHandleWidth(8);
+
+    auto *mainLayout = new QVBoxLayout(this);
+    mainLayout->setContentsMargins(0, 0, 0, 0);
+    mainLayout->addWidget(m_failureSummary);
+    mainLayout->addWidget(m_detailsSplitter, 1);
+    m_busyLabel->hide();
+    m_failureSummary->hide();
+    m_detailsPane->hide();
+}
+
+void EntryBrowser::setupDetailsPane()
+{
+    auto *closeButton = new QToolButton;
+    closeButton->setObjectName(QStringLiteral("closeDetailsButton"));
+    closeButton->setIcon(themedIcon(QLatin1StringView("close"), Severity::Muted));
+    closeButton->setAutoRaise(true);
+    closeButton->setToolTip(tr("Close Sync Details"));
+    closeButton->setAccessibleName(closeButton->toolTip());
+    connect(closeButton, &QToolButton::clicked, this, &EntryBrowser::detailsCloseRequested);
+
+    auto *scrollArea = new QScrollArea;
+    scrollArea->setWidget(m_detailsPanel);
+    scrollArea->setWidgetResizable(true);
+    scrollArea->setFrameShape(QFrame::NoFrame);
+    scrollArea->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    scrollArea->setFocusPolicy(Qt::NoFocus);
+    scrollArea->setMinimumWidth(fontMetrics().averageCharWidth() * 34);
+    scrollArea->viewport()->setAutoFillBackground(false);
+    m_detailsPanel->setAutoFillBackground(false);
+
+    auto *grid = new QGridLayout(m_detailsPane);
+    grid->setContentsMargins(0, 0, 0, 0);
+    QLabel *heading = createSectionHeading(tr("Sync Details"));
+    heading->setIndent(style()->pixelMetric(QStyle::PM_LayoutLeftMargin, nullptr, m_detailsPane));
+    grid->addWidget(heading, 0, 0);
+    grid->addWidget(closeButton, 0, 1);
+    grid->addWidget(scrollArea, 1, 0, 1, 2);
 }
 
 void EntryBrowser::setEntryModel(EntryTableModel *model)
@@ -86,20 +146,89 @@ void EntryBrowser::setEntryModel(EntryTableModel *model)
     if (m_model)
         m_model->disconnect(this);
     m_model.clear();
-    m_filterBar->reset();
+    resetSearch();
     m_failureSummary->setCauses({});
     m_hasFailures = false;
     setDetails({});
     m_model = model;
-    m_entryToReveal.reset();
-    updateTrendCategory();
-    if (!model)
+    if (model) {
+        connect(model, &EntryTableModel::readFailed, this, &EntryBrowser::readFailed);
+        connect(model, &EntryTableModel::readFailed, this, &EntryBrowser::endBusyState);
+        connect(model, &EntryTableModel::loaded, this, &EntryBrowser::endBusyState);
+        connect(model, &EntryTableModel::loaded, this, &EntryBrowser::finishReveal);
+        model->setTrackers(m_trackers);
+        model->setCalendar(m_calendar);
+        m_proxyModel->setSourceModel(model);
+        m_table->sortByColumn(EntryTableModel::Day, Qt::DescendingOrder);
+    }
+    endBusyState();
+    applyFilter();
+}
+
+void EntryBrowser::setTrackers(const TrackerList &trackers)
+{
+    m_trackers = trackers;
+    m_detailsPanel->setTrackers(trackers);
+    if (m_model)
+        m_model->setTrackers(trackers);
+    updatePlaceholderText();
+}
+
+void EntryBrowser::setCalendar(const Calendar &calendar)
+{
+    m_calendar = calendar;
+    if (m_model)
+        m_model->setCalendar(calendar);
+    applyFilter();
+}
+
+void EntryBrowser::setUnsyncedRecords(const QList<Record> &records)
+{
+    m_unsyncedRecords = records;
+    updateRecordList();
+}
+
+void EntryBrowser::setScope(const EntryFilter &scope)
+{
+    m_scope = scope;
+    applyFilter();
+}
+
+EntryFilter EntryBrowser::filter() const
+{
+    EntryFilter result = m_scope;
+    result.search = m_searchField->search();
+    if (result.sync == EntryFilter::Sync::NeedsAttention)
+        result.errorCode = m_failureSummary->selectedCause();
+    if (result.from.isValid())
+        result.dayStartHour = m_calendar.dayStartHour();
+    return result;
+}
+
+EntryOrder EntryBrowser::order() const { return m_model ? m_model->order() : EntryOrder(); }
+
+void EntryBrowser::resetSearch()
+{
+    const QSignalBlocker blocker(m_failureSummary);
+    m_failureSummary->selectCause({});
+    m_searchField->reset();
+}
+
+void EntryBrowser::focusSearch()
+{
+    m_searchField->setFocus(Qt::ShortcutFocusReason);
+    m_searchField->selectAll();
+}
+
+void EntryBrowser::focusList()
+{
+    if (m_recordList->isHidden()) {
+        m_table->setFocus();
         return;
-    connect(model, &EntryTableModel::readFailed, this, &EntryBrowser::readFailed);
-    connect(model, &EntryTableModel::loaded, this, &EntryBrowser::finishReveal);
-    model->setFilter(m_filterBar->filter());
-    m_proxyModel->setSourceModel(model);
-    m_table->sortByColumn(EntryTableModel::Day, Qt::DescendingOrder);
+    }
+    m_recordList->setFocus();
+    if (!m_recordList->selectedId())
+        m_recordList->setCurrentRow(0, QItemSelectionModel::ClearAndSelect);
 }
 
 void EntryBrowser::setViewState(const ViewState &viewState)
@@ -110,12 +239,11 @@ void EntryBrowser::setViewState(const ViewState &viewState)
     m_hasAccount = !viewState.account.isLocalOnly();
     m_hasPulled = viewState.hasPulled;
     m_localEntryCount = viewState.localEntryCount;
-    m_filterBar->setSyncFiltersVisible(m_hasAccount);
-    m_filterBar->setCounts(viewState.entryCounts);
     m_failureSummary->setCauses(viewState.failureGroups);
     m_failureSummary->setConflictCount(viewState.entryCounts.conflicts);
     m_hasFailures = !viewState.failureGroups.isEmpty() || viewState.entryCounts.conflicts > 0;
     updateFailureSummary();
+    updateRecordList();
     updatePlaceholderText();
     Q_EMIT selectionChangedOrUpdated();
 }
@@ -133,30 +261,17 @@ void EntryBrowser::setDetails(const std::optional<RecordDetails> &details)
 
 void EntryBrowser::setDetailsVisible(bool visible)
 {
-    m_detailsScrollArea->setVisible(visible);
+    if (!visible && m_detailsPane->isAncestorOf(window()->focusWidget()))
+        m_table->setFocus();
+    m_detailsPane->setVisible(visible);
     initSplitterSizes();
-}
-
-void EntryBrowser::setCategories(const QStringList &categories)
-{
-    m_categories = categories;
-    m_filterBar->setCategories(categories);
-    updateTrendCategory();
-}
-
-/// Shows the filtered category in the chart, or the category of the newest entry if there is no filter.
-void EntryBrowser::updateTrendCategory()
-{
-    const QString newestCategory = m_categories.value(0);
-    m_trendPanel->setCategory(m_model ? std::optional(m_filterBar->filter().category.value_or(newestCategory))
-                                      : std::nullopt);
 }
 
 bool EntryBrowser::revealAddedEntry(const RecordId &id)
 {
     // Without a filter, a mismatch means a read error, which is reported separately.
     if (!m_model || !m_model->matchesFilter(id))
-        return m_filterBar->filter() == EntryFilter();
+        return filter() == EntryFilter();
     const int row = m_model->rowOf(id);
     const QRect rowRect = m_table->visualRect(m_proxyModel->index(row, EntryTableModel::Value));
     if (row < 0 || !m_table->viewport()->rect().contains(QPoint(0, rowRect.center().y())))
@@ -164,17 +279,23 @@ bool EntryBrowser::revealAddedEntry(const RecordId &id)
     return true;
 }
 
-/// Selects the entry \p id and scrolls to it. If the filter hides the entry, clears all but the category.
 void EntryBrowser::revealEntry(const RecordId &id)
 {
     if (!m_model)
         return;
     if (!m_model->matchesFilter(id)) {
-        m_failureSummary->selectCause({});
-        m_filterBar->reset(std::optional<QString>(m_filterBar->filter().category));
+        resetSearch();
+        applyFilter();
     }
     m_entryToReveal = id;
     finishReveal();
+}
+
+void EntryBrowser::openRecord(const RecordId &id)
+{
+    m_recordList->select(id);
+    m_recordList->setFocus();
+    Q_EMIT badgeActivated();
 }
 
 /// Selects the entry that revealEntry() requested. If it has no row yet, waits for the model to load.
@@ -198,16 +319,16 @@ void EntryBrowser::showEvent(QShowEvent *event)
 /// Sets the default width of the Sync Details panel when the panel is first shown.
 void EntryBrowser::initSplitterSizes()
 {
-    if (m_hasSplitterSizes || !m_detailsScrollArea->isVisible())
+    if (m_hasSplitterSizes || !m_detailsPane->isVisible())
         return;
     m_hasSplitterSizes = true;
-    const int panelWidth = std::max(width() * 3 / 10, fontMetrics().averageCharWidth() * 36);
+    const int panelWidth = std::max(width() * 3 / 8, fontMetrics().averageCharWidth() * 44);
     m_detailsSplitter->setSizes({width() - panelWidth, panelWidth});
 }
 
 QVariantMap EntryBrowser::saveSplitterState() const
 {
-    QVariantMap state{{chartSplitterKey, m_chartSplitter->saveState()}};
+    QVariantMap state;
     if (m_hasSplitterSizes)
         state[detailsSplitterKey] = m_detailsSplitter->saveState();
     return state;
@@ -215,7 +336,6 @@ QVariantMap EntryBrowser::saveSplitterState() const
 
 void EntryBrowser::restoreSplitterState(const QVariantMap &state)
 {
-    m_chartSplitter->restoreState(state.value(chartSplitterKey).toByteArray());
     if (m_detailsSplitter->restoreState(state.value(detailsSplitterKey).toByteArray()))
         m_hasSplitterSizes = true;
 }
@@ -244,65 +364,93 @@ std::optional<AvailableActions> EntryBrowser::availableActions() const
 
 void EntryBrowser::updateFailureSummary()
 {
-    m_failureSummary->setVisible(m_hasFailures &&
-                                 m_filterBar->filter().sync == EntryFilter::Sync::NeedsAttention);
+    m_failureSummary->setVisible(m_hasFailures && m_scope.sync == EntryFilter::Sync::NeedsAttention);
 }
 
 void EntryBrowser::applyFilter()
 {
     updateFailureSummary();
-    updatePlaceholderText();
-    updateTrendCategory();
+    updateRecordList();
     m_entryToReveal.reset();
     if (!m_table->isSelectedRowVisible())
         m_table->scrollToTop();
-    if (m_model)
-        m_model->setFilter(m_filterBar->filter());
+    if (m_model && m_model->filter() != filter()) {
+        m_model->setFilter(filter());
+        startBusyState();
+    }
+    updatePlaceholderText();
+}
+
+void EntryBrowser::updateRecordList() { m_recordList->setRecords(m_unsyncedRecords, filter(), m_blocker); }
+
+/// Indicates a query that the user has started. Reloads after background changes are not indicated.
+void EntryBrowser::startBusyState()
+{
+    if (m_model && m_model->isLoading() && !m_busyTimer.isActive())
+        m_busyTimer.start();
+}
+
+void EntryBrowser::endBusyState()
+{
+    m_busyTimer.stop();
+    m_busyLabel->hide();
 }
 
 void EntryBrowser::handleSelectionChange()
 {
+    if (m_table->selectedCount() > 0)
+        m_recordList->clearSelection();
     const std::optional<Entry> entry = selectedEntry();
-    m_detailsPanel->setSelectedCount(m_table->selectedCount());
-    const auto id = entry ? std::optional(entry->id) : std::nullopt;
-    if (std::exchange(m_detailsEntryId, id) != id) {
-        m_trendPanel->setCurrentEntry(id);
+    const auto id = entry ? std::optional(entry->id) : m_recordList->selectedId();
+    m_detailsPanel->setSelectedCount(id ? 1 : m_table->selectedCount());
+    if (std::exchange(m_detailsRecordId, id) != id) {
         setDetails({});
         Q_EMIT detailsRequested(id);
     }
     Q_EMIT selectionChangedOrUpdated();
 }
 
+/// Explains why the table is empty.
+QString EntryBrowser::placeholderText() const
+{
+    if (!filter().search.isEmpty() || filter().errorCode)
+        return tr("No matching entries.");
+    switch (m_scope.sync) {
+    case EntryFilter::Sync::NotSynced: return tr("All entries are synced.");
+    case EntryFilter::Sync::NeedsAttention:
+        return m_hasFailures ? tr("No rejected entries.") : tr("No sync errors.");
+    case EntryFilter::Sync::Conflicts:
+        return m_recordList->isHidden() ? tr("No conflicts.") : tr("No conflicting entries.");
+    case EntryFilter::Sync::All: break;
+    }
+    if (mayHideEntries())
+        return tr("No entries in this period.");
+    QString text = tr("No entries yet.\nType a value above and press Enter.");
+    if (m_hasAccount && !m_hasPulled)
+        text = (tr("The entries of this account have not been downloaded yet.") + u'\n' + m_blocker.advice)
+                   .trimmed();
+    else if (!m_hasAccount && !m_scope.category)
+        text = tr("No entries yet.\nType a value above and press Enter.\n\nSign in to sync your entries "
+                  "with other devices.");
+    if (m_localEntryCount > 0 && !m_scope.category)
+        text +=
+            QStringLiteral("\n\n") + tr("This device has %Ln local entry(s) outside this account. To sync "
+                                        "local entries, choose Account > Move Local Entries to Account.",
+                                        nullptr, static_cast<int>(m_localEntryCount));
+    return text;
+}
+
+/// Returns true if removing the search, the period and the sync filter can reveal entries.
+bool EntryBrowser::mayHideEntries() const
+{
+    if (m_scope.category && !m_trackers.forCategory(*m_scope.category).latestEntryAt)
+        return false;
+    return filter() != EntryFilter{.category = m_scope.category};
+}
+
 void EntryBrowser::updatePlaceholderText()
 {
-    const EntryFilter &filter = m_filterBar->filter();
-    const bool isFiltered = filter != EntryFilter();
-    const bool isSyncOnly = filter == EntryFilter{.sync = filter.sync};
-    const auto text = [&]() -> QString {
-        if (!isFiltered && m_hasAccount && !m_hasPulled)
-            return (tr("The entries of this account have not been downloaded yet.") + QLatin1Char('\n') +
-                    m_blocker.advice)
-                .trimmed();
-        if (!isFiltered && m_hasAccount)
-            return tr("No entries yet.\nType a value above and press Enter.");
-        if (!isFiltered)
-            return tr("No entries yet.\nType a value above and press Enter.\n\nSign in to sync your entries "
-                      "with other devices.");
-        if (isSyncOnly && filter.sync == EntryFilter::Sync::NotSynced)
-            return tr("All entries are synced.");
-        if (isSyncOnly && filter.sync == EntryFilter::Sync::NeedsAttention)
-            return m_hasFailures ? tr("No rejected entries.") : tr("No sync errors.");
-        if (isSyncOnly && filter.sync == EntryFilter::Sync::Conflicts)
-            return tr("No conflicts.");
-        return tr("No matching entries.");
-    };
-    const QString localEntriesHint =
-        m_localEntryCount > 0 && !isFiltered
-            ? QStringLiteral("\n\n") + tr("This device has %Ln local entry(s) outside this account. To sync "
-                                          "local entries, choose Account > Move Local Entries to Account.",
-                                          nullptr, static_cast<int>(m_localEntryCount))
-            : QString();
-    m_table->setPlaceholderText(text() + localEntriesHint, isFiltered);
+    m_table->setPlaceholderText(placeholderText(), mayHideEntries());
 }
 
 } // namespace daybook

@@ -1,6 +1,7 @@
 #pragma once
 
-#include "models/entry/entry.h"
+#include "models/entry/entrysource.h"
+#include "models/tracker/trackerlist.h"
 #include "sync/core/clock.h"
 #include "sync/record/conflict.h"
 #include "sync/record/recorddetails.h"
@@ -8,10 +9,11 @@
 #include "ui/presentation/viewstate.h"
 
 #include <QPointer>
+#include <QTimer>
 #include <QVariantMap>
 #include <QWidget>
 
-class QScrollArea;
+class QLabel;
 class QSplitter;
 
 namespace daybook {
@@ -20,11 +22,14 @@ class FailureSummary;
 class SyncBadgeProxyModel;
 class EntryTableView;
 class EntryTableModel;
-class FilterBar;
-class TrendPanel;
+class SearchField;
 class SyncDetailsPanel;
+class UnsyncedRecordList;
 
-/// Combines the filter bar, failure summary, entry table, chart and Sync Details panel for one account.
+/// Combines the search field, failure summary, entry table and Sync Details panel for one account.
+///
+/// A list above the table has the trackers and settings that match the sync filter. Either one of these
+/// records or any number of entries can be selected.
 class EntryBrowser final : public QWidget
 {
     Q_OBJECT
@@ -33,27 +38,41 @@ public:
     /// \p clock must outlive the widget.
     explicit EntryBrowser(const Clock &clock, QWidget *parent = nullptr);
 
-    /// Shows \p model and resets the filter, order and selection. \p model may be null and is not owned.
+    /// Shows \p model and resets the search, order and selection. \p model may be null and is not owned.
     void setEntryModel(EntryTableModel *model);
     void setViewState(const ViewState &viewState);
-    /// Sets the details of the selected entry, in response to detailsRequested().
+    void setTrackers(const TrackerList &trackers);
+    void setCalendar(const Calendar &calendar);
+    void setUnsyncedRecords(const QList<Record> &records); ///< See MainWindow::setUnsyncedRecords().
+    /// Sets the sync state, the tracker and the days to list. The browser adds the other members of the
+    /// filter.
+    void setScope(const EntryFilter &scope);
+    EntryFilter filter() const;
+    EntryOrder order() const;
+    /// Clears the search and the selected failure cause. Takes effect with the next setScope().
+    void resetSearch();
+    void focusSearch();
+    /// Focuses the table, or selects a row in the list of trackers and settings if that is visible.
+    void focusList();
+    /// Sets the details of the selected record, in response to detailsRequested().
     void setDetails(const std::optional<RecordDetails> &details);
     void setDetailsVisible(bool visible);
-    /// Returns the sizes of the table, chart and Sync Details panel for restoreSplitterState().
+    /// Returns the sizes of the table and the Sync Details panel for restoreSplitterState().
     QVariantMap saveSplitterState() const;
     void restoreSplitterState(const QVariantMap &state);
-    /// Sets the categories in use, ordered by their newest entry.
-    void setCategories(const QStringList &categories);
 
     /// Selects and scrolls to the new entry \p id, unless its row is already visible.
     /// \returns false if the current filter hides the entry.
     bool revealAddedEntry(const RecordId &id);
+    /// Selects the entry \p id and scrolls to it. Clears the search if it hides the entry.
+    void revealEntry(const RecordId &id);
+    /// Selects the unsynced tracker or setting \p id and emits badgeActivated().
+    void openRecord(const RecordId &id);
 
-    FilterBar &filterBar() { return *m_filterBar; }
     FailureSummary &failureSummary() { return *m_failureSummary; }
     EntryTableView &table() { return *m_table; }
     SyncDetailsPanel &detailsPanel() { return *m_detailsPanel; }
-    TrendPanel &trendPanel() { return *m_trendPanel; }
+    UnsyncedRecordList &recordList() { return *m_recordList; }
     /// Returns the selected entry if exactly one is selected.
     std::optional<Entry> selectedEntry() const;
     /// Returns the selected entries, from top to bottom, for an action on all of them.
@@ -61,15 +80,21 @@ public:
     /// Returns an empty list if a selected entry no longer exists, because the action would then affect other
     /// entries than the user saw.
     QList<Entry> selectedEntries() const;
-    /// Returns the conflict of the selected entry, if it has one.
+    /// Returns the conflict of the selected record, if it has one.
     std::optional<RecordConflict> conflict() const;
-    /// Returns the actions for the selected entry, or std::nullopt until its details are set.
+    /// Returns the actions for the selected record, or std::nullopt until its details are set.
     std::optional<AvailableActions> availableActions() const;
 
 Q_SIGNALS:
     void selectionChangedOrUpdated();
     void detailsRequested(const std::optional<daybook::RecordId> &id); ///< See setDetails().
     void readFailed(const daybook::Error &error); ///< Rows may be missing until the next change.
+    /// Emitted when the user asks about the sync state of the selected record.
+    void badgeActivated();
+    /// Requests a wider scope, because the table is empty. The search is already cleared.
+    void showAllRequested();
+    void conflictsRequested();
+    void detailsCloseRequested();
 
 protected:
     void showEvent(QShowEvent *event) override;
@@ -78,23 +103,31 @@ private:
     void applyFilter();
     void updateFailureSummary();
     void handleSelectionChange();
-    void revealEntry(const RecordId &id);
     void finishReveal();
-    void updateTrendCategory();
+    void updateRecordList();
+    void startBusyState();
+    void endBusyState();
+    bool mayHideEntries() const;
+    QString placeholderText() const;
     void updatePlaceholderText();
-    void setupSplitters();
+    void setupUi();
+    void setupDetailsPane();
     void initSplitterSizes();
 
     SyncBadgeProxyModel *m_proxyModel;
-    FilterBar *m_filterBar;
+    QLabel *m_busyLabel;
+    SearchField *m_searchField;
     FailureSummary *m_failureSummary;
+    UnsyncedRecordList *m_recordList;
     EntryTableView *m_table;
     SyncDetailsPanel *m_detailsPanel;
-    TrendPanel *m_trendPanel;
-    QScrollArea *m_detailsScrollArea; ///< Scrolls the panel if the window is too short for it.
+    QWidget *m_detailsPane; ///< Holds the panel with its heading.
     QSplitter *m_detailsSplitter;
-    QSplitter *m_chartSplitter; ///< Holds the table and the chart.
-    QStringList m_categories;
+    QTimer m_busyTimer; ///< Delays m_busyLabel, so that fast queries do not flash it.
+    EntryFilter m_scope;
+    TrackerList m_trackers;
+    Calendar m_calendar;
+    QList<Record> m_unsyncedRecords;
     std::optional<RecordId> m_entryToReveal; ///< The entry to select once the model has its row.
     bool m_hasAccount = false;
     qint64 m_localEntryCount = 0;
@@ -102,7 +135,7 @@ private:
     bool m_hasFailures = false;
     bool m_hasSplitterSizes = false;
     QPointer<EntryTableModel> m_model;
-    std::optional<RecordId> m_detailsEntryId; ///< The argument of the last detailsRequested().
+    std::optional<RecordId> m_detailsRecordId; ///< The argument of the last detailsRequested().
     std::optional<RecordDetails> m_details;
     SyncBlocker m_blocker;
 };

@@ -1,8 +1,10 @@
 #include "ui/entries/entrydelegate.h"
 
-#include "models/items/entrytablemodel.h"
+#include "ui/entries/columnlayout.h"
+#include "ui/presentation/themedicon.h"
 
 #include <QAbstractItemView>
+#include <QApplication>
 #include <QHelpEvent>
 #include <QPainter>
 #include <QToolTip>
@@ -11,49 +13,58 @@ namespace daybook {
 
 namespace {
 
-/// Returns the horizontal padding that separates a right-aligned number from the text of the next column.
-int cellMargin(const QFontMetrics &metrics) { return metrics.averageCharWidth() / 2; }
+/// Returns the horizontal margin that the delegate adds to the margin of the style.
+int cellMargin(const QFontMetrics &metrics) { return metrics.averageCharWidth() * 2 / 3; }
 
-QFont columnFont(int column, const QFont &font)
-{
-    QFont result = font;
-    result.setBold(column == EntryTableModel::Value || column == EntryTableModel::Day);
-    return result;
-}
-
-/// Returns true for the current row if the view has focus and no selection highlight marks that row.
-bool needsFocusIndicator(const QStyleOptionViewItem &option, const QModelIndex &index)
+bool isFocusedRow(const QStyleOptionViewItem &option, const QModelIndex &index)
 {
     const auto *view = qobject_cast<const QAbstractItemView *>(option.widget);
-    return view && view->hasFocus() && view->currentIndex().row() == index.row() &&
-           !option.state.testFlag(QStyle::State_Selected);
+    return view && view->hasFocus() && view->currentIndex().row() == index.row();
 }
-
-bool startsDay(const QModelIndex &index) { return index.data(EntryTableModel::DayStartRole).toBool(); }
 
 } // namespace
 
-int EntryDelegate::cellWidth(const QString &text, int column, const QFont &font)
+EntryDelegate::EntryDelegate(const ColumnLayout &columnLayout, QObject *parent)
+    : QStyledItemDelegate(parent),
+      m_columnLayout(columnLayout)
 {
-    const QFontMetrics metrics(columnFont(column, font));
-    return metrics.horizontalAdvance(text) + 3 * cellMargin(QFontMetrics(font)) + metrics.averageCharWidth();
+}
+
+int EntryDelegate::padding(const QFontMetrics &metrics)
+{
+    return cellMargin(metrics) + QApplication::style()->pixelMetric(QStyle::PM_FocusFrameHMargin) + 1;
+}
+
+QString EntryDelegate::cellText(const QModelIndex &index)
+{
+    QString text = index.data().toString();
+    const int comparison = index.data(EntryTableModel::TargetRole).toInt();
+    if (comparison == 0)
+        return text;
+    // Place the symbol on the ragged side, so that the numbers stay aligned.
+    const QChar symbol = comparison < 0 ? u'▼' : u'▲';
+    const bool isNumber = index.data(Qt::TextAlignmentRole).value<Qt::Alignment>().testFlag(Qt::AlignRight);
+    return isNumber ? text.prepend(u' ').prepend(symbol) : text.append(u' ').append(symbol);
+}
+
+int EntryDelegate::fractionWidth(const QString &number, const QFontMetrics &metrics)
+{
+    const qsizetype point = number.indexOf(QLocale().decimalPoint(), number.lastIndexOf(u' ') + 1);
+    return point < 0 ? 0 : metrics.horizontalAdvance(number.sliced(point));
 }
 
 void EntryDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const
 {
     QStyledItemDelegate::initStyleOption(option, index);
-    option->font = columnFont(index.column(), option->font);
-    option->fontMetrics = QFontMetrics(option->font);
+    if (index.data(EntryTableModel::TargetRole).toInt() != 0) {
+        option->text = cellText(index);
+        option->palette.setColor(QPalette::Text, severityColor(Severity::Warning, option->palette));
+    }
     // paint() draws the focus indicator across the whole row.
     option->state.setFlag(QStyle::State_HasFocus, false);
     if (option->text.isRightToLeft()) { // Use right-to-left order, but keep the column's alignment.
         option->direction = Qt::RightToLeft;
         option->displayAlignment |= Qt::AlignAbsolute;
-    }
-    if (index.column() == EntryTableModel::Day && index.row() != m_topRow) {
-        const bool isGrouped = index.data(EntryTableModel::DayStartRole).isValid();
-        if (isGrouped && (index.row() < m_topRow || !startsDay(index)))
-            option->text.clear();
     }
     if (index.column() == EntryTableModel::Badge) {
         const int textWidth = option->rect.width() - option->decorationSize.width();
@@ -78,16 +89,25 @@ bool EntryDelegate::helpEvent(QHelpEvent *event, QAbstractItemView *view, const 
 void EntryDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
                           const QModelIndex &index) const
 {
-    option.widget->style()->drawPrimitive(QStyle::PE_PanelItemViewItem, &option, painter, option.widget);
+    // Only tint a selected row, so that target marks and sync badges keep their colors.
+    painter->fillRect(option.rect, option.palette.base());
+    QColor tint = option.palette.color(QPalette::Active, QPalette::Highlight);
+    tint.setAlpha(option.state.testFlag(QStyle::State_Selected) ? 48 : 0);
+    painter->fillRect(option.rect, tint);
     QStyleOptionViewItem contentOption = option;
+    contentOption.state &= ~(QStyle::State_Selected | QStyle::State_MouseOver);
     const int margin = cellMargin(option.fontMetrics);
     contentOption.rect.adjust(margin, 0, -margin, 0);
+    // Align the decimal points by leaving room for the missing fraction digits.
+    if (const int widest = m_columnLayout.fractionWidth(index.column());
+        widest > 0 && option.direction == Qt::LeftToRight)
+        contentOption.rect.adjust(
+            0, 0, std::min(fractionWidth(index.data().toString(), option.fontMetrics) - widest, 0), 0);
     QStyledItemDelegate::paint(painter, contentOption, index);
-    if (index.row() > 0 && startsDay(index)) {
-        painter->setPen(option.palette.color(QPalette::Mid));
-        painter->drawLine(option.rect.topLeft(), option.rect.topRight());
-    }
-    if (needsFocusIndicator(option, index)) {
+    QColor lineColor = option.palette.color(QPalette::Text);
+    lineColor.setAlpha(18);
+    painter->fillRect(option.rect.left(), option.rect.bottom(), option.rect.width(), 1, lineColor);
+    if (isFocusedRow(option, index)) {
         painter->setPen(option.palette.color(QPalette::Highlight));
         painter->drawLine(option.rect.topLeft(), option.rect.topRight());
         painter->drawLine(option.rect.bottomLeft(), option.rect.bottomRight());

@@ -4,22 +4,25 @@
 
 namespace daybook {
 
+class ColumnLayout;
+
 /// Paints the cells of EntryTableView.
 ///
-/// Draws the day and value in bold and a line between days. The day appears only in its first row and in the
-/// top visible row.
+/// Aligns numbers at their decimal point, and marks values outside the target with a symbol and a color.
 class EntryDelegate final : public QStyledItemDelegate
 {
     Q_OBJECT
 
 public:
-    using QStyledItemDelegate::QStyledItemDelegate;
+    /// \p columnLayout must exist whenever the delegate paints.
+    EntryDelegate(const ColumnLayout &columnLayout, QObject *parent);
 
-    /// Sets the first fully visible row, which always shows its day.
-    void setTopRow(int row) { m_topRow = row; }
-    int topRow() const { return m_topRow; }
-    /// Returns the width in pixels that \p text needs in \p column, including margins.
-    static int cellWidth(const QString &text, int column, const QFont &font);
+    /// Returns the distance in pixels between the text and either side of a cell.
+    static int padding(const QFontMetrics &metrics);
+    /// Returns the text of \p index, with a symbol if its value is outside the target.
+    static QString cellText(const QModelIndex &index);
+    /// Returns the width in pixels of the decimal point and the fraction digits of \p number.
+    static int fractionWidth(const QString &number, const QFontMetrics &metrics);
 
     void paint(QPainter *painter, const QStyleOptionViewItem &option,
                const QModelIndex &index) const override;
@@ -30,7 +33,7 @@ protected:
     void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override;
 
 private:
-    int m_topRow = 0;
+    const ColumnLayout &m_columnLayout;
 };
 
 } // namespace daybook

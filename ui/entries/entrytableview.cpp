@@ -8,6 +8,7 @@
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QLabel>
+#include <QPainter>
 #include <QPushButton>
 #include <QScrollBar>
 #include <QTimer>
@@ -21,24 +22,38 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// Pads the titles like the cells below them, so that a right-aligned title does not touch the next title.
-class PaddedHeaderView final : public QHeaderView
+/// Aligns the titles with the cells below them, and shows the sort order as an arrow next to the title.
+class EntryHeaderView final : public QHeaderView
 {
 public:
     using QHeaderView::QHeaderView;
 
 protected:
-    void initStyleOptionForIndex(QStyleOptionHeader *option, int logicalIndex) const override
+    void paintSection(QPainter *painter, const QRect &rect, int column) const override
     {
-        QHeaderView::initStyleOptionForIndex(option, logicalIndex);
-        option->text = u' ' + option->text + u' ';
+        painter->fillRect(rect, palette().base());
+        painter->fillRect(rect.left(), rect.bottom(), rect.width(), 1, palette().mid());
+        const auto alignment =
+            model()->headerData(column, Qt::Horizontal, Qt::TextAlignmentRole).value<Qt::Alignment>();
+        const int padding = EntryDelegate::padding(fontMetrics());
+        const QRect textRect = rect.adjusted(padding, 0, -padding, 0);
+        QString arrow;
+        if (column == sortIndicatorSection())
+            arrow =
+                sortIndicatorOrder() == Qt::AscendingOrder ? QStringLiteral(" ▴ ") : QStringLiteral(" ▾ ");
+        const QString title =
+            fontMetrics().elidedText(model()->headerData(column, Qt::Horizontal).toString(), Qt::ElideRight,
+                                     textRect.width() - fontMetrics().horizontalAdvance(arrow.trimmed()));
+        painter->setPen(palette().color(QPalette::PlaceholderText));
+        painter->drawText(textRect, static_cast<int>(alignment) | Qt::TextDontClip,
+                          (alignment.testFlag(Qt::AlignRight) ? arrow + title : title + arrow).trimmed());
     }
 };
 
 /// Installs the header of \p table, which must happen before its ColumnLayout is created.
-QTableView *withPaddedHeader(QTableView *table)
+EntryTableView *withEntryHeader(EntryTableView *table)
 {
-    table->setHorizontalHeader(new PaddedHeaderView(Qt::Horizontal, table));
+    table->setHorizontalHeader(new EntryHeaderView(Qt::Horizontal, table));
     table->horizontalHeader()->setSectionsClickable(true);
     return table;
 }
@@ -47,8 +62,7 @@ QTableView *withPaddedHeader(QTableView *table)
 
 EntryTableView::EntryTableView(QWidget *parent)
     : QTableView(parent),
-      m_delegate(new EntryDelegate(this)),
-      m_columnLayout(new ColumnLayout(withPaddedHeader(this))),
+      m_columnLayout(new ColumnLayout(withEntryHeader(this))),
       m_placeholder(new QWidget),
       m_placeholderLabel(new QLabel),
       m_showAllButton(new QPushButton(tr("Show All Entries"))),
@@ -57,7 +71,7 @@ EntryTableView::EntryTableView(QWidget *parent)
 {
     horizontalHeader()->setSortIndicator(EntryTableModel::Day, Qt::DescendingOrder);
     setSortingEnabled(true);
-    setItemDelegate(m_delegate);
+    setItemDelegate(new EntryDelegate(*m_columnLayout, this));
     setSelectionBehavior(SelectRows);
     setSelectionMode(ExtendedSelection);
     setEditTriggers(NoEditTriggers);
@@ -65,6 +79,7 @@ EntryTableView::EntryTableView(QWidget *parent)
     setVerticalScrollMode(ScrollPerPixel);
     setHorizontalScrollMode(ScrollPerPixel);
     setShowGrid(false);
+    setFrameShape(NoFrame);
     setWordWrap(false);
     setCornerButtonEnabled(false);
     setContextMenuPolicy(Qt::ActionsContextMenu);
@@ -79,7 +94,10 @@ EntryTableView::EntryTableView(QWidget *parent)
     m_countdownTimer->setObjectName(QStringLiteral("countdown"));
     m_countdownTimer->setSingleShot(true);
     m_countdownTimer->setInterval(1s);
-    connect(m_countdownTimer, &QTimer::timeout, this, [this] { repaintColumn(EntryTableModel::Badge); });
+    connect(m_countdownTimer, &QTimer::timeout, this, [this] {
+        viewport()->update(columnViewportPosition(EntryTableModel::Badge), 0,
+                           columnWidth(EntryTableModel::Badge), viewport()->height());
+    });
     m_fitColumnsTimer->setSingleShot(true);
     m_fitColumnsTimer->setInterval(0);
     connect(m_fitColumnsTimer, &QTimer::timeout, this, &EntryTableView::fitColumns);
@@ -119,9 +137,16 @@ void EntryTableView::setModel(QAbstractItemModel *model)
     connect(model, &QAbstractItemModel::layoutAboutToBeChanged, this, &EntryTableView::prepareLayoutChange);
     connect(model, &QAbstractItemModel::layoutChanged, this, &EntryTableView::finishLayoutChange);
     connect(model, &QAbstractItemModel::modelReset, this, &EntryTableView::handleModelReset);
+    connect(model, &QAbstractItemModel::headerDataChanged, this, &EntryTableView::handleColumnsChanged);
     connect(model, &QAbstractItemModel::dataChanged, this, &EntryTableView::selectionChangedOrUpdated);
     connect(model, &QAbstractItemModel::dataChanged, m_fitColumnsTimer, qOverload<>(&QTimer::start));
     handleModelReset();
+}
+
+const EntryTableModel *EntryTableView::entryModel() const
+{
+    const auto *proxy = qobject_cast<const QAbstractProxyModel *>(model());
+    return proxy ? qobject_cast<const EntryTableModel *>(proxy->sourceModel()) : nullptr;
 }
 
 void EntryTableView::setPlaceholderText(const QString &text, bool isFiltered)
@@ -132,10 +157,23 @@ void EntryTableView::setPlaceholderText(const QString &text, bool isFiltered)
 
 void EntryTableView::handleModelReset()
 {
-    m_columnLayout->reset();
+    m_columnLayout->updateColumns();
     updatePlaceholder();
     m_fitColumnsTimer->start();
     Q_EMIT selectionChangedOrUpdated();
+}
+
+void EntryTableView::handleColumnsChanged()
+{
+    m_columnLayout->updateColumns();
+    const int sortColumn = horizontalHeader()->sortIndicatorSection();
+    if (entryModel()->order().isByTime() && sortColumn != EntryTableModel::Day &&
+        sortColumn != EntryTableModel::Time)
+        sortByColumn(EntryTableModel::Day, Qt::DescendingOrder);
+    // A selection does not extend to new columns by itself.
+    const QItemSelection selection = selectionModel()->selection();
+    if (!selection.isEmpty() && selection.first().width() < model()->columnCount())
+        selectionModel()->select(selection, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
 }
 
 void EntryTableView::updatePlaceholder()
@@ -184,16 +222,33 @@ void EntryTableView::selectNearestRow(int row)
         selectRowInPlace(std::min(row, model()->rowCount() - 1));
 }
 
-QList<Entry> EntryTableView::selectedEntries() const
+QList<int> EntryTableView::selectedRows() const
 {
     QList<int> rows;
     for (const QItemSelectionRange &range : selectionModel()->selection()) {
         for (int row = range.top(); row <= range.bottom(); ++row)
             rows.append(row);
     }
-    std::sort(rows.begin(), rows.end());
+    if (!std::is_sorted(rows.begin(), rows.end()))
+        std::sort(rows.begin(), rows.end());
+    return rows;
+}
+
+QList<RecordId> EntryTableView::selectedIds() const
+{
+    const QList<RecordId> allIds = entryModel() ? entryModel()->ids() : QList<RecordId>();
+    QList<RecordId> ids;
+    for (const int row : selectedRows()) {
+        if (row < allIds.size()) // The model has blank rows while it rearranges its rows.
+            ids += allIds[row];
+    }
+    return ids;
+}
+
+QList<Entry> EntryTableView::selectedEntries() const
+{
     QList<Entry> entries;
-    for (const int row : rows) {
+    for (const int row : selectedRows()) {
         const QVariant entry = model()->index(row, 0).data(EntryTableModel::EntryRole);
         if (entry.isValid())
             entries.append(entry.value<Entry>());
@@ -276,7 +331,6 @@ void EntryTableView::finishLayoutChange()
 
 void EntryTableView::paintEvent(QPaintEvent *event)
 {
-    m_delegate->setTopRow(topRow());
     QTableView::paintEvent(event);
     if (m_countdownTimer->isActive() || !model())
         return;
@@ -295,7 +349,6 @@ void EntryTableView::paintEvent(QPaintEvent *event)
 void EntryTableView::scrollContentsBy(int dx, int dy)
 {
     QTableView::scrollContentsBy(dx, dy);
-    repaintColumn(EntryTableModel::Day); // The top visible row has changed.
     m_fitColumnsTimer->start();
 }
 
@@ -303,17 +356,6 @@ int EntryTableView::rowAfterLastVisible() const
 {
     const int last = rowAt(viewport()->height() - 1);
     return last < 0 && model() ? model()->rowCount() : last + 1;
-}
-
-int EntryTableView::topRow() const
-{
-    const int row = rowAt(0);
-    return row >= 0 && rowViewportPosition(row) < 0 ? row + 1 : row;
-}
-
-void EntryTableView::repaintColumn(int column)
-{
-    viewport()->update(columnViewportPosition(column), 0, columnWidth(column), viewport()->height());
 }
 
 void EntryTableView::resizeEvent(QResizeEvent *event)
@@ -335,7 +377,7 @@ void EntryTableView::updateFontMetrics()
     const int iconExtent = style()->pixelMetric(QStyle::PM_SmallIconSize, nullptr, this);
     setIconSize({iconExtent, iconExtent});
     verticalHeader()->setDefaultSectionSize(std::max(fontMetrics().height(), iconExtent) +
-                                            fontMetrics().height() / 2);
+                                            fontMetrics().height() * 2 / 3);
     m_columnLayout->updateFontMetrics();
 }
 

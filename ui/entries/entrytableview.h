@@ -10,10 +10,9 @@ class QTimer;
 
 namespace daybook {
 
-class EntryDelegate;
 class ColumnLayout;
 
-/// Shows entries in sortable columns, grouped by day if they are sorted by time.
+/// Shows entries in sortable columns.
 ///
 /// The visible rows keep their position when rows are inserted or removed above them, unless the view is
 /// scrolled to the top. Badges with a countdown are repainted every second while they are visible.
@@ -24,7 +23,10 @@ class EntryTableView final : public QTableView
 public:
     explicit EntryTableView(QWidget *parent = nullptr);
 
+    /// \p model must be a SyncBadgeProxyModel.
     void setModel(QAbstractItemModel *model) override;
+    /// Returns the source of the proxy model, or null if there is none.
+    const EntryTableModel *entryModel() const;
     /// Sets the text shown while the table is empty. If \p isFiltered is true, a button offers to show all
     /// entries.
     void setPlaceholderText(const QString &text, bool isFiltered);
@@ -36,6 +38,7 @@ public:
     int firstSelectedRow() const;      ///< Returns -1 if no row is selected.
     /// Selects \p row, or the last row if there are fewer rows. Does nothing if there is a selection.
     void selectNearestRow(int row);
+    QList<RecordId> selectedIds() const; ///< From top to bottom. Does not access the database.
     /// Returns the selected entries from top to bottom. Reads uncached entries from the database.
     QList<Entry> selectedEntries() const;
 
@@ -74,14 +77,13 @@ private:
     void saveScrollPosition();
     void restoreScrollPosition();
     void handleModelReset();
+    void handleColumnsChanged();
+    QList<int> selectedRows() const;
     void updatePlaceholder();
     void updateFontMetrics();
     void fitColumns();
     int rowAfterLastVisible() const;
-    int topRow() const;
-    void repaintColumn(int column);
 
-    EntryDelegate *m_delegate;
     ColumnLayout *m_columnLayout;
     QWidget *m_placeholder;
     QLabel *m_placeholderLabel;

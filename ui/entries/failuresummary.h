@@ -13,7 +13,7 @@ namespace daybook {
 
 /// Lists the causes of sync failures, each with advice and buttons to filter or retry its entries.
 ///
-/// Appears above the entry list while the Needs Attention filter is active. At most three rows are visible
+/// Appears above the entry list on the Errors page. At most three rows are visible
 /// without scrolling.
 class FailureSummary final : public QScrollArea
 {
@@ -27,7 +27,7 @@ public:
     ///
     /// If the selected cause is removed, the selection is cleared.
     void setCauses(const QList<FailureGroup> &causes);
-    void setConflictCount(qint64 count); ///< Shows a row that links to the Conflicts filter if \p count > 0.
+    void setConflictCount(qint64 count); ///< Shows a row that links to the Conflicts page if \p count > 0.
     /// Selects the cause with \p errorCode, or clears the selection, and emits causeSelected().
     void selectCause(const std::optional<QString> &errorCode);
     /// Returns the error code that the entry list is filtered by, if any.

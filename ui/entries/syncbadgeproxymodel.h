@@ -18,7 +18,7 @@ class SyncBadgeProxyModel final : public QIdentityProxyModel
 public:
     enum Role {
         /// bool: whether the next attempt is in the future.
-        HasCountdownRole = EntryTableModel::DayStartRole + 1,
+        HasCountdownRole = EntryTableModel::TargetRole + 1,
     };
 
     /// \p clock must outlive the model.

@@ -1,7 +1,8 @@
 #include "ui/importexport/csvoptionsform.h"
 
 #include "models/entry/fieldtext.h"
-#include "ui/editor/categoryedit.h"
+#include "models/tracker/trackerlist.h"
+#include "ui/editor/suggestionedit.h"
 
 #include <QComboBox>
 #include <QGridLayout>
@@ -29,10 +30,10 @@ void selectItemData(QComboBox *comboBox, const QVariant &data)
 
 } // namespace
 
-CsvOptionsForm::CsvOptionsForm(const QStringList &categories, QWidget *parent)
+CsvOptionsForm::CsvOptionsForm(const TrackerList &trackers, QWidget *parent)
     : QWidget(parent),
       m_grid(new QGridLayout(this)),
-      m_category(new CategoryEdit)
+      m_category(new SuggestionEdit)
 {
     m_grid->setContentsMargins(0, 0, 0, 0);
     const auto value = [](auto enumerator) { return QVariant(static_cast<int>(enumerator)); };
@@ -55,7 +56,7 @@ CsvOptionsForm::CsvOptionsForm(const QStringList &categories, QWidget *parent)
     m_separator->setObjectName(QStringLiteral("separatorCombo"));
     m_decimalPoint->setObjectName(QStringLiteral("decimalPointCombo"));
     m_dateOrder->setObjectName(QStringLiteral("dateOrderCombo"));
-    const std::array names = {tr("&Value:"), tr("&Time:"), tr("Time o&f day:"), tr("Cate&gory:"),
+    const std::array names = {tr("&Value:"), tr("&Time:"), tr("Time o&f day:"), tr("Trac&ker:"),
                               tr("&Note:")};
     const std::array objectNames = {"valueColumnCombo", "timeColumnCombo", "timeOfDayColumnCombo",
                                     "categoryColumnCombo", "noteColumnCombo"};
@@ -80,8 +81,13 @@ CsvOptionsForm::CsvOptionsForm(const QStringList &categories, QWidget *parent)
             Q_EMIT overridesChanged();
         });
     }
-    m_category->setCategories(categories);
-    m_categoryLabel = addField(tr("&Assign category:"), m_category);
+    QStringList trackerNames;
+    for (const Tracker &tracker : trackers.listed()) {
+        if (!tracker.isArchived && !tracker.name.isEmpty())
+            trackerNames += tracker.name;
+    }
+    m_category->setSuggestions(trackerNames);
+    m_categoryLabel = addField(tr("&Assign to tracker:"), m_category);
 
     const auto resetOverrides = [this] { // A different encoding or separator yields different columns.
         const QVariant encoding = m_encoding->currentData(); // Invalid until the file has been scanned.

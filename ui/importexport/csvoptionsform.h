@@ -12,7 +12,8 @@ class QLabel;
 
 namespace daybook {
 
-class CategoryEdit;
+class SuggestionEdit;
+class TrackerList;
 
 /// Shows the detected format of a CSV file and lets the user override it.
 class CsvOptionsForm final : public QWidget
@@ -20,7 +21,7 @@ class CsvOptionsForm final : public QWidget
     Q_OBJECT
 
 public:
-    explicit CsvOptionsForm(const QStringList &categories, QWidget *parent = nullptr);
+    explicit CsvOptionsForm(const TrackerList &trackers, QWidget *parent = nullptr);
 
     /// Returns the options that the user set. All other options are empty and are detected from the file.
     const CsvFormat &overrides() const { return m_overrides; }
@@ -46,7 +47,7 @@ private:
     QComboBox *m_dateOrder;
     std::array<QComboBox *, 5> m_columns{};         ///< Indexed by column role.
     QMap<QString, QComboBox *> m_additionalColumns; ///< By field name.
-    CategoryEdit *m_category;
+    SuggestionEdit *m_category;
     QLabel *m_categoryLabel;
 };
 

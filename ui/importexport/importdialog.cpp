@@ -63,10 +63,11 @@ std::pair<qint64, QDateTime> fileStamp(const QString &path)
 
 } // namespace
 
-ImportDialog::ImportDialog(const QString &path, const QStringList &categories, QWidget *parent)
+ImportDialog::ImportDialog(const QString &path, const TrackerList &trackers, QWidget *parent)
     : QDialog(parent),
       m_path(path),
-      m_optionsForm(new CsvOptionsForm(categories)),
+      m_trackers(trackers),
+      m_optionsForm(new CsvOptionsForm(trackers)),
       m_tabs(new QTabWidget),
       m_skipDuplicates(new QCheckBox(tr("&Skip existing entries"))),
       m_summary(createWrappingLabel()),
@@ -227,13 +228,33 @@ void ImportDialog::setState(State state)
         m_error->showError(text);
 }
 
+/// Shows the values as plain numbers, because the file may define a tracker that the account does not have
+/// yet.
+QString ImportDialog::previewText(const EntryFields &entry, const QString &fieldName) const
+{
+    const Tracker tracker = m_trackers.forCategory(entry.category);
+    if (fieldName == "category"_L1)
+        return tracker.name;
+    QString text = fieldText(Fields(entry).value(fieldName), locale());
+    if (fieldName == "value"_L1) {
+        EntryValues remaining = entry.values;
+        for (const TrackerField &field : tracker.fields) {
+            if (remaining.contains(field.key))
+                text += " / "_L1 + fieldText(remaining.take(field.key), locale());
+        }
+        for (const Decimal value : std::as_const(remaining))
+            text += " / "_L1 + fieldText(value, locale());
+    }
+    return text;
+}
+
 void ImportDialog::updatePreview()
 {
     m_previewTree->clear();
     for (const EntryFields &fields : std::as_const(m_report.preview)) {
         QStringList cells;
         for (const QString &name : previewFields())
-            cells += fieldText(Fields(fields).value(name), locale()).simplified();
+            cells += previewText(fields, name).simplified();
         auto *item = new QTreeWidgetItem(m_previewTree, cells);
         item->setTextAlignment(2, Qt::AlignRight | Qt::AlignVCenter);
         item->setToolTip(item->columnCount() - 1, plainToolTip(fields.note));
@@ -260,6 +281,9 @@ QString ImportDialog::summaryText() const
     if (const auto changed = static_cast<int>(report.changed); changed > 0)
         sentences << (isFinished ? tr("%Ln unsynced change(s) reapplied.", nullptr, changed)
                                  : tr("%Ln unsynced change(s) can be reapplied.", nullptr, changed));
+    if (const auto trackers = static_cast<int>(report.restoredTrackers); trackers > 0)
+        sentences << (isFinished ? tr("%Ln tracker(s) restored.", nullptr, trackers)
+                                 : tr("%Ln tracker(s) can be restored.", nullptr, trackers));
     if (report.duplicates > 0)
         sentences << tr("%Ln entry(s) already exist.", nullptr, static_cast<int>(report.duplicates));
     if (report.invalid > 0)

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "models/io/importtypes.h"
+#include "models/tracker/trackerlist.h"
 
 #include <QDateTime>
 #include <QDialog>
@@ -26,7 +27,7 @@ class ImportDialog final : public QDialog
     Q_OBJECT
 
 public:
-    ImportDialog(const QString &path, const QStringList &categories, QWidget *parent = nullptr);
+    ImportDialog(const QString &path, const TrackerList &trackers, QWidget *parent = nullptr);
 
     /// Uses \p text as the data to import. The path passed to the constructor must be empty.
     void setText(const QString &text);
@@ -52,6 +53,7 @@ private:
     QTreeWidget *addTreeTab(const QString &name, const QStringList &columns);
     void startImport();
     void setState(State state);
+    QString previewText(const EntryFields &entry, const QString &fieldName) const;
     void updatePreview();
     QString summaryText() const;
     QString errorMessage() const;
@@ -59,6 +61,7 @@ private:
 
     QString m_path;
     QByteArray m_text;
+    TrackerList m_trackers;
     /// The file's size and modification time at the last preview.
     std::pair<qint64, QDateTime> m_fileStamp;
     State m_state = State::Scanning;

@@ -1,5 +1,6 @@
 #include "ui/importexport/importexportcontroller.h"
 
+#include "ui/importexport/exportscopedialog.h"
 #include "ui/importexport/importdialog.h"
 #include "ui/presentation/errortext.h"
 #include "ui/widgets/savefiledialog.h"
@@ -85,7 +86,7 @@ void ImportExportController::openImportDialog(const QString &path, const QString
     if (activateBusyDialog())
         return;
     closeImportDialog();
-    m_importDialog = new ImportDialog(path, m_categories, m_window);
+    m_importDialog = new ImportDialog(path, m_trackers, m_window);
     m_importDialog->setAttribute(Qt::WA_DeleteOnClose);
     if (path.isEmpty())
         m_importDialog->setText(text);
@@ -95,21 +96,36 @@ void ImportExportController::openImportDialog(const QString &path, const QString
     m_importDialog->requestPreview();
 }
 
-void ImportExportController::chooseExportFile(const QString &username)
+void ImportExportController::chooseExportFile(const QString &username, const EntryFilter &viewFilter,
+                                              const EntryOrder &viewOrder, const QList<RecordId> &selectedIds)
 {
     if (activateBusyDialog())
         return;
+    const bool isFiltered = viewFilter != EntryFilter{.dayStartHour = viewFilter.dayStartHour};
+    if (!isFiltered && selectedIds.isEmpty() && viewOrder == EntryOrder()) {
+        openExportFileDialog(username, {});
+        return;
+    }
+    m_scopeDialog = new ExportScopeDialog({viewFilter, viewOrder}, selectedIds, m_trackers, m_window);
+    m_scopeDialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(m_scopeDialog, &ExportScopeDialog::scopeChosen, this,
+            [this, username](const ExportScope &scope) { openExportFileDialog(username, scope); });
+    m_scopeDialog->open();
+}
+
+void ImportExportController::openExportFileDialog(const QString &username, const ExportScope &scope)
+{
     const QString name =
         username.isEmpty() ? QStringLiteral("daybook") : QStringLiteral("daybook-") + username;
     openSaveFileDialog(m_window, tr("Export Entries"), {tr("CSV files (*.csv)"), tr("JSON files (*.json)")},
-                       name, [this](const QString &path) {
+                       name, [this, scope](const QString &path) {
                            m_exportDialog = new QProgressDialog(tr("Exporting…"), tr("Stop"), 0, 0, m_window);
                            m_exportDialog->setWindowTitle(tr("Export Entries"));
                            m_exportDialog->setMinimumDuration(exportProgressDelayMs);
                            m_exportDialog->setValue(0); // Starts the minimum duration.
                            connect(m_exportDialog, &QProgressDialog::canceled, this,
                                    &ImportExportController::stopRequested);
-                           Q_EMIT exportRequested(path);
+                           Q_EMIT exportRequested(path, scope);
                        });
 }
 
@@ -124,6 +140,8 @@ QString ImportExportController::pendingWorkWarning() const
 
 void ImportExportController::closeDialogs()
 {
+    if (m_scopeDialog)
+        m_scopeDialog->reject();
     closeFileDialogs(*m_window);
     closeExportDialog();
     closeImportDialog();

@@ -1,15 +1,17 @@
 #pragma once
 
+#include "models/io/exportscope.h"
 #include "models/io/importtypes.h"
+#include "models/tracker/trackerlist.h"
 
 #include <QObject>
 #include <QPointer>
-#include <QStringList>
 
 class QProgressDialog;
 
 namespace daybook {
 
+class ExportScopeDialog;
 class ImportDialog;
 
 /// Manages the import and export dialogs of the main window, and imports files that are dropped on the
@@ -23,14 +25,17 @@ class ImportExportController final : public QObject
 public:
     explicit ImportExportController(QWidget *window);
 
-    void setCategories(const QStringList &categories) { m_categories = categories; }
+    void setTrackers(const TrackerList &trackers) { m_trackers = trackers; }
     void chooseImportFile();
     void importFile(const QString &path);
     /// Opens the import dialog for CSV rows from the clipboard.
     void importText(const QString &text);
     /// Asks for a target file and emits exportRequested(). The suggested name includes \p username, which may
     /// be empty.
-    void chooseExportFile(const QString &username);
+    ///
+    /// If the view is filtered or sorted, or has a selection, first asks which entries to export.
+    void chooseExportFile(const QString &username, const EntryFilter &viewFilter = {},
+                          const EntryOrder &viewOrder = {}, const QList<RecordId> &selectedIds = {});
     /// Describes the effect of quitting during the running import or export. Returns an empty string if
     /// neither is running.
     QString pendingWorkWarning() const;
@@ -47,7 +52,7 @@ public:
 
 Q_SIGNALS:
     void importRequested(const daybook::ImportRequest &request);
-    void exportRequested(const QString &path);
+    void exportRequested(const QString &path, const daybook::ExportScope &scope);
     void stopRequested();
     void succeeded(const QString &text);
     void failed(const QString &text);
@@ -59,12 +64,14 @@ protected:
 private:
     bool activateBusyDialog();
     void openImportDialog(const QString &path, const QString &text);
+    void openExportFileDialog(const QString &username, const ExportScope &scope);
     void closeImportDialog();
     void closeExportDialog();
     void emitIdleIfDone();
 
     QWidget *m_window;
-    QStringList m_categories;
+    TrackerList m_trackers;
+    QPointer<ExportScopeDialog> m_scopeDialog;
     QPointer<ImportDialog> m_importDialog;
     QPointer<QProgressDialog> m_exportDialog;
 };

@@ -4,7 +4,6 @@
 #include "ui/account/signoutdialog.h"
 #include "ui/conflict/conflictdialog.h"
 #include "ui/editor/entryeditdialog.h"
-#include "ui/presentation/themedicon.h"
 #include "ui/widgets/widgetutils.h"
 
 #include <QPushButton>
@@ -37,10 +36,9 @@ SignInDialog *DialogController::signInDialog() const { return m_signInDialog; }
 
 SignOutDialog *DialogController::signOutDialog() const { return m_signOutDialog; }
 
-EntryEditDialog *DialogController::openEditor(const Entry &entry, const QStringList &categories,
-                                              const Clock &clock)
+EntryEditDialog *DialogController::openEditor(const Entry &entry, const Clock &clock)
 {
-    m_editor = new EntryEditDialog(entry, categories, clock, m_window);
+    m_editor = new EntryEditDialog(entry, m_trackers, m_lookup, clock, m_window);
     m_editor->setAttribute(Qt::WA_DeleteOnClose);
     m_editor->open();
     return m_editor;
@@ -48,7 +46,7 @@ EntryEditDialog *DialogController::openEditor(const Entry &entry, const QStringL
 
 ConflictDialog *DialogController::openConflict(const RecordConflict &conflict)
 {
-    m_conflictDialog = new ConflictDialog(conflict, m_window);
+    m_conflictDialog = new ConflictDialog(conflict, m_trackers, m_window);
     m_conflictDialog->setAttribute(Qt::WA_DeleteOnClose);
     m_conflictDialog->open();
     return m_conflictDialog;
@@ -139,15 +137,6 @@ void DialogController::askAboutLocalEntries(const Account &account, qint64 count
     box->setDefaultButton(isUserInitiated ? moveButton : laterButton);
     box->setEscapeButton(laterButton);
     box->setObjectName(QStringLiteral("localEntriesMessageBox"));
-    openMessageBox(box);
-}
-
-void DialogController::showInformation(const QString &title, const QString &text)
-{
-    auto *box =
-        new QMessageBox(QMessageBox::NoIcon, m_window->windowTitle(), title, QMessageBox::Ok, m_window);
-    box->setInformativeText(text);
-    box->setIconPixmap(applicationIcon().pixmap(64));
     openMessageBox(box);
 }
 

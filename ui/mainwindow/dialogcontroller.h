@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/entry/entry.h"
+#include "models/tracker/trackerlist.h"
 #include "sync/core/account.h"
 #include "sync/core/servercertificate.h"
 #include "sync/record/conflict.h"
@@ -15,6 +15,7 @@ namespace daybook {
 
 class ConflictDialog;
 class EntryEditDialog;
+class EntryLookup;
 class SignInDialog;
 class SignOutDialog;
 struct ViewState;
@@ -29,6 +30,11 @@ class DialogController final : public QObject
 public:
     explicit DialogController(QWidget *window);
 
+    /// Sets the trackers for the dialogs that open later.
+    void setTrackers(const TrackerList &trackers) { m_trackers = trackers; }
+    /// Sets the source of suggestions for the editor. \p lookup may be null and is not owned.
+    void setLookup(const EntryLookup *lookup) { m_lookup = lookup; }
+
     // These functions return null if the dialog is not open.
     EntryEditDialog *editor() const;
     ConflictDialog *conflictDialog() const;
@@ -37,7 +43,7 @@ public:
 
     // These functions return the new dialog, so that the window can connect to its signals. A dialog of the
     // same kind must not be open.
-    EntryEditDialog *openEditor(const Entry &entry, const QStringList &categories, const Clock &clock);
+    EntryEditDialog *openEditor(const Entry &entry, const Clock &clock);
     ConflictDialog *openConflict(const RecordConflict &conflict);
     SignOutDialog *openSignOut(const ViewState &viewState);
     /// Creates the sign-in dialog with the server and username of \p account. The caller opens it.
@@ -54,7 +60,6 @@ public:
     /// \p isUserInitiated is true.
     void askAboutLocalEntries(const Account &account, qint64 count, bool isUserInitiated,
                               bool hasReplacedEntries = false);
-    void showInformation(const QString &title, const QString &text);
     /// Closes all dialogs except the sign-in dialog, without emitting their requests.
     void dismissAll();
 
@@ -67,6 +72,8 @@ private:
     void openMessageBox(QMessageBox *box);
 
     QWidget *m_window;
+    TrackerList m_trackers;
+    const EntryLookup *m_lookup = nullptr;
     QPointer<EntryEditDialog> m_editor;
     QPointer<ConflictDialog> m_conflictDialog;
     QPointer<QMessageBox> m_messageBox;

@@ -2,29 +2,33 @@
 
 #include "ui/account/signindialog.h"
 #include "ui/account/signoutdialog.h"
-#include "ui/chart/trendpanel.h"
 #include "ui/conflict/conflictdialog.h"
 #include "ui/details/syncdetailspanel.h"
 #include "ui/diagnostics/diagnosticsdialog.h"
-#include "ui/diagnostics/invalidrecordsbanner.h"
 #include "ui/editor/entryeditdialog.h"
-#include "ui/editor/quickentrybar.h"
+#include "ui/editor/entryform.h"
 #include "ui/entries/columnlayout.h"
 #include "ui/entries/entryactions.h"
 #include "ui/entries/entrybrowser.h"
 #include "ui/entries/entrytableview.h"
 #include "ui/entries/failuresummary.h"
-#include "ui/entries/filterbar.h"
+#include "ui/entries/unsyncedrecordlist.h"
+#include "ui/help/aboutdialog.h"
+#include "ui/help/userguidewindow.h"
 #include "ui/importexport/importexportcontroller.h"
+#include "ui/mainwindow/bannerarea.h"
 #include "ui/mainwindow/dialogcontroller.h"
+#include "ui/mainwindow/statusbarbuttons.h"
 #include "ui/mainwindow/syncstatusbar.h"
 #include "ui/mainwindow/trayicon.h"
-#include "ui/networklab/faultbanner.h"
 #include "ui/networklab/networklabdialog.h"
+#include "ui/overview/overviewpage.h"
+#include "ui/pages/entrypage.h"
+#include "ui/pages/pagearea.h"
 #include "ui/presentation/errortext.h"
 #include "ui/presentation/themedicon.h"
-#include "ui/presentation/translations.h"
-#include "ui/widgets/banner.h"
+#include "ui/sidebar/sidebar.h"
+#include "ui/trackers/trackeractions.h"
 #include "ui/widgets/inlinemessage.h"
 #include "ui/widgets/widgetutils.h"
 
@@ -33,15 +37,13 @@
 #include <QCloseEvent>
 #include <QGuiApplication>
 #include <QKeyEvent>
-#include <QLabel>
 #include <QLineEdit>
-#include <QMenu>
-#include <QPushButton>
+#include <QMenuBar>
 #include <QScreen>
 #include <QStatusBar>
 #include <QStyle>
 #include <QTimer>
-#include <QVBoxLayout>
+#include <QToolButton>
 
 #include <algorithm>
 
@@ -51,13 +53,9 @@ namespace {
 
 // The keys of saveUiState(). They are stored in the settings file.
 constexpr QLatin1StringView geometryKey("place");
-constexpr QLatin1StringView detailsVisibleKey("why");
 constexpr QLatin1StringView columnsKey("columns");
 constexpr QLatin1StringView keepRunningKey("keeps-running");
 constexpr QLatin1StringView notificationsKey("notifies");
-
-/// The minimum window width, in pixels, at which the Sync Details panel is shown by default.
-constexpr int minWidthForDetails = 900;
 
 /// Moves and shrinks \p window to fit its screen, which may have changed since the geometry was saved.
 void fitToScreen(QWidget &window)
@@ -83,7 +81,7 @@ QString serverRestoredText(const ViewState &viewState)
             : MainWindow::tr(
                   "The server was restored from a backup. All entries were compared with the server.");
     if (viewState.lostDeletionCount() > 0 || viewState.entryCounts.conflicts > 0)
-        text += u' ' + MainWindow::tr("Choose View > Needs Attention to review the remaining entries.");
+        text += u' ' + MainWindow::tr("Choose View > Errors to review the remaining entries.");
     return text;
 }
 
@@ -105,26 +103,26 @@ MainWindow::MainWindow(const Clock &clock, QWidget *parent)
     for (const QAction *action : findChildren<QAction *>())
         connect(action, &QAction::triggered, this, &MainWindow::clearTransientMessage);
 
+    m_trackerActions = new TrackerActions(this);
     m_dialogs = new DialogController(this);
     m_importExport = new ImportExportController(this);
-    m_quickEntry = new QuickEntryBar(clock);
-    m_signInBanner = createSignInBanner();
-    m_faultBanner = new FaultBanner;
-    m_invalidRecordsBanner = new InvalidRecordsBanner;
-    m_message = new InlineMessage(InlineMessage::CloseMode::CloseButton);
-    m_browser = new EntryBrowser(clock);
+    m_banners = new BannerArea(m_actions);
+    m_message = &m_banners->message();
+    m_pages = new PageArea(clock, m_actions, m_banners);
+    m_browser = &m_pages->entryPage().browser();
     m_entryActions = new EntryActions(m_actions, *m_browser, *m_dialogs, this);
     m_syncStatusBar = new SyncStatusBar(clock);
+    m_statusBarButtons = new StatusBarButtons(m_actions);
     m_trayIcon = new TrayIcon(m_actions, this);
     m_notificationPolicy = new NotificationPolicy(this);
 
     setupUi();
     connectActions();
-    connectViewActions();
+    connectPages();
+    connectTrackerActions();
     connectWidgets();
     connectDesktopIntegration();
     connectEntryActions();
-    updateForWidth();
     setViewState({});
 }
 
@@ -134,14 +132,28 @@ void MainWindow::setEntryModel(EntryTableModel *model)
 {
     m_dialogs->dismissAll();
     m_importExport->closeDialogs();
+    m_trackerActions->closeDialogs();
+    if (m_settingsDialog)
+        m_settingsDialog->reject();
+    m_banners->setReminder({}, {});
     m_message->clear();
     if (!m_viewState.account.isLocalOnly())
-        m_quickEntry->clear(); // The input belongs to the previous account.
+        m_pages->entryPage().form().reset(); // The input belongs to the previous account.
     if (m_networkLab)
         m_networkLab->clearLog();
     if (m_diagnostics)
         m_diagnostics->setMetrics({});
+    m_browser->setEntryModel(nullptr);
+    m_pages->reset();
+    setTrackers({});
     m_browser->setEntryModel(model);
+}
+
+void MainWindow::setEntryLookup(const EntryLookup *lookup)
+{
+    m_pages->setLookup(lookup);
+    m_entryActions->setLookup(lookup);
+    m_dialogs->setLookup(lookup);
 }
 
 void MainWindow::setViewState(const ViewState &viewState)
@@ -154,10 +166,9 @@ void MainWindow::setViewState(const ViewState &viewState)
     if (viewState.repairCount > previous.repairCount)
         m_message->showSuccess(serverRestoredText(viewState));
     m_actions.updateForState(viewState);
-    m_browser->setViewState(viewState);
-    m_signInBanner->setVisible(viewState.connection == SignInNeeded);
-    m_faultBanner->setFaults(viewState.faults);
-    m_invalidRecordsBanner->setCount(viewState.invalidRecordCount);
+    m_pages->setViewState(viewState);
+    m_banners->setViewState(viewState);
+    m_statusBarButtons->setViewState(viewState);
     m_syncStatusBar->setViewState(viewState);
     m_trayIcon->setViewState(viewState);
     m_notificationPolicy->setViewState(viewState);
@@ -167,13 +178,43 @@ void MainWindow::setViewState(const ViewState &viewState)
         dialog->setViewState(viewState);
 }
 
-void MainWindow::setCategories(const QStringList &categories)
+void MainWindow::setTrackers(const TrackerList &trackers)
 {
-    m_categories = categories;
-    m_importExport->setCategories(categories);
-    m_quickEntry->setCategories(categories);
-    m_browser->setCategories(categories);
+    m_importExport->setTrackers(trackers);
+    m_trackerActions->setTrackers(trackers);
+    m_dialogs->setTrackers(trackers);
+    m_pages->setTrackers(trackers);
 }
+
+void MainWindow::setCalendar(const Calendar &calendar)
+{
+    m_calendar = calendar;
+    m_pages->entryPage().setCalendar(calendar);
+    if (m_settingsDialog)
+        m_settingsDialog->setAccountSettings(calendar.settings());
+}
+
+void MainWindow::setSummaries(const TrackerSummaries &summaries) { m_pages->setSummaries(summaries); }
+
+void MainWindow::setStatistics(const TrackerStatistics &statistics)
+{
+    m_pages->entryPage().setStatistics(statistics);
+}
+
+void MainWindow::setUnsyncedRecords(const QList<Record> &records)
+{
+    m_pages->entryPage().setUnsyncedRecords(records);
+}
+
+void MainWindow::setReminder(const QString &text, const QString &trackerKey)
+{
+    m_banners->setReminder(text, trackerKey);
+    m_notificationPolicy->setReminder(text);
+}
+
+Destination MainWindow::currentPage() const { return m_pages->currentPage(); }
+
+void MainWindow::showPage(const Destination &destination) { m_pages->activatePage(destination); }
 
 void MainWindow::setDetails(const std::optional<RecordDetails> &details)
 {
@@ -182,24 +223,6 @@ void MainWindow::setDetails(const std::optional<RecordDetails> &details)
     if (ConflictDialog *dialog = m_dialogs->conflictDialog();
         dialog && m_pendingRequest != PendingRequest::Resolve)
         dialog->setConflict(m_browser->conflict());
-}
-
-void MainWindow::setChart(bool visible, TrendSpan span)
-{
-    m_browser->trendPanel().setSpan(span);
-    m_actions.chart->setChecked(visible);
-}
-
-void MainWindow::setTrend(const TrendRange &range, const Trend &trend)
-{
-    m_browser->trendPanel().setTrend(range, trend);
-}
-
-void MainWindow::setTheme(Theme theme) { m_actions.themeAction(theme)->setChecked(true); }
-
-void MainWindow::setLanguage(const QString &language)
-{
-    m_actions.languageAction(language)->setChecked(true);
 }
 
 bool MainWindow::isSigningOut() const { return m_dialogs->signOutDialog() != nullptr; }
@@ -254,13 +277,12 @@ void MainWindow::showPreviousAddressWarning(const SignedOutAccountSummary &summa
 
 QVariantMap MainWindow::saveUiState() const
 {
-    QVariantMap state = m_browser->saveSplitterState();
+    QVariantMap state;
+    m_pages->saveState(state);
     state[geometryKey] = saveGeometry();
     state[columnsKey] = m_browser->table().columnLayout().saveState();
-    state[keepRunningKey] = m_actions.keepRunning->isChecked();
-    state[notificationsKey] = m_actions.notifications->isChecked();
-    if (m_hasDetailsPreference)
-        state[detailsVisibleKey] = m_actions.syncDetails->isChecked();
+    state[keepRunningKey] = m_deviceSettings.keepsRunning;
+    state[notificationsKey] = m_deviceSettings.showsNotifications;
     return state;
 }
 
@@ -268,14 +290,11 @@ void MainWindow::restoreUiState(const QVariantMap &state)
 {
     restoreGeometry(state.value(geometryKey).toByteArray());
     fitToScreen(*this);
-    if (state.contains(detailsVisibleKey)) {
-        m_hasDetailsPreference = true;
-        m_actions.syncDetails->setChecked(state.value(detailsVisibleKey).toBool());
-    }
-    m_browser->restoreSplitterState(state);
     m_browser->table().columnLayout().restoreState(state.value(columnsKey).toStringList());
-    m_actions.keepRunning->setChecked(state.value(keepRunningKey, false).toBool());
-    m_actions.notifications->setChecked(state.value(notificationsKey, true).toBool());
+    m_pages->restoreState(state);
+    m_deviceSettings.keepsRunning = state.value(keepRunningKey, false).toBool();
+    m_deviceSettings.showsNotifications = state.value(notificationsKey, true).toBool();
+    m_notificationPolicy->setEnabled(m_deviceSettings.showsNotifications);
 }
 
 void MainWindow::showAndActivate()
@@ -306,20 +325,24 @@ NetworkLabDialog &MainWindow::networkLab()
 
 DiagnosticsDialog &MainWindow::diagnostics()
 {
-    if (!m_diagnostics)
+    if (!m_diagnostics) {
         m_diagnostics = new DiagnosticsDialog(this);
+        Q_EMIT diagnosticsCreated();
+    }
     return *m_diagnostics;
 }
+
+bool MainWindow::isDiagnosticsVisible() const { return m_diagnostics && m_diagnostics->isVisible(); }
 
 ImportExportController &MainWindow::importExport() { return *m_importExport; }
 
 void MainWindow::entryAdded(const RecordId &id)
 {
-    m_pendingRequest = PendingRequest::None;
     m_message->clear();
-    if (!m_browser->revealAddedEntry(id))
+    if (std::exchange(m_pendingRequest, PendingRequest::None) == PendingRequest::QuickAdd)
+        m_pages->overviewPage()->entryAdded();
+    else if (!m_pages->entryPage().finishAdding(id))
         m_message->showSuccess(tr("The entry was saved, but the current filter hides it."));
-    m_quickEntry->clear();
 }
 
 void MainWindow::entryEdited(const RecordId &id)
@@ -347,7 +370,11 @@ void MainWindow::requestFailed(const Error &error)
              request == PendingRequest::Resolve && dialog)
         dialog->showError(errorText(error));
     else if (request == PendingRequest::Add)
-        m_quickEntry->showError(errorText(error));
+        m_pages->entryPage().form().showError(errorText(error));
+    else if (request == PendingRequest::QuickAdd)
+        m_pages->overviewPage()->showError(errorText(error));
+    else if (request == PendingRequest::Settings && m_settingsDialog)
+        m_settingsDialog->showError(errorText(error));
     else
         m_message->showError(errorText(error));
 }
@@ -428,7 +455,7 @@ void MainWindow::showRevocationWarning()
 
 void MainWindow::closeEvent(QCloseEvent *event)
 {
-    if (m_actions.keepRunning->isChecked() && m_trayIcon->isVisible() && !m_isSessionEnding) {
+    if (m_deviceSettings.keepsRunning && m_trayIcon->isVisible() && !m_isSessionEnding) {
         Q_EMIT uiStateChanged();
         event->ignore();
         hide();
@@ -437,37 +464,11 @@ void MainWindow::closeEvent(QCloseEvent *event)
     }
 }
 
-void MainWindow::resizeEvent(QResizeEvent *event)
-{
-    QMainWindow::resizeEvent(event);
-    updateForWidth();
-}
-
 /// Lets the window's Undo and Redo shortcuts through if the focused line edit has nothing to undo or redo.
 bool MainWindow::eventFilter(QObject *watched, QEvent *event)
 {
     const auto *lineEdit = qobject_cast<QLineEdit *>(watched);
-    if (!lineEdit || event->type() != QEvent::ShortcutOverride)
-        return QMainWindow::eventFilter(watched, event);
-    const auto *keyEvent = static_cast<QKeyEvent *>(event);
-    const bool isForWindow = (keyEvent->matches(QKeySequence::Undo) && !lineEdit->isUndoAvailable()) ||
-                             (keyEvent->matches(QKeySequence::Redo) && !lineEdit->isRedoAvailable());
-    if (isForWindow)
-        event->ignore();
-    return isForWindow || QMainWindow::eventFilter(watched, event);
-}
-
-Banner *MainWindow::createSignInBanner() const
-{
-    QLabel *label = createWrappingLabel();
-    label->setText(tr(
-        "Your session has expired. Changes are saved on this device and will be synced after you sign in."));
-    auto *button = new QPushButton(tr("Sign In…"));
-    button->setObjectName(QStringLiteral("signInAgainButton"));
-    connect(button, &QPushButton::clicked, m_actions.signIn, &QAction::trigger);
-    auto *banner = new Banner;
-    banner->setContents(QLatin1StringView("sign-in"), label, button);
-    return banner;
+    return (lineEdit && releaseUndoShortcut(*lineEdit, *event)) || QMainWindow::eventFilter(watched, event);
 }
 
 /// Clears the message about the previous action. A sync error stays until syncing resumes.
@@ -481,47 +482,56 @@ void MainWindow::setupUi()
 {
     setWindowTitle(tr("Daybook"));
     setWindowIcon(applicationIcon());
-    setContextMenuPolicy(Qt::NoContextMenu); // The default menu could hide the toolbar.
-    auto *central = new QWidget;
-    auto *centralLayout = new QVBoxLayout(central);
-    centralLayout->addWidget(m_quickEntry);
-    centralLayout->addWidget(m_signInBanner);
-    centralLayout->addWidget(m_faultBanner);
-    centralLayout->addWidget(m_invalidRecordsBanner);
-    centralLayout->addWidget(m_message);
-    centralLayout->addWidget(m_browser, 1);
-    setCentralWidget(central);
-    statusBar()->addWidget(m_syncStatusBar, 1);
+    setCentralWidget(m_pages);
+    statusBar()->setSizeGripEnabled(false);
+    statusBar()->addWidget(m_syncStatusBar);
+    statusBar()->addWidget(m_statusBarButtons, 1);
+    auto *sidebarButton = new QToolButton;
+    sidebarButton->setObjectName(QStringLiteral("sidebarButton"));
+    sidebarButton->setDefaultAction(m_actions.sidebar);
+    sidebarButton->setAutoRaise(true);
+    sidebarButton->setFocusPolicy(Qt::NoFocus);
+    if (menuBar()->isNativeMenuBar())
+        statusBar()->insertWidget(0, sidebarButton);
+    else
+        menuBar()->setCornerWidget(sidebarButton, Qt::TopLeftCorner);
+    sidebarButton->hide();
+    connect(m_pages, &PageArea::sidebarCollapsedChanged, sidebarButton, &QWidget::setVisible);
     const int titleBarHeight = style()->pixelMetric(QStyle::PM_TitleBarHeight);
-    resize(QSize(960, 640).boundedTo(screen()->availableSize() - QSize(0, titleBarHeight)));
+    resize(QSize(1200, 780).boundedTo(screen()->availableSize() - QSize(0, titleBarHeight)));
 
-    m_browser->table().addActions({m_actions.edit, m_actions.remove, m_actions.undoDeletion,
-                                   m_actions.copyEntries, m_actions.pasteEntries, m_actions.resolveConflict,
-                                   m_actions.retry, m_actions.sendAsNew, m_actions.discard,
-                                   m_actions.copyDetails, m_actions.syncDetails});
+    const QList<QAction *> syncActions{m_actions.resolveConflict, m_actions.retry,
+                                       m_actions.sendAsNew,       m_actions.discard,
+                                       m_actions.copyDetails,     m_actions.syncDetails};
+    auto *separator = new QAction(this);
+    separator->setSeparator(true);
+    m_browser->table().addActions({m_actions.edit, m_actions.moveToTracker, m_actions.changeLabel,
+                                   m_actions.remove, m_actions.undoDeletion, m_actions.copyEntries,
+                                   m_actions.pasteEntries, separator});
+    m_browser->table().addActions(syncActions);
+    m_browser->recordList().addActions(syncActions);
     // These shortcuts apply only in the table, so that Del in a line edit deletes a character.
     m_actions.edit->setShortcutContext(Qt::WidgetShortcut);
     m_actions.remove->setShortcutContext(Qt::WidgetShortcut);
     m_actions.copyEntries->setShortcutContext(Qt::WidgetShortcut);
     m_actions.pasteEntries->setShortcutContext(Qt::WidgetShortcut);
     m_actions.columnsMenu->addActions(m_browser->table().columnLayout().actions());
-    for (QLineEdit *lineEdit : central->findChildren<QLineEdit *>())
+    for (QLineEdit *lineEdit : m_browser->findChildren<QLineEdit *>())
         lineEdit->installEventFilter(this);
-    m_quickEntry->setFocus();
 }
 
 void MainWindow::connectActions()
 {
-    connect(m_actions.newEntry, &QAction::triggered, m_quickEntry,
-            [this] { m_quickEntry->setFocus(Qt::ShortcutFocusReason); });
     connect(m_actions.importEntries, &QAction::triggered, m_importExport,
             &ImportExportController::chooseImportFile);
     connect(m_actions.pasteEntries, &QAction::triggered, this,
             [this] { m_importExport->importText(QGuiApplication::clipboard()->text()); });
     connect(m_actions.backUp, &QAction::triggered, this, &MainWindow::backupRequested);
     connect(m_actions.restore, &QAction::triggered, this, &MainWindow::restoreRequested);
-    connect(m_actions.exportEntries, &QAction::triggered, this,
-            [this] { m_importExport->chooseExportFile(m_viewState.account.username); });
+    connect(m_actions.exportEntries, &QAction::triggered, this, &MainWindow::exportEntries);
+    connect(m_actions.report, &QAction::triggered, this,
+            [this] { Q_EMIT reportRequested(m_pages->currentTrackerKey(), m_pages->entryPage().period()); });
+    connect(m_actions.settings, &QAction::triggered, this, &MainWindow::openSettingsDialog);
     connect(m_actions.quit, &QAction::triggered, this, &MainWindow::confirmQuit);
     connect(m_actions.undo, &QAction::triggered, this, &MainWindow::undoRequested);
     connect(m_actions.redo, &QAction::triggered, this, &MainWindow::redoRequested);
@@ -549,50 +559,55 @@ void MainWindow::connectActions()
     });
     connect(m_actions.certificate, &QAction::triggered, this,
             [this] { m_dialogs->askAboutCertificate(m_viewState.untrustedCertificate.value()); });
-    connect(m_actions.about, &QAction::triggered, this, [this] {
-        m_dialogs->showInformation(tr("Daybook %1").arg(QStringLiteral(DAYBOOK_VERSION)),
-                                   tr("Track measurements and expenses, online or offline."));
+    connect(m_actions.userGuide, &QAction::triggered, this, [this] {
+        if (!m_userGuide)
+            m_userGuide = new UserGuideWindow(this);
+        showAndActivateDialog(*m_userGuide);
     });
-    for (const Theme theme : {Theme::System, Theme::Light, Theme::Dark})
-        connect(m_actions.themeAction(theme), &QAction::triggered, this,
-                [this, theme] { Q_EMIT themeSelected(theme); });
-    for (const QAction *action : std::as_const(m_actions.languages))
-        connect(action, &QAction::triggered, this, [this, language = action->data().toString()] {
-            Q_EMIT languageSelected(language);
-            m_dialogs->showInformation(restartNoticeText(language), {});
-        });
+    connect(m_actions.about, &QAction::triggered, this, [this] {
+        auto *dialog = new AboutDialog(m_dataFolder, this);
+        dialog->setAttribute(Qt::WA_DeleteOnClose);
+        dialog->open();
+    });
 }
 
-void MainWindow::connectViewActions()
+void MainWindow::connectPages()
 {
-    FilterBar *filterBar = &m_browser->filterBar();
-    using Sync = EntryFilter::Sync;
-    for (const Sync sync : {Sync::All, Sync::NotSynced, Sync::NeedsAttention, Sync::Conflicts})
-        connect(m_actions.filterAction(sync), &QAction::triggered, filterBar,
-                [filterBar, sync] { filterBar->setSyncFilter(sync); });
-    connect(filterBar, &FilterBar::filterChanged, this, [this](const EntryFilter &filter) {
-        clearTransientMessage();
-        m_actions.filterAction(filter.sync)->setChecked(true);
-    });
-    connect(m_actions.syncDetails, &QAction::triggered, this, [this] { m_hasDetailsPreference = true; });
-    connect(m_actions.syncDetails, &QAction::toggled, m_browser, &EntryBrowser::setDetailsVisible);
-    TrendPanel *trend = &m_browser->trendPanel();
-    connect(m_actions.chart, &QAction::toggled, trend, &QWidget::setVisible);
-    connect(trend, &TrendPanel::trendRequested, this, &MainWindow::trendRequested);
-    const auto emitChartSettings = [this, trend] {
-        Q_EMIT chartSettingsChanged(m_actions.chart->isChecked(), trend->span());
+    const auto addEntryFrom = [this](PendingRequest source) {
+        return [this, source](const EntryFields &fields) {
+            m_pendingRequest = source;
+            Q_EMIT addEntryRequested(fields);
+        };
     };
-    connect(m_actions.chart, &QAction::toggled, this, emitChartSettings);
-    connect(trend, &TrendPanel::spanChanged, this, emitChartSettings);
-    connect(m_actions.find, &QAction::triggered, filterBar, &FilterBar::focusSearch);
+    EntryPage *page = &m_pages->entryPage();
+    connect(&page->form(), &EntryForm::saveRequested, this, addEntryFrom(PendingRequest::Add));
+    connect(m_pages, &PageArea::quickAddRequested, this, addEntryFrom(PendingRequest::QuickAdd));
+    connect(page, &EntryPage::statisticsRequested, this, &MainWindow::statisticsRequested);
+    connect(m_pages, &PageArea::currentPageChanged, this, [this](const Destination &destination) {
+        m_banners->setCurrentPage(destination);
+        m_trackerActions->setCurrentTracker(m_pages->currentTrackerKey());
+    });
+    connect(&m_pages->sidebar(), &Sidebar::destinationChanged, this, &MainWindow::clearTransientMessage);
+    connect(m_banners, &BannerArea::reminderDismissed, this, &MainWindow::reminderDismissed);
+    connect(m_banners, &BannerArea::trackerRequested, this, &MainWindow::showTracker);
+}
+
+void MainWindow::connectTrackerActions()
+{
+    m_actions.trackerMenu->addAction(m_trackerActions->newAction());
+    m_actions.trackerMenu->addSeparator();
+    m_actions.trackerMenu->addActions(m_trackerActions->currentTrackerActions());
+    Sidebar *sidebar = &m_pages->sidebar();
+    sidebar->addActions(m_trackerActions->currentTrackerActions());
+    connect(sidebar, &Sidebar::newTrackerRequested, m_trackerActions->newAction(), &QAction::trigger);
+    connect(m_pages, &PageArea::templateChosen, m_trackerActions, &TrackerActions::createFromTemplate);
+    connect(m_trackerActions, &TrackerActions::showTrackerRequested, this, &MainWindow::showTracker);
+    connect(m_trackerActions, &TrackerActions::succeeded, m_message, &InlineMessage::showSuccess);
+    connect(m_trackerActions, &TrackerActions::failed, m_message, &InlineMessage::showError);
 }
 
 void MainWindow::connectWidgets()
 {
-    connect(m_quickEntry, &QuickEntryBar::saveRequested, this, [this](const EntryFields &fields) {
-        m_pendingRequest = PendingRequest::Add;
-        Q_EMIT addEntryRequested(fields);
-    });
     connect(m_importExport, &ImportExportController::idle, this, &MainWindow::dismissOutdatedConfirmation);
     connect(m_importExport, &ImportExportController::succeeded, m_message, &InlineMessage::showSuccess);
     connect(m_importExport, &ImportExportController::failed, m_message, &InlineMessage::showError);
@@ -601,9 +616,7 @@ void MainWindow::connectWidgets()
             &MainWindow::moveLocalEntriesRequested);
     connect(m_dialogs, &DialogController::keepLocalEntriesRequested, this,
             &MainWindow::keepLocalEntriesRequested);
-    connect(m_faultBanner, &FaultBanner::removeAllRequested, this, [this] { Q_EMIT faultsRequested({}); });
-    connect(m_invalidRecordsBanner, &InvalidRecordsBanner::detailsRequested, m_actions.diagnostics,
-            &QAction::trigger);
+    connect(m_banners, &BannerArea::removeFaultsRequested, this, [this] { Q_EMIT faultsRequested({}); });
     connect(m_browser, &EntryBrowser::selectionChangedOrUpdated, this, [this] {
         m_actions.updateForSelection(m_browser->table().selectedCount(), m_browser->availableActions());
     });
@@ -614,13 +627,11 @@ void MainWindow::connectWidgets()
             &MainWindow::retryCauseRequested);
     connect(&m_browser->failureSummary(), &FailureSummary::discardCauseRequested, this,
             &MainWindow::discardCauseRequested);
-    connect(&m_browser->table(), &EntryTableView::badgeClicked, this, [this] {
-        if (m_browser->conflict()) {
+    connect(m_browser, &EntryBrowser::badgeActivated, this, [this] {
+        if (m_browser->conflict())
             m_entryActions->resolveConflict();
-            return;
-        }
-        m_hasDetailsPreference = true;
-        m_actions.syncDetails->setChecked(true);
+        else
+            m_actions.syncDetails->setChecked(true);
     });
 }
 
@@ -629,10 +640,6 @@ void MainWindow::connectDesktopIntegration()
     connect(m_trayIcon, &TrayIcon::openRequested, this, &MainWindow::showAndActivate);
     connect(m_notificationPolicy, &NotificationPolicy::notificationChanged, this,
             &MainWindow::notificationChanged);
-    connect(m_actions.notifications, &QAction::toggled, m_notificationPolicy,
-            &NotificationPolicy::setEnabled);
-    for (const QAction *setting : {m_actions.notifications, m_actions.keepRunning})
-        connect(setting, &QAction::triggered, this, &MainWindow::uiStateChanged);
     connect(qGuiApp, &QGuiApplication::commitDataRequest, this, [this] {
         m_isSessionEnding = true;
         // Qt does not report if the logout is canceled, so reset the flag after a while.
@@ -645,6 +652,8 @@ void MainWindow::connectEntryActions()
     connect(m_entryActions, &EntryActions::editorRequested, this, &MainWindow::openEditor);
     connect(m_entryActions, &EntryActions::conflictDialogRequested, this, &MainWindow::openConflictDialog);
     connect(m_entryActions, &EntryActions::deleteRequested, this, &MainWindow::deleteEntriesRequested);
+    connect(m_entryActions, &EntryActions::moveRequested, this, &MainWindow::moveEntriesRequested);
+    connect(m_entryActions, &EntryActions::labelChangeRequested, this, &MainWindow::labelChangeRequested);
     connect(m_entryActions, &EntryActions::retryRequested, this, &MainWindow::retryRequested);
     connect(m_entryActions, &EntryActions::undoDeletionRequested, this, &MainWindow::undoDeletionRequested);
     connect(m_entryActions, &EntryActions::sendAsNewRequested, this, &MainWindow::sendAsNewRequested);
@@ -662,7 +671,7 @@ void MainWindow::openEditor(const Entry &entry)
 {
     if (m_dialogs->editor())
         return;
-    const EntryEditDialog *dialog = m_dialogs->openEditor(entry, m_categories, m_clock);
+    const EntryEditDialog *dialog = m_dialogs->openEditor(entry, m_clock);
     connect(dialog, &EntryEditDialog::saveRequested, this, [this](const RecordEdit &edit) {
         m_pendingRequest = PendingRequest::Edit;
         Q_EMIT editEntryRequested(edit);
@@ -708,11 +717,35 @@ void MainWindow::openSignOutDialog()
     connect(dialog, &SignOutDialog::removeDataRequested, this, &MainWindow::removeDataRequested);
 }
 
-void MainWindow::updateForWidth()
+void MainWindow::openSettingsDialog()
 {
-    m_actions.updateForWidth(width());
-    if (!m_hasDetailsPreference)
-        m_actions.syncDetails->setChecked(width() >= minWidthForDetails);
+    m_settingsDialog = new SettingsDialog(m_deviceSettings, m_calendar.settings(), this);
+    m_settingsDialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(m_settingsDialog, &SettingsDialog::deviceSettingsChanged, this, &MainWindow::setDeviceSettings);
+    connect(m_settingsDialog, &SettingsDialog::accountSettingsSaveRequested, this,
+            [this](const AccountSettings &settings) {
+                m_pendingRequest = PendingRequest::Settings;
+                Q_EMIT settingsSaveRequested(settings);
+                m_pendingRequest = PendingRequest::None;
+            });
+    m_settingsDialog->open();
+}
+
+void MainWindow::setDeviceSettings(const DeviceSettings &settings)
+{
+    const DeviceSettings previous = std::exchange(m_deviceSettings, settings);
+    m_notificationPolicy->setEnabled(settings.showsNotifications);
+    if (settings.theme != previous.theme)
+        Q_EMIT themeSelected(settings.theme);
+    if (settings.language != previous.language)
+        Q_EMIT languageSelected(settings.language);
+    Q_EMIT uiStateChanged();
+}
+
+void MainWindow::exportEntries()
+{
+    m_importExport->chooseExportFile(m_viewState.account.username, m_browser->filter(), m_browser->order(),
+                                     m_browser->table().selectedIds());
 }
 
 void MainWindow::updateNetworkLab()
@@ -747,9 +780,11 @@ QString MainWindow::pendingWorkWarning(bool discardsInput) const
     if (m_viewState.isBulkEditRunning)
         warnings << tr("A bulk change is still running. The remaining entries will not be changed.");
     warnings << m_importExport->pendingWorkWarning();
-    if (discardsInput && (m_quickEntry->hasUnsavedChanges() ||
-                          (m_dialogs->editor() && m_dialogs->editor()->hasUnsavedChanges())))
+    if (discardsInput &&
+        (m_pages->hasUnsavedChanges() || (m_dialogs->editor() && m_dialogs->editor()->hasUnsavedChanges())))
         warnings << tr("The entry that you are adding or editing has not been saved.");
+    if (discardsInput && m_trackerActions->hasUnsavedChanges())
+        warnings << tr("The tracker that you are editing has not been saved.");
     warnings.removeAll(QString());
     return warnings.join(QLatin1Char(' '));
 }
@@ -769,7 +804,10 @@ void MainWindow::signIn(const Account &account)
 {
     const bool isLocalOnly = m_viewState.account.isLocalOnly();
     const auto openDialog = [this, account, isLocalOnly] {
-        const bool hasEntries = m_browser->table().model()->rowCount() > 0;
+        const bool hasEntries = m_browser->table().model()->rowCount() > 0 ||
+                                std::ranges::any_of(m_pages->trackers().listed(), [](const Tracker &tracker) {
+                                    return tracker.latestEntryAt.has_value();
+                                });
         openSignInDialog(account, isLocalOnly && hasEntries);
     };
     // The user may sign in to another account, which discards the input.

@@ -1,12 +1,13 @@
 #pragma once
 
+#include "models/statistics/statistics.h"
+#include "models/tracker/trackerlist.h"
 #include "sync/core/clock.h"
 #include "sync/record/conflict.h"
-#include "ui/chart/axisticks.h"
 #include "ui/mainwindow/mainwindowactions.h"
 #include "ui/mainwindow/notificationpolicy.h"
-#include "ui/presentation/theme.h"
 #include "ui/presentation/viewstate.h"
+#include "ui/settings/settingsdialog.h"
 
 #include <QMainWindow>
 #include <QPointer>
@@ -19,22 +20,23 @@ class QDialog;
 
 namespace daybook {
 
-class Banner;
+class BannerArea;
 class DiagnosticsDialog;
 class DialogController;
 class EntryActions;
 class EntryBrowser;
+class EntryLookup;
 class EntryTableModel;
-class FaultBanner;
-class InvalidRecordsBanner;
 class ImportExportController;
 class InlineMessage;
 class NetworkLabDialog;
-class QuickEntryBar;
+class PageArea;
+class StatusBarButtons;
 class SyncStatusBar;
+class TrackerActions;
 class TrayIcon;
 
-/// The main window: the quick entry bar, the entry browser and the status bar for one account.
+/// The main window: the menus, the PageArea and the status bar for one account.
 ///
 /// The window does not access the database or the network. It emits a signal for each request, and the
 /// application responds by calling a setter or slot.
@@ -47,25 +49,38 @@ public:
     explicit MainWindow(const Clock &clock, QWidget *parent = nullptr);
     ~MainWindow() override;
 
-    /// Shows the entries of another account, resets the filter and selection, and closes the previous
-    /// account's dialogs.
+    /// Shows the entries of another account, and removes the previous account's trackers, search, selection
+    /// and dialogs. Call setTrackers() and then setViewState(), which opens the account's last page.
     ///
     /// \p model may be null. It must outlive the window or be replaced first.
     void setEntryModel(EntryTableModel *model);
     void setViewState(const ViewState &viewState);
-    void setCategories(const QStringList &categories);
+    /// Sets the source of labels and earlier values for the forms. \p lookup may be null and is not owned.
+    void setEntryLookup(const EntryLookup *lookup);
+    /// Sets the trackers of the account. Leaves the page of a tracker that is no longer listed.
+    ///
+    /// Call this after setEntryModel() and whenever the trackers change.
+    void setTrackers(const TrackerList &trackers);
+    void setCalendar(const Calendar &calendar);
+    void setSummaries(const TrackerSummaries &summaries);
+    void setStatistics(const TrackerStatistics &statistics); ///< See statisticsRequested().
+    /// Sets the records of trackers and settings that have unsynced changes.
+    void setUnsyncedRecords(const QList<Record> &records);
+    /// Shows a reminder for the tracker \p trackerKey, or removes the reminder if \p text is empty.
+    void setReminder(const QString &text, const QString &trackerKey);
+    Destination currentPage() const;
+    /// Opens \p destination and focuses its first input.
+    void showPage(const Destination &destination);
+    void showTracker(const QString &key) { showPage(Destination::forTracker(key)); }
     /// Sets the details of the selected entry, or std::nullopt if the entry no longer exists.
     ///
     /// Call this in response to detailsRequested() and whenever the details change.
     void setDetails(const std::optional<RecordDetails> &details);
-    /// Checks \p theme in the menu. Does not apply the theme.
-    void setTheme(Theme theme);
-    /// Shows or hides the chart and sets its time span.
-    void setChart(bool visible, TrendSpan span);
-    /// Sets the chart data. Call this in response to trendRequested() and whenever the data changes.
-    void setTrend(const TrendRange &range, const Trend &trend);
-    /// Checks \p language in the menu. Does not load translations.
-    void setLanguage(const QString &language);
+    /// Sets the theme that the Settings dialog shows. Does not apply the theme.
+    void setTheme(Theme theme) { m_deviceSettings.theme = theme; }
+    /// Sets the language that the Settings dialog shows. Does not load translations.
+    void setLanguage(const QString &language) { m_deviceSettings.language = language; }
+    void setDataFolder(const QString &path) { m_dataFolder = path; } ///< For the About dialog.
     /// Returns true while the sign-out dialog is open. The dialog needs ViewState::unacknowledgedCount.
     bool isSigningOut() const;
     /// Lists \p accounts in the sign-in dialog, in response to signedOutAccountsRequested().
@@ -80,7 +95,7 @@ public:
     void showOrphanedAccountWarning(const SignedOutAccountSummary &summary);
     /// Warns that this device has unsynced changes of the current account under its previous address.
     void showPreviousAddressWarning(const SignedOutAccountSummary &summary);
-    /// Returns the window layout and desktop options as values that QSettings can store.
+    /// Returns the layout, the last pages and the desktop options as values that QSettings can store.
     QVariantMap saveUiState() const;
     /// Restores a \p state from saveUiState(). Missing and invalid values are ignored.
     void restoreUiState(const QVariantMap &state);
@@ -88,12 +103,14 @@ public:
     NetworkLabDialog &networkLab();
     /// Returns the diagnostics dialog, which is created on first use.
     DiagnosticsDialog &diagnostics();
+    bool isDiagnosticsVisible() const;
     ImportExportController &importExport();
+    TrackerActions &trackerActions() { return *m_trackerActions; }
 
 public Q_SLOTS:
     void showAndActivate(); ///< Also restores a minimized or hidden window.
     void quit();            ///< Emits closed() without asking, even if the window would close to the tray.
-    /// Completes addEntryRequested(): clears the quick entry bar and reveals the entry.
+    /// Completes addEntryRequested(): clears the form and reveals the entry.
     void entryAdded(const daybook::RecordId &id);
     /// Completes editEntryRequested(): closes the edit dialog.
     void entryEdited(const daybook::RecordId &id);
@@ -137,8 +154,15 @@ Q_SIGNALS:
     void retryCauseRequested(const QString &errorCode);                ///< For all entries with this error.
     void discardCauseRequested(const QString &errorCode);              ///< For all entries with this error.
     void detailsRequested(const std::optional<daybook::RecordId> &id); ///< See setDetails().
-    void trendRequested(const std::optional<daybook::TrendRange> &range); ///< Empty if the chart is hidden.
-    void chartSettingsChanged(bool visible, daybook::TrendSpan span);     ///< See setChart().
+    /// Requests setStatistics(), now and after each change. \p request is empty if no tracker page is open.
+    void statisticsRequested(const std::optional<daybook::StatisticsRequest> &request);
+    void reminderDismissed();
+    /// Requests the report dialog. \p trackerKey is empty if no tracker page is open.
+    void reportRequested(const std::optional<QString> &trackerKey, const daybook::Period &period);
+    void settingsSaveRequested(const daybook::AccountSettings &settings);
+    void moveEntriesRequested(const QList<daybook::RecordId> &ids, const daybook::Tracker &target);
+    void labelChangeRequested(const QList<daybook::RecordId> &ids, const QString &label);
+    void diagnosticsCreated(); ///< Emitted during the first call of diagnostics().
     void backupRequested();
     void restoreRequested();
     void undoRequested();
@@ -177,30 +201,31 @@ Q_SIGNALS:
 
 protected:
     void closeEvent(QCloseEvent *event) override;
-    void resizeEvent(QResizeEvent *event) override;
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     /// Identifies the form in which requestFailed() shows its error. The application completes each request
     /// before the user can make another.
-    enum class PendingRequest { None, Add, Edit, Resolve };
+    enum class PendingRequest { None, Add, QuickAdd, Edit, Resolve, Settings };
 
-    Banner *createSignInBanner() const;
     void setupUi();
     void connectActions();
-    void connectViewActions();
+    void connectPages();
+    void connectTrackerActions();
     void connectWidgets();
     void connectDesktopIntegration();
     void connectEntryActions();
 
     void clearTransientMessage();
-    void updateForWidth();
+    void setDeviceSettings(const DeviceSettings &settings);
     void updateNetworkLab();
 
     void openEditor(const Entry &entry);
     void openConflictDialog(const RecordConflict &conflict);
     void openSignInDialog(const Account &account, bool hasLocalEntries, bool isServerChange = false);
     void openSignOutDialog();
+    void openSettingsDialog();
+    void exportEntries();
 
     /// Calls \p onAccepted, which may close the current account. Asks \p question first if that would
     /// interrupt a job or, if \p discardsInput is true, lose unsaved input.
@@ -219,27 +244,30 @@ private:
     MainWindowActions m_actions;
     DialogController *m_dialogs = nullptr;
     ImportExportController *m_importExport = nullptr;
-    QuickEntryBar *m_quickEntry = nullptr;
-    Banner *m_signInBanner = nullptr;
-    FaultBanner *m_faultBanner = nullptr;
-    InvalidRecordsBanner *m_invalidRecordsBanner = nullptr;
+    TrackerActions *m_trackerActions = nullptr;
+    BannerArea *m_banners = nullptr;
     InlineMessage *m_message = nullptr;
+    PageArea *m_pages = nullptr;
     EntryBrowser *m_browser = nullptr;
     EntryActions *m_entryActions = nullptr;
     SyncStatusBar *m_syncStatusBar = nullptr;
+    StatusBarButtons *m_statusBarButtons = nullptr;
     TrayIcon *m_trayIcon = nullptr;
     NotificationPolicy *m_notificationPolicy = nullptr;
     NetworkLabDialog *m_networkLab = nullptr;
     DiagnosticsDialog *m_diagnostics = nullptr;
+    QDialog *m_userGuide = nullptr;
+    QPointer<SettingsDialog> m_settingsDialog;
 
     ViewState m_viewState;
-    QStringList m_categories;
+    Calendar m_calendar;
+    DeviceSettings m_deviceSettings;
+    QString m_dataFolder;
     QString m_syncErrorText; ///< The last message of syncFailed().
     PendingRequest m_pendingRequest = PendingRequest::None;
     QPointer<QDialog> m_leaveConfirmation;
     std::function<bool()> m_isWarningOutdated;
-    bool m_isSessionEnding = false;      ///< The user is logging out of the desktop.
-    bool m_hasDetailsPreference = false; ///< The user has shown or hidden the Sync Details panel.
+    bool m_isSessionEnding = false; ///< The user is logging out of the desktop.
 };
 
 } // namespace daybook

@@ -12,9 +12,10 @@ bool hasNotificationCause(Notification notification, const ViewState &viewState)
     switch (notification) {
     case Notification::SignInAgain: return viewState.connection == ViewState::Connection::SignInNeeded;
     case Notification::NeedsAttention: return viewState.queue.needAttention() > 0;
-    case Notification::Conflict: break;
+    case Notification::Conflict: return viewState.queue.conflict > 0;
+    case Notification::Reminder: break;
     }
-    return viewState.queue.conflict > 0;
+    return false;
 }
 
 QString notificationText(Notification notification)
@@ -23,6 +24,7 @@ QString notificationText(Notification notification)
     case Notification::SignInAgain: return NotificationPolicy::tr("Sign in again to sync your entries.");
     case Notification::NeedsAttention:
         return NotificationPolicy::tr("The server rejected a change. Open Daybook for details.");
+    case Notification::Reminder: return {};
     case Notification::Conflict: break;
     }
     return NotificationPolicy::tr(
@@ -44,8 +46,9 @@ void NotificationPolicy::setViewState(const ViewState &viewState)
     // Problems that already exist when an account is opened are not new.
     const bool isSuppressed = QApplication::activeWindow() || viewState.account.id != m_accountId;
     m_accountId = viewState.account.id;
-    for (size_t i = 0; i < notificationCount; ++i) {
-        const auto notification = static_cast<Notification>(i);
+    for (const Notification notification :
+         {Notification::SignInAgain, Notification::NeedsAttention, Notification::Conflict}) {
+        const auto i = static_cast<size_t>(notification);
         const bool hadCause = std::exchange(m_hasCause[i], hasNotificationCause(notification, viewState));
         const bool shouldShow = m_hasCause[i] && !hadCause && !isSuppressed && m_isEnabled;
         if (shouldShow || (m_isShown[i] && !m_hasCause[i])) {
@@ -53,6 +56,13 @@ void NotificationPolicy::setViewState(const ViewState &viewState)
             Q_EMIT notificationChanged(notification, shouldShow ? notificationText(notification) : QString());
         }
     }
+}
+
+void NotificationPolicy::setReminder(const QString &text)
+{
+    const bool shouldShow = !text.isEmpty() && m_isEnabled && !QApplication::activeWindow();
+    if (std::exchange(m_isShown[static_cast<size_t>(Notification::Reminder)], shouldShow) || shouldShow)
+        Q_EMIT notificationChanged(Notification::Reminder, shouldShow ? text : QString());
 }
 
 void NotificationPolicy::setEnabled(bool enabled)

@@ -9,8 +9,8 @@
 namespace daybook {
 
 /// The kinds of desktop notification.
-enum class Notification { SignInAgain, NeedsAttention, Conflict };
-constexpr size_t notificationCount = 3;
+enum class Notification { SignInAgain, NeedsAttention, Conflict, Reminder };
+constexpr size_t notificationCount = 4;
 
 /// Decides when to show and withdraw desktop notifications.
 ///
@@ -24,6 +24,8 @@ public:
     explicit NotificationPolicy(QObject *parent = nullptr);
 
     void setViewState(const ViewState &viewState);
+    /// Shows the reminder \p text unless Daybook is active. An empty \p text withdraws the reminder.
+    void setReminder(const QString &text);
     void setEnabled(bool enabled);
 
 Q_SIGNALS:

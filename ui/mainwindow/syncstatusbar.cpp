@@ -3,12 +3,15 @@
 #include "models/items/datewatcher.h"
 #include "ui/presentation/errortext.h"
 #include "ui/presentation/syncbadge.h"
+#include "ui/presentation/theme.h"
+#include "ui/presentation/themedicon.h"
 #include "ui/presentation/timetext.h"
 #include "ui/widgets/accessibility.h"
 #include "ui/widgets/elidedlabel.h"
 #include "ui/widgets/widgetutils.h"
 
 #include <QHBoxLayout>
+#include <QPainter>
 #include <QTimer>
 #include <QUrl>
 
@@ -53,6 +56,17 @@ QString connectionToolTip(const ViewState &viewState)
     return withAdvice(SyncStatusBar::tr("Last error: %1.").arg(error.reason), error.advice);
 }
 
+QColor connectionColor(const ViewState &viewState, const QPalette &palette)
+{
+    using enum ViewState::Connection;
+    if (viewState.untrustedCertificate || viewState.connection == SignInNeeded ||
+        viewState.connection == Paused)
+        return severityColor(Severity::Error, palette);
+    if (viewState.connection == Offline || viewState.connection == ServerNotResponding)
+        return severityColor(Severity::Warning, palette);
+    return viewState.connection == Online ? accentColor(palette) : severityColor(Severity::Muted, palette);
+}
+
 QString activityText(const ViewState &viewState)
 {
     if (viewState.isRepairing)
@@ -76,7 +90,7 @@ QString pendingText(const QueueSummary &queue, Instant now)
         .arg(durationText(now - *queue.oldestQueuedAt));
 }
 
-/// Counts entries rather than operations, to match the filter chips.
+/// Counts records rather than operations, to match the sidebar.
 QString attentionText(const RecordCounts &entries)
 {
     QStringList texts;
@@ -161,17 +175,17 @@ SyncStatusBar::SyncStatusBar(const Clock &clock, QWidget *parent)
       m_refreshTimer(new QTimer(this))
 {
     auto *rowLayout = new QHBoxLayout(this);
-    rowLayout->setContentsMargins(4, 0, 4, 0);
-    rowLayout->setSpacing(fontMetrics().averageCharWidth() * 3 / 2);
+    rowLayout->setContentsMargins(fontMetrics().height() * 3 / 2, 0, 0, 0);
+    rowLayout->setSpacing(fontMetrics().averageCharWidth() * 5 / 2);
     // The account and last-synced labels are elided first if space is short.
     m_accountLabel = addLabel(tr("Account"), new ElidedLabel);
     m_connectionLabel = addLabel(tr("Connection"), new QLabel);
-    m_activityLabel = addLabel(tr("Activity"), new QLabel);
     m_queueLabel = addLabel(tr("Pending changes"), new QLabel);
     m_attentionLabel = addLabel(tr("Needs attention"), new QLabel);
     m_nextAttemptLabel = addLabel(tr("Next attempt"), new QLabel);
-    rowLayout->addStretch(1);
     m_lastSyncedLabel = addLabel(tr("Last synced"), new ElidedLabel);
+    m_activityLabel = addLabel(tr("Activity"), new QLabel); // Last, so that the other labels stay in place.
+    rowLayout->addStretch(1);
     m_accountLabel->setObjectName(QStringLiteral("accountLabel"));
     m_connectionLabel->setObjectName(QStringLiteral("connectionLabel"));
     m_activityLabel->setObjectName(QStringLiteral("activityLabel"));
@@ -218,11 +232,32 @@ void SyncStatusBar::setViewState(const ViewState &viewState)
         announce(this, announcements.join(QLatin1Char('\n')));
 }
 
+void SyncStatusBar::paintEvent(QPaintEvent *)
+{
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(Qt::NoPen);
+    const qreal centerY = height() / 2.0;
+    const qreal line = fontMetrics().height();
+    bool isFirst = true;
+    for (const QLabel *label : findChildren<QLabel *>()) {
+        if (label->isHidden())
+            continue;
+        painter.setBrush(isFirst ? connectionColor(m_viewState, palette()) : palette().placeholderText());
+        const qreal distance = isFirst ? line * 2 / 3 : layout()->spacing() / 2.0;
+        const qreal radius = isFirst ? line / 4 : 1;
+        painter.drawEllipse(QPointF(label->x() - distance, centerY), radius, radius);
+        isFirst = false;
+    }
+}
+
 void SyncStatusBar::refresh()
 {
+    update();
     const Instant now = m_clock.now();
     const QueueSummary &queue = m_viewState.queue;
-    updateLabel(m_accountLabel, accountText(m_viewState.account), m_viewState.account.displayName);
+    updateLabel(m_accountLabel,
+                m_viewState.account.isLocalOnly() ? accountText(m_viewState.account) : QString());
     updateLabel(m_connectionLabel, connectionText(m_viewState), connectionToolTip(m_viewState));
     updateLabel(m_activityLabel, activityText(m_viewState),
                 m_viewState.isRepairing

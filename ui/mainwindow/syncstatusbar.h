@@ -9,7 +9,7 @@ class QTimer;
 
 namespace daybook {
 
-/// Shows the account, connection and queue status as a row of labels in the status bar.
+/// Shows the connection and queue status as a row of labels in the status bar, after a colored dot.
 ///
 /// Announces new problems to screen readers. The refresh timer runs only while a countdown or an age can
 /// change.
@@ -21,6 +21,9 @@ public:
     /// \p clock must outlive the bar.
     explicit SyncStatusBar(const Clock &clock, QWidget *parent = nullptr);
     void setViewState(const ViewState &viewState);
+
+protected:
+    void paintEvent(QPaintEvent *event) override;
 
 private:
     QLabel *addLabel(const QString &name, QLabel *label);

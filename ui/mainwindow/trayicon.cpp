@@ -51,7 +51,6 @@ QIcon iconWithEmblem(QLatin1StringView emblem)
 
 TrayIcon::TrayIcon(const MainWindowActions &actions, QObject *parent)
     : QObject(parent),
-      m_actions(actions),
       m_icon(applicationIcon())
 {
     QAction *openAction = m_menu.addAction(tr("&Open Daybook"), this, &TrayIcon::openRequested);
@@ -78,7 +77,6 @@ void TrayIcon::setViewState(const ViewState &viewState)
     const bool isTrayAvailable = QSystemTrayIcon::isSystemTrayAvailable();
     if (m_icon.isVisible() != isTrayAvailable)
         m_icon.setVisible(isTrayAvailable);
-    m_actions.keepRunning->setVisible(isTrayAvailable);
 }
 
 } // namespace daybook

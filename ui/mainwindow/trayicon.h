@@ -26,7 +26,6 @@ Q_SIGNALS:
     void openRequested();
 
 private:
-    const MainWindowActions &m_actions;
     QMenu m_menu;
     QSystemTrayIcon m_icon;
     QLatin1StringView m_emblem; ///< The icon name of the current emblem; may be empty.

@@ -91,7 +91,7 @@ constexpr std::array problemTextRows = {
     ProblemTextRow{"OPERATION_RESULT_EXPIRED",
                    QT_TRANSLATE_NOOP("ProblemText", "the server has already applied this change"), noAdvice},
     ProblemTextRow{"VERSION_CONFLICT",
-                   QT_TRANSLATE_NOOP("ProblemText", "the entry was changed on another device"),
+                   QT_TRANSLATE_NOOP("ProblemText", "another device made a different change"),
                    resolveAdvice},
     ProblemTextRow{"PAYLOAD_TOO_LARGE", QT_TRANSLATE_NOOP("ProblemText", "the entry is too large"),
                    QT_TRANSLATE_NOOP("ProblemText", "Shorten the note or discard the change.")},

@@ -137,6 +137,8 @@ QIcon badgeIcon(SyncState state)
     return themedIcon(row.icon, row.severity);
 }
 
+QString badgeLabel(SyncState state) { return badgeLabel({state, {}, {}}, {}); }
+
 QStringList allBadgeLabels()
 {
     QStringList labels{SyncBadge::tr("Retry in %1 s").arg(59)};

@@ -32,6 +32,8 @@ struct BadgeText
 QIcon badgeIcon(SyncState state);
 /// Returns the short label next to the icon, such as "Retry in 40 s". Synced entries have no label.
 QString badgeLabel(const SyncStatus &status, Instant now, const SyncBlocker &blocker = {});
+/// Returns the label for \p state without a retry time, for widgets that have no countdown.
+QString badgeLabel(SyncState state);
 /// Returns sample labels for all states, to compute the column width.
 QStringList allBadgeLabels();
 /// Explains \p status as of \p now.

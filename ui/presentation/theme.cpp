@@ -1,10 +1,8 @@
 #include "ui/presentation/theme.h"
 
-#include "ui/presentation/themedicon.h"
+#include "ui/presentation/flatstyle.h"
 
 #include <QApplication>
-#include <QProxyStyle>
-#include <QStyleOptionButton>
 
 namespace daybook {
 
@@ -61,74 +59,6 @@ bool isDark(const QPalette &palette)
     return palette.color(QPalette::Window).lightness() < palette.color(QPalette::WindowText).lightness();
 }
 
-/// Fusion with Daybook's icons, no icons on dialog buttons, higher-contrast outlines for input controls, and
-/// header margins that match the table cells.
-class DaybookStyle final : public QProxyStyle
-{
-public:
-    explicit DaybookStyle(const QString &desktopStyleName)
-        : QProxyStyle(QStringLiteral("fusion")),
-          m_desktopStyleName(desktopStyleName)
-    {
-    }
-
-    /// Returns the name of the style that this style replaced.
-    QString desktopStyleName() const { return m_desktopStyleName; }
-
-    int styleHint(StyleHint hint, const QStyleOption *option, const QWidget *widget,
-                  QStyleHintReturn *data) const override
-    {
-        return hint == SH_DialogButtonBox_ButtonsHaveIcons
-                   ? 0
-                   : QProxyStyle::styleHint(hint, option, widget, data);
-    }
-
-    QIcon standardIcon(StandardPixmap icon, const QStyleOption *option, const QWidget *widget) const override
-    {
-        switch (icon) {
-        case SP_MessageBoxQuestion: return themedIcon(QLatin1StringView("question"), Severity::Information);
-        case SP_MessageBoxWarning: return themedIcon(QLatin1StringView("needs-attention"), Severity::Warning);
-        // Fusion's versions of these icons load all image plugins at startup and are invisible on dark
-        // palettes.
-        case SP_LineEditClearButton: return themedIcon(QLatin1StringView("close"), Severity::Muted);
-        case SP_ToolBarHorizontalExtensionButton: return themedIcon(QLatin1StringView("more"));
-        default: return QProxyStyle::standardIcon(icon, option, widget);
-        }
-    }
-
-    void drawPrimitive(PrimitiveElement element, const QStyleOption *option, QPainter *painter,
-                       const QWidget *widget) const override
-    {
-        const auto *button = qstyleoption_cast<const QStyleOptionButton *>(option);
-        const auto *frame = qstyleoption_cast<const QStyleOptionFrame *>(option);
-        if (button && (element == PE_IndicatorCheckBox || element == PE_IndicatorRadioButton))
-            drawOutlined(element, *button, button->palette.placeholderText().color().lighter(150), painter,
-                         widget);
-        else if (frame && element == PE_FrameLineEdit && isDark(frame->palette))
-            drawOutlined(element, *frame, frame->palette.placeholderText().color(), painter, widget);
-        else
-            QProxyStyle::drawPrimitive(element, option, painter, widget);
-    }
-
-    int pixelMetric(PixelMetric metric, const QStyleOption *option, const QWidget *widget) const override
-    {
-        return metric == PM_HeaderMargin ? 5 : QProxyStyle::pixelMetric(metric, option, widget);
-    }
-
-private:
-    /// Draws \p element with an outline based on \p color. Fusion derives outlines from the window color,
-    /// which makes them invisible on dark palettes.
-    template<typename Option>
-    void drawOutlined(PrimitiveElement element, Option option, const QColor &color, QPainter *painter,
-                      const QWidget *widget) const
-    {
-        option.palette.setColor(QPalette::Window, color);
-        QProxyStyle::drawPrimitive(element, &option, painter, widget);
-    }
-
-    QString m_desktopStyleName;
-};
-
 } // namespace
 
 QPalette lightPalette()
@@ -136,7 +66,7 @@ QPalette lightPalette()
     return createPalette({.window = 0xf2f4f4,
                           .base = 0xffffff,
                           .alternateBase = 0xf5f8f8,
-                          .button = 0xeef1f1,
+                          .button = 0xffffff,
                           .text = 0x1b2425,
                           .placeholder = 0x616d6e,
                           .disabledText = 0x7f898a,
@@ -163,19 +93,39 @@ QPalette darkPalette()
                           .isDark = true});
 }
 
+QColor accentColor(const QPalette &palette)
+{
+    const QColor highlight = palette.color(QPalette::Active, QPalette::Highlight);
+    return isDark(palette) ? highlight.lighter(165) : highlight;
+}
+
+QColor separatorColor(const QPalette &palette)
+{
+    QColor color = palette.color(QPalette::Active, QPalette::WindowText);
+    color.setAlphaF(0.14F);
+    return color;
+}
+
 void applyTheme(Theme theme)
 {
-    const auto *daybookStyle = dynamic_cast<const DaybookStyle *>(QApplication::style());
-    if (theme == Theme::System) {
-        if (daybookStyle)
-            QApplication::setStyle(daybookStyle->desktopStyleName());
-        QApplication::setPalette(QPalette()); // A palette without explicit colors follows the desktop.
+    const auto *flatStyle = dynamic_cast<const FlatStyle *>(QApplication::style());
+    const QString desktopStyle = flatStyle ? flatStyle->desktopStyleName() : QApplication::style()->name();
+    // Qt uses Fusion if the desktop has no style. Native styles may ignore a custom palette.
+    const bool usesFlatStyle = theme != Theme::System || desktopStyle == QLatin1StringView("fusion");
+    if (usesFlatStyle && !flatStyle)
+        QApplication::setStyle(new FlatStyle(desktopStyle));
+    else if (!usesFlatStyle && flatStyle)
+        QApplication::setStyle(desktopStyle);
+
+    if (theme != Theme::System) {
+        QApplication::setPalette(theme == Theme::Dark ? darkPalette() : lightPalette());
         return;
     }
-    // Native styles may ignore a custom palette.
-    if (!daybookStyle)
-        QApplication::setStyle(new DaybookStyle(QApplication::style()->name()));
-    QApplication::setPalette(theme == Theme::Dark ? darkPalette() : lightPalette());
+    QApplication::setPalette(QPalette()); // A palette without explicit colors follows the desktop.
+    const QPalette desktop = QApplication::palette();
+    const QPalette fallback = QApplication::style()->standardPalette();
+    if (usesFlatStyle && desktop.window() == fallback.window() && desktop.highlight() == fallback.highlight())
+        QApplication::setPalette(isDark(desktop) ? darkPalette() : lightPalette());
 }
 
 } // namespace daybook

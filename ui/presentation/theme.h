@@ -4,12 +4,16 @@
 
 namespace daybook {
 
-/// The look of the application. System uses the desktop's style and palette; Light and Dark use Fusion with
-/// Daybook's palettes.
+/// The look of the application. Light and Dark use FlatStyle with Daybook's palettes. System uses the
+/// desktop's style and palette, and Daybook's where the desktop provides none.
 enum class Theme { System, Light, Dark };
 
 QPalette lightPalette();
 QPalette darkPalette();
+/// Returns a variant of the highlight color that is legible as text or as a line on the window.
+QColor accentColor(const QPalette &palette);
+/// Returns the translucent color of the lines between the areas of a window.
+QColor separatorColor(const QPalette &palette);
 /// Applies \p theme to all existing and future windows.
 void applyTheme(Theme theme);
 

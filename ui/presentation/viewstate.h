@@ -40,7 +40,7 @@ struct ViewState
     qint64 localEntryCount = 0;      ///< Entries that can be moved into the current account.
     bool hasReplacedEntries = false; ///< Some of these entries belong to an account that the server has lost.
     bool hasPulled = true;           ///< False until the server's entries have been downloaded.
-    RecordCounts entryCounts;        ///< The counts on the filter chips.
+    RecordCounts entryCounts;        ///< The counts in the sidebar, including trackers and settings.
     QList<FailureGroup> failureGroups; ///< The errors of the entries that need attention.
     qsizetype invalidRecordCount = 0;  ///< Records on the server that this client cannot read.
     UndoState undo;

@@ -13,7 +13,7 @@ Banner::Banner(QWidget *parent) : QWidget(parent) { hide(); }
 void Banner::setContents(QLatin1StringView icon, QWidget *label, QWidget *button)
 {
     auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(4, 2, 4, 2);
+    row->setContentsMargins(10, 3, 3, 3);
     row->addWidget(new IconLabel(themedIcon(icon, Severity::Warning)));
     row->addWidget(label, 1);
     row->addWidget(button);
@@ -24,10 +24,11 @@ void Banner::paintEvent(QPaintEvent *)
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     QColor tint = severityColor(Severity::Warning, palette());
+    tint.setAlphaF(0.45F);
     painter.setPen(tint);
     tint.setAlphaF(0.1F);
     painter.setBrush(tint);
-    painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 4, 4);
+    painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 6, 6);
 }
 
 } // namespace daybook

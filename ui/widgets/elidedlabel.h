@@ -5,7 +5,7 @@
 namespace daybook {
 
 /// A single-line label that can shrink and elides its text on the right.
-class ElidedLabel final : public QLabel
+class ElidedLabel : public QLabel
 {
     Q_OBJECT
 

@@ -15,6 +15,12 @@ FlowLayout::~FlowLayout() { qDeleteAll(m_items); }
 
 void FlowLayout::addItem(QLayoutItem *item) { m_items.append(item); }
 
+void FlowLayout::insertWidget(qsizetype index, QWidget *widget)
+{
+    addWidget(widget);
+    m_items.move(m_items.size() - 1, index);
+}
+
 QLayoutItem *FlowLayout::itemAt(int index) const { return m_items.value(index); }
 
 QLayoutItem *FlowLayout::takeAt(int index)
@@ -48,22 +54,37 @@ void FlowLayout::setGeometry(const QRect &rect)
 int FlowLayout::doLayout(const QRect &rect, LayoutMode mode) const
 {
     const QRect inner = rect.marginsRemoved(contentsMargins());
-    QPoint position = inner.topLeft();
-    int lineHeight = 0;
-    for (QLayoutItem *item : m_items) {
-        if (item->isEmpty())
-            continue;
-        const QSize size = item->sizeHint().boundedTo({inner.width(), item->sizeHint().height()});
-        if (position.x() > inner.left() && position.x() + size.width() > inner.left() + inner.width()) {
-            position = {inner.left(), position.y() + lineHeight + spacing()};
-            lineHeight = 0;
+    const auto sizeOf = [&inner](const QLayoutItem *item) {
+        return item->sizeHint().boundedTo({inner.width(), item->sizeHint().height()});
+    };
+    const auto stretchOf = [](const QLayoutItem *item) {
+        return item->widget() ? item->widget()->sizePolicy().horizontalStretch() : 0;
+    };
+    QList<QLayoutItem *> items = m_items;
+    items.removeIf([](const QLayoutItem *item) { return item->isEmpty(); });
+    int top = inner.top();
+    for (qsizetype first = 0, end = 0; first < items.size(); first = end) {
+        int spareWidth = inner.width() + spacing();
+        int stretch = 0;
+        int lineHeight = 0;
+        for (; end < items.size() && sizeOf(items[end]).width() + spacing() <= spareWidth; ++end) {
+            spareWidth -= sizeOf(items[end]).width() + spacing();
+            stretch += stretchOf(items[end]);
+            lineHeight = std::max(lineHeight, sizeOf(items[end]).height());
         }
-        if (mode == LayoutMode::Apply)
-            item->setGeometry(QStyle::visualRect(parentWidget()->layoutDirection(), inner, {position, size}));
-        position.rx() += size.width() + spacing();
-        lineHeight = std::max(lineHeight, size.height());
+        top += first > 0 ? spacing() : 0;
+        int left = inner.left();
+        for (qsizetype i = first; i < end && mode == LayoutMode::Apply; ++i) {
+            const int extraWidth = stretch > 0 ? spareWidth * stretchOf(items[i]) / stretch : 0;
+            const QRect geometry({left, top}, sizeOf(items[i]) + QSize(extraWidth, 0));
+            items[i]->setGeometry(QStyle::visualRect(parentWidget()->layoutDirection(), inner, geometry));
+            left += geometry.width() + spacing();
+            spareWidth -= extraWidth;
+            stretch -= stretchOf(items[i]);
+        }
+        top += lineHeight;
     }
-    return position.y() + lineHeight - rect.top() + contentsMargins().bottom();
+    return top - rect.top() + contentsMargins().bottom();
 }
 
 } // namespace daybook

@@ -6,6 +6,8 @@
 namespace daybook {
 
 /// Arranges widgets in a row and wraps to the next row when the width runs out.
+///
+/// Widgets whose size policy has a horizontal stretch factor share the spare width of their row.
 class FlowLayout final : public QLayout
 {
     Q_OBJECT
@@ -14,6 +16,7 @@ public:
     explicit FlowLayout(QWidget *parent = nullptr);
     ~FlowLayout() override;
 
+    void insertWidget(qsizetype index, QWidget *widget);
     void addItem(QLayoutItem *item) override;
     QLayoutItem *itemAt(int index) const override;
     QLayoutItem *takeAt(int index) override;

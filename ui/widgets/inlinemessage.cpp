@@ -53,6 +53,12 @@ void InlineMessage::showSuggestions(const QString &text, const QStringList &sugg
     }
 }
 
+void InlineMessage::showQuestion(const QString &text, const QStringList &choices, QWidget *field)
+{
+    showSuggestions(text, choices, field);
+    m_icon->setIcon(themedIcon(QLatin1StringView("question"), Severity::Warning));
+}
+
 void InlineMessage::removeSuggestions()
 {
     for (QWidget *button : std::as_const(m_suggestionButtons)) {

@@ -26,6 +26,8 @@ public:
     /// Shows the error \p text with a button for each of \p suggestions. The buttons follow \p field in the
     /// tab order.
     void showSuggestions(const QString &text, const QStringList &suggestions, QWidget *field);
+    /// Works like showSuggestions(), but presents \p text as a question instead of an error.
+    void showQuestion(const QString &text, const QStringList &choices, QWidget *field);
 
 public Q_SLOTS:
     void showError(const QString &text);

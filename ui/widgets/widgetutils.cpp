@@ -1,8 +1,11 @@
 #include "ui/widgets/widgetutils.h"
 
 #include "ui/presentation/themedicon.h"
+#include "ui/widgets/elidedlabel.h"
 
+#include <QKeyEvent>
 #include <QLabel>
+#include <QLineEdit>
 #include <QMessageBox>
 #include <QPushButton>
 
@@ -16,6 +19,15 @@ QLabel *createWrappingLabel()
     return label;
 }
 
+QLabel *createElidedLabel(const QString &name, QPalette::ColorRole role)
+{
+    auto *label = new ElidedLabel;
+    label->setObjectName(name);
+    label->setTextFormat(Qt::PlainText);
+    label->setForegroundRole(role);
+    return label;
+}
+
 QPushButton *createIconButton(QLatin1StringView icon, const QString &text, const QString &toolTip)
 {
     auto *button = new QPushButton(themedIcon(icon), text);
@@ -23,6 +35,8 @@ QPushButton *createIconButton(QLatin1StringView icon, const QString &text, const
     button->setAutoDefault(false);
     return button;
 }
+
+int pageMargin(const QWidget &page) { return page.width() < 50 * page.fontMetrics().height() ? 12 : 24; }
 
 QString plainToolTip(const QString &text)
 {
@@ -35,6 +49,18 @@ void disableRichText(QMessageBox &box)
 {
     for (QLabel *label : box.findChildren<QLabel *>())
         label->setTextFormat(Qt::PlainText);
+}
+
+bool releaseUndoShortcut(const QLineEdit &lineEdit, QEvent &event)
+{
+    if (event.type() != QEvent::ShortcutOverride)
+        return false;
+    const auto &key = static_cast<QKeyEvent &>(event);
+    const bool isForWindow = (key.matches(QKeySequence::Undo) && !lineEdit.isUndoAvailable()) ||
+                             (key.matches(QKeySequence::Redo) && !lineEdit.isRedoAvailable());
+    if (isForWindow)
+        event.ignore();
+    return isForWindow;
 }
 
 void assignMissingMnemonics(const QWidget &window)

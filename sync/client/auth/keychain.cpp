@@ -26,7 +26,7 @@ Q_SIGNALS:
 /// Runs the job that \p makeJob creates on the main thread. \p readSecret extracts the secret from a
 /// successful job.
 template<typename MakeJob, typename ReadSecret>
-void runKeychainJob(QObject *context, const KeychainCallback &callback, MakeJob makeJob,
+void runKeychainJob(QObject *context, const KeychainCallback &callback, const MakeJob &makeJob,
                     ReadSecret readSecret)
 {
     const auto relay = std::make_shared<KeychainRelay>();

@@ -111,6 +111,35 @@ Result<MutationWriter::UndoableChange> MutationWriter::remove(Transaction &trans
                                  : RecordChange{id, before.fields, std::nullopt, before.collection.name};
 }
 
+Result<MutationWriter::UndoableChange> MutationWriter::apply(Transaction &transaction,
+                                                             const RecordChange &change)
+{
+    if (!change.before)
+        return Error{ErrorKind::InvalidArgument, QStringLiteral("the change has no merge base")};
+    if (!change.after)
+        return remove(transaction, change.id);
+    TRY_ASSIGN(auto stored, m_context.records.find(change.id));
+    if (stored && !stored->deleted)
+        return edit(transaction, {change.id, *change.before, serverVersion(*stored), *change.after});
+    const Collection *collection = m_context.schema.find(change.collection);
+    if (!collection || !collection->mergeCreates)
+        return Error{ErrorKind::NotFound, QStringLiteral("the record no longer exists")};
+
+    TRY(checkDescribed(*collection, *change.after, *change.before));
+    TRY_ASSIGN(const Fields fields, prepareFields(*collection, *change.after));
+    if (!stored) {
+        TRY_ASSIGN(stored,
+                   m_context.records.insertFromTombstone(transaction, *collection, change.id, fields));
+    }
+    if (stored) {
+        TRY_ASSIGN(const auto pending, pendingOperations(change.id));
+        TRY(write(transaction, *stored, {fields, stored->fields, serverVersion(*stored), true}, pending));
+    } else {
+        TRY(add(transaction, *collection, change.id, fields, true));
+    }
+    return UndoableChange({change.id, change.before, fields, collection->name});
+}
+
 Result<void> MutationWriter::resolveConflict(Transaction &transaction, const ConflictResolution &resolution,
                                              const RecordId &copyId)
 {

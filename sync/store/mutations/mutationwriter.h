@@ -31,6 +31,8 @@ public:
                      const Fields &fields, bool mayExistOnServer = false);
     Result<UndoableChange> edit(Transaction &transaction, const RecordEdit &edit);
     Result<UndoableChange> remove(Transaction &transaction, const RecordId &id);
+    /// Writes one \p change of RecordStore::apply().
+    Result<UndoableChange> apply(Transaction &transaction, const RecordChange &change);
     /// Applies \p resolution. If it keeps both versions, the copy is added as record \p copyId.
     ///
     /// Fails with Stale if the conflict no longer exists or the server version has changed.

@@ -302,13 +302,18 @@ Result<void> Reconciler::merge(Transaction &transaction, const Operation &confli
 {
     if (matchesServerState(record))
         return m_context.replaceOperations(transaction, record.id, nullptr);
-    if (conflicting.type != OperationType::Update || record.deleted || !existsOnServer(record.server) ||
-        !conflicting.base)
+    if (record.deleted || !existsOnServer(record.server))
+        return {};
+    const Fields &remote = record.server->fields;
+    if (conflicting.type == OperationType::Create && record.collection.mergeCreates) {
+        const auto merged = record.collection.mergeCreates(record.fields, remote);
+        return merged ? applyMerge(transaction, record, *merged) : Result<void>();
+    }
+    if (conflicting.type != OperationType::Update || !conflicting.base)
         return {};
     // The merge base is not the common ancestor of both sides, so a merge could revert a change.
     if (conflicting.mayExistOnServer)
         return {};
-    const Fields &remote = record.server->fields;
     TRY_ASSIGN(auto operations, m_context.queue.unfinishedOperations(record.id));
     // After a rollback, another device may have uploaded this operation's change. A later operation that
     // reverts the change must not count as no change.
@@ -323,18 +328,26 @@ Result<void> Reconciler::merge(Transaction &transaction, const Operation &confli
         return m_context.replaceOperations(transaction, record.id, &combined);
     }
     const MergeResult mergeResult = mergeFields(record.collection, *conflicting.base, record.fields, remote);
-    if (!mergeResult.isConflictFree() || !prepareFields(record.collection, mergeResult.fields))
+    return mergeResult.isConflictFree() ? applyMerge(transaction, record, mergeResult.fields)
+                                        : Result<void>();
+}
+
+/// Replaces the operations of \p record with an update to \p merged, unless \p merged is invalid.
+Result<void> Reconciler::applyMerge(Transaction &transaction, const Record &record, const Fields &merged)
+{
+    const Fields &remote = record.server->fields;
+    if (!prepareFields(record.collection, merged))
         return {};
-    if (mergeResult.fields == remote)
+    if (merged == remote)
         return m_context.replaceOperations(transaction, record.id, nullptr);
-    if (mergeResult.fields != record.fields) {
+    if (merged != record.fields) {
         TRY(m_context.revisions.append(transaction, record, RevisionReason::Merged, m_context.clock.now()));
-        TRY(m_context.records.updateLocalState(transaction, record.id, mergeResult.fields, false));
+        TRY(m_context.records.updateLocalState(transaction, record.id, merged, false));
     }
-    const Operation merged =
-        makeOperation(record.collection, OperationType::Update, record.id, mergeResult.fields,
-                      record.server->version, remote, m_context.random, m_context.clock.now());
-    return m_context.replaceOperations(transaction, record.id, &merged);
+    const Operation update =
+        makeOperation(record.collection, OperationType::Update, record.id, merged, record.server->version,
+                      remote, m_context.random, m_context.clock.now());
+    return m_context.replaceOperations(transaction, record.id, &update);
 }
 
 } // namespace daybook

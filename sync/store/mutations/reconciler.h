@@ -47,6 +47,7 @@ private:
     Result<void> markDone(Transaction &transaction, Operation operation, qint64 version);
     Result<void> compensate(Transaction &transaction, const Record &local, const ServerState &acknowledged);
     Result<void> merge(Transaction &transaction, const Operation &conflicting, const Record &record);
+    Result<void> applyMerge(Transaction &transaction, const Record &record, const Fields &merged);
 
     StoreContext &m_context;
 };

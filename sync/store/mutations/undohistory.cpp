@@ -44,7 +44,8 @@ void UndoHistory::trim()
     qsizetype changes = 0;
     for (const RecordedMutation &mutation : std::as_const(m_undo))
         changes += mutation.changes.size();
-    while (m_undo.size() > maxMutations || changes > maxChanges)
+    // The newest mutation stays regardless of its size, because a large mistake needs undo the most.
+    while (m_undo.size() > maxMutations || (changes > maxChanges && m_undo.size() > 1))
         changes -= m_undo.takeFirst().changes.size();
 }
 
@@ -56,7 +57,11 @@ void UndoHistory::updateState()
     const auto lastSize = [](const MutationStack &mutations) {
         return mutations.isEmpty() ? 1 : mutations.last().changes.size();
     };
-    m_state = {lastKind(m_undo), lastKind(m_redo), lastSize(m_undo), lastSize(m_redo)};
+    const auto lastCollection = [](const MutationStack &mutations) {
+        return mutations.isEmpty() ? QString() : mutations.last().changes.value(0).collection;
+    };
+    m_state = {lastKind(m_undo), lastKind(m_redo),       lastSize(m_undo),
+               lastSize(m_redo), lastCollection(m_undo), lastCollection(m_redo)};
 }
 
 } // namespace daybook

@@ -3,6 +3,7 @@
 #include "app/io/exporter.h"
 #include "app/profile/accountregistry.h"
 #include "app/profile/profilepaths.h"
+#include "models/io/jsonarraysplitter.h"
 #include "models/store/daybookschema.h"
 #include "models/store/entrycursor.h"
 #include "models/store/entrystore.h"
@@ -22,9 +23,22 @@
 
 namespace daybook::tst_importer {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 bool alwaysContinue(const ImportReport &, double) { return true; }
+
+Decimal whole(int number) { return *Decimal::fromThousandths(number * 1000); }
+
+/// Saves a tracker with the key \p key and the fields `first`, `low` and `high`.
+void saveTracker(EntryStore &store, const QString &key, const QString &name)
+{
+    Tracker tracker = Tracker::forCategory(key);
+    tracker.name = name;
+    tracker.fields = {{u"first"_s, u"First"_s}, {u"low"_s, u"Low"_s}, {u"high"_s, u"High"_s}};
+    unwrap(store.saveTracker(tracker));
+}
 
 /// Removes the last column of a CSV export.
 QByteArray withoutIds(const QByteArray &csv)
@@ -55,8 +69,15 @@ private Q_SLOTS:
     void exportsLabelOnlyIfUsed();
     void recognizesIdAfterSpreadsheetRoundTrip();
     void jsonPreservesUnknownFields();
+    void exportsScopeWithValuesAndNames();
+    void jsonRestoresTrackers();
+    void resolvesTrackerNames();
+    void keepsValuesThatFileCannotExpress_data();
+    void keepsValuesThatFileCannotExpress();
     void restoresChangesExportedAtSignOut_data();
     void restoresChangesExportedAtSignOut();
+    void signOutExportLosesNoChanges_data() { restoresChangesExportedAtSignOut_data(); }
+    void signOutExportLosesNoChanges();
     void keepsServerStateOfExportedConflict();
     void reportsBadRows_data();
     void reportsBadRows();
@@ -82,7 +103,7 @@ private:
     }
     static Result<qint64> exportAll(const ProfilePaths &folder, const QString &file)
     {
-        return exportEntries(folder, accountOf(folder), file, ExistingFile::Fail,
+        return exportEntries(folder, accountOf(folder), {}, file, ExistingFile::Fail,
                              [](qint64) { return true; });
     }
     static QList<EntryFields> storedFields(const ProfilePaths &folder)
@@ -97,6 +118,11 @@ private:
                 return fields;
         }
     }
+    std::unique_ptr<EntryStore> openStore(const char *name = "data")
+    {
+        return unwrap(
+            EntryStore::open(paths(name).databasePath(), accountOf(paths(name)), m_clock, m_random));
+    }
     static QByteArray csvWithRows(int count)
     {
         QByteArray text = "time,value,note\n";
@@ -107,6 +133,8 @@ private:
     }
 
     std::unique_ptr<QTemporaryDir> m_folder;
+    SystemClock m_clock;
+    SystemRandom m_random;
 };
 
 void TestImporter::cleanup()
@@ -200,11 +228,13 @@ void TestImporter::exportRoundTrips()
     const bool hasPassed = rc::check([&] {
         const auto entries = *gen::scale(0.3, gen::container<std::vector<EntryFields>>(arbitraryFields()));
         const ProfilePaths from = newFolder();
-        SystemClock clock;
-        SystemRandom random;
-        const auto store = *EntryStore::open(from.databasePath(), accountOf(from), clock, random);
+        const auto store = *EntryStore::open(from.databasePath(), accountOf(from), m_clock, m_random);
         for (EntryFields fields : entries) {
             fields.label = (*arbitraryFields()).category;
+            for (const QString &key : {u"이완기"_s, u"reading:replaced"_s}) {
+                if (*gen::arbitrary<bool>())
+                    fields.values[key] = (*arbitraryFields()).value;
+            }
             RC_ASSERT(store->addEntry(fields).has_value());
         }
         for (const char *suffix : {".csv", ".json"}) {
@@ -313,6 +343,86 @@ void TestImporter::jsonPreservesUnknownFields()
     QVERIFY2(read("all.json").contains(nested), read("all.json"));
 }
 
+void TestImporter::exportsScopeWithValuesAndNames()
+{
+    const auto store = openStore();
+    saveTracker(*store, u"a"_s, u"Renamed"_s);
+    // A spreadsheet has changed the decimal separator, which only a further value reveals.
+    QCOMPARE(runImport(paths(), write("recordedAt;value;category;values.high;values.low\n"
+                                      "2026-04-03T10:00:00Z;1;a;3;2,5\n2026-04-04T10:00:00Z;4;b;;\n"))
+                 .added,
+             2);
+    const auto exported = [this](const ExportScope &scope, bool isJson = false) {
+        QByteArray text;
+        unwrap(streamEntries(paths(), accountOf(paths()), scope, isJson,
+                             [&text](const QByteArray &chunk) { text += chunk; }));
+        return withoutIds(text);
+    };
+    QCOMPARE(exported({EntryFilter{.category = u"A"_s}}),
+             QByteArray("recordedAt,value,category,note,tracker,values.low,values.high\r\n"
+                        "2026-04-03T10:00:00Z,1,a,,Renamed,2.5,3\r\n"));
+    const ExportScope newest{.ids = unwrap(store->entryIds({}, {}, 1))};
+    QCOMPARE(exported(newest), QByteArray("recordedAt,value,category,note\r\n2026-04-04T10:00:00Z,4,b,\r\n"));
+    QVERIFY(!exported(newest, true).contains("Renamed"));
+}
+
+void TestImporter::jsonRestoresTrackers()
+{
+    const auto source = openStore();
+    const auto target = openStore("other");
+    for (const QString &key : {u"a"_s, u"b"_s, u"c"_s})
+        saveTracker(*source, key, key + key);
+    saveTracker(*target, u"b"_s, u"cc"_s);
+    unwrap(exportAll(paths(), path("all.json")));
+    // Daybook 0.1 reads every object in an array as an entry.
+    QVERIFY(JsonArraySplitter().read(read("all.json").replace("trackers", "unknown")).isEmpty());
+
+    QCOMPARE(runImport(paths("other"), path("all.json"), false).restoredTrackers, 2);
+    QCOMPARE(runImport(paths("other"), path("all.json")).restoredTrackers, 2);
+    const TrackerList restored = unwrap(target->trackers());
+    QVERIFY(restored.forCategory(u"a"_s).toFields() ==
+            unwrap(source->trackers()).forCategory(u"a"_s).toFields());
+    QCOMPARE(restored.forCategory(u"b"_s).name, u"cc"_s);
+    QCOMPARE(restored.forCategory(u"c"_s).name, u"cc 2"_s);
+    QCOMPARE(runImport(paths("other"), path("all.json")).importedCount(), 0);
+}
+
+void TestImporter::resolvesTrackerNames()
+{
+    saveTracker(*openStore(), u"a"_s, u"Renamed"_s);
+    QCOMPARE(runImport(paths(), write("Date,Value,Tracker,values.low\n2026-04-03,1,renamed,2\n")).added, 1);
+    QCOMPARE(storedFields(paths()).first().category, u"a"_s);
+    ImportRequest request{write("Date,Value\n2026-04-03,1\n"), {}, true, true};
+    request.format.category = u"Renamed"_s;
+    QCOMPARE(importFile(paths(), accountOf(paths()), request, alwaysContinue).duplicates, 1);
+}
+
+void TestImporter::keepsValuesThatFileCannotExpress_data()
+{
+    QTest::addColumn<QString>("text");
+    QTest::addColumn<QStringList>("keys");
+    const QString csv = u"recordedAt,value,change,clientEntryId,version%2\n2026-04-03,9,changed,%1,1,\n"_s;
+    const QString json = uR"([{"value":9,"recordedAt":"2026-04-03T10:00:00Z","change":"changed","version":1,)"
+                         uR"("clientEntryId":"%1"}])"_s;
+    QTest::newRow("CSV") << QString(csv).remove(u"%2"_s) << QStringList{u"high"_s, u"low"_s};
+    QTest::newRow("CSV with one column")
+        << QString(csv).replace(u"%2"_s, u",values.low"_s) << QStringList(u"high"_s);
+    QTest::newRow("JSON") << json << QStringList{u"high"_s, u"low"_s};
+}
+
+void TestImporter::keepsValuesThatFileCannotExpress()
+{
+    QFETCH(QString, text);
+    StoreFixture fixture(paths().databasePath());
+    const RecordId id = fixture.addSynced(1);
+    EntryFields fields = fieldsWith(1);
+    fields.values = {{u"low"_s, whole(2)}, {u"high"_s, whole(3)}};
+    unwrap(fixture.edit(id, fields));
+    QCOMPARE(runImport(paths(), write(text.arg(id.toString()).toUtf8())).changed, 1);
+    QCOMPARE(storedFields(paths()).first().value, whole(9));
+    QTEST(storedFields(paths()).first().values.keys(), "keys");
+}
+
 void TestImporter::restoresChangesExportedAtSignOut_data()
 {
     QTest::addColumn<QString>("name");
@@ -331,12 +441,33 @@ void TestImporter::restoresChangesExportedAtSignOut()
     const auto erase = unwrap(
         SecureErase::open(fixture.path, daybookSchema(), fixture.account.id, fixture.clock, fixture.random));
     const QList<Record> unsyncedEntries = unwrap(erase->unsyncedRecords());
-    unwrap(writeEntries(file, unsyncedEntries, ExistingFile::Fail));
+    unwrap(writeEntries(paths(), fixture.account.id, unsyncedEntries, file, ExistingFile::Fail));
     QCOMPARE(unwrap(erase->discard(unsyncedEntries)), 1);
     QCOMPARE(storedFields(paths()), QList{fieldsWith(120)});
     QCOMPARE(runImport(paths(), file).changed, 1);
     QCOMPARE(storedFields(paths()), QList{fieldsWith(130)});
     QCOMPARE(runImport(paths(), file).importedCount(), 0);
+}
+
+/// The exported edit removes the entry's only further value, and a tracker is unsynced too.
+void TestImporter::signOutExportLosesNoChanges()
+{
+    QFETCH(QString, name);
+    const QString file = m_folder->filePath(name);
+    StoreFixture fixture(paths().databasePath());
+    EntryFields fields = fieldsWith(120);
+    fields.values[u"low"_s] = whole(80);
+    const RecordId id = unwrap(fixture.store->addEntry(fields));
+    fixture.acknowledge(fixture.lease(), makeServerState(1, fields));
+    unwrap(fixture.edit(id, fieldsWith(120)));
+    saveTracker(*fixture.store, u"a"_s, u"Unsynced"_s);
+    const AccountId account = fixture.account.id;
+    unwrap(discardUnsynced(paths(), account,
+                           unwrap(exportUnsynced(paths(), account, file, ExistingFile::Fail)), true));
+    QCOMPARE(storedFields(paths()), QList{fields});
+    QVERIFY(unwrap(fixture.store->trackers()).findByName(u"Unsynced"_s));
+    QCOMPARE(runImport(paths(), file).changed, 1);
+    QCOMPARE(storedFields(paths()), QList{fieldsWith(120)});
 }
 
 /// The change had an unresolved conflict when it was discarded, so importing it must not overwrite the server
@@ -354,7 +485,7 @@ void TestImporter::keepsServerStateOfExportedConflict()
         SecureErase::open(fixture.path, daybookSchema(), fixture.account.id, fixture.clock, fixture.random));
     const QList<Record> unsyncedEntries = unwrap(erase->unsyncedRecords());
     const QString file = m_folder->filePath(QStringLiteral("left.json"));
-    unwrap(writeEntries(file, unsyncedEntries, ExistingFile::Fail));
+    unwrap(writeEntries(paths(), fixture.account.id, unsyncedEntries, file, ExistingFile::Fail));
     unwrap(erase->discard(unsyncedEntries));
     QCOMPARE(runImport(paths(), file).changed, 1);
     const Lease lease = fixture.lease();
@@ -426,7 +557,7 @@ void TestImporter::diskFullLosesNoData()
         const ImportReport report = importFile(paths(), account, {file, {}, true, true}, alwaysContinue);
         QVERIFY(report.error);
         QCOMPARE(report.error->kind, ErrorKind::DiskFull);
-        const auto exportResult = exportEntries(paths(), account, path("all.csv"), ExistingFile::Replace,
+        const auto exportResult = exportEntries(paths(), account, {}, path("all.csv"), ExistingFile::Replace,
                                                 [](qint64) { return true; });
         QVERIFY(!exportResult && exportResult.error().detail.contains(path("all.csv")));
     }

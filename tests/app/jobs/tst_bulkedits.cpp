@@ -68,6 +68,7 @@ void TestBulkEdits::init()
     qputenv("XDG_CONFIG_HOME", m_folder->path().toUtf8());
     m_application = std::make_unique<Application>(ProfilePaths(m_folder->filePath(QStringLiteral("data"))));
     QVERIFY(m_application->start());
+    driver().showAllEntries();
 }
 
 void TestBulkEdits::cleanup()

@@ -135,8 +135,8 @@ void TestRobustnessDevices::r12_recordedTimesDoNotMove()
             QCOMPARE(entries.size(), 2);
             QCOMPARE(entries[0].fields.recordedAt.instant, summer);
             QCOMPARE(entries[1].fields.recordedAt.instant, winter);
-            QCOMPARE(recordedDay(entries[0].fields.recordedAt), QDate(2026, 6, 15));
-            QCOMPARE(recordedDay(entries[1].fields.recordedAt), QDate(2026, 1, 15));
+            QCOMPARE(entryDay(entries[0].fields.recordedAt, 0), QDate(2026, 6, 15));
+            QCOMPARE(entryDay(entries[1].fields.recordedAt, 0), QDate(2026, 1, 15));
             for (const Entry &entry : entries)
                 QVERIFY(
                     timeOfDayText(entry.fields.recordedAt, QLocale::c()).startsWith(QLatin1String("09:00")));

@@ -56,6 +56,7 @@ private:
                              m_window->entryEdited(edit.id);
                          });
         m_window->setEntryModel(m_model.get());
+        m_window->showPage({Destination::Page::AllEntries});
         m_window->resize(1000, 640);
         m_window->show();
         activate();
@@ -139,7 +140,8 @@ void TestRobustnessWindow::r13_acceptsDecimalComma()
         QTest::keyClick(&table(), Qt::Key_F2);
         auto *editor = m_window->findChild<QDialog *>();
         QVERIFY(editor);
-        QCOMPARE(editor->findChild<QLineEdit *>()->text(), QStringLiteral("93,5"));
+        QCOMPARE(editor->findChild<QLineEdit *>(QStringLiteral("editorValue"))->text(),
+                 QStringLiteral("93,5"));
         QTest::keyClicks(editor->findChild<QPlainTextEdit *>(), QString::fromLatin1(note));
         editor->findChild<QDialogButtonBox *>()->button(QDialogButtonBox::Save)->click();
         WAIT_VERIFY(!m_window->findChild<QDialog *>());
@@ -159,8 +161,11 @@ void TestRobustnessWindow::r23_syncPreservesFocusAndSelection()
     open();
     const QList<RecordId> before = order();
     QCOMPARE(before.size(), 50);
-    // Clicking the header must not change the order.
-    QTest::mouseClick(table().horizontalHeader()->viewport(), Qt::LeftButton);
+    // Sorting by a column of equal values must not change the order.
+    const QHeaderView *header = table().horizontalHeader();
+    const int noteX = header->sectionViewportPosition(EntryTableModel::Note) +
+                      header->sectionSize(EntryTableModel::Note) / 2;
+    QTest::mouseClick(header->viewport(), Qt::LeftButton, {}, {noteX, header->height() / 2});
     select(20);
     const int scrollPosition = 15 * table().rowHeight(0) + 7;
     table().verticalScrollBar()->setValue(scrollPosition);

@@ -1,4 +1,5 @@
 #include "models/items/datetimeformat.h"
+#include "models/entry/entry.h"
 #include "tests/support/testing.h"
 
 namespace daybook::tst_datetimeformat {
@@ -67,7 +68,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, recordedAt);
         QFETCH(QDate, day);
-        QCOMPARE(recordedDay(*OffsetDateTime::fromRfc3339(recordedAt.toStdString())), day);
+        QCOMPARE(entryDay(*OffsetDateTime::fromRfc3339(recordedAt.toStdString()), 0), day);
     }
 
     void showsOffsetOnlyIfNotLocal()

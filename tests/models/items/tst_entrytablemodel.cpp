@@ -4,6 +4,7 @@
 #include "tests/support/fakeclock.h"
 #include "tests/support/syntheticentrysource.h"
 #include "tests/support/testing.h"
+#include "tests/support/testtrackers.h"
 
 #include <QAbstractItemModelTester>
 #include <QRandomGenerator>
@@ -14,6 +15,8 @@
 namespace daybook::tst_entrytablemodel {
 
 using namespace std::chrono_literals;
+using namespace Qt::StringLiterals;
+using namespace testtrackers;
 
 namespace {
 
@@ -126,6 +129,68 @@ private Q_SLOTS:
         const auto status = table.model.index(1, 0).data(EntryTableModel::SyncStatusRole).value<SyncStatus>();
         QCOMPARE(status.state, SyncState::Pending);
         QCOMPARE(table.source.scanCount, 0);
+    }
+
+    void columnsFollowTracker()
+    {
+        TableFixture table(3);
+        Entry entry = newEntry(1);
+        entry.fields.category = u"BP"_s;
+        entry.fields.value = number("138");
+        entry.fields.values = {
+            {u"diastolic"_s, number("80")}, {u"old"_s, number("98")}, {u"pulse"_s, number("64")}};
+        table.putEntry(entry);
+        table.model.setTrackers(listOf({bloodPressure()}));
+        QCOMPARE(table.textAt(0, EntryTableModel::Category), u"Blood Pressure"_s);
+        QCOMPARE(table.textAt(0, EntryTableModel::Value), u"138/80 mmHg, 64 bpm"_s);
+        const int commonCount = table.model.columnCount();
+
+        table.model.setFilter({.category = u"bp"_s});
+        QCOMPARE(table.textAt(1, EntryTableModel::Value), QString()); // A weight is no systolic pressure.
+        table.model.sort(commonCount + 1);
+        table.waitUntilLoaded();
+        QCOMPARE(table.model.columnCount(), commonCount + 2);
+        QCOMPARE(table.model.headerData(EntryTableModel::Value, Qt::Horizontal).toString(), u"Systolic"_s);
+        QCOMPARE(table.textAt(0, commonCount + 1), u"64"_s);
+        QCOMPARE(table.model.index(0, EntryTableModel::Value).data(EntryTableModel::TargetRole).toInt(), 1);
+        QCOMPARE(table.model.index(0, commonCount).data(EntryTableModel::TargetRole).toInt(), 0);
+        QCOMPARE(table.model.order().field, u"values.pulse"_s);
+
+        table.model.setFilter({});
+        QCOMPARE(table.model.columnCount(), commonCount);
+        QCOMPARE(table.model.order(), EntryOrder());
+        QCOMPARE(table.reset.size(), 0);
+    }
+
+    void showsDecimalsAndMeterReplacement()
+    {
+        TableFixture table(0);
+        Tracker meter = simple("Weight (kg)", TrackerKind::Meter);
+        meter.fields.first().decimals = 2;
+        meter.fields.first().maximum = number("1"); // Applies to the consumption, not to a reading.
+        table.model.setTrackers(listOf({meter}));
+        Entry entry = newEntry(0);
+        entry.fields.value = number("12.5");
+        entry.fields.values[meter.fields.first().replacedMeterKey()] = number("5550");
+        table.putEntry(entry);
+        QCOMPARE(table.textAt(0, EntryTableModel::Value), u"5550.00 → 12.50"_s);
+        QCOMPARE(table.model.index(0, EntryTableModel::Value).data(EntryTableModel::TargetRole).toInt(), 0);
+    }
+
+    void sortsTrackersByCurrentName()
+    {
+        TableFixture table(1);
+        Entry entry = newEntry(1);
+        entry.fields.category = u"bp"_s;
+        table.putEntry(entry);
+        table.model.sort(EntryTableModel::Category);
+        Tracker renamed = bloodPressure();
+        renamed.name = u"Zeta"_s;
+        table.model.setTrackers(listOf({renamed}));
+        table.model.recordsChanged({renamed.id()}); // The id of a tracker gets no row.
+        table.waitUntilLoaded();
+        QCOMPARE(table.rows(), 2);
+        QCOMPARE(table.idAt(1), entry.id);
     }
 
     void showsFirstPageBeforeScan()
@@ -428,54 +493,14 @@ private Q_SLOTS:
         QCOMPARE(table.reset.size(), 0);
     }
 
-    void marksFirstRowOfEachDay()
+    void dayFollowsDayStartHour()
     {
-        TableFixture table(24 * 60); // From 8:00 today back to 8:01 yesterday.
-        const auto starts = [&table] {
-            QList<int> rows;
-            for (int row = 0; row < table.rows(); ++row) {
-                if (table.model.index(row, 0).data(EntryTableModel::DayStartRole).toBool())
-                    rows << row;
-            }
-            return rows;
-        };
-        QCOMPARE(starts(), (QList{0, 481}));
+        TableFixture table(500); // The newest entry is from 08:00.
         QCOMPARE(table.textAt(480, EntryTableModel::Day), todayText());
         QCOMPARE(table.textAt(481, EntryTableModel::Day), yesterdayText());
-
-        const auto isDayStartUpdated = [&table](int row) {
-            const auto matches = [row](const QList<QVariant> &update) {
-                return update.at(0).toModelIndex().row() <= row && update.at(1).toModelIndex().row() >= row &&
-                       update.at(2).value<QList<int>>().contains(EntryTableModel::DayStartRole);
-            };
-            return std::any_of(table.updated.begin(), table.updated.end(), matches);
-        };
-        table.removeEntry(SyntheticEntrySource::idAt(481));
-        QVERIFY(isDayStartUpdated(481));
-        QCOMPARE(starts(), (QList{0, 481}));
-        Entry abroad = SyntheticEntrySource::entry(100); // Same row, but a different recorded date.
-        abroad.fields.recordedAt.utcOffset = 20h;
-        table.updated.clear();
-        table.putEntry(abroad);
-        QVERIFY(isDayStartUpdated(101));
-        QCOMPARE(starts(), (QList{0, 100, 101, 481}));
-        table.updated.clear();
-        table.removeEntry(abroad.id);
-        QVERIFY(isDayStartUpdated(100));
-        table.updated.clear();
-        Entry moved = SyntheticEntrySource::entry(0);
-        moved.fields.recordedAt.instant -= 600min + 30s;
-        table.putEntry(moved);
-        QVERIFY(isDayStartUpdated(0));
-        QVERIFY(isDayStartUpdated(table.moved.last().at(4).toInt()));
-        QCOMPARE(starts(), (QList{0, 479}));
-        table.updated.clear();
-        table.putEntry(newEntry(5));
-        QVERIFY(isDayStartUpdated(1));
-        QCOMPARE(starts(), (QList{0, 480}));
-        table.model.sort(EntryTableModel::Value);
-        table.waitUntilLoaded();
-        QCOMPARE(starts(), QList<int>());
+        table.model.setCalendar(Calendar({.dayStartHour = 4}));
+        QCOMPARE(table.textAt(240, EntryTableModel::Day), todayText());
+        QCOMPARE(table.textAt(241, EntryTableModel::Day), yesterdayText());
     }
 
     void updatesDayLabelsAtMidnight()

@@ -4,7 +4,6 @@
 
 #include "models/store/entryquery.h"
 #include "models/store/importwriter.h"
-#include "models/store/trendquery.h"
 #include "tests/support/testing.h"
 
 #include <QThread>
@@ -38,8 +37,6 @@ private Q_SLOTS:
     void listsUsedCategories();
     void listsRecentOfManyCategories();
     void listsLastUsedCategoryFirst();
-    void readsTrend_data();
-    void readsTrend();
     void idLookupUsesIndex();
     void listingUsesIndex_data();
     void listingUsesIndex();
@@ -388,62 +385,6 @@ void TestEntryQuery::listsLastUsedCategoryFirst()
     QCOMPARE(first(), QStringLiteral("Glucose"));
     unwrap(m_fixture->store->undo());
     QCOMPARE(first(), QStringLiteral("Weight"));
-}
-
-void TestEntryQuery::readsTrend_data()
-{
-    QTest::addColumn<QString>("category");
-    QTest::addColumn<int>("fromMinute"); // -1 means unbounded
-    QTest::addColumn<int>("untilMinute");
-    QTest::addColumn<QList<qint64>>("expected");
-    const QString weight = QStringLiteral("Weight");
-    QTest::newRow("all") << weight << -1 << -1 << QList<qint64>{3, 1, 4};
-    QTest::newRow("start only") << weight << 2 << -1 << QList<qint64>{1, 4};
-    QTest::newRow("end only") << weight << -1 << 5 << QList<qint64>{3, 1};
-    QTest::newRow("start and end") << weight << 2 << 5 << QList<qint64>{1};
-    QTest::newRow("without category") << QString() << -1 << -1 << QList<qint64>{7};
-    QTest::newRow("none") << QStringLiteral("Meter") << -1 << -1 << QList<qint64>();
-}
-void TestEntryQuery::readsTrend()
-{
-    QFETCH(QString, category);
-    QFETCH(int, fromMinute);
-    QFETCH(int, untilMinute);
-    QFETCH(QList<qint64>, expected);
-    add(4, "Weight", "", 5);
-    add(3, "Weight", "", 1);
-    const RecordId middle = add(1, "Weight", "", 2);
-    add(2, "Glucose", "", 2);
-    add(7, "", "", 3);
-    unwrap(m_fixture->store->remove({add(9, "Weight", "", 4)}));
-    const Instant start = fieldsWith(0).recordedAt.instant;
-    TrendRange range{category};
-    if (fromMinute >= 0)
-        range.from = start + std::chrono::minutes(fromMinute);
-    if (untilMinute >= 0)
-        range.until = start + std::chrono::minutes(untilMinute);
-    const QStringList before = m_fixture->connection->preparedStatements();
-
-    const Trend trend =
-        unwrap(readTrend(*m_fixture->connection, m_fixture->account.id, range, [] { return true; }));
-    QList<qint64> values;
-    for (const TrendPoint &point : trend.points) {
-        values.append(point.value.thousandths() / 1000);
-        if (values.last() == 1)
-            QCOMPARE(point.id, middle);
-        QCOMPARE(point.recordedAt.utcOffset, std::chrono::hours(9));
-    }
-    QCOMPARE(values, expected);
-    QCOMPARE(trend.count, expected.size());
-    for (const QString &sql : m_fixture->connection->preparedStatements()) {
-        if (before.contains(sql))
-            continue;
-        const QStringList plan = queryPlan(*m_fixture->connection, sql);
-        QCOMPARE(plan.size(), 1);
-        QVERIFY2(plan.first().contains(
-                     QLatin1String("(account_id=? AND category=? AND recorded_at>? AND recorded_at<?)")),
-                 qPrintable(plan.first()));
-    }
 }
 
 void TestEntryQuery::idLookupUsesIndex()

@@ -3,6 +3,7 @@
 #include "sync/store/recordtable.h"
 #include "tests/support/files.h"
 #include "tests/support/storefixture.h"
+#include "tests/support/testcollections.h"
 #include "tests/support/testing.h"
 #include "tests/sync/storebuilder.h"
 
@@ -84,7 +85,7 @@ private Q_SLOTS:
     {
         QFETCH(const bool, isRecovered);
         {
-            StoreFixture old(m_path);
+            StoreFixture old(Schema{{withoutFields(entryCollection(), {u"values"_s})}}, m_path);
             old.addSynced(1);
             old.add(2); // Version 9 has found that the server has lost this entry.
             unwrap(old.syncStore->recordRejected(

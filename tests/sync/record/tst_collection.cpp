@@ -35,8 +35,12 @@ private Q_SLOTS:
 
     void entryConversionIsLossless()
     {
-        const EntryFields entry{
-            *Decimal::fromThousandths(1500), {{}, std::chrono::hours(9)}, u"c"_s, u"n"_s, u"l"_s};
+        const EntryFields entry{*Decimal::fromThousandths(1500),
+                                {{}, std::chrono::hours(9)},
+                                u"c"_s,
+                                u"n"_s,
+                                u"l"_s,
+                                {{u"k"_s, Decimal()}}};
         QCOMPARE(Fields(entry).names().size(), entryCollection().fields.size());
         QCOMPARE(EntryFields::from(withField(entry, "unknown", true)), entry);
     }

@@ -2,6 +2,7 @@
 #include "ui/conflict/conflictdialog.h"
 
 #include "tests/support/testing.h"
+#include "tests/support/testtrackers.h"
 #include "tests/ui/textchecks.h"
 #include "tests/ui/widgetlookup.h"
 #include "tests/ui/windowfixture.h"
@@ -86,6 +87,45 @@ private Q_SLOTS:
         QCOMPARE(save().fields, conflict.local);
     }
 
+    void selectsAllValuesOfEntryAsUnit()
+    {
+        using testtrackers::number;
+        EntryFields base{number("120"), {}, u"bp"_s, {}, {}, {{u"diastolic"_s, number("80")}}};
+        EntryFields local = base;
+        local.values[u"old"_s] = number("98");
+        EntryFields remote = base;
+        remote.value = number("125");
+        open({SyntheticEntrySource::idAt(1), base, local, remote, 4, entryCollection()});
+        VERIFY_CONTAINS(visibleText(*m_dialog, "headlineLabel"), "Blood Pressure");
+        QCOMPARE(optionTexts(), (QStringList{u"120/80 mmHg\nOxygen: 98"_s, u"125/80 mmHg"_s}));
+        QTest::mouseClick(visibleOptions().first(), Qt::LeftButton);
+        QCOMPARE(save().fields, std::optional<Fields>(local));
+    }
+
+    void resolvesTrackerAndSettingWithoutDuplicate()
+    {
+        const Tracker base = testtrackers::bloodPressure();
+        Tracker local = base;
+        local.fields.first().unit = u"kPa"_s;
+        Tracker remote = base;
+        remote.kind = TrackerKind::Amount;
+        open({base.id(), base.toFields(), local.toFields(), remote.toFields(), 4, trackerCollection()});
+        VERIFY_CONTAINS(visibleText(*m_dialog, "headlineLabel"), "Blood Pressure");
+        QCOMPARE(optionTexts().size(), 2);
+        VERIFY_CONTAINS(optionTexts().first(), "Systolic", "kPa", "135");
+        QVERIFY(!optionTexts().first().contains(u'{'));
+        QVERIFY(button("keepBothButton")->isHidden());
+        QTest::mouseClick(visibleOptions().first(), Qt::LeftButton);
+        QCOMPARE(save().fields, std::optional(local.toFields()));
+
+        const auto weekStart = [](const QString &day) {
+            return Fields{{u"name"_s, u"weekStart"_s}, {u"value"_s, day}};
+        };
+        open({base.id(), {}, weekStart(u"1"_s), weekStart(u"7"_s), 4, settingCollection()});
+        QCOMPARE(optionTexts(), (QStringList{u"Monday"_s, u"Sunday"_s}));
+        QVERIFY(button("keepBothButton")->isHidden());
+    }
+
     void optionsPrecedeButtonsInTabOrder()
     {
         open(editConflict());
@@ -129,9 +169,9 @@ private Q_SLOTS:
         QVERIFY(!button("saveButton")->isEnabled());
         QVERIFY(button("keepBothButton")->isHidden());
         QCOMPARE(optionTexts().size(), 2);
-        QCOMPARE(
-            optionTexts()[isDeletedLocally ? 1 : 0],
-            entryText(conflict.collection, isDeletedLocally ? *conflict.remote : *conflict.local, QLocale()));
+        QCOMPARE(optionTexts()[isDeletedLocally ? 1 : 0],
+                 recordText(conflict.collection, isDeletedLocally ? *conflict.remote : *conflict.local, {},
+                            QLocale()));
         QVERIFY(areDistinct(optionTexts()));
         QCOMPARE(numbersIn(optionTexts()[isDeletedLocally ? 0 : 1]),
                  QString()); // The deleted side has no value.
@@ -265,7 +305,8 @@ private:
     void open(const RecordConflict &conflict)
     {
         m_conflict = conflict;
-        m_dialog = std::make_unique<ConflictDialog>(conflict);
+        m_dialog =
+            std::make_unique<ConflictDialog>(conflict, testtrackers::listOf({testtrackers::bloodPressure()}));
         m_dialog->show();
         m_dialog->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_dialog.get()));

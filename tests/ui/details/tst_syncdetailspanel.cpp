@@ -3,6 +3,7 @@
 
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
+#include "tests/support/testtrackers.h"
 #include "tests/ui/textchecks.h"
 #include "tests/ui/widgetlookup.h"
 #include "ui/details/attempttext.h"
@@ -94,6 +95,25 @@ private Q_SLOTS:
                  fieldTitle(QStringLiteral("label")) + QStringLiteral(": x\nuntitled: x"));
     }
 
+    void followsTrackerNameAndShowsTrackerRecord()
+    {
+        const Tracker tracker = testtrackers::bloodPressure();
+        m_details.record.fields.set(QStringLiteral("category"), tracker.key);
+        addRejectedOperation();
+        m_panel->setDetails(m_details);
+        m_panel->setTrackers(testtrackers::listOf({tracker}));
+        VERIFY_CONTAINS(labelText("headlineLabel"), "Blood Pressure", "72.5 mmHg");
+
+        m_details.record.collection = trackerCollection();
+        m_details.record.fields = tracker.toFields();
+        m_panel->setDetails(m_details);
+        VERIFY_CONTAINS(labelText("fieldsLabel"), "Diastolic", "bpm");
+        QVERIFY(!labelText("fieldsLabel").contains(u'{'));
+        QCOMPARE(labelText("timeLabel"), QString());
+        QVERIFY(button("discardButton")->isVisible());
+        QVERIFY(!button("editButton")->isVisible());
+    }
+
     void showsSelectionHint()
     {
         QVERIFY(!labelText("selectionHintLabel").isEmpty());
@@ -111,7 +131,7 @@ private Q_SLOTS:
     void showsEntryAndSyncState()
     {
         m_panel->setDetails(m_details);
-        QCOMPARE(labelText("headlineLabel"), QStringLiteral("72.5 Weight (kg)"));
+        QCOMPARE(labelText("headlineLabel"), QStringLiteral("Weight (kg): 72.5"));
         QCOMPARE(labelText("syncStateLabel"), badgeText(m_details.record.sync, m_clock->now()).description);
         QVERIFY(!labelText("noOperationsLabel").isEmpty());
         QCOMPARE(visibleButtons(), QStringList{QStringLiteral("copyDetailsButton")});

@@ -1,7 +1,7 @@
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
-#include "ui/editor/categoryedit.h"
 #include "ui/editor/entryeditdialog.h"
+#include "ui/editor/suggestionedit.h"
 #include "ui/editor/valueedit.h"
 
 #include <QCompleter>
@@ -27,7 +27,7 @@ private Q_SLOTS:
         Entry entry;
         entry.fields = m_initial;
         m_saved = {};
-        m_editor = std::make_unique<EntryEditDialog>(entry, QStringList{u"Weight"_s}, m_clock);
+        m_editor = std::make_unique<EntryEditDialog>(entry, TrackerList(), nullptr, m_clock);
         connect(m_editor.get(), &EntryEditDialog::saveRequested, this,
                 [this](const RecordEdit &edit) { m_saved = EntryFields::from(edit.fields); });
         QVERIFY(!m_editor->hasUnsavedChanges());
@@ -37,7 +37,7 @@ private Q_SLOTS:
 
     void savesSuggestedCategory()
     {
-        auto *category = m_editor->findChild<CategoryEdit *>();
+        auto *category = m_editor->findChild<SuggestionEdit *>(u"editorCategory"_s);
         m_editor->show();
         m_editor->activateWindow();
         category->setFocus(); // QLineEdit connects to its completer when it receives focus.
@@ -64,7 +64,7 @@ private Q_SLOTS:
         else if (field == "time")
             m_editor->findChild<QDateTimeEdit *>()->setTime(QTime(10, 0));
         else if (field == "category")
-            m_editor->findChild<CategoryEdit *>()->setText(u"Weight"_s);
+            m_editor->findChild<SuggestionEdit *>(u"editorCategory"_s)->setText(u"Weight"_s);
         else
             m_editor->findChild<QPlainTextEdit *>()->setPlainText(u"changed"_s);
         QVERIFY(m_editor->hasUnsavedChanges());
@@ -77,7 +77,7 @@ private Q_SLOTS:
 
     void revertedTypingKeepsOriginalText()
     {
-        auto *category = m_editor->findChild<CategoryEdit *>();
+        auto *category = m_editor->findChild<SuggestionEdit *>(u"editorCategory"_s);
         for (QWidget *field : QWidgetList{category, m_editor->findChild<QPlainTextEdit *>()}) {
             QTest::keyClick(field, Qt::Key_X);
             QTest::keyClick(field, Qt::Key_Backspace);

@@ -3,9 +3,9 @@
 
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
+#include "tests/support/testtrackers.h"
 #include "tests/ui/textchecks.h"
 #include "tests/ui/widgetlookup.h"
-#include "ui/editor/entryvalidation.h"
 #include "ui/editor/timestampedit.h"
 #include "ui/widgets/inlinemessage.h"
 
@@ -21,6 +21,8 @@
 namespace daybook::tst_entryeditdialog {
 
 using namespace std::chrono_literals;
+using namespace Qt::StringLiterals;
+using namespace testtrackers;
 
 class TestEntryEditDialog : public QObject
 {
@@ -35,6 +37,7 @@ private Q_SLOTS:
 
     void init()
     {
+        m_entry = {};
         m_entry.id = RecordId(QUuid::createUuid());
         m_entry.fields.value = *Decimal::fromThousandths(1234);
         m_entry.fields.recordedAt = *OffsetDateTime::fromRfc3339("2026-06-15T09:00:30.250+01:00");
@@ -104,10 +107,8 @@ private Q_SLOTS:
         QVERIFY(m_editor->findChild<TimestampEdit *>()->findChild<QLabel *>()->isVisible());
         save();
         QCOMPARE(m_saved->size(), 0);
-        const auto expected =
-            validateEntry({QStringLiteral("1"), Error{ErrorKind::InvalidTime, {}}, {}}, QLocale());
         QVERIFY(error()->isVisible());
-        QCOMPARE(error()->text(), std::get<FieldError>(expected).text);
+        QVERIFY(m_editor->findChild<QDateTimeEdit *>()->hasFocus());
     }
 
     void selectsAmbiguousDstHour()
@@ -141,7 +142,7 @@ private Q_SLOTS:
 
     void keepsInputAfterError()
     {
-        auto *value = childNamed<QLineEdit>(*m_editor, "valueEdit");
+        auto *value = childNamed<QLineEdit>(*m_editor, "editorValue");
         value->setText(QStringLiteral("1.23456"));
         save();
         QCOMPARE(m_saved->size(), 0);
@@ -171,7 +172,7 @@ private Q_SLOTS:
         QFETCH(QString, input);
         m_entry.fields.label = QStringLiteral("fasting");
         open();
-        auto *label = childNamed<QLineEdit>(*m_editor, "labelEdit");
+        auto *label = childNamed<QLineEdit>(*m_editor, "editorLabel");
         QCOMPARE(label->text(), m_entry.fields.label);
         label->setText(input);
         QVERIFY(m_editor->hasUnsavedChanges());
@@ -181,7 +182,7 @@ private Q_SLOTS:
 
     void rejectsLongLabel()
     {
-        auto *label = childNamed<QLineEdit>(*m_editor, "labelEdit");
+        auto *label = childNamed<QLineEdit>(*m_editor, "editorLabel");
         label->setText(QString(65, u'x'));
         save();
         QCOMPARE(m_saved->size(), 0);
@@ -189,12 +190,57 @@ private Q_SLOTS:
         QVERIFY(label->hasFocus());
     }
 
-    void labelFollowsCategoryInTabOrder()
+    void labelFollowsValueInTabOrder()
     {
-        auto *category = childNamed<QLineEdit>(*m_editor, "categoryEdit");
-        category->setFocus();
-        QTest::keyClick(category, Qt::Key_Tab);
-        QVERIFY(childNamed<QLineEdit>(*m_editor, "labelEdit")->hasFocus());
+        auto *value = childNamed<QLineEdit>(*m_editor, "editorValue");
+        QVERIFY(value->hasFocus());
+        QTest::keyClick(value, Qt::Key_Tab);
+        QVERIFY(childNamed<QLineEdit>(*m_editor, "editorLabel")->hasFocus());
+    }
+
+    void keepsValuesWithoutInput()
+    {
+        m_entry.fields.category = u"BP"_s;
+        m_entry.fields.values = {{u"diastolic"_s, number("80")},
+                                 {u"pulse"_s, number("64")},
+                                 {u"old"_s, number("98")},
+                                 {u"unknown"_s, number("7")}};
+        Tracker tracker = bloodPressure();
+        tracker.fields.first().isDuration = true; // 1.234 hours are not a whole number of minutes.
+        open({tracker});
+        QCOMPARE(childNamed<QLineEdit>(*m_editor, "editorCategory")->text(), tracker.name);
+        childNamed<QLineEdit>(*m_editor, "editorValue2")->setText(u"85"_s);
+        childNamed<QLineEdit>(*m_editor, "editorValue3")->clear();
+        save();
+        EntryFields expected = m_entry.fields;
+        expected.values[u"diastolic"_s] = number("85");
+        expected.values.remove(u"pulse"_s);
+        QVERIFY(savedFields() == expected);
+    }
+
+    void movesValuesToAnotherTracker()
+    {
+        m_entry.fields.category = u"bp"_s;
+        m_entry.fields.values = {{u"diastolic"_s, number("80")}, {u"pulse"_s, number("64")}};
+        Tracker target = simple("Pair");
+        target.addField({.key = {}, .name = u"Second"_s});
+        open({bloodPressure(), target});
+        childNamed<QLineEdit>(*m_editor, "editorCategory")->setText(u"pair"_s);
+        save();
+        QCOMPARE(savedFields().category, u"Pair"_s);
+        QCOMPARE(savedFields().values,
+                 (EntryValues{{u"second"_s, number("80")}, {u"pulse"_s, number("64")}}));
+    }
+
+    void removesMeterReplacement()
+    {
+        m_entry.fields.values = {{u"value:replaced"_s, number("5550")}};
+        open({simple("Weight (kg)", TrackerKind::Meter)});
+        QCOMPARE(childNamed<QLineEdit>(*m_editor, "editorReplacedValue")->text(), u"5550"_s);
+        childNamed<QAbstractButton>(*m_editor, "editorReplaced")->click();
+        QVERIFY(m_editor->hasUnsavedChanges());
+        save();
+        QVERIFY(savedFields().values.isEmpty());
     }
 
     void ctrlEnterSavesFromNote()
@@ -217,9 +263,9 @@ private Q_SLOTS:
     }
 
 private:
-    void open()
+    void open(const QList<Tracker> &trackers = {})
     {
-        m_editor = std::make_unique<EntryEditDialog>(m_entry, QStringList(), m_clock);
+        m_editor = std::make_unique<EntryEditDialog>(m_entry, listOf(trackers), nullptr, m_clock);
         m_saved = std::make_unique<QSignalSpy>(m_editor.get(), &EntryEditDialog::saveRequested);
         m_editor->open();
         QVERIFY(QTest::qWaitForWindowActive(m_editor.get()));
@@ -229,7 +275,7 @@ private:
     {
         m_editor->findChild<QDateTimeEdit *>()->setDateTime(QDateTime(date, time, utcZone));
     }
-    QComboBox *occurrenceCombo() const { return m_editor->findChild<QComboBox *>(); }
+    QComboBox *occurrenceCombo() const { return childNamed<QComboBox>(*m_editor, "occurrenceComboBox"); }
     RecordEdit edit() const { return m_saved->last().first().value<RecordEdit>(); }
     EntryFields savedFields() const { return EntryFields::from(edit().fields); }
     InlineMessage *error() const { return m_editor->findChild<InlineMessage *>(); }

@@ -1,10 +1,13 @@
 #include "tests/support/testing.h"
+#include "tests/support/testtrackers.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/conflict/conflictdialog.h"
 #include "ui/conflict/wrappingradiobutton.h"
 #include "ui/details/syncdetailspanel.h"
 #include "ui/widgets/inlinemessage.h"
 
+#include <QClipboard>
+#include <QGuiApplication>
 #include <QPointer>
 #include <QSignalSpy>
 
@@ -101,6 +104,46 @@ private Q_SLOTS:
         QVERIFY(!m_fixture->action("resolveConflictAction").isEnabled());
         QTest::keyClick(&m_fixture->table(), Qt::Key_Return);
         QVERIFY(!window().findChild<ConflictDialog *>());
+    }
+
+    void requestsBulkChanges()
+    {
+        put(SyntheticEntrySource::entry(2));
+        window().setTrackers(testtrackers::listOf({testtrackers::bloodPressure()}));
+        m_fixture->table().selectAll();
+        const QList<RecordId> ids{SyntheticEntrySource::idAt(1), SyntheticEntrySource::idAt(2)};
+        const auto submit = [this](const char *action, const QString &invalidText, const QString &text) {
+            m_fixture->action(action).trigger();
+            const QPointer dialog = childNamed<QDialog>(window(), "bulkEditDialog");
+            for (const QString &input : {invalidText, text}) {
+                QVERIFY(dialog->isVisible());
+                childNamed<QLineEdit>(*dialog, "textEdit")->setText(input);
+                childNamed<QAbstractButton>(*dialog, "acceptButton")->click();
+            }
+            WAIT_VERIFY(!dialog);
+        };
+        QSignalSpy moveSpy(&window(), &MainWindow::moveEntriesRequested);
+        submit("moveToTrackerAction", {}, QStringLiteral("blood pressure"));
+        QCOMPARE(moveSpy.size(), 1);
+        QCOMPARE(moveSpy[0][0].value<QList<RecordId>>(), ids);
+        QCOMPARE(moveSpy[0][1].value<Tracker>().key, QStringLiteral("bp"));
+        QSignalSpy labelSpy(&window(), &MainWindow::labelChangeRequested);
+        submit("changeLabelAction", QString(65, u'x'), QStringLiteral(" left "));
+        QCOMPARE(labelSpy.size(), 1);
+        QCOMPARE(labelSpy[0][1].toString(), QStringLiteral("left"));
+    }
+
+    void copiesAllValuesWithTrackerName()
+    {
+        Entry entry = SyntheticEntrySource::entry(1);
+        entry.fields.category = QStringLiteral("bp");
+        entry.fields.values[QStringLiteral("pulse")] = testtrackers::number("64");
+        put(entry);
+        window().setTrackers(testtrackers::listOf({testtrackers::bloodPressure()}));
+        m_fixture->action("copyEntriesAction").trigger();
+        const QString text = QGuiApplication::clipboard()->text();
+        QVERIFY(text.contains(u"\tvalues.pulse\t"));
+        QVERIFY(text.contains(u"\t1\t64\tBlood Pressure\t"));
     }
 
 private:

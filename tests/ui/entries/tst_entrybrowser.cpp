@@ -3,17 +3,15 @@
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/details/syncdetailspanel.h"
-#include "ui/entries/datefilter.h"
 #include "ui/entries/failuresummary.h"
-#include "ui/entries/filterbar.h"
+#include "ui/pages/periodselector.h"
 #include "ui/presentation/syncbadge.h"
 #include "ui/presentation/timetext.h"
-#include "ui/widgets/chip.h"
 #include "ui/widgets/inlinemessage.h"
 
 #include <QClipboard>
-#include <QComboBox>
 #include <QGuiApplication>
+#include <QInputMethodEvent>
 #include <QLabel>
 #include <QPushButton>
 #include <QScrollArea>
@@ -46,14 +44,13 @@ private Q_SLOTS:
         QTest::keyClick(&window(), Qt::Key_3, Qt::ControlModifier);
         QCOMPARE(loadedRowCount(), 1);
         QVERIFY(window().findChild<FailureSummary *>()->isVisible());
-        periodCombo()->setFocus();
-        QTest::keyClick(periodCombo(), Qt::Key_Tab); // The failure summary follows in the tab order.
+        childNamed<QWidget>(window(), "exportButton")->setFocus();
+        QTest::keyClick(QApplication::focusWidget(),
+                        Qt::Key_Tab); // The failure summary follows in the tab order.
         QCOMPARE(QApplication::focusWidget()->objectName(), QStringLiteral("showCauseButton"));
-        QVERIFY(m_fixture->action("needsAttentionFilterAction").isChecked());
-        childNamed<Chip>(window(), "conflictsChip")->click();
+        QTest::keyClick(&window(), Qt::Key_4, Qt::ControlModifier);
         QCOMPARE(loadedRowCount(), 1);
         QVERIFY(!window().findChild<FailureSummary *>()->isVisible());
-        QVERIFY(m_fixture->action("conflictsFilterAction").isChecked());
         QTest::keyClick(&window(), Qt::Key_1, Qt::ControlModifier);
         QCOMPARE(loadedRowCount(), 20);
     }
@@ -73,13 +70,29 @@ private Q_SLOTS:
         QTest::keyClick(&window(), Qt::Key_F, Qt::ControlModifier);
         QVERIFY(searchEdit()->hasFocus());
         QTest::keyClicks(searchEdit(), QStringLiteral("note 17"));
+        QCOMPARE(m_fixture->model.filter().search, QString()); // The search is debounced.
         WAIT_COMPARE(rowCount(), 1);
         QVERIFY(searchEdit()->hasFocus());
         QTest::keyClick(searchEdit(), Qt::Key_Down);
         QVERIFY(m_fixture->table().hasFocus());
-        searchEdit()->setFocus();
+        QTest::keyClick(&window(), Qt::Key_F, Qt::ControlModifier);
+        QCOMPARE(searchEdit()->selectedText(), QStringLiteral("note 17"));
         QTest::keyClick(searchEdit(), Qt::Key_Escape);
         WAIT_COMPARE(rowCount(), 20);
+    }
+
+    /// A Korean input method keeps the last syllable as preedit text until the next syllable starts.
+    void searchIncludesPreeditText()
+    {
+        const QString syllable = QStringLiteral("물");
+        QInputMethodEvent preeditEvent(syllable, {});
+        QCoreApplication::sendEvent(searchEdit(), &preeditEvent);
+        WAIT_COMPARE(m_fixture->model.filter().search, syllable);
+        QInputMethodEvent commitEvent;
+        commitEvent.setCommitString(syllable);
+        QCoreApplication::sendEvent(searchEdit(), &commitEvent);
+        QTest::keyClick(searchEdit(), Qt::Key_Return);
+        QCOMPARE(m_fixture->model.filter().search, syllable);
     }
 
     void revealsAddedEntry()
@@ -152,6 +165,7 @@ private Q_SLOTS:
 
     void emptyDetailsPanelHasNoScrollBar()
     {
+        QTest::keyClick(&window(), Qt::Key_F4);
         auto *area =
             qobject_cast<QScrollArea *>(window().findChild<SyncDetailsPanel *>()->parentWidget()->parent());
         QVERIFY(area->isVisible());
@@ -163,7 +177,8 @@ private Q_SLOTS:
 
     void detailsPanelAlignsWithTable()
     {
-        createWindow({960, 640});
+        createWindow({1200, 640});
+        QTest::keyClick(&window(), Qt::Key_F4);
         QTest::keyClick(&window(), Qt::Key_3, Qt::ControlModifier);
         m_fixture->waitUntilLoaded();
         // The filter lists rejected entries, for which the panel shows the most text and buttons.
@@ -177,7 +192,7 @@ private Q_SLOTS:
             return widget->mapTo(&window(), widget->rect().bottomRight());
         };
         QCOMPARE(corner(operations).y(), corner(&m_fixture->table()).y());
-        QCOMPARE(corner(operations).x(), corner(periodCombo()).x());
+        QCOMPARE(corner(operations).x(), corner(childNamed<QWidget>(window(), "exportButton")).x());
     }
 
     void narrowDetailsPanelDoesNotClipLabels()
@@ -202,24 +217,15 @@ private Q_SLOTS:
         }
     }
 
-    void filtersByCategory()
-    {
-        window().setCategories({QStringLiteral("Steps"), QStringLiteral("Weight (kg)")});
-        auto *category = window().findChild<FilterBar *>()->findChild<QComboBox *>();
-        category->setCurrentText(QStringLiteral("Steps"));
-        QCOMPARE(loadedRowCount(), 10);
-        category->setCurrentIndex(0);
-        QCOMPARE(loadedRowCount(), 20);
-    }
-
     void filtersByDate()
     {
         Entry lastWeek = entry(30);
         lastWeek.fields.recordedAt.instant -= 24h * 8;
         m_fixture->putEntry(entrySource(), lastWeek);
-        periodCombo()->setCurrentIndex(DateFilter::Last7Days);
+        auto *selector = window().findChild<PeriodSelector *>();
+        selector->setPeriod(Calendar().period(PeriodUnit::Week, {2026, 1, 13}));
         QCOMPARE(loadedRowCount(), 20);
-        periodCombo()->setCurrentIndex(DateFilter::LastMonth);
+        selector->shift(1);
         QCOMPARE(loadedRowCount(), 0);
         m_fixture->table().viewport()->findChild<QPushButton *>()->click();
         QCOMPARE(loadedRowCount(), 21);
@@ -227,31 +233,31 @@ private Q_SLOTS:
 
     void showsPlaceholderWhenEmpty_data()
     {
-        QTest::addColumn<int>("sync");
+        QTest::addColumn<Destination::Page>("page");
         QTest::addColumn<QString>("search");
         QTest::addColumn<bool>("isFiltered");
-        const auto row = [](const char *name, EntryFilter::Sync sync, const char *search, bool isFiltered) {
-            QTest::newRow(name) << static_cast<int>(sync) << QString::fromLatin1(search) << isFiltered;
+        const auto row = [](const char *name, Destination::Page page, const char *search, bool isFiltered) {
+            QTest::newRow(name) << page << QString::fromLatin1(search) << isFiltered;
         };
-        using Sync = EntryFilter::Sync;
-        row("first start", Sync::All, "", false);
-        row("all synced", Sync::NotSynced, "", true);
-        row("needs attention", Sync::NeedsAttention, "", true);
-        row("no conflicts", Sync::Conflicts, "", true);
-        row("search", Sync::All, "zzz", true);
-        row("search in unsynced entries", Sync::NotSynced, "zzz", true);
+        using enum Destination::Page;
+        row("first start", AllEntries, "", false);
+        row("all synced", NotSynced, "", true);
+        row("needs attention", Errors, "", true);
+        row("no conflicts", Conflicts, "", true);
+        row("search", AllEntries, "zzz", true);
+        row("search in unsynced entries", NotSynced, "zzz", true);
     }
 
     void showsPlaceholderWhenEmpty()
     {
-        QFETCH(int, sync);
+        QFETCH(Destination::Page, page);
         QFETCH(QString, search);
         QFETCH(bool, isFiltered);
         m_fixture = std::make_unique<WindowFixture>(std::make_unique<ListEntrySource>());
         auto *label = m_fixture->table().viewport()->findChild<QLabel *>();
         auto *showAllButton = m_fixture->table().viewport()->findChild<QPushButton *>();
         const QString unfilteredText = label->text();
-        window().findChild<FilterBar *>()->setSyncFilter(static_cast<EntryFilter::Sync>(sync));
+        window().showPage({page});
         this->searchEdit()->setText(search);
         WAIT_COMPARE(m_fixture->model.filter().search, search);
         QCOMPARE(label->text() != unfilteredText, isFiltered);
@@ -275,19 +281,18 @@ private Q_SLOTS:
 
     void placeholderDependsOnFilter()
     {
-        using Sync = EntryFilter::Sync;
+        using enum Destination::Page;
         m_fixture = std::make_unique<WindowFixture>(std::make_unique<ListEntrySource>());
-        const auto textFor = [this](Sync sync) {
-            window().findChild<FilterBar *>()->setSyncFilter(sync);
+        const auto textFor = [this](Destination::Page page) {
+            window().showPage({page});
             return m_fixture->table().viewport()->findChild<QLabel *>()->text();
         };
         QStringList texts;
-        for (const Sync sync : {Sync::All, Sync::NotSynced, Sync::NeedsAttention, Sync::Conflicts})
-            texts << textFor(sync);
+        for (const auto page : {AllEntries, NotSynced, Errors, Conflicts})
+            texts << textFor(page);
         searchEdit()->setText(QStringLiteral("zzz"));
         WAIT_COMPARE(m_fixture->model.filter().search, QStringLiteral("zzz"));
-        texts << textFor(Sync::All);
-        QCOMPARE(textFor(Sync::NotSynced), texts.last());
+        texts << textFor(Conflicts);
         QVERIFY(!texts.contains(QString()));
         QCOMPARE(texts.removeDuplicates(), 0);
     }
@@ -358,6 +363,7 @@ private Q_SLOTS:
         QSignalSpy sendAsNewSpy(&window(), &MainWindow::sendAsNewRequested);
         QSignalSpy discardSpy(&window(), &MainWindow::discardRequested);
         m_fixture->select(1);
+        QTest::keyClick(&window(), Qt::Key_F4);
         auto *panel = window().findChild<SyncDetailsPanel *>();
         childNamed<QPushButton>(*panel, "retryButton")->click();
         childNamed<QPushButton>(*panel, "sendAsNewButton")->click();
@@ -380,19 +386,19 @@ private Q_SLOTS:
         QVERIFY(!copied.contains(QStringLiteral("note 1")));
     }
 
-    void showsDetailsPanelInWideWindow()
+    void opensDetailsPanelOnDemand()
     {
-        QVERIFY(window().findChild<SyncDetailsPanel *>()->isVisible());
-        window().resize(700, 500);
-        WAIT_VERIFY(!window().findChild<SyncDetailsPanel *>()->isVisible());
+        m_fixture->select(1);
+        QVERIFY(!window().findChild<SyncDetailsPanel *>()->isVisible());
         QTest::keyClick(&window(), Qt::Key_F4);
-        QVERIFY(window().findChild<SyncDetailsPanel *>()->isVisible());
-        window().resize(640, 480); // The user's choice overrides the width rule.
+        window().resize(640, 480);
         QCoreApplication::processEvents();
         QVERIFY(window().findChild<SyncDetailsPanel *>()->isVisible());
-        const auto *splitter = window().findChild<QSplitter *>();
+        const auto *splitter = childNamed<QSplitter>(window(), "detailsSplitter");
         QVERIFY(splitter->sizes().at(0) >= 300);
         QVERIFY(splitter->sizes().at(1) >= 180);
+        childNamed<QAbstractButton>(window(), "closeDetailsButton")->click();
+        QVERIFY(!window().findChild<SyncDetailsPanel *>()->isVisible());
     }
 
     void badgeClickOpensDetailsPanel()
@@ -408,8 +414,10 @@ private Q_SLOTS:
 
     void keepsSplitterSizesWhenToggled()
     {
-        auto *splitter = window().findChild<QSplitter *>();
-        splitter->setSizes({500, 480});
+        QTest::keyClick(&window(), Qt::Key_F4);
+        auto *splitter = childNamed<QSplitter>(window(), "detailsSplitter");
+        QCoreApplication::processEvents();
+        splitter->setSizes({380, 350});
         const QList<int> sizes = splitter->sizes();
         QTest::keyClick(&window(), Qt::Key_F4);
         WAIT_VERIFY(splitter->sizes() != sizes);
@@ -431,10 +439,13 @@ private Q_SLOTS:
         QTest::keyClick(&window(), Qt::Key_3, Qt::ControlModifier);
         QCOMPARE(loadedRowCount(), 2);
         auto *summary = window().findChild<FailureSummary *>();
-        Q_EMIT summary->causeSelected(QStringLiteral("FORBIDDEN"));
+        summary->selectCause(QStringLiteral("FORBIDDEN"));
         QCOMPARE(loadedRowCount(), 1);
-        Q_EMIT summary->causeSelected({});
+        summary->selectCause({});
         QCOMPARE(loadedRowCount(), 2);
+        summary->selectCause(QStringLiteral("FORBIDDEN"));
+        QTest::keyClick(&window(), Qt::Key_2, Qt::ControlModifier); // The cause applies only to Errors.
+        QCOMPARE(loadedRowCount(), 4);
         Q_EMIT summary->retryCauseRequested(QStringLiteral("FORBIDDEN"));
         QCOMPARE(retrySpy.size(), 1);
     }
@@ -498,9 +509,8 @@ private:
         m_fixture->waitUntilLoaded();
         return rowCount();
     }
-    QComboBox *periodCombo() const { return childNamed<QComboBox>(window(), "periodCombo"); }
     int rowCount() const { return m_fixture->table().model()->rowCount(); }
-    QLineEdit *searchEdit() const { return window().findChild<FilterBar *>()->findChild<QLineEdit *>(); }
+    QLineEdit *searchEdit() const { return childNamed<QLineEdit>(window(), "searchEdit"); }
 
     std::unique_ptr<WindowFixture> m_fixture;
 };

@@ -5,7 +5,10 @@
 #include "tests/support/listentrysource.h"
 #include "tests/support/syntheticentrysource.h"
 #include "tests/support/testing.h"
+#include "tests/support/testtrackers.h"
+#include "tests/ui/textchecks.h"
 #include "ui/entries/columnlayout.h"
+#include "ui/entries/selectionsummary.h"
 #include "ui/entries/syncbadgeproxymodel.h"
 #include "ui/presentation/syncbadge.h"
 
@@ -21,6 +24,8 @@
 namespace daybook::tst_entrytableview {
 
 using namespace std::chrono_literals;
+using namespace Qt::StringLiterals;
+using namespace testtrackers;
 
 using Columns = EntryTableModel::Column;
 constexpr Columns labelColumn = Columns::FirstExtraColumn;
@@ -54,7 +59,7 @@ private Q_SLOTS:
     void usesDefaultColumnOrder()
     {
         const QHeaderView *header = m_table->horizontalHeader();
-        const auto order = {Columns::Day, Columns::Time, Columns::Value, Columns::Category,
+        const auto order = {Columns::Day, Columns::Time, Columns::Category, Columns::Value,
                             labelColumn,  Columns::Note, Columns::Badge};
         int position = 0;
         for (const Columns column : order)
@@ -64,23 +69,62 @@ private Q_SLOTS:
         QCOMPARE(header->visualIndex(Columns::Badge), 6);
     }
 
-    void showsDayOnlyInFirstRowOfDay()
+    void showsColumnsOfTracker()
     {
-        // The fixture has ten entries per day.
-        for (int row = 0; row < 21; ++row)
-            QCOMPARE(isBlank(cell(row, Columns::Day)), row % 10 != 0);
+        m_table->sortByColumn(Columns::Category, Qt::AscendingOrder);
+        Tracker tracker = bloodPressure();
+        tracker.key = entry(0).fields.category;
+        m_table->selectRow(1);
+        m_model->setTrackers(listOf({tracker}));
+        m_model->setFilter({.category = tracker.key});
+        const QHeaderView *header = m_table->horizontalHeader();
+        QList<int> visible;
+        for (int position = 0; position < header->count(); ++position) {
+            if (!header->isSectionHidden(header->logicalIndex(position)))
+                visible += header->logicalIndex(position);
+        }
+        const int further = EntryColumns::commonCount();
+        QCOMPARE(visible, (QList<int>{Columns::Day, Columns::Time, Columns::Value, further, further + 1,
+                                      labelColumn, Columns::Note, Columns::Badge}));
+        QCOMPARE(header->sortIndicatorSection(), Columns::Day);
+        QVERIFY(m_table->selectionModel()->isRowSelected(1));
+        QCOMPARE(m_table->selectedCount(), 1);
     }
 
-    void showsDayInTopVisibleRow()
+    void alignsDecimalPoints()
     {
-        const int rowHeight = m_table->rowHeight(0);
-        m_table->verticalScrollBar()->setValue(3 * rowHeight);
-        QVERIFY(!isBlank(cell(3, Columns::Day)));
-        QVERIFY(isBlank(cell(4, Columns::Day)));
-        m_table->verticalScrollBar()->setValue(3 * rowHeight + rowHeight / 2);
-        QVERIFY(!isBlank(cell(4, Columns::Day)));
-        QVERIFY(isBlank(cell(5, Columns::Day)));
-        QVERIFY(!isBlank(cell(10, Columns::Day)));
+        Entry fractional = entry(2);
+        fractional.fields.value = number("1.25");
+        putEntry(fractional);
+        m_model->setFilter({.category = fractional.fields.category});
+        m_table->columnLayout().fitToRows(0, 3);
+        // Both values start with the digit 1.
+        const auto leftEdge = [this](int row) {
+            QRect rect = cell(row, Columns::Value);
+            while (rect.width() > 8 && !isBlank(rect))
+                rect.setWidth(rect.width() - 1);
+            return rect.right();
+        };
+        QVERIFY(std::abs(leftEdge(1) - leftEdge(2)) <= 1);
+    }
+
+    void summarizesSelection()
+    {
+        SyntheticEntrySource source(1001);
+        createTable(source);
+        WAIT_COMPARE(m_model->rowCount(), 1001);
+        const SelectionSummary summary(*m_table);
+        source.fetchedCount = 0;
+        m_table->selectAll();
+        QCOMPARE(source.fetchedCount, 0);
+        WAIT_COMPARE(numbersIn(summary.text().remove(u',')), u"1001 500 500500"_s);
+        Entry other = SyntheticEntrySource::entry(900);
+        other.fields.category = u"Other"_s;
+        source.put(other);
+        m_model->recordsChanged({other.id});
+        WAIT_COMPARE(numbersIn(summary.text().remove(u',')), u"1001"_s);
+        m_table->selectRow(0);
+        WAIT_COMPARE(summary.text(), QString());
     }
 
     void focusIndicatorSpansCurrentRow()
@@ -108,21 +152,6 @@ private Q_SLOTS:
         QTest::keyClick(m_table.get(), Qt::Key_Home);
         QCOMPARE(m_table->selectedEntries().value(0).id, entry(0).id);
         QCOMPARE(m_table->selectedCount(), 1);
-    }
-
-    void drawsLineBetweenDays()
-    {
-        m_table->clearFocus(); // The focus indicator also draws lines.
-        const QImage image = m_table->viewport()->grab().toImage();
-        const auto topEdgeColor = [&](int row) {
-            const QRect note = cell(row, Columns::Note);
-            return image.pixelColor(note.right() - 2, note.top());
-        };
-        const QColor background = m_table->palette().color(QPalette::Base);
-        QVERIFY(topEdgeColor(10) != background);
-        QCOMPARE(topEdgeColor(9), background);
-        QCOMPARE(topEdgeColor(11), background);
-        QCOMPARE(topEdgeColor(0), background);
     }
 
     void everyRowHasAccessibleDay()
@@ -170,9 +199,7 @@ private Q_SLOTS:
         putEntry(large);
         WAIT_VERIFY(m_table->columnWidth(Columns::Value) > defaultWidth);
         const int grownWidth = m_table->columnWidth(Columns::Value);
-        QFont bold = m_table->font();
-        bold.setBold(true);
-        QVERIFY(grownWidth > QFontMetrics(bold).horizontalAdvance(QStringLiteral("999999999999.999")));
+        QVERIFY(grownWidth > m_table->fontMetrics().horizontalAdvance(QStringLiteral("999999999999.999")));
         putEntry(entry(1));
         QCoreApplication::processEvents();
         QCOMPARE(m_table->columnWidth(Columns::Value), grownWidth);
@@ -180,7 +207,7 @@ private Q_SLOTS:
 
     void badgeLabelsAreNotElided()
     {
-        m_table->resize(640, 400); // The width next to the Sync Details panel.
+        m_table->resize(760, 400);
         const int margins = m_table->fontMetrics().averageCharWidth(); // The delegate's cell margins.
         for (const SyncState state :
              {SyncState::AwaitingReply, SyncState::NeedsAttention, SyncState::LocalOnly}) {
@@ -197,11 +224,12 @@ private Q_SLOTS:
         }
     }
 
-    void valueTitleDoesNotTouchCategoryTitle()
+    void valueTitleDoesNotTouchLabelTitle()
     {
+        m_model->setFilter({.category = entry(0).fields.category}); // Aligns the title to the right.
         const QHeaderView *header = m_table->horizontalHeader();
         const QImage image = header->viewport()->grab().toImage();
-        const int border = header->sectionViewportPosition(Columns::Category);
+        const int border = header->sectionViewportPosition(labelColumn);
         for (int x = border - 4; x < border + 4; ++x) {
             for (int y = 3; y < image.height() - 3; ++y)
                 QVERIFY(image.pixelColor(x, y).lightness() > 128);
@@ -292,7 +320,7 @@ private Q_SLOTS:
         QVERIFY(!m_table->selectedEntries().contains(added));
     }
 
-    void headerClickSortsAndEndsDayGrouping()
+    void headerClickSorts()
     {
         const QHeaderView *header = m_table->horizontalHeader();
         const auto click = [&](Columns column) {
@@ -301,39 +329,33 @@ private Q_SLOTS:
         };
         click(Columns::Value);
         QCOMPARE(m_model->order(), (EntryOrder{QStringLiteral("value"), Qt::AscendingOrder}));
-        QVERIFY(!isBlank(cell(1, Columns::Day)));
         click(Columns::Value);
         QCOMPARE(m_model->entry(0)->id, entry(59).id);
         QCOMPARE(m_table->verticalScrollBar()->value(), 0);
         click(Columns::Day);
         QCOMPARE(m_model->order(), EntryOrder());
-        QVERIFY(isBlank(cell(1, Columns::Day)));
     }
 
     void sortMenuSorts()
     {
         auto *menu = m_table->findChild<QMenu *>(QStringLiteral("sortMenu"));
         Q_EMIT menu->aboutToShow();
-        menu->actions().at(2)->trigger();
+        menu->actions().at(3)->trigger();
         QCOMPARE(m_model->order(), (EntryOrder{QStringLiteral("value"), Qt::DescendingOrder}));
         Q_EMIT menu->aboutToShow();
-        QVERIFY(menu->actions().at(2)->isChecked());
+        QVERIFY(menu->actions().at(3)->isChecked());
         menu->actions().at(menu->actions().size() - 2)->trigger();
         QCOMPARE(m_model->order(), (EntryOrder{QStringLiteral("value"), Qt::AscendingOrder}));
     }
 
-    void labelColumnAppearsWithFirstLabel()
+    void restoresStateWithoutLabelColumn()
     {
         // Version 0.1 saved six columns.
-        const QStringList oldState = QStringLiteral("0 0 1,1 0 1,2 0 0,4 0 1,3 0 1,5 0 1").split(u',');
-        m_table->columnLayout().restoreState(oldState);
-        QCOMPARE(m_table->columnLayout().saveState(), oldState);
-        QVERIFY(m_table->isColumnHidden(labelColumn));
-        Entry labeled = entry(1);
-        labeled.fields.label = QStringLiteral("fasting");
-        putEntry(labeled);
-        WAIT_VERIFY(!m_table->isColumnHidden(labelColumn));
-        QCOMPARE(m_proxyModel->index(1, labelColumn).data().toString(), labeled.fields.label);
+        QStringList state = QStringLiteral("0 0 1,1 0 1,2 0 0,4 0 1,3 0 1,5 0 1").split(u',');
+        m_table->columnLayout().restoreState(state);
+        QVERIFY(!m_table->isColumnHidden(labelColumn));
+        state.insert(4, u"6 0 1"_s);
+        QCOMPARE(m_table->columnLayout().saveState(), state);
     }
 
     void hiddenLabelColumnStaysHidden()
@@ -355,8 +377,6 @@ private Q_SLOTS:
         newest.fields.recordedAt.instant += 1min;
         putEntry(newest);
         QCOMPARE(m_table->rowAt(0), 0);
-        QVERIFY(!isBlank(cell(0, Columns::Day)));
-        QVERIFY(isBlank(cell(1, Columns::Day)));
     }
 
     void noteToolTipEscapesMarkup()

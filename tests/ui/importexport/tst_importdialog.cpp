@@ -40,7 +40,7 @@ private Q_SLOTS:
     void init()
     {
         m_dialog = std::make_unique<ImportDialog>(QStringLiteral("/tmp/bank.csv"),
-                                                  QStringList{QStringLiteral("Food")});
+                                                  TrackerList({}, {{QStringLiteral("Food"), {}}}));
         m_requests.clear();
         connect(m_dialog.get(), &ImportDialog::importRequested, this,
                 [this](const ImportRequest &request) { m_requests.append(request); });
@@ -211,6 +211,32 @@ private Q_SLOTS:
         controller.handleExportFailed({ErrorKind::InvalidArgument, QStringLiteral("no")});
         QCOMPARE(failed.size(), 1);
         QCOMPARE(stopped.size(), 0);
+    }
+
+    void exportsChosenScope_data()
+    {
+        QTest::addColumn<QString>("buttonName");
+        QTest::addColumn<ExportScope>("scope");
+        QTest::newRow("selection") << QStringLiteral("exportSelectionButton")
+                                   << ExportScope{.ids = {RecordId()}};
+        QTest::newRow("view") << QStringLiteral("exportViewButton")
+                              << ExportScope{EntryFilter{.category = QStringLiteral("Food")}};
+        QTest::newRow("everything") << QStringLiteral("exportEverythingButton") << ExportScope();
+    }
+
+    void exportsChosenScope()
+    {
+        QFETCH(QString, buttonName);
+        QFETCH(ExportScope, scope);
+        QWidget window;
+        ImportExportController controller(&window);
+        QSignalSpy requested(&controller, &ImportExportController::exportRequested);
+        controller.chooseExportFile({}, {.category = QStringLiteral("Food")}, {}, {RecordId()});
+        window.findChild<QAbstractButton *>(buttonName)->click();
+        QTest::keyClick(window.findChild<QDialog *>(), Qt::Key_Return);
+        Q_EMIT window.findChild<QFileDialog *>()->fileSelected(QStringLiteral("/no/such/a.csv"));
+        QCOMPARE(requested.size(), 1);
+        QVERIFY(requested.first().last().value<ExportScope>() == scope);
     }
 
     void importsDroppedFile()

@@ -3,6 +3,7 @@
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/diagnostics/diagnosticsdialog.h"
+#include "ui/entries/columnlayout.h"
 #include "ui/importexport/importexportcontroller.h"
 #include "ui/mainwindow/syncstatusbar.h"
 #include "ui/mainwindow/trayicon.h"
@@ -41,7 +42,6 @@ private Q_SLOTS:
         window().resize(770, 500);
         const QVariantMap state = window().saveUiState();
         createWindow();
-        QVERIFY(m_fixture->action("syncDetailsAction").isChecked());
         window().restoreUiState(state);
         window().setEntryModel(nullptr); // Simulate an account switch, which recreates the header sections.
         window().setEntryModel(&m_fixture->model);
@@ -58,7 +58,11 @@ private Q_SLOTS:
     void movesColumnsByKeyboard()
     {
         const QHeaderView *header = table().horizontalHeader();
-        const int categoryPosition = header->visualIndex(Columns::Category);
+        const int valuePosition = header->visualIndex(Columns::Value);
+        for (QAction *action : table().columnLayout().actions()) {
+            if (action->data().toInt() == Columns::FirstExtraColumn)
+                action->setChecked(false);
+        }
         const auto mnemonicOf = [this](const char *menu) {
             return QKeySequence::mnemonic(childNamed<QMenu>(window(), menu)->title())[0].key();
         };
@@ -69,11 +73,11 @@ private Q_SLOTS:
         }
         auto *columns = qobject_cast<QMenu *>(QApplication::activePopupWidget());
         QVERIFY(columns);
-        while (columns->activeAction()->text() != columnTitle(Columns::Note))
+        while (columns->activeAction()->text() != EntryColumns().title(Columns::Note))
             QTest::keyClick(columns, Qt::Key_Down);
         QTest::keyClick(columns, Qt::Key_Return);
         // The hidden Label column between them is skipped.
-        QCOMPARE(header->visualIndex(Columns::Note), categoryPosition);
+        QCOMPARE(header->visualIndex(Columns::Note), valuePosition);
         QVERIFY(!QApplication::activePopupWidget());
     }
 
@@ -146,7 +150,7 @@ private Q_SLOTS:
         WAIT_COMPARE(notificationSpy.size(), 4);
         QVERIFY(notificationSpy.last().first().value<Notification>() == Notification::SignInAgain &&
                 notificationSpy.last()[1] == QString());
-        m_fixture->action("notificationsAction").trigger();
+        window().restoreUiState({{QStringLiteral("notifies"), false}});
         hideAllWindows();
         viewState.queue.conflict = 1;
         window().setViewState(viewState);
@@ -184,7 +188,7 @@ private Q_SLOTS:
     {
         QSignalSpy closedSpy(&window(), &MainWindow::closed);
         QSignalSpy uiStateSpy(&window(), &MainWindow::uiStateChanged);
-        m_fixture->action("keepRunningAction").setChecked(true);
+        window().restoreUiState({{QStringLiteral("keeps-running"), true}});
         window().close();
         QVERIFY(closedSpy.size() == 1 && uiStateSpy.size() == 1 && !window().isVisible());
     }

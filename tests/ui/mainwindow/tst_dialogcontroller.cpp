@@ -6,6 +6,8 @@
 #include "ui/account/signoutdialog.h"
 #include "ui/diagnostics/databaseerrordialog.h"
 #include "ui/editor/entryeditdialog.h"
+#include "ui/help/aboutdialog.h"
+#include "ui/help/userguidewindow.h"
 #include "ui/importexport/importdialog.h"
 #include "ui/importexport/importexportcontroller.h"
 #include "ui/networklab/networklabdialog.h"
@@ -16,7 +18,6 @@
 #include <QLabel>
 #include <QPointer>
 #include <QPushButton>
-#include <QRegularExpression>
 #include <QSignalSpy>
 
 namespace daybook::tst_dialogcontroller {
@@ -164,7 +165,7 @@ private Q_SLOTS:
         const auto recordId = [&ids](QWidget *dialog) {
             ids += QAccessible::uniqueId(QAccessible::queryAccessibleInterface(dialog));
         };
-        window().findChild<DialogController *>()->openEditor(SyntheticEntrySource::entry(1), {},
+        window().findChild<DialogController *>()->openEditor(SyntheticEntrySource::entry(1),
                                                              m_fixture->clock);
         recordId(window().findChild<EntryEditDialog *>());
         window().importExport().importFile(QStringLiteral("bank.csv"));
@@ -273,12 +274,13 @@ private Q_SLOTS:
         QVERIFY(texts.contains(QStringLiteral("http://127.0.0.1:8640")));
     }
 
-    void aboutDialogShowsVersion()
+    void opensHelpWindows()
     {
+        QTest::keyClick(&window(), Qt::Key_F1);
+        const auto *guide = window().findChild<UserGuideWindow *>();
+        QVERIFY(guide && guide->isVisible() && !guide->isModal());
         m_fixture->action("aboutAction").trigger();
-        QVERIFY(m_fixture->messageBox()->text().contains(
-            QRegularExpression(QStringLiteral("\\d+\\.\\d+")))); // The version number.
-        m_fixture->clickMessageBoxButton(QDialogButtonBox::AcceptRole);
+        QVERIFY(window().findChild<AboutDialog *>()->isVisible());
     }
 
 private:

@@ -6,14 +6,12 @@
 #include "ui/details/syncdetailspanel.h"
 #include "ui/diagnostics/diagnosticsdialog.h"
 #include "ui/editor/entryeditdialog.h"
-#include "ui/editor/quickentrybar.h"
-#include "ui/entries/filterbar.h"
+#include "ui/editor/entryform.h"
 #include "ui/mainwindow/mainwindowactions.h"
 #include "ui/networklab/faultbanner.h"
 #include "ui/networklab/faulttext.h"
 #include "ui/networklab/networklabdialog.h"
 #include "ui/presentation/errortext.h"
-#include "ui/presentation/translations.h"
 #include "ui/widgets/inlinemessage.h"
 
 #include <QLabel>
@@ -49,7 +47,7 @@ private Q_SLOTS:
         QCOMPARE(addSpy.first().first().value<EntryFields>().value.thousandths(), 72'500);
 
         window().requestFailed({ErrorKind::DiskFull, {}});
-        auto *error = window().findChild<QuickEntryBar *>()->findChild<InlineMessage *>();
+        auto *error = window().findChild<EntryForm *>()->findChild<InlineMessage *>();
         QVERIFY(error->isVisible());
         QCOMPARE(valueEdit().text(), QStringLiteral("72.5"));
         QTest::keyClick(&valueEdit(), Qt::Key_Return);
@@ -82,7 +80,7 @@ private Q_SLOTS:
         QPointer<EntryEditDialog> editor = window().findChild<EntryEditDialog *>();
         QVERIFY(editor);
         QVERIFY(editor->entryId() == SyntheticEntrySource::idAt(3));
-        editor->findChild<QLineEdit *>()->setText(QStringLiteral("9"));
+        childNamed<QLineEdit>(*editor, "editorValue")->setText(QStringLiteral("9"));
         editor->findChild<QDialogButtonBox *>()->button(QDialogButtonBox::Save)->click();
         QCOMPARE(editSpy.size(), 1);
         QCOMPARE(EntryFields::from(editSpy.first().first().value<RecordEdit>().fields).value.thousandths(),
@@ -90,7 +88,7 @@ private Q_SLOTS:
 
         window().requestFailed({ErrorKind::NotFound, {}});
         QVERIFY(editor->findChild<InlineMessage *>()->isVisible());
-        QCOMPARE(editor->findChild<QLineEdit *>()->text(), QStringLiteral("9"));
+        QCOMPARE(childNamed<QLineEdit>(*editor, "editorValue")->text(), QStringLiteral("9"));
         window().entryEdited(SyntheticEntrySource::idAt(3));
         WAIT_VERIFY(!editor);
     }
@@ -182,6 +180,8 @@ private Q_SLOTS:
         for (const auto kind :
              {MutationKind::Add, MutationKind::Edit, MutationKind::Delete, MutationKind::Import})
             texts << undoText(kind) << redoText(kind);
+        for (const QString &collection : {trackerCollection().name, settingCollection().name})
+            texts << undoText(MutationKind::Edit, collection) << redoText(MutationKind::Edit, collection);
         QCOMPARE(texts.removeDuplicates(), 0);
     }
 
@@ -226,7 +226,7 @@ private Q_SLOTS:
             viewState.entryCounts.notSynced = 200 - i;
             viewState.lastErrorCode = i % 3 == 0 ? QStringLiteral("NO_REPLY") : QString();
             window().setViewState(viewState);
-            window().setCategories({QStringLiteral("c%1").arg(i)});
+            m_fixture->setTrackers({QStringLiteral("c%1").arg(i)});
         }
         QVERIFY(valueEdit().hasFocus());
         QCOMPARE(valueEdit().text(), typed);
@@ -273,28 +273,28 @@ private Q_SLOTS:
         QVERIFY(window().diagnostics().isVisible() && !window().diagnostics().isModal());
     }
 
-    void themeMenuEmitsSelection()
+    void forwardsChangedSettings()
     {
         QSignalSpy themeSpy(&window(), &MainWindow::themeSelected);
-        QVERIFY(m_fixture->action("systemThemeAction").isChecked());
-        m_fixture->action("darkThemeAction").trigger();
-        QCOMPARE(themeSpy.value(0).value(0).value<Theme>(), Theme::Dark);
-        window().setTheme(Theme::Light);
-        QVERIFY(m_fixture->action("lightThemeAction").isChecked());
-        QCOMPARE(themeSpy.size(), 1); // The setter does not emit the signal.
-    }
-
-    void languageChangeShowsRestartNotice()
-    {
         QSignalSpy languageSpy(&window(), &MainWindow::languageSelected);
-        QCOMPARE(m_fixture->action("koLanguageAction").text(), QStringLiteral("한국어"));
-        m_fixture->action("koLanguageAction").trigger();
-        QCOMPARE(languageSpy.value(0).value(0).toString(), QStringLiteral("ko"));
-        QCOMPARE(m_fixture->messageBox()->text(), restartNoticeText(QStringLiteral("ko")));
-        window().setLanguage(QStringLiteral("en"));
-        QVERIFY(m_fixture->action("enLanguageAction").isChecked());
-        window().setLanguage(QStringLiteral("unknown"));
-        QVERIFY(m_fixture->action("systemLanguageAction").isChecked());
+        window().setTheme(Theme::Light);
+        window().setLanguage(QStringLiteral("ko"));
+        m_fixture->action("settingsAction").trigger();
+        auto *dialog = window().findChild<SettingsDialog *>();
+        Q_EMIT dialog->deviceSettingsChanged({Theme::Dark, QStringLiteral("ko")});
+        QCOMPARE(themeSpy.size(), 1);
+        QCOMPARE(themeSpy.first().first().value<Theme>(), Theme::Dark);
+        QCOMPARE(languageSpy.size(), 0);
+        Q_EMIT dialog->deviceSettingsChanged({Theme::Dark, QStringLiteral("en")});
+        QCOMPARE(languageSpy.value(0).value(0).toString(), QStringLiteral("en"));
+
+        const Error diskFull{ErrorKind::DiskFull, {}};
+        connect(&window(), &MainWindow::settingsSaveRequested, &window(),
+                [&] { window().requestFailed(diskFull); });
+        Q_EMIT dialog->accountSettingsSaveRequested({.dayStartHour = 4});
+        QCOMPARE(dialog->findChild<InlineMessage *>()->text(), errorText(diskFull));
+        window().setEntryModel(nullptr); // The settings belong to the previous account.
+        QVERIFY(!dialog->isVisible());
     }
 
     void accountSwitchResetsWindow()
@@ -303,9 +303,9 @@ private Q_SLOTS:
         QTest::keyClick(&table(), Qt::Key_F2);
         QVERIFY(window().findChild<EntryEditDialog *>());
         window().syncFailed({ErrorKind::DiskFull, {}});
-        auto *search = window().findChild<FilterBar *>()->findChild<QLineEdit *>();
+        window().showPage({Destination::Page::Errors});
+        auto *search = childNamed<QLineEdit>(window(), "searchEdit");
         search->setText(QStringLiteral("note"));
-        window().findChild<FilterBar *>()->setSyncFilter(EntryFilter::Sync::NeedsAttention);
 
         SyntheticEntrySource other(3);
         EntryTableModel model(other, m_fixture->clock);
@@ -319,7 +319,7 @@ private Q_SLOTS:
         QVERIFY(!message()->isVisible());
         QCOMPARE(search->text(), QString());
         QVERIFY(model.filter() == EntryFilter());
-        QVERIFY(m_fixture->action("allFilterAction").isChecked());
+        QCOMPARE(window().currentPage(), Destination());
         window().setEntryModel(nullptr);
         QCOMPARE(table().model()->rowCount(), 0);
     }
@@ -387,10 +387,10 @@ private Q_SLOTS:
         QVERIFY(!message()->isVisible());
     }
 
-    /// The details are cleared, for example, when Retry Now removes the entry from the Needs Attention
-    /// filter.
+    /// The details are cleared, for example, when Retry Now removes the entry from the Errors page.
     void focusReturnsToTableWhenDetailsAreCleared()
     {
+        m_fixture->action("syncDetailsAction").trigger();
         m_fixture->select(4);
         auto *panel = window().findChild<SyncDetailsPanel *>();
         const auto buttons = panel->findChildren<QPushButton *>();
@@ -412,10 +412,7 @@ private:
     MainWindow &window() const { return m_fixture->window; }
     EntryTableView &table() const { return m_fixture->table(); }
     QLineEdit &valueEdit() const { return m_fixture->valueEdit(); }
-    InlineMessage *message() const
-    {
-        return window().centralWidget()->findChild<InlineMessage *>({}, Qt::FindDirectChildrenOnly);
-    }
+    InlineMessage *message() const { return &m_fixture->message(); }
 
     std::unique_ptr<WindowFixture> m_fixture;
 };

@@ -1,10 +1,12 @@
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
+#include "ui/chart/trackerchart.h"
+#include "ui/trackers/trackeractions.h"
 
 #include <QMenu>
 #include <QMenuBar>
 #include <QSet>
-#include <QToolBar>
+#include <QToolButton>
 
 namespace daybook::tst_mainwindowusability {
 
@@ -29,27 +31,34 @@ private Q_SLOTS:
 
     void tabOrderFollowsReadingOrder()
     {
-        m_fixture->valueEdit().setFocus();
-        QPoint last;
-        for (int i = 0; i < 5; ++i) {
+        showTracker();
+        auto *sidebar = childNamed<QWidget>(window(), "sidebar");
+        sidebar->setFocus();
+        QRect last;
+        for (int i = 0; i < 30 && !m_fixture->table().hasFocus(); ++i) {
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
-            const QPoint position = QApplication::focusWidget()->mapTo(&window(), QPoint());
-            QVERIFY2(position.x() > last.x(),
-                     qPrintable(QString::fromLatin1(QApplication::focusWidget()->metaObject()->className())));
-            last = position;
+            const QWidget *widget = QApplication::focusWidget();
+            const QRect current(widget->mapTo(&window(), QPoint()), widget->size());
+            QVERIFY2(current.top() > last.bottom() ||
+                         (current.x() > last.x() && current.bottom() > last.top()),
+                     qPrintable(QLatin1StringView(widget->metaObject()->className()) + widget->objectName()));
+            last = current;
         }
-        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
-        QVERIFY(QApplication::focusWidget()->mapTo(&window(), QPoint()).y() > last.y());
+        QVERIFY(m_fixture->table().hasFocus());
     }
 
-    void toolBarActionsAndShortcutsAreInMenus()
+    void buttonActionsAndShortcutsAreInMenus()
     {
         QSet<QAction *> inMenus;
         for (const QMenu *menu : window().menuBar()->findChildren<QMenu *>()) {
             const QList<QAction *> actions = menu->actions();
             inMenus += QSet<QAction *>(actions.begin(), actions.end());
         }
-        const QList<QAction *> tools = window().findChild<QToolBar *>()->actions();
+        QList<QAction *> tools;
+        for (const QToolButton *button : window().findChildren<QToolButton *>()) {
+            if (!qobject_cast<QLineEdit *>(button->parent()))
+                tools += button->defaultAction();
+        }
         for (QAction *action : window().findChildren<QAction *>()) {
             const bool isTool = tools.contains(action) && !action->text().isEmpty();
             if (isTool || !action->shortcut().isEmpty())
@@ -62,7 +71,8 @@ private Q_SLOTS:
         QSet<QString> shortcuts;
         for (const QAction *action : window().findChildren<QAction *>()) {
             const QString shortcut = action->shortcut().toString();
-            if (shortcut.isEmpty())
+            // Rename has the shortcut of Edit, but only in the sidebar.
+            if (shortcut.isEmpty() || action == window().trackerActions().renameAction())
                 continue;
             QVERIFY2(!shortcuts.contains(shortcut), qPrintable(shortcut));
             shortcuts.insert(shortcut);
@@ -90,15 +100,52 @@ private Q_SLOTS:
         QVERIFY(m_fixture->table().viewport()->height() > 0);
     }
 
-    void toolBarHidesTextWhenNarrow()
+    void smallTrackerPageShowsTableOrChart()
     {
-        const auto *bar = window().findChild<QToolBar *>();
-        QCOMPARE(bar->toolButtonStyle(), Qt::ToolButtonTextBesideIcon);
+        showTracker();
         window().resize(640, 480);
-        WAIT_COMPARE(bar->toolButtonStyle(), Qt::ToolButtonIconOnly);
+        QCoreApplication::processEvents();
+        const auto *chart = window().findChild<TrackerChart *>();
+        const EntryTableView &table = m_fixture->table();
+        WAIT_VERIFY(table.viewport()->height() >= 4 * table.rowHeight(0));
+        QVERIFY(table.isVisible() && m_fixture->valueEdit().isVisible() && !chart->isVisible());
+        childNamed<QAbstractButton>(window(), "chartButton")->click();
+        QVERIFY(chart->isVisible() && !table.isVisible());
+        window().resize(1200, 900);
+        WAIT_VERIFY(chart->isVisible() && table.isVisible());
+    }
+
+    void collapsedSidebarOpensAsOverlay()
+    {
+        auto *sidebar = childNamed<QWidget>(window(), "sidebar");
+        auto *button = childNamed<QAbstractButton>(window(), "sidebarButton");
+        QVERIFY(sidebar->isVisible() && !button->isVisible());
+        window().resize(640, 480);
+        WAIT_VERIFY(!sidebar->isVisible() && button->isVisible());
+        button->click();
+        QVERIFY(sidebar->hasFocus());
+        QTest::keyClick(sidebar, Qt::Key_Escape);
+        QVERIFY(!sidebar->isVisible() && m_fixture->table().hasFocus());
+        QTest::keyClick(&window(), Qt::Key_F9);
+        QTest::keyClick(sidebar, Qt::Key_Up);
+        QCOMPARE(window().currentPage().page, Destination::Page::NotSynced);
+        QVERIFY(sidebar->isVisible());
+        QTest::keyClick(sidebar, Qt::Key_Return);
+        QVERIFY(!sidebar->isVisible());
     }
 
 private:
+    void showTracker()
+    {
+        const QString key = SyntheticEntrySource::entry(0).fields.category;
+        window().setViewState(WindowFixture::signedInState());
+        m_fixture->message().clear();
+        m_fixture->setTrackers({key});
+        window().showTracker(key);
+        m_fixture->waitUntilLoaded();
+        QCoreApplication::processEvents();
+    }
+
     MainWindow &window() const { return m_fixture->window; }
 
     std::unique_ptr<WindowFixture> m_fixture;

@@ -36,11 +36,10 @@ private Q_SLOTS:
         m_viewState.connection = ViewState::Connection::Online;
     }
 
-    void showsAccountAndServer()
+    void showsConnectionOrLocalUse()
     {
-        QCOMPARE(applyState(),
-                 (QStringList{QStringLiteral("accountLabel"), QStringLiteral("connectionLabel")}));
-        VERIFY_CONTAINS(labelText("accountLabel"), "demo", "127.0.0.1:8640");
+        QCOMPARE(applyState(), QStringList{QStringLiteral("connectionLabel")});
+        VERIFY_CONTAINS(accountText(m_viewState.account), "demo", "127.0.0.1:8640");
         m_viewState.account = {};
         m_viewState.connection = ViewState::Connection::NoAccount;
         QCOMPARE(applyState(), QStringList{QStringLiteral("accountLabel")});
@@ -76,7 +75,7 @@ private Q_SLOTS:
     void hidesUnknownConnectionState()
     {
         m_viewState.connection = ViewState::Connection::Unknown;
-        QCOMPARE(applyState(), QStringList{QStringLiteral("accountLabel")});
+        QCOMPARE(applyState(), QStringList());
     }
 
     /// The first failure is announced immediately, and the total when syncing ends.
@@ -105,7 +104,7 @@ private Q_SLOTS:
         m_viewState.queue.permanentFailed = 1;
         m_viewState.queue.conflict = 2;
         m_viewState.entryCounts = {6, 1, 2};
-        QCOMPARE(applyState().mid(2),
+        QCOMPARE(applyState().mid(1),
                  (QStringList{QStringLiteral("queueLabel"), QStringLiteral("attentionLabel")}));
         VERIFY_CONTAINS(labelText("queueLabel"), "3", "5", durationText(5min));
         QCOMPARE(numbersIn(labelText("attentionLabel")), QStringLiteral("1 2"));
@@ -118,18 +117,18 @@ private Q_SLOTS:
         QCOMPARE(applyState().last(), QStringLiteral("queueLabel"));
         QCOMPARE(numbersIn(labelText("queueLabel")), QStringLiteral("1"));
         m_viewState.queue = {};
-        QCOMPARE(applyState().size(), 2);
+        QCOMPARE(applyState().size(), 1);
     }
 
     void countsDownToNextAttempt()
     {
         m_viewState.nextAttemptAt = m_clock.now() + 2min;
-        QCOMPARE(applyState().value(2), QStringLiteral("nextAttemptLabel"));
+        QCOMPARE(applyState().value(1), QStringLiteral("nextAttemptLabel"));
         QCOMPARE(numbersIn(labelText("nextAttemptLabel")), QStringLiteral("08:02"));
         m_clock.advance(80s);
         WAIT_COMPARE(numbersIn(labelText("nextAttemptLabel")), QStringLiteral("40")); // Updated by the timer.
         m_clock.advance(41s);
-        WAIT_COMPARE(visibleLabelNames().size(), 2);
+        WAIT_COMPARE(visibleLabelNames().size(), 1);
         QVERIFY(!m_bar->findChild<QTimer *>()->isActive());
     }
 
@@ -137,7 +136,7 @@ private Q_SLOTS:
     {
         m_viewState.nextAttemptAt = m_clock.now() + 30s;
         m_viewState.isBusy = true;
-        QCOMPARE(applyState().mid(2), QStringList{QStringLiteral("activityLabel")});
+        QCOMPARE(applyState().mid(1), QStringList{QStringLiteral("activityLabel")});
     }
 
     void stopsTimerWhenIdle()
@@ -216,7 +215,7 @@ private Q_SLOTS:
         m_viewState.queue.pending = m_viewState.entryCounts.conflicts = 1;
         m_viewState.lastSyncedAt = m_clock.now();
         m_viewState.nextAttemptAt = m_clock.now() + 1h;
-        QCOMPARE(applyState().size(), 6);
+        QCOMPARE(applyState().size(), 5);
         for (const QLabel *statusLabel : visibleChildren<QLabel>(*m_bar)) {
             VERIFY_CONTAINS(statusLabel->accessibleName(), statusLabel->text());
             QVERIFY(statusLabel->accessibleName() != statusLabel->text());

@@ -181,6 +181,7 @@ private Q_SLOTS:
     {
         applyTheme(Theme::System);
         QVERIFY(QApplication::setStyle(QStringLiteral("windows"))); // Simulates a desktop without Fusion.
+        QApplication::setPalette(QPalette());
         const QColor desktopColor = QApplication::palette().color(QPalette::Window);
         QVERIFY(desktopColor != lightPalette().color(QPalette::Window));
         QWidget existing;
@@ -198,6 +199,14 @@ private Q_SLOTS:
         applyTheme(Theme::System);
         QCOMPARE(QApplication::style()->name(), QStringLiteral("windows"));
         WAIT_COMPARE(existing.palette().color(QPalette::Window), desktopColor);
+    }
+
+    void systemThemeReplacesPlainFusion()
+    {
+        QVERIFY(QApplication::setStyle(QStringLiteral("fusion")));
+        applyTheme(Theme::Dark);
+        applyTheme(Theme::System);
+        QCOMPARE(QApplication::palette().highlight(), lightPalette().highlight());
     }
 
     void messageBoxesUseThemedIcons()

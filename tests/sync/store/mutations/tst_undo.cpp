@@ -5,6 +5,14 @@
 
 namespace daybook::tst_undo {
 
+/// Returns \p state with the collection `entries` for each of its steps.
+static UndoState entryUndoState(UndoState state)
+{
+    state.undoCollection = state.undo ? entryCollection().name : QString();
+    state.redoCollection = state.redo ? entryCollection().name : QString();
+    return state;
+}
+
 namespace {
 
 Result<void> failWrites(Connection &connection, const QString &when)
@@ -355,22 +363,22 @@ void TestUndo::reportsUndoState()
     QCOMPARE(fixture().store->undoState(), UndoState());
     QCOMPARE(fixture().store->undo().error().kind, ErrorKind::Stale);
     const RecordId id = fixture().add(100);
-    QCOMPARE(fixture().store->undoState(), (UndoState{MutationKind::Add, {}}));
+    QCOMPARE(fixture().store->undoState(), entryUndoState({MutationKind::Add, {}}));
     fixture().add(101);
     QCOMPARE(stateChanged.size(), 1);
     unwrap(fixture().edit(id, fieldsWith(102)));
     unwrap(fixture().edit(id, fieldsWith(102))); // An unchanged edit is not recorded.
     unwrap(fixture().store->remove({id}));
-    QCOMPARE(fixture().store->undoState(), (UndoState{MutationKind::Delete, {}}));
+    QCOMPARE(fixture().store->undoState(), entryUndoState({MutationKind::Delete, {}}));
     unwrap(fixture().store->undo());
-    QCOMPARE(fixture().store->undoState(), (UndoState{MutationKind::Edit, MutationKind::Delete}));
+    QCOMPARE(fixture().store->undoState(), entryUndoState({MutationKind::Edit, MutationKind::Delete}));
     unwrap(fixture().store->undo());
-    QCOMPARE(fixture().store->undoState(), (UndoState{MutationKind::Add, MutationKind::Edit}));
+    QCOMPARE(fixture().store->undoState(), entryUndoState({MutationKind::Add, MutationKind::Edit}));
     unwrap(fixture().store->redo());
-    QCOMPARE(fixture().store->undoState(), (UndoState{MutationKind::Edit, MutationKind::Delete}));
+    QCOMPARE(fixture().store->undoState(), entryUndoState({MutationKind::Edit, MutationKind::Delete}));
     QCOMPARE(stateChanged.size(), 6);
     unwrap(fixture().edit(id, fieldsWith(103)));
-    QCOMPARE(fixture().store->undoState(), (UndoState{MutationKind::Edit, {}}));
+    QCOMPARE(fixture().store->undoState(), entryUndoState({MutationKind::Edit, {}}));
     QCOMPARE(fixture().store->redo().error().kind, ErrorKind::Stale);
 }
 
@@ -430,7 +438,7 @@ void TestUndo::failedBatchRemainsUndoable()
     const qint64 restoredCount = visibleCount();
     QVERIFY(restoredCount > 0 && restoredCount < 60);
     QCOMPARE(fixture().store->undoState(),
-             (UndoState{MutationKind::Delete, MutationKind::Delete, 60 - restoredCount, restoredCount}));
+             entryUndoState({MutationKind::Delete, MutationKind::Delete, 60 - restoredCount, restoredCount}));
     unwrap(execute(*fixture().connection, QStringLiteral("DROP TRIGGER fail_write")));
     unwrap(fixture().store->undo());
     QCOMPARE(visibleCount(), 60);
@@ -483,8 +491,8 @@ void TestUndo::limitsHistorySize()
         history.record(MutationKind::Delete, changes(UndoHistory::maxChanges / 10));
     QCOMPARE(drainHistory(), 10);
     history.record(MutationKind::Add, changes(1));
-    history.record(MutationKind::Delete, changes(UndoHistory::maxChanges + 1)); // too large to undo
-    QCOMPARE(drainHistory(), 0);
+    history.record(MutationKind::Delete, changes(UndoHistory::maxChanges + 1));
+    QCOMPARE(drainHistory(), 1);
 }
 
 DAYBOOK_TEST(TestUndo)

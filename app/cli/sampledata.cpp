@@ -1,0 +1,209 @@
+#include "app/cli/sampledata.h"
+
+#include "models/tracker/trackertemplates.h"
+
+#include <QDateTime>
+#include <QRandomGenerator>
+
+#include <cmath>
+#include <numbers>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int sampleDayCount = 365;
+/// The last days have no gaps, so that the overview shows recent values and a streak.
+constexpr int completeSampleDays = 6;
+
+/// Rounds \p number to \p decimals fraction digits.
+Decimal rounded(double number, int decimals = 0)
+{
+    const auto step = static_cast<qint64>(std::pow(10, 3 - decimals));
+    return *Decimal::fromThousandths(std::llround(number * 1000 / static_cast<double>(step)) * step);
+}
+
+/// Returns 1 in the middle of January, and -1 in the middle of July.
+double winterFactor(QDate day) { return std::cos(2 * std::numbers::pi * (day.dayOfYear() - 15) / 365); }
+
+/// Generates the sample data from a fixed seed.
+///
+/// The order in which function arguments are evaluated is unspecified, so each expression draws at most one
+/// random number, except in a braced list.
+class SampleGenerator
+{
+public:
+    explicit SampleGenerator(Instant now) : m_now(now), m_today(entryDay(withLocalOffset(now), 0)) {}
+
+    SampleData generate()
+    {
+        addBloodPressure();
+        addWeight();
+        addExpenses();
+        addElectricity();
+        addSleep();
+        addHabit();
+        m_data.entries.removeIf(
+            [this](const EntryFields &entry) { return entry.recordedAt.instant > m_now; });
+        return m_data;
+    }
+
+private:
+    /// Adds a tracker, to which the entries that are added next belong.
+    Tracker &addTracker(const QString &templateId, const QString &name)
+    {
+        const auto templates = trackerTemplates(QLocale(QLocale::English, QLocale::Ireland)); // kg and euros
+        Tracker tracker = std::ranges::find(templates, templateId, &TrackerTemplate::id)->tracker;
+        tracker.key = tracker.name = name + " (Sample)"_L1;
+        return m_data.trackers.emplaceBack(tracker);
+    }
+
+    /// Adds an entry \p age days ago, within an hour after \p hour. \p values follows the order of the
+    /// fields.
+    EntryFields &addEntry(int age, int hour, const QList<Decimal> &values)
+    {
+        const Tracker &tracker = m_data.trackers.constLast();
+        const QDateTime time(day(age), QTime(hour, m_random.bounded(60)));
+        EntryFields &entry = m_data.entries.emplaceBack();
+        entry.recordedAt = withLocalOffset(Instant(Milliseconds(time.toMSecsSinceEpoch())));
+        entry.category = tracker.key;
+        for (qsizetype i = 0; i < values.size(); ++i)
+            tracker.setValue(entry, tracker.fields[i].key, values[i]);
+        return entry;
+    }
+
+    QDate day(int age) const { return m_today.addDays(-age); }
+    bool chance(int percent) { return m_random.bounded(100) < percent; }
+    bool isRecorded(int age, int percent) { return chance(percent) || age < completeSampleDays; }
+
+    /// Returns a number within \p spread of \p mean. Numbers near the mean are more likely.
+    double around(double mean, double spread)
+    {
+        const double first = m_random.generateDouble();
+        return mean + spread * (first - m_random.generateDouble());
+    }
+
+    void addBloodPressure()
+    {
+        QList<TrackerField> &fields = addTracker(u"blood-pressure"_s, u"Blood Pressure"_s).fields;
+        fields[0].minimum = rounded(100);
+        fields[0].maximum = rounded(135);
+        fields[1].minimum = rounded(60);
+        fields[1].maximum = rounded(85);
+        for (int age = sampleDayCount - 1; age >= 0; --age) {
+            for (const bool isMorning : {true, false}) {
+                if (!isRecorded(age, isMorning ? 65 : 42))
+                    continue;
+                const bool isStressed = chance(4);
+                const double systolic =
+                    around((isMorning ? 129 : 123) + 8.0 * age / sampleDayCount + (isStressed ? 12 : 0), 11);
+                EntryFields &entry = addEntry(
+                    age, isMorning ? 7 : 21,
+                    {rounded(systolic), rounded(around(systolic * 0.63, 5)), rounded(around(66, 10))});
+                if (isStressed)
+                    entry.note = isMorning ? u"Slept badly"_s : u"Long day at work"_s;
+            }
+        }
+    }
+
+    void addWeight()
+    {
+        addTracker(u"weight"_s, u"Weight"_s).fields[0].maximum = rounded(72);
+        for (int age = sampleDayCount - 1; age >= 0; --age) {
+            const double vacationGain = 1.3 * std::exp(-std::pow((age - 140) / 18.0, 2));
+            const double trend = 72.6 + 6.5 * std::pow(double(age) / sampleDayCount, 1.2) + vacationGain;
+            const bool isOnVacation = age > 140 && age < 155;
+            if (!isOnVacation && (isRecorded(age, 64) || age == 140))
+                addEntry(age, 6, {rounded(around(trend, 0.6), 1)}).note =
+                    age == 140 ? u"Back from vacation"_s : QString();
+        }
+    }
+
+    void addExpenses()
+    {
+        struct Purchase
+        {
+            QString label;
+            int percentPerDay;
+            double meanPrice;
+            QStringList notes;
+        };
+        const QList<Purchase> purchases = {
+            {u"Groceries"_s, 36, 34, {{}, {}, u"Farmers' market"_s, u"Weekly shopping"_s}},
+            {u"Eating out"_s, 22, 19, {{}, u"Lunch"_s, u"Dinner with friends"_s}},
+            {u"Transport"_s, 17, 14, {{}, u"Train ticket"_s}},
+            {u"Leisure"_s, 9, 28, {u"Movie tickets"_s, u"Books"_s, u"Concert"_s}},
+            {u"Household"_s, 7, 42, {{}, u"Hardware store"_s}}};
+        Tracker &tracker = addTracker(u"expenses"_s, u"Expenses"_s);
+        tracker.targetPeriod = PeriodUnit::Month;
+        tracker.fields[0].maximum = rounded(800);
+        for (int age = sampleDayCount - 1; age >= 0; --age) {
+            for (const Purchase &purchase : purchases) {
+                if (!chance(purchase.percentPerDay))
+                    continue;
+                const Decimal price = rounded(around(purchase.meanPrice, purchase.meanPrice * 0.85), 2);
+                EntryFields &entry = addEntry(age, m_random.bounded(10, 20), {price});
+                entry.label = purchase.label;
+                entry.note = purchase.notes[m_random.bounded(int(purchase.notes.size()))];
+            }
+        }
+    }
+
+    void addElectricity()
+    {
+        constexpr int replacementAge = 200;
+        const QString replacedKey =
+            addTracker(u"electricity"_s, u"Electricity"_s).fields[0].replacedMeterKey();
+        double reading = 48'210;
+        int nextAge = sampleDayCount - 1;
+        for (int age = nextAge; age >= 0; --age) {
+            reading += around(7.6 + 2.1 * winterFactor(day(age)), 2);
+            if (age == replacementAge) {
+                EntryFields &entry = addEntry(age, 10, {rounded(2)});
+                entry.values[replacedKey] = rounded(std::exchange(reading, 2), 1);
+                entry.note = u"Meter replaced"_s;
+            } else if (age == nextAge || age == 1) {
+                addEntry(age, m_random.bounded(8, 21), {rounded(reading, 1)});
+            }
+            if (age == nextAge)
+                nextAge -= m_random.bounded(4, 20);
+        }
+    }
+
+    void addSleep()
+    {
+        addTracker(u"sleep"_s, u"Sleep"_s).fields[0].minimum = rounded(7);
+        for (int age = sampleDayCount - 1; age >= 0; --age) {
+            if (!isRecorded(age, 80))
+                continue;
+            const bool isWeekend = day(age).dayOfWeek() >= Qt::Saturday;
+            const double hours = around(isWeekend ? 8 : 7.2, 1.3);
+            addEntry(age, isWeekend ? 8 : 6,
+                     {rounded(std::round(hours * 12) / 12, 3)}); // Steps of 5 minutes.
+        }
+    }
+
+    void addHabit()
+    {
+        addTracker(u"habit"_s, u"Daily Walk"_s);
+        bool isDone = false;
+        for (int age = sampleDayCount - 1; age > 0; --age) { // Today's entry is left to the user.
+            isDone = isRecorded(age, isDone ? 78 : 42);
+            if (isDone)
+                addEntry(age, 18, {rounded(1)});
+        }
+    }
+
+    Instant m_now;
+    QDate m_today;
+    QRandomGenerator m_random{19};
+    SampleData m_data;
+};
+
+} // namespace
+
+SampleData createSampleData(Instant now) { return SampleGenerator(now).generate(); }
+
+} // namespace daybook

@@ -1,0 +1,211 @@
+#include "app/cli/commands.h"
+#include "models/statistics/figuretext.h"
+#include "models/store/readingquery.h"
+#include "sync/core/text.h"
+#include "sync/store/database.h"
+
+#include <QJsonArray>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr std::array dayPartNames{"morning"_L1, "afternoon"_L1, "evening"_L1};
+
+struct StatsColumn
+{
+    QLatin1StringView name;
+    std::optional<Rational> FieldStatistics::*member;
+};
+
+QList<StatsColumn> statsColumns(TrackerKind kind)
+{
+    QList<StatsColumn> columns;
+    if (kind != TrackerKind::Meter)
+        columns = {{"mean"_L1, &FieldStatistics::mean},
+                   {"min"_L1, &FieldStatistics::minimum},
+                   {"max"_L1, &FieldStatistics::maximum}};
+    if (kind != TrackerKind::Measurement)
+        columns.append({"total"_L1, &FieldStatistics::total});
+    return columns;
+}
+
+QJsonValue statsNumber(const std::optional<Rational> &number)
+{
+    return number ? QJsonValue(number->toString().toDouble()) : QJsonValue();
+}
+
+QJsonObject targetCountsJson(const TargetCounts &counts)
+{
+    return {{"below"_L1, counts.below}, {"within"_L1, counts.within}, {"above"_L1, counts.above}};
+}
+
+QJsonObject bucketJson(const Tracker &tracker, const Bucket &bucket)
+{
+    const QList<TrackerField> fields = tracker.visibleFields();
+    QJsonObject fieldsJson;
+    for (qsizetype index = 0; index < fields.size(); ++index) {
+        const FieldStatistics &statistics = bucket.fields[index];
+        QJsonObject json{{"count"_L1, statistics.count}};
+        for (const StatsColumn &column : statsColumns(tracker.kind))
+            json[column.name] = statsNumber(statistics.*column.member);
+        if (statistics.total) // A JSON number keeps only 15 significant digits.
+            json["exactTotal"_L1] = statistics.total->toString();
+        if (tracker.kind == TrackerKind::Measurement && fields[index].hasTarget())
+            json["target"_L1] = targetCountsJson(statistics.target);
+        fieldsJson[fields[index].name] = json;
+    }
+    QJsonObject json{{"fields"_L1, fieldsJson}};
+    if (bucket.range.isBounded()) {
+        const DateRange &days = bucket.period.unit ? bucket.period.range : bucket.range;
+        json["start"_L1] = days.from.toString(Qt::ISODate);
+        json["end"_L1] = days.to.toString(Qt::ISODate);
+        json["partial"_L1] = bucket.isPartial;
+    }
+    return json;
+}
+
+QJsonObject statisticsJson(const TrackerStatistics &statistics, const QList<Bucket> &buckets)
+{
+    const Tracker &tracker = statistics.tracker;
+    QJsonArray periods;
+    for (const Bucket &bucket : buckets)
+        periods.append(bucketJson(tracker, bucket));
+    QJsonObject json{{"tracker"_L1, tracker.name},
+                     {"kind"_L1, trackerKindName(tracker.kind)},
+                     {"periods"_L1, periods},
+                     {"overall"_L1, bucketJson(tracker, statistics.overall)}};
+    if (statistics.streak)
+        json["streak"_L1] =
+            QJsonObject{{"current"_L1, statistics.streak->current}, {"best"_L1, statistics.streak->best}};
+    QJsonArray items;
+    switch (tracker.kind) {
+    case TrackerKind::Measurement:
+        for (size_t part = 0; part < dayPartNames.size(); ++part)
+            json[dayPartNames[part]] = bucketJson(tracker, statistics.dayParts[part]);
+        break;
+    case TrackerKind::Amount:
+        for (const LabelTotal &label : statistics.labels)
+            items.append(QJsonObject{{"label"_L1, label.label},
+                                     {"count"_L1, label.count},
+                                     {"total"_L1, statsNumber(label.total)},
+                                     {"percent"_L1, label.percentage}});
+        json["labels"_L1] = items;
+        break;
+    case TrackerKind::Meter:
+        for (const Reading &reading : statistics.fallingReadings)
+            items.append(reading.id.toString());
+        json["fallingReadings"_L1] = items;
+        break;
+    }
+    return json;
+}
+
+/// Aligns the first column of \p rows to the left and the others to the right.
+QString alignedTable(const QList<QStringList> &rows)
+{
+    QList<qsizetype> widths(rows.first().size());
+    for (const QStringList &row : rows) {
+        for (qsizetype column = 0; column < row.size(); ++column)
+            widths[column] = std::max(widths[column], row[column].size());
+    }
+    QString text;
+    for (const QStringList &row : rows) {
+        text += row.first().leftJustified(widths.first());
+        for (qsizetype column = 1; column < row.size(); ++column)
+            text += row[column].rightJustified(widths[column] + 2);
+        text += u'\n';
+    }
+    return text;
+}
+
+/// Returns the table for the visible field at \p index.
+QString fieldTable(const TrackerStatistics &statistics, const QList<Bucket> &buckets, qsizetype index)
+{
+    const Tracker &tracker = statistics.tracker;
+    const TrackerField field = tracker.visibleFields().at(index);
+    const QList<StatsColumn> columns = statsColumns(tracker.kind);
+    QList<QStringList> rows{
+        {toSingleLine(field.unit.isEmpty() ? field.name : u"%1 (%2)"_s.arg(field.name, field.unit)),
+         u"count"_s}};
+    for (const StatsColumn &column : columns)
+        rows.first().append(column.name);
+    const auto addRow = [&](const QString &title, const Bucket &bucket) {
+        QStringList row{bucket.isPartial ? title + " (partial)"_L1 : title,
+                        QString::number(bucket.fields[index].count)};
+        for (const StatsColumn &column : columns) {
+            const std::optional<Rational> &value = bucket.fields[index].*column.member;
+            row.append(value ? formatExact(field, *value, QLocale::c()) : u"-"_s);
+        }
+        rows.append(row);
+    };
+    for (const Bucket &bucket : buckets)
+        addRow(bucket.period.range.from.toString(Qt::ISODate), bucket);
+    addRow(u"overall"_s, statistics.overall);
+    if (hasMorningAndEvening(statistics)) {
+        for (size_t part = 0; part < dayPartNames.size(); ++part)
+            addRow(dayPartNames[part], statistics.dayParts[part]);
+    }
+    const TargetCounts &counts = statistics.overall.fields[index].target;
+    if (counts.total() == 0)
+        return alignedTable(rows);
+    return alignedTable(rows) + u"target: %1 below, %2 within, %3 above\n"_s.arg(counts.below)
+                                    .arg(counts.within)
+                                    .arg(counts.above);
+}
+
+QString statisticsText(const TrackerStatistics &statistics, const QList<Bucket> &buckets)
+{
+    const Tracker &tracker = statistics.tracker;
+    const DateRange &days = statistics.overall.range;
+    QStringList sections{u"%1, %2 to %3\n"_s.arg(
+        toSingleLine(tracker.title()), days.from.toString(Qt::ISODate), days.to.toString(Qt::ISODate))};
+    for (qsizetype index = 0; index < statistics.overall.fields.size(); ++index)
+        sections.append(fieldTable(statistics, buckets, index));
+    const auto hasName = [](const LabelTotal &label) { return !label.label.isEmpty(); };
+    if (std::any_of(statistics.labels.begin(), statistics.labels.end(), hasName)) {
+        QList<QStringList> rows{{u"Label"_s, u"count"_s, u"total"_s, u"share"_s}};
+        for (const LabelTotal &label : statistics.labels)
+            rows.append({hasName(label) ? toSingleLine(label.label) : u"(none)"_s,
+                         QString::number(label.count),
+                         formatExact(tracker.fields.first(), label.total, QLocale::c()),
+                         formatPercentage(label.percentage, QLocale::c())});
+        sections.append(alignedTable(rows));
+    }
+    if (const auto &streak = statistics.streak)
+        sections.append(u"streak in %1s: %2 (best: %3)\n"_s.arg(periodUnitName(tracker.targetPeriod))
+                            .arg(streak->current)
+                            .arg(streak->best));
+    return sections.join(u'\n');
+}
+
+} // namespace
+
+Result<ExitCode> runStats(const CommandContext &context)
+{
+    const Arguments &arguments = context.arguments;
+    TRY(checkDateRange(arguments.filter));
+    TRY_ASSIGN(const auto store, context.openStore());
+    TRY_ASSIGN(const TrackerList trackers, store->trackers());
+    TRY_ASSIGN(const Tracker tracker, findTracker(trackers, arguments.tracker.value_or(QString())));
+    TRY_ASSIGN(const auto connection, openDatabase(context.paths.databasePath(), daybookSchema()));
+    const StatisticsRequest request{
+        tracker.key, {{arguments.filter.from, arguments.filter.to}}, arguments.bucketUnit};
+    TRY_ASSIGN(const auto statistics,
+               ReadingQuery(*connection, store->account().id).statistics(request, context.clock.now()));
+
+    for (const Reading &reading : statistics.fallingReadings)
+        context.console.printWarning(
+            u"The reading of %1 is lower than the previous one, so the consumption between them is unknown. "
+            "Correct it, or run 'daybook-cli edit %2 --old-meter VALUE' if the meter was replaced."_s.arg(
+                reading.recordedAt.toRfc3339(), reading.id.toString()));
+    const bool isSplit = arguments.bucketUnit.has_value();
+    context.console.printResult(
+        statisticsJson(statistics, isSplit ? statistics.buckets : QList{statistics.overall}),
+        statisticsText(statistics, isSplit ? statistics.buckets : QList<Bucket>()));
+    return ExitCode::Success;
+}
+
+} // namespace daybook

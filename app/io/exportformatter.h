@@ -1,0 +1,53 @@
+#pragma once
+
+#include "models/tracker/trackerlist.h"
+
+#include <QSet>
+
+namespace daybook {
+
+/// The field of entryCollection() that holds EntryFields::values.
+constexpr QLatin1StringView valuesFieldName("values");
+
+/// Formats entries as JSON or CSV. A file consists of header(), the results of format(), and footer().
+///
+/// A CSV file has only the optional columns that its entries need. A JSON file ends with the definitions of
+/// the trackers. See "Import and export" in command-line.md.
+class ExportFormatter
+{
+public:
+    enum Content {
+        Everything,      ///< includes the definitions of trackers without entries
+        Part,            ///< includes only the definitions that the entries use
+        UnsyncedChanges, ///< like Part, but each entry also has its change type, error code and version
+    };
+
+    ExportFormatter(bool isJson, Content content, TrackerList trackers);
+
+    /// Adds the CSV columns that \p entries need. Pass all entries before calling header().
+    void addColumnsFor(const QList<Record> &entries);
+    QByteArray header() const;
+    QByteArray format(const QList<Record> &entries);
+    QByteArray footer() const;
+
+private:
+    void addColumnsFor(const Fields &fields);
+    const Tracker &useTracker(const QString &category);
+    QStringList additionalColumns() const;
+    QByteArray toJsonText(const Record &entry) const;
+    QStringList toCells(const Record &entry, const Tracker &tracker) const;
+
+    bool m_isJson;
+    Content m_content;
+    TrackerList m_trackers;
+    QHash<QString, Tracker> m_usedTrackers; ///< by category
+    QSet<QString> m_usedFields;             ///< names from additionalEntryFields()
+    QStringList m_valueKeys;                ///< in the order of the columns
+    bool m_hasTrackerColumn = false;
+    bool m_isFirst = true;
+};
+
+/// Parses a tracker definition from ExportFormatter::footer(). Fails if the definition is invalid.
+Result<Tracker> decodeExportedTracker(const QByteArray &json);
+
+} // namespace daybook

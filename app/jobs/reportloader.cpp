@@ -1,0 +1,87 @@
+#include "app/jobs/reportloader.h"
+
+#include "models/store/daybookschema.h"
+#include "models/store/entryquery.h"
+#include "models/store/readingquery.h"
+#include "sync/sql/connection.h"
+#include "sync/sql/transaction.h"
+#include "sync/store/database.h"
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// The translation context of this file.
+struct ReportLoader
+{
+    Q_DECLARE_TR_FUNCTIONS(ReportLoader)
+};
+
+/// Limits the memory for the pages. This many entries fill about 1,200 pages.
+constexpr int maxReportEntries = 50'000;
+
+Period reportPeriodOf(const DateRange &range, const Calendar &calendar)
+{
+    for (const PeriodUnit unit : {PeriodUnit::Week, PeriodUnit::Month, PeriodUnit::Year}) {
+        if (range.isBounded() && calendar.period(unit, range.from).range == range)
+            return {range, unit};
+    }
+    return {range};
+}
+
+/// Returns up to \p limit entries of \p statistics, oldest first.
+Result<QList<EntryFields>> readReportEntries(Connection &connection, AccountId account,
+                                             const TrackerStatistics &statistics, int limit,
+                                             const ReportDocument::CancelCheck &isCanceled)
+{
+    constexpr qsizetype batchSize = 500;
+    const EntryQuery query(connection, account);
+    const EntryFilter filter{.category = statistics.tracker.key,
+                             .from = statistics.period.range.from,
+                             .to = statistics.period.range.to,
+                             .dayStartHour = statistics.calendar.dayStartHour()};
+    TRY_ASSIGN(const auto snapshot, ReadTransaction::begin(connection));
+    TRY_ASSIGN(const auto ids, query.entryIds(filter, {.direction = Qt::AscendingOrder}, limit, isCanceled));
+    QList<EntryFields> entries;
+    for (qsizetype first = 0; first < ids.size() && !isCanceled(); first += batchSize) {
+        TRY_ASSIGN(const auto batch, query.entriesById(ids.mid(first, batchSize)));
+        for (const Entry &entry : batch)
+            entries += entry.fields;
+    }
+    return entries;
+}
+
+} // namespace
+
+Result<std::shared_ptr<const ReportDocument>> loadReport(const QString &databasePath, AccountId account,
+                                                         const ReportRequest &request,
+                                                         const Calendar &calendar, Instant now,
+                                                         const ReportDocument::CancelCheck &isCanceled)
+{
+    TRY_ASSIGN(const auto connection, openDatabase(databasePath, daybookSchema()));
+    const ReadingQuery query(*connection, account, isCanceled);
+    QList<ReportSection> sections;
+    int remaining = maxReportEntries;
+    for (const QString &key : request.trackerKeys) {
+        TRY_ASSIGN(const auto statistics,
+                   query.statistics({key, reportPeriodOf(request.range, calendar)}, now));
+        TRY_ASSIGN(const auto entries,
+                   readReportEntries(*connection, account, statistics, remaining + 1, isCanceled));
+        remaining -= static_cast<int>(entries.size());
+        if (remaining < 0)
+            return Error{ErrorKind::InvalidArgument,
+                         ReportLoader::tr("A report can have at most %L1 entries. Choose a shorter period or "
+                                          "fewer trackers.")
+                             .arg(maxReportEntries),
+                         u"FILE_ERROR"_s};
+        sections.append({statistics, entries});
+    }
+    auto document = std::make_shared<const ReportDocument>(request, sections, isCanceled);
+    if (isCanceled())
+        return Error{ErrorKind::Stale, u"the report was canceled"_s};
+    return document;
+}
+
+} // namespace daybook

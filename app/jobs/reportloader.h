@@ -1,0 +1,22 @@
+#pragma once
+
+#include "sync/core/ids.h"
+#include "ui/report/reportdocument.h"
+
+#include <memory>
+
+namespace daybook {
+
+/// Reads the trackers that \p request selects from the database, and lays out their report.
+///
+/// Opens its own connection, so it can run in any thread. A range that is exactly a calendar week, month or
+/// year is titled and compared as such.
+///
+/// Fails with InvalidArgument and a translated detail if the report would be too long, and with Stale once
+/// \p isCanceled returns true. \p request must select at least one tracker.
+Result<std::shared_ptr<const ReportDocument>> loadReport(const QString &databasePath, AccountId account,
+                                                         const ReportRequest &request,
+                                                         const Calendar &calendar, Instant now,
+                                                         const ReportDocument::CancelCheck &isCanceled);
+
+} // namespace daybook

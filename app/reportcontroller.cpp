@@ -1,0 +1,108 @@
+#include "app/reportcontroller.h"
+
+#include "app/io/exporter.h"
+#include "app/jobs/reportloader.h"
+#include "models/store/entrystore.h"
+#include "ui/report/reportdialog.h"
+
+#include <QDir>
+
+namespace daybook {
+
+ReportController::ReportController(QString databasePath, const Clock &clock, QWidget &window, QObject *parent)
+    : QObject(parent),
+      m_databasePath(std::move(databasePath)),
+      m_clock(clock),
+      m_window(window)
+{
+}
+
+void ReportController::setStore(const EntryStore *store)
+{
+    m_store = store;
+    if (m_dialog)
+        m_dialog->reject();
+}
+
+void ReportController::openDialog(const std::optional<QString> &trackerKey, const Period &period)
+{
+    if (!m_store || m_dialog)
+        return;
+    const Result<TrackerList> trackers = m_store->trackers();
+    const Result<AccountSettings> settings = m_store->settings();
+    if (!trackers || !settings) {
+        Q_EMIT failed(trackers ? settings.error() : trackers.error());
+        return;
+    }
+    const Calendar calendar(*settings);
+    const QList<Tracker> listed = trackers->listed();
+    ReportRequest request{
+        .range = period.range, .name = m_store->account().displayName, .paperSize = defaultPaperSize()};
+    for (const Tracker &tracker : listed) {
+        if (trackerKey ? foldCategory(tracker.key) == foldCategory(*trackerKey)
+                       : tracker.latestEntryAt && !tracker.isArchived)
+            request.trackerKeys += tracker.key;
+    }
+
+    m_dialog = new ReportDialog(listed, calendar, calendar.dayAt(m_clock.now()), request, &m_window);
+    connect(m_dialog, &ReportDialog::documentRequested, this,
+            [this, calendar](const ReportRequest &changed) { load(changed, calendar); });
+    connect(m_dialog, &ReportDialog::saveRequested, this, &ReportController::save);
+    connect(m_dialog, &ReportDialog::printRequested, this, &ReportController::print);
+    connect(m_dialog, &QDialog::finished, this, [this] {
+        m_jobs.abandonAll();
+        m_dialog->disconnect(this);
+        std::exchange(m_dialog, nullptr)->deleteLater();
+    });
+    m_dialog->open();
+}
+
+void ReportController::load(const ReportRequest &request, const Calendar &calendar)
+{
+    m_jobs.abandonAll();
+    m_jobs.run(
+        [path = m_databasePath, account = m_store->account().id, request, calendar,
+         now = m_clock.now()](JobPromise &promise) {
+            return loadReport(path, account, request, calendar, now,
+                              [&promise] { return promise.isCanceled(); });
+        },
+        [this, request](const Result<Document> &document, bool) {
+            m_dialog->setDocument(request, document);
+        });
+}
+
+void ReportController::save(const Document &document, const QString &path)
+{
+    m_jobs.run(
+        [document, path](JobPromise &promise) -> Result<void> {
+            TRY_ASSIGN(const QByteArray pdf, document->toPdf([&promise] { return promise.isCanceled(); }));
+            return writeExportFile(path, pdf, ExistingFile::Replace);
+        },
+        [this, path](const Result<void> &result, bool) {
+            finish(result, tr("The report was saved to %1.").arg(QDir::toNativeSeparators(path)));
+        });
+}
+
+void ReportController::print(const Document &document, const std::shared_ptr<QPrinter> &printer)
+{
+    m_jobs.run(
+        [document, printer](JobPromise &promise) {
+            return document->print(*printer, [&promise] { return promise.isCanceled(); });
+        },
+        [this](const Result<void> &result, bool) {
+            finish(result, tr("The report was sent to the printer."));
+        });
+}
+
+/// Closes the dialog and reports \p successText, or shows the error in the dialog.
+void ReportController::finish(const Result<void> &result, const QString &successText)
+{
+    if (!result) {
+        m_dialog->showOutputError(result.error());
+        return;
+    }
+    m_dialog->accept();
+    Q_EMIT succeeded(successText);
+}
+
+} // namespace daybook

@@ -1,0 +1,68 @@
+#include "models/statistics/dailyseries.h"
+
+namespace daybook {
+
+Result<void> DailySeries::read(ReadingSource &source, const DateRange &days, const DateRange &observedDays,
+                               const Observer &observe)
+{
+    const TimeWindow window = TimeWindow::around(days);
+    auto current = m_days.end();
+    return source.scan(window.from, window.until, Qt::AscendingOrder, [&](const Reading &reading) {
+        const QDate day = m_calendar.dayOf(reading.recordedAt);
+        if (current == m_days.end() || current->first != day)
+            current = m_days.try_emplace(m_days.end(), day, m_scales.size());
+        for (size_t field = 0; field < m_scales.size(); ++field) {
+            if (const auto &value = reading.values[qsizetype(field)])
+                current->second[field].add(m_scales[field], *value);
+        }
+        if (observe && observedDays.contains(day))
+            observe(reading);
+        return true;
+    });
+}
+
+Bucket DailySeries::bucket(const DateRange &days) const
+{
+    Bucket bucket{.range = days, .isPartial = days.to >= m_today};
+    const qint64 elapsedDays = days.from.daysTo(std::min(days.to, m_today)) + 1;
+    for (size_t field = 0; field < m_scales.size(); ++field) {
+        Tally tally;
+        for (auto day = m_days.lower_bound(days.from); day != m_days.end() && day->first <= days.to; ++day)
+            tally.add(day->second[field]);
+        FieldStatistics statistics = tally.toStatistics(m_scales[field], m_kind);
+        if (statistics.total && elapsedDays > 0)
+            statistics.dailyMean = *statistics.total / Rational(elapsedDays);
+        else if (statistics.count == 0)
+            statistics.total.reset(); // A day in the future is unknown rather than 0.
+        bucket.fields.append(statistics);
+    }
+    bucket.count = bucket.fields.first().count;
+    return bucket;
+}
+
+QList<MovingAverage> DailySeries::movingAverages(size_t field, const DateRange &days, int step) const
+{
+    QList<MovingAverage> averages;
+    QList<MovingAverage> window; // The daily means that `sum` contains, oldest first.
+    Rational sum;
+    for (QDate day = days.from.addDays(days.from.daysTo(days.to) % step); day <= days.to;
+         day = day.addDays(step)) {
+        const QDate firstDay = day.addDays(-6);
+        while (!window.isEmpty() && window.first().day < firstDay)
+            sum = sum - window.takeFirst().value;
+        auto next = m_days.lower_bound(window.isEmpty() ? firstDay : window.last().day.addDays(1));
+        for (; next != m_days.end() && next->first <= day; ++next) {
+            const Tally &tally = next->second[field];
+            if (tally.counts.total() == 0)
+                continue;
+            window.append(
+                {next->first, tally.sum.dividedBy(tally.counts.total() * m_scales[field].stepsPerUnit())});
+            sum = sum + window.last().value;
+        }
+        if (!window.isEmpty())
+            averages.append({day, sum / Rational(window.size())});
+    }
+    return averages;
+}
+
+} // namespace daybook

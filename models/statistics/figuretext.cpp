@@ -1,0 +1,550 @@
+#include "models/statistics/figuretext.h"
+
+#include "models/tracker/valuetext.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace daybook {
+
+namespace {
+
+constexpr int maxFigures = 5;
+constexpr int maxFigureDecimals = 3;
+
+/// Provides the translation context.
+struct FigureText
+{
+    Q_DECLARE_TR_FUNCTIONS(FigureText)
+};
+
+QString unknownFigure() { return u"\u2013"_s; }
+
+int pluralCount(qint64 count)
+{
+    return static_cast<int>(std::min<qint64>(count, std::numeric_limits<int>::max()));
+}
+
+QString localizedDigits(QStringView digits, const QLocale &locale)
+{
+    QString text;
+    for (const QChar digit : digits)
+        text += locale.toString(digit.digitValue());
+    return text;
+}
+
+QString groupedDigits(const QString &digits, const QLocale &locale)
+{
+    bool fits = false;
+    const qulonglong number = digits.toULongLong(&fits);
+    return fits ? locale.toString(number) : localizedDigits(digits, locale);
+}
+
+/// Returns the sign of \p value after rounding it for display.
+int displayedSign(const TrackerField &field, const Rational &value, int decimals)
+{
+    const bool isZero =
+        field.isDuration ? (value * Rational(60)).rounded().sign() == 0 : value.toString(decimals) == u"0";
+    return isZero ? 0 : value.sign();
+}
+
+QString formatMagnitude(const TrackerField &field, const Rational &value, int decimals, const QLocale &locale)
+{
+    if (field.isDuration) {
+        const Rational minutes = (value.abs() * Rational(60)).rounded();
+        // Subtracting 29.5 minutes turns the rounding into truncation.
+        const Rational hours = ((minutes - Rational(59, 2)) / Rational(60)).rounded();
+        const QString remainder = (minutes - hours * Rational(60)).toString(0).rightJustified(2, u'0');
+        return groupedDigits(hours.toString(0), locale) + u':' + localizedDigits(remainder, locale);
+    }
+    const QStringList parts = value.abs().toString(decimals, field.decimals.value_or(0)).split(u'.');
+    const QString whole = groupedDigits(parts.first(), locale);
+    return parts.size() == 1 ? whole : whole + locale.decimalPoint() + localizedDigits(parts.last(), locale);
+}
+
+QString formatWithDecimals(const TrackerField &field, const Rational &value, int decimals,
+                           const QLocale &locale)
+{
+    return (displayedSign(field, value, decimals) < 0 ? locale.negativeSign() : QString()) +
+           formatMagnitude(field, value, decimals, locale);
+}
+
+/// Returns the fraction digits that formatRounded() uses for \p value.
+int roundedDecimals(const TrackerField &field, const Rational &value)
+{
+    const Rational threshold(field.decimals ? 10 : 1000); // Two or four significant digits.
+    int decimals = 0;
+    for (Rational scaled = value.abs(); decimals < maxFigureDecimals && scaled < threshold; ++decimals)
+        scaled = scaled * Rational(10);
+    return std::max(decimals, field.decimals.value_or(0));
+}
+
+QString quantityText(const TrackerField &field, const QString &number, const QLocale &locale)
+{
+    return withUnit(number, field.unit, locale);
+}
+
+QString exactQuantity(const TrackerField &field, const Rational &value, const QLocale &locale)
+{
+    return quantityText(field, formatExact(field, value, locale), locale);
+}
+
+/// Formats the total of an amount exactly, and rounds the interpolated total of a meter.
+QString formatTotal(TrackerKind kind, const TrackerField &field, const Rational &total, const QLocale &locale)
+{
+    return kind == TrackerKind::Meter ? formatRounded(field, total, locale)
+                                      : formatExact(field, total, locale);
+}
+
+/// Formats `current - previous` with a sign, to the precision at which the larger of both is displayed.
+QString formatChange(TrackerKind kind, const TrackerField &field, const Rational &current,
+                     const Rational &previous, const QLocale &locale)
+{
+    const Rational change = current - previous;
+    const int decimals = kind == TrackerKind::Amount
+                             ? maxFigureDecimals
+                             : roundedDecimals(field, std::max(current.abs(), previous.abs()));
+    const QString magnitude = formatMagnitude(field, change, decimals, locale);
+    const int sign = displayedSign(field, change, decimals);
+    return sign == 0 ? magnitude : (sign < 0 ? u'\u2212' : u'+') + magnitude;
+}
+
+/// Returns the primary field and the following fields with the same unit, such as systolic and diastolic.
+QList<TrackerField> headlineFields(const Tracker &tracker)
+{
+    constexpr qsizetype maxCount = 2;
+    const QList<TrackerField> fields = tracker.visibleFields();
+    const bool isPair =
+        fields.size() >= maxCount && !fields[0].unit.isEmpty() && fields[0].unit == fields[1].unit;
+    return fields.first(isPair ? maxCount : 1);
+}
+
+QString dateText(QDate day, bool withYear, const QLocale &locale)
+{
+    //: Date formats; see QDate::toString().
+    return locale.toString(day, withYear ? FigureText::tr("MMM d, yyyy") : FigureText::tr("MMM d"));
+}
+
+QString dayRangeText(const DateRange &days, bool withYear, const QLocale &locale)
+{
+    if (days.from == days.to)
+        return dateText(days.from, withYear, locale);
+    const bool spansYears = days.from.year() != days.to.year();
+    const QString from = dateText(days.from, spansYears, locale);
+    const QString to = dateText(days.to, spansYears, locale);
+    if (withYear && !spansYears) {
+        //: A range of days in one year, such as "Dec 21 – Dec 27, 2026".
+        return FigureText::tr("%1 – %2, %3").arg(from, to, locale.toString(days.to, u"yyyy"));
+    }
+    if (!spansYears && days.from.month() == days.to.month()) {
+        //: A range of days in one month, such as "Dec 21–27". %2 is the number of the last day.
+        return FigureText::tr("%1–%2", "days of a month").arg(from, locale.toString(days.to.day()));
+    }
+    return from + u" \u2013 "_s + to;
+}
+
+/// Returns a short name for the days of \p bucket, such as `November`.
+QString bucketName(const Bucket &bucket, QDate today, const QLocale &locale)
+{
+    const bool isWhole = bucket.range == bucket.period.range;
+    const bool needsYear = bucket.range.to.year() != today.year();
+    if (isWhole && bucket.period.unit == PeriodUnit::Month && !needsYear)
+        return locale.standaloneMonthName(bucket.range.from.month());
+    return isWhole && needsYear ? periodText(bucket.period, locale)
+                                : dayRangeText(bucket.range, needsYear, locale);
+}
+
+QString ageText(QDate day, QDate today, const QLocale &locale)
+{
+    const qint64 age = day.daysTo(today);
+    if (age == 0)
+        return FigureText::tr("today");
+    if (age == 1)
+        return FigureText::tr("yesterday");
+    if (age > 1 && age < 30)
+        return FigureText::tr("%n day(s) ago", nullptr, pluralCount(age));
+    return dateText(day, day.year() != today.year(), locale);
+}
+
+QString readingCountText(qint64 count)
+{
+    return FigureText::tr("%Ln reading(s)", nullptr, pluralCount(count));
+}
+
+QString runningPeriodText(PeriodUnit unit)
+{
+    if (unit == PeriodUnit::Day)
+        return FigureText::tr("today");
+    return unit == PeriodUnit::Week ? FigureText::tr("this week") : FigureText::tr("this month");
+}
+
+QString periodCountText(PeriodUnit unit, qint64 count)
+{
+    if (unit == PeriodUnit::Day)
+        return FigureText::tr("%Ln day(s)", nullptr, pluralCount(count));
+    return unit == PeriodUnit::Week ? FigureText::tr("%Ln week(s)", nullptr, pluralCount(count))
+                                    : FigureText::tr("%Ln month(s)", nullptr, pluralCount(count));
+}
+
+/// Describes how far the measured \p value is from the target range.
+QString targetDistanceText(const TrackerField &field, const Rational &value, const QLocale &locale)
+{
+    const int comparison = compareWithTarget(field, value);
+    if (comparison == 0)
+        return FigureText::tr("in target");
+    const Rational distance =
+        value - exactValue(field, (comparison < 0 ? field.minimum : field.maximum).value_or(Decimal()));
+    const QString text =
+        quantityText(field, formatMagnitude(field, distance, roundedDecimals(field, value), locale), locale);
+    return (comparison < 0 ? FigureText::tr("%1 below target") : FigureText::tr("%1 above target")).arg(text);
+}
+
+/// Describes how far \p total is from the target of an amount or meter.
+QString targetProgressText(TrackerKind kind, const TrackerField &field, const Rational &total,
+                           const QLocale &locale)
+{
+    const auto distanceTo = [&](const std::optional<Decimal> &limit) {
+        const Rational distance = (total - exactValue(field, limit.value_or(Decimal()))).abs();
+        return quantityText(field, formatTotal(kind, field, distance, locale), locale);
+    };
+    const int comparison = compareWithTarget(field, total);
+    if (comparison < 0)
+        return FigureText::tr("%1 to go").arg(distanceTo(field.minimum));
+    if (comparison > 0)
+        return FigureText::tr("%1 above target").arg(distanceTo(field.maximum));
+    if (!field.maximum || field.minimum > Decimal())
+        return FigureText::tr("target reached");
+    return FigureText::tr("%1 left of %2")
+        .arg(distanceTo(field.maximum), exactQuantity(field, exactValue(field, *field.maximum), locale));
+}
+
+/// Creates the figures for one TrackerStatistics.
+class FigureBuilder
+{
+public:
+    FigureBuilder(const TrackerStatistics &statistics, const QLocale &locale)
+        : m_statistics(statistics),
+          m_tracker(statistics.tracker),
+          m_fields(m_tracker.visibleFields()),
+          m_locale(locale)
+    {
+    }
+
+    QList<Figure> measurementFigures() const
+    {
+        QList<Figure> figures{mean(u"average"_s, FigureText::tr("Average"), m_statistics.overall)};
+        if (hasMorningAndEvening(m_statistics))
+            figures << mean(u"morning"_s, FigureText::tr("Morning"), m_statistics.dayPart(DayPart::Morning))
+                    << mean(u"evening"_s, FigureText::tr("Evening"), m_statistics.dayPart(DayPart::Evening));
+        else
+            figures << trend() << range();
+        if (targetFieldIndex(m_tracker)) {
+            const TargetCounts &counts = m_statistics.readingsInTarget;
+            figures << shareInTarget(counts, m_locale.toString(counts.total()));
+        }
+        if (m_statistics.previous)
+            figures << change(*m_statistics.previous, &FieldStatistics::mean, FigureText::tr("Change"));
+        return figures;
+    }
+
+    QList<Figure> totalFigures() const
+    {
+        const bool isMeter = m_tracker.kind == TrackerKind::Meter;
+        QList<Figure> figures{total(u"total"_s,
+                                    isMeter ? FigureText::tr("Consumption") : FigureText::tr("Total"),
+                                    m_statistics.overall)};
+        if (!m_statistics.fallingReadings.isEmpty())
+            figures << fallingReading();
+        bool hasStreak = false;
+        if (const auto index = targetFieldIndex(m_tracker)) {
+            const TargetCounts &counts = m_statistics.periodsInTarget;
+            if (m_statistics.period.unit == m_tracker.targetPeriod)
+                figures << targetProgress(*index);
+            else if (counts.total() > 0)
+                figures << shareInTarget(counts, periodCountText(m_tracker.targetPeriod, counts.total()));
+            hasStreak = m_fields[*index].minimum > Decimal();
+        }
+        figures << (hasStreak ? streak() : dailyAverage());
+        if (const auto &previous = m_statistics.previous) {
+            // A running or partly covered period is not comparable with the total of a whole period.
+            const Figure difference =
+                isMeter ? change(*previous, &FieldStatistics::dailyMean, FigureText::tr("Change per day"))
+                        : change(m_statistics.previousToDate.value_or(*previous), &FieldStatistics::total,
+                                 FigureText::tr("Change"));
+            if (figures.size() + 2 <= maxFigures)
+                figures << total(u"previous"_s, bucketName(*previous, m_statistics.today, m_locale),
+                                 *previous);
+            figures << difference;
+        }
+        return figures;
+    }
+
+private:
+    /// Returns the number for a field, or an empty string if it is unknown.
+    using FieldFormatter = std::function<QString(const TrackerField &field, qsizetype index)>;
+
+    /// Formats the headline fields. A pair has no unit, because it would not fit into a tile.
+    QString headline(const FieldFormatter &format) const
+    {
+        QStringList numbers;
+        for (const TrackerField &field : headlineFields(m_tracker))
+            numbers.append(format(field, numbers.size()));
+        if (numbers.first().isEmpty())
+            return unknownFigure();
+        numbers.removeAll(QString());
+        return numbers.size() == 1 ? quantityText(m_fields.first(), numbers.first(), m_locale)
+                                   : numbers.join(u'/');
+    }
+
+    QString roundedHeadline(const Bucket &bucket, std::optional<Rational> FieldStatistics::*member) const
+    {
+        return headline([&](const TrackerField &field, qsizetype index) {
+            const std::optional<Rational> &value = bucket.fields[index].*member;
+            return value ? formatRounded(field, *value, m_locale) : QString();
+        });
+    }
+
+    Figure mean(const QString &id, const QString &title, const Bucket &bucket) const
+    {
+        return {id, title, roundedHeadline(bucket, &FieldStatistics::mean), readingCountText(bucket.count)};
+    }
+
+    Figure trend() const
+    {
+        Figure figure{u"trend"_s, FigureText::tr("7-day average"), unknownFigure()};
+        const QList<MovingAverage> averages = m_statistics.averages.value(0);
+        if (averages.isEmpty())
+            return figure;
+        const TrackerField &field = m_fields.first();
+        const MovingAverage &latest = averages.last();
+        figure.value = quantityText(field, formatRounded(field, latest.value, m_locale), m_locale);
+        figure.detail = field.hasTarget() ? targetDistanceText(field, latest.value, m_locale)
+                                          : ageText(latest.day, m_statistics.today, m_locale);
+        return figure;
+    }
+
+    Figure range() const
+    {
+        Figure figure{u"range"_s, FigureText::tr("Lowest"), unknownFigure()};
+        const FieldStatistics &primary = m_statistics.overall.fields.first();
+        if (primary.minimum && primary.maximum) {
+            figure.value = exactQuantity(m_fields.first(), *primary.minimum, m_locale);
+            figure.detail =
+                FigureText::tr("highest %1").arg(exactQuantity(m_fields.first(), *primary.maximum, m_locale));
+        }
+        return figure;
+    }
+
+    Figure shareInTarget(const TargetCounts &counts, const QString &totalText) const
+    {
+        Figure figure{u"inTarget"_s, FigureText::tr("In target"), unknownFigure()};
+        if (counts.total() > 0) {
+            figure.value = formatPercentage(counts.percentages().at(1), m_locale);
+            //: A part of a whole, such as "36 of 47" or "9 of 12 months".
+            figure.detail = FigureText::tr("%1 of %2").arg(m_locale.toString(counts.within), totalText);
+        }
+        return figure;
+    }
+
+    Figure change(const Bucket &previous, std::optional<Rational> FieldStatistics::*member,
+                  const QString &title) const
+    {
+        const QString name = bucketName(previous, m_statistics.today, m_locale);
+        // A meter can have a consumption without readings in the period.
+        if (previous.count == 0 && (m_tracker.kind != TrackerKind::Meter || !previous.fields.first().total))
+            return {u"change"_s, title, unknownFigure(), FigureText::tr("no entries in %1").arg(name)};
+        const QString value = headline([&](const TrackerField &field, qsizetype index) {
+            const std::optional<Rational> &current = m_statistics.overall.fields[index].*member;
+            const std::optional<Rational> &before = previous.fields[index].*member;
+            return current && before ? formatChange(m_tracker.kind, field, *current, *before, m_locale)
+                                     : QString();
+        });
+        return {u"change"_s, title, value, FigureText::tr("compared with %1").arg(name)};
+    }
+
+    Figure total(const QString &id, const QString &title, const Bucket &bucket) const
+    {
+        const QString value = headline([&](const TrackerField &field, qsizetype index) {
+            const std::optional<Rational> &total = bucket.fields[index].total;
+            return total ? formatTotal(m_tracker.kind, field, *total, m_locale) : QString();
+        });
+        if (m_tracker.kind == TrackerKind::Amount)
+            return {id, title, value, FigureText::tr("%Ln entry(s)", nullptr, pluralCount(bucket.count))};
+        if (!bucket.fields.first().total)
+            return {id, title, value, FigureText::tr("not enough readings")};
+        return {id, title, value,
+                bucket.isPartial ? FigureText::tr("partly covered by readings")
+                                 : readingCountText(bucket.count)};
+    }
+
+    Figure targetProgress(qsizetype index) const
+    {
+        const TrackerField &field = m_fields[index];
+        Figure figure{u"target"_s, FigureText::tr("Target"), unknownFigure(), targetText(field, m_locale)};
+        const std::optional<Rational> &total = m_statistics.overall.fields[index].total;
+        if (!total)
+            return figure;
+        if (const auto limit = targetLimit(field); limit && limit->sign() > 0) {
+            const Rational percentage =
+                std::clamp(*total * Rational(100) / *limit, Rational(-99'999), Rational(99'999));
+            figure.value = formatPercentage(static_cast<int>(percentage.rounded().toDouble()), m_locale);
+        }
+        figure.detail = targetProgressText(m_tracker.kind, field, *total, m_locale);
+        figure.isWarning = compareWithTarget(field, *total) > 0;
+        return figure;
+    }
+
+    Figure streak() const
+    {
+        const Streak streak = m_statistics.streak.value_or(Streak());
+        return {u"streak"_s, FigureText::tr("Streak"),
+                periodCountText(m_tracker.targetPeriod, streak.current),
+                FigureText::tr("best: %1").arg(periodCountText(m_tracker.targetPeriod, streak.best))};
+    }
+
+    Figure dailyAverage() const
+    {
+        return {u"dailyAverage"_s, FigureText::tr("Average"),
+                roundedHeadline(m_statistics.overall, &FieldStatistics::dailyMean),
+                FigureText::tr("per day")};
+    }
+
+    Figure fallingReading() const
+    {
+        const QDate day =
+            m_statistics.calendar.dayAt(m_statistics.fallingReadings.first().recordedAt.instant);
+        return {u"fallingReading"_s, FigureText::tr("Reading fell"),
+                dateText(day, day.year() != m_statistics.today.year(), m_locale),
+                FigureText::tr("typo or replaced meter?"), true};
+    }
+
+    const TrackerStatistics &m_statistics;
+    const Tracker &m_tracker;
+    QList<TrackerField> m_fields;
+    QLocale m_locale;
+};
+
+/// Sets `value`, `when`, `line` and `target` from the latest reading.
+void describeLatest(SummaryText &text, const Tracker &tracker, const Reading &latest, const QLocale &locale)
+{
+    const QList<TrackerField> fields = headlineFields(tracker);
+    QStringList numbers;
+    std::optional<int> comparison;
+    for (const TrackerField &field : fields) {
+        const std::optional<Decimal> value = latest.values.value(numbers.size());
+        numbers.append(value ? formatExact(field, exactValue(field, *value), locale) : QString());
+        if (value && field.hasTarget() && tracker.kind == TrackerKind::Measurement &&
+            comparison.value_or(0) == 0) {
+            comparison = compareWithTarget(field, exactValue(field, *value));
+            text.target = targetDistanceText(field, exactValue(field, *value), locale);
+        }
+    }
+    text.value = joinValues(fields, numbers, locale);
+    text.when = text.lastEntry;
+    text.line = text.value + u" \u00b7 "_s + text.when;
+}
+
+/// Sets `value`, `when`, `line` and `target` from the \p total of the running target period.
+void describeTotal(SummaryText &text, const Tracker &tracker, const Rational &total, const QLocale &locale)
+{
+    const TrackerField field = tracker.visibleFields().at(targetFieldIndex(tracker).value_or(0));
+    const QString number = formatTotal(tracker.kind, field, total, locale);
+    text.value = field.minimum && *field.minimum > Decimal()
+                     ? FigureText::tr("%1 of %2")
+                           .arg(number, exactQuantity(field, exactValue(field, *field.minimum), locale))
+                     : quantityText(field, number, locale);
+    text.when = runningPeriodText(tracker.targetPeriod);
+    //: A total and its period, such as "186 kWh this month".
+    text.line = FigureText::tr("%1 %2", "total and period").arg(text.value, text.when);
+    if (field.hasTarget())
+        text.target = targetProgressText(tracker.kind, field, total, locale);
+}
+
+} // namespace
+
+QList<Figure> summaryFigures(const TrackerStatistics &statistics, const QLocale &locale)
+{
+    if (statistics.overall.fields.isEmpty())
+        return {};
+    const FigureBuilder builder(statistics, locale);
+    return statistics.tracker.kind == TrackerKind::Measurement ? builder.measurementFigures()
+                                                               : builder.totalFigures();
+}
+
+bool hasMorningAndEvening(const TrackerStatistics &statistics)
+{
+    const Tracker &tracker = statistics.tracker;
+    if (tracker.kind != TrackerKind::Measurement || tracker.fields.isEmpty() ||
+        tracker.fields.first().isDuration)
+        return false;
+    constexpr int minReadings = 3;
+    const qint64 rarer =
+        std::min(statistics.dayPart(DayPart::Morning).count, statistics.dayPart(DayPart::Evening).count);
+    return headlineFields(tracker).size() > 1 ||
+           (rarer >= minReadings && rarer * 5 >= statistics.overall.count);
+}
+
+SummaryText summaryText(const Tracker &tracker, const TrackerSummary &summary, const QLocale &locale)
+{
+    SummaryText text{unknownFigure()};
+    if (!summary.latest) {
+        text.when = text.line = FigureText::tr("No entries yet");
+        return text;
+    }
+    text.lastEntry = ageText(summary.latestDay, summary.today, locale);
+    if (summary.total)
+        describeTotal(text, tracker, *summary.total, locale);
+    else
+        describeLatest(text, tracker, *summary.latest, locale);
+    if (summary.streak > 0)
+        text.streak = FigureText::tr("Streak: %1").arg(periodCountText(tracker.targetPeriod, summary.streak));
+    return text;
+}
+
+QString periodText(const Period &period, const QLocale &locale)
+{
+    const auto [from, to] = period.range;
+    if (from.isNull() && to.isNull())
+        return FigureText::tr("All Time");
+    if (from.isNull())
+        return FigureText::tr("Until %1").arg(dateText(to, true, locale));
+    if (to.isNull())
+        return FigureText::tr("Since %1").arg(dateText(from, true, locale));
+    //: Date formats; see QDate::toString().
+    if (period.unit == PeriodUnit::Month)
+        return locale.toString(from, FigureText::tr("MMMM yyyy"));
+    return period.unit == PeriodUnit::Year ? locale.toString(from, FigureText::tr("yyyy"))
+                                           : dayRangeText(period.range, true, locale);
+}
+
+QString targetText(const TrackerField &field, const QLocale &locale)
+{
+    const auto number = [&](Decimal limit) { return formatExact(field, exactValue(field, limit), locale); };
+    if (field.minimum && field.maximum)
+        return quantityText(field, number(*field.minimum) + u'\u2013' + number(*field.maximum), locale);
+    if (field.minimum)
+        return FigureText::tr("at least %1").arg(quantityText(field, number(*field.minimum), locale));
+    return field.maximum
+               ? FigureText::tr("at most %1").arg(quantityText(field, number(*field.maximum), locale))
+               : QString();
+}
+
+QString formatExact(const TrackerField &field, const Rational &value, const QLocale &locale)
+{
+    return formatWithDecimals(field, value, maxFigureDecimals, locale);
+}
+
+QString formatRounded(const TrackerField &field, const Rational &value, const QLocale &locale)
+{
+    return formatWithDecimals(field, value, roundedDecimals(field, value), locale);
+}
+
+QString formatPercentage(int percentage, const QLocale &locale)
+{
+    return locale.toString(percentage) + locale.percent();
+}
+
+} // namespace daybook

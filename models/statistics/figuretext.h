@@ -1,0 +1,59 @@
+#pragma once
+
+#include "models/statistics/statistics.h"
+
+namespace daybook {
+
+/// The translated text of one summary tile.
+struct Figure
+{
+    /// Untranslated. Measurements: `average`, `morning`, `evening`, `trend`, `range`, `inTarget`, `change`.
+    /// Amounts and meters: `total`, `target`, `inTarget`, `streak`, `dailyAverage`, `previous`, `change`,
+    /// `fallingReading`.
+    QString id;
+    QString title = {};
+    QString value = {}; ///< a dash if it is unknown
+    QString detail = {};
+    bool isWarning = false; ///< a maximum is exceeded, or a meter reading needs correction
+
+    bool operator==(const Figure &) const = default;
+};
+
+/// Returns three to five figures that suit the tracker's kind and data, the most important first.
+QList<Figure> summaryFigures(const TrackerStatistics &statistics, const QLocale &locale = {});
+
+/// Returns true if morning and evening averages are meaningful: for paired values such as blood pressure, and
+/// for other measurements that are regularly taken at both times of day.
+bool hasMorningAndEvening(const TrackerStatistics &statistics);
+
+/// The translated text of a TrackerSummary.
+struct SummaryText
+{
+    QString value;       ///< such as `124/79 mmHg`, `€842.30` or `2 of 3`; a dash if there are no entries
+    QString when = {};   ///< such as `today`, `3 days ago` or `this month`
+    QString line = {};   ///< both in one line for the sidebar, such as `124/79 mmHg · today`
+    QString target = {}; ///< such as `€157.70 left of €1,000.00` or `2.3 kg above target`; can be empty
+    QString streak = {}; ///< such as `Streak: 3 days`; can be empty
+    QString lastEntry = {}; ///< the age of the latest entry, such as `yesterday`; empty if there is none
+};
+
+SummaryText summaryText(const Tracker &tracker, const TrackerSummary &summary, const QLocale &locale = {});
+
+/// Returns a title such as `December 2026`, `2026`, `Dec 21 – Dec 27, 2026` or `All Time`.
+QString periodText(const Period &period, const QLocale &locale = {});
+
+/// Returns the target range with its unit, such as `90–135 mmHg` or `at most €1,000.00`, or an empty string.
+QString targetText(const TrackerField &field, const QLocale &locale = {});
+
+/// Formats a sum or a recorded value with group separators and without its unit, such as `1,204.50` or
+/// `7:20`. Keeps up to three fraction digits, so that displayed parts add up to their total. See withUnit().
+QString formatExact(const TrackerField &field, const Rational &value, const QLocale &locale = {});
+
+/// Formats a mean or an interpolated consumption like formatExact(), but rounds it to TrackerField::decimals.
+/// Small numbers get more digits. If the field has no fixed decimals, about four significant digits are kept.
+QString formatRounded(const TrackerField &field, const Rational &value, const QLocale &locale = {});
+
+/// Formats \p percentage, such as `77%`.
+QString formatPercentage(int percentage, const QLocale &locale = {});
+
+} // namespace daybook

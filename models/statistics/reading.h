@@ -1,0 +1,45 @@
+#pragma once
+
+#include "models/tracker/tracker.h"
+
+#include <QVarLengthArray>
+
+#include <functional>
+
+namespace daybook {
+
+/// An entry with its values in the order of Tracker::visibleFields().
+struct Reading
+{
+    using Values = QVarLengthArray<std::optional<Decimal>, 4>;
+
+    qint64 key = 0; ///< identifies the reading in its ReadingSource
+    RecordId id = {};
+    OffsetDateTime recordedAt = {};
+    Values values = {}; ///< one for each visible field
+    Values replacedValues =
+        {}; ///< likewise for meters, otherwise empty; see TrackerField::replacedMeterKey()
+    QString label = {};
+    QString note = {};
+
+    bool operator==(const Reading &) const = default;
+};
+
+/// Provides the readings of one tracker, so that statistics need not hold all of them in memory.
+class ReadingSource
+{
+public:
+    /// Receives a reading that is valid only during the call. Returns false to end the scan.
+    using Visitor = std::function<bool(const Reading &)>;
+
+    virtual ~ReadingSource() = default;
+
+    /// Calls \p visit for the readings from \p from to just before \p until, in \p order of their instants.
+    ///
+    /// For speed, the readings may lack `id` and `note`, and also `label` unless the tracker is an amount.
+    virtual Result<void> scan(Instant from, Instant until, Qt::SortOrder order, const Visitor &visit) = 0;
+    /// Returns the complete readings for \p keys, in the same order.
+    virtual Result<QList<Reading>> readings(const QList<qint64> &keys) = 0;
+};
+
+} // namespace daybook

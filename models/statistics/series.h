@@ -1,0 +1,59 @@
+#pragma once
+
+#include "models/statistics/tally.h"
+
+#include <vector>
+
+namespace daybook {
+
+/// The instants from `from` to just before `until`.
+struct TimeWindow
+{
+    Instant from = Instant::min();
+    Instant until = Instant::max();
+
+    /// Returns a window that contains the bounded range \p days for every UTC offset and day start hour.
+    static TimeWindow around(const DateRange &days)
+    {
+        const auto utcStart = [](QDate day) {
+            return Instant(std::chrono::days(QDate(1970, 1, 1).daysTo(day)));
+        };
+        return {utcStart(days.from.addDays(-1)), utcStart(days.to.addDays(3))};
+    }
+};
+
+/// Condenses the readings of one tracker, and computes the statistics of any range of the days that were
+/// read.
+class Series
+{
+public:
+    using Observer = std::function<void(const Reading &)>;
+
+    Series(const Tracker &tracker, const Calendar &calendar, QDate today)
+        : m_kind(tracker.kind),
+          m_calendar(calendar),
+          m_today(today)
+    {
+        for (const TrackerField &field : tracker.visibleFields())
+            m_scales.emplace_back(field);
+    }
+    virtual ~Series() = default;
+
+    /// Reads the readings that are needed for \p days. Call it only once.
+    ///
+    /// If \p observe is set, it receives the readings that belong to \p observedDays, oldest first.
+    virtual Result<void> read(ReadingSource &source, const DateRange &days,
+                              const DateRange &observedDays = {}, const Observer &observe = {}) = 0;
+    /// Returns the statistics of the bounded range \p days. Bucket::period is not set.
+    virtual Bucket bucket(const DateRange &days) const = 0;
+
+    const std::vector<FieldScale> &scales() const { return m_scales; } ///< by field
+
+protected:
+    TrackerKind m_kind;
+    Calendar m_calendar;
+    QDate m_today;
+    std::vector<FieldScale> m_scales;
+};
+
+} // namespace daybook

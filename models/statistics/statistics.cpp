@@ -1,0 +1,496 @@
+#include "models/statistics/statistics.h"
+
+#include "models/statistics/dailyseries.h"
+#include "models/statistics/downsampler.h"
+#include "models/statistics/meterseries.h"
+
+#include <numeric>
+
+using namespace Qt::StringLiterals;
+
+namespace daybook {
+
+namespace {
+
+/// Limits the days in which target periods are counted, so that an entry in the year 1 costs no time.
+constexpr int maxTargetHistoryDays = 10'000;
+constexpr int maxMovingAverages = 1'500;
+constexpr int maxFallingReadings = 100;
+constexpr int sparklineReadings = 12;
+constexpr int sparklinePeriods = 8;
+
+qint64 dayCountOf(const DateRange &days) { return days.from.daysTo(days.to) + 1; }
+
+/// Returns the days that both bounded ranges contain. If there are none, the result ends before it starts.
+DateRange commonDays(const DateRange &a, const DateRange &b)
+{
+    return {std::max(a.from, b.from), std::min(a.to, b.to)};
+}
+
+/// Returns the smallest range that contains both bounded ranges.
+DateRange enclosingDays(const DateRange &a, const DateRange &b)
+{
+    return {std::min(a.from, b.from), std::max(a.to, b.to)};
+}
+
+QDate dayOfReading(const Reading &reading, const Tracker &tracker, const Calendar &calendar)
+{
+    return tracker.kind == TrackerKind::Meter ? calendar.dayAt(reading.recordedAt.instant)
+                                              : calendar.dayOf(reading.recordedAt);
+}
+
+/// The instant and the day of the first or last reading.
+struct OutermostReading
+{
+    Instant at;
+    QDate day;
+};
+
+/// Returns the start of the tracker's history if \p order is ascending, and otherwise its end.
+Result<std::optional<OutermostReading>> findOutermostReading(ReadingSource &source, Qt::SortOrder order,
+                                                             const Tracker &tracker, const Calendar &calendar)
+{
+    std::optional<OutermostReading> outermost;
+    TRY(source.scan(Instant::min(), Instant::max(), order, [&](const Reading &reading) {
+        const QDate day = dayOfReading(reading, tracker, calendar);
+        if (!outermost)
+            outermost = {reading.recordedAt.instant, day};
+        outermost->day =
+            order == Qt::AscendingOrder ? std::min(outermost->day, day) : std::max(outermost->day, day);
+        // A later reading from another time zone can belong to an earlier day.
+        return tracker.kind != TrackerKind::Meter &&
+               std::chrono::abs(reading.recordedAt.instant - outermost->at) < std::chrono::days(2);
+    }));
+    return outermost;
+}
+
+std::unique_ptr<Series> createSeries(const Tracker &tracker, const Calendar &calendar, QDate today)
+{
+    if (tracker.kind == TrackerKind::Meter)
+        return std::make_unique<MeterSeries>(tracker, calendar, today);
+    return std::make_unique<DailySeries>(tracker, calendar, today);
+}
+
+/// Replaces the unbounded limits of \p range with those of \p entryDays.
+DateRange boundedRange(const DateRange &range, const DateRange &entryDays)
+{
+    const QDate from = range.from.isValid()
+                           ? range.from
+                           : std::min(entryDays.from, range.to.isValid() ? range.to : entryDays.to);
+    return {from, range.to.isValid() ? range.to : std::max(entryDays.to, from)};
+}
+
+PeriodUnit defaultBucketUnit(const DateRange &days)
+{
+    const qint64 count = dayCountOf(days);
+    if (count <= 62)
+        return PeriodUnit::Day;
+    if (count <= 26 * 7)
+        return PeriodUnit::Week;
+    return count <= 6 * 366 ? PeriodUnit::Month : PeriodUnit::Year;
+}
+
+/// Returns the periods of \p unit that overlap \p days, but stops after \p limit periods.
+QList<Period> periodsOverlapping(const DateRange &days, PeriodUnit unit, const Calendar &calendar,
+                                 qsizetype limit)
+{
+    QList<Period> periods;
+    for (QDate day = days.from; day <= days.to && periods.size() < limit;
+         day = periods.last().range.to.addDays(1))
+        periods.append(calendar.period(unit, day));
+    return periods;
+}
+
+Bucket bucketOf(const Series &series, const Period &period, const DateRange &days)
+{
+    Bucket bucket = series.bucket(days);
+    bucket.period = period;
+    bucket.isPartial = bucket.isPartial || (period.range.isBounded() && days != period.range);
+    return bucket;
+}
+
+/// The result of one target period.
+struct TargetOutcome
+{
+    DateRange days;
+    int comparison = 0;
+};
+
+/// Compares the target periods that overlap \p days with the target. Omits a period whose result is still
+/// open: a partial period can only reach a minimum or exceed a maximum.
+QList<TargetOutcome> targetOutcomes(const Series &series, const Tracker &tracker, const Calendar &calendar,
+                                    const DateRange &days)
+{
+    const qsizetype index = targetFieldIndex(tracker).value_or(0);
+    const TrackerField field = tracker.visibleFields().at(index);
+    QList<TargetOutcome> outcomes;
+    for (const Period &period :
+         periodsOverlapping(days, tracker.targetPeriod, calendar, maxTargetHistoryDays)) {
+        const Bucket bucket = series.bucket(period.range);
+        const std::optional<Rational> &total = bucket.fields.at(index).total;
+        if (!total)
+            continue;
+        const int comparison = compareWithTarget(field, *total);
+        if (!bucket.isPartial || comparison > 0 || (comparison == 0 && field.minimum > Decimal()))
+            outcomes.append({period.range, comparison});
+    }
+    return outcomes;
+}
+
+Streak streakOf(const QList<TargetOutcome> &outcomes, QDate today)
+{
+    Streak streak;
+    for (const TargetOutcome &outcome : outcomes) {
+        if (outcome.comparison == 0)
+            streak.best = std::max(streak.best, ++streak.current);
+        else if (!outcome.days.contains(today))
+            streak.current = 0;
+    }
+    return streak;
+}
+
+/// Returns the last maxTargetHistoryDays of \p days.
+DateRange recentDaysOf(const DateRange &days)
+{
+    return {std::max(days.from, days.to.addDays(1 - maxTargetHistoryDays)), days.to};
+}
+
+/// Extends \p days to whole target periods.
+DateRange wholeTargetPeriods(const DateRange &days, const Tracker &tracker, const Calendar &calendar)
+{
+    return {calendar.period(tracker.targetPeriod, days.from).range.from,
+            calendar.period(tracker.targetPeriod, days.to).range.to};
+}
+
+/// Accumulates the statistics of a period that do not follow from its days.
+class Breakdown
+{
+public:
+    Breakdown(TrackerKind kind, std::vector<FieldScale> scales) : m_kind(kind), m_scales(std::move(scales))
+    {
+        m_dayParts.fill(std::vector<Tally>(m_scales.size()));
+    }
+
+    void add(const Reading &reading)
+    {
+        if (m_kind == TrackerKind::Measurement)
+            addMeasurement(reading);
+        else if (m_kind == TrackerKind::Amount)
+            m_labels[reading.label].add(m_scales.front(), reading.values.front().value_or(Decimal()));
+    }
+
+    void writeTo(TrackerStatistics &statistics) const
+    {
+        statistics.labels = labelTotals();
+        statistics.readingsInTarget = m_readingsInTarget;
+        for (size_t part = 0; part < m_dayParts.size() && m_kind == TrackerKind::Measurement; ++part) {
+            Bucket &bucket = statistics.dayParts[part];
+            for (size_t field = 0; field < m_scales.size(); ++field)
+                bucket.fields.append(m_dayParts[part][field].toStatistics(m_scales[field], m_kind));
+            bucket.count = bucket.fields.first().count;
+        }
+    }
+
+private:
+    static DayPart dayPartOf(const OffsetDateTime &recordedAt)
+    {
+        using namespace std::chrono;
+        const auto clock = recordedAt.instant + recordedAt.utcOffset;
+        const auto time = clock - floor<days>(clock);
+        if (time < 4h || time >= 18h)
+            return DayPart::Evening;
+        return time < 12h ? DayPart::Morning : DayPart::Afternoon;
+    }
+
+    void addMeasurement(const Reading &reading)
+    {
+        std::vector<Tally> &tallies = m_dayParts[static_cast<size_t>(dayPartOf(reading.recordedAt))];
+        std::optional<int> comparison; // Of the first value that is outside its target.
+        for (size_t field = 0; field < m_scales.size(); ++field) {
+            const auto &value = reading.values[qsizetype(field)];
+            if (!value)
+                continue;
+            const FieldScale &scale = m_scales[field];
+            tallies[field].add(scale, *value);
+            if (scale.hasTarget() && comparison.value_or(0) == 0)
+                comparison = scale.compareWithTarget(scale.steps(*value));
+        }
+        if (comparison)
+            m_readingsInTarget.add(*comparison);
+    }
+
+    QList<LabelTotal> labelTotals() const
+    {
+        QStringList labels = m_labels.keys();
+        labels.sort(); // The first spelling represents its group, so the order must not depend on the hash
+                       // seed.
+        QMap<QString, std::pair<QString, Tally>> groups;
+        for (const QString &label : labels) {
+            auto &[spelling, tally] = groups[foldCategory(label)];
+            if (spelling.isEmpty())
+                spelling = label;
+            tally.add(m_labels.value(label));
+        }
+        QList<LabelTotal> totals;
+        for (const auto &[spelling, tally] : groups)
+            totals.append(
+                {spelling, tally.counts.total(), tally.sum.dividedBy(m_scales.front().stepsPerUnit())});
+        std::stable_sort(totals.begin(), totals.end(),
+                         [](const LabelTotal &a, const LabelTotal &b) { return a.total > b.total; });
+
+        QList<Rational> parts;
+        for (const LabelTotal &total : totals)
+            parts.append(total.total);
+        const QList<int> percentages = percentagesOf(parts);
+        for (qsizetype index = 0; index < totals.size(); ++index)
+            totals[index].percentage = percentages[index];
+        return totals;
+    }
+
+    TrackerKind m_kind;
+    std::vector<FieldScale> m_scales;
+    std::array<std::vector<Tally>, 3> m_dayParts;
+    TargetCounts m_readingsInTarget;
+    QHash<QString, Tally> m_labels;
+};
+
+void addPreviousPeriod(TrackerStatistics &statistics, const Series &series)
+{
+    const DateRange &days = statistics.period.range;
+    const Period previous = statistics.period.shifted(-1);
+    statistics.previous = bucketOf(series, previous, previous.range);
+    if (statistics.tracker.kind != TrackerKind::Amount || !days.contains(statistics.today))
+        return;
+    const QDate sameDay = previous.range.from.addDays(days.from.daysTo(statistics.today));
+    statistics.previousToDate =
+        bucketOf(series, previous, {previous.range.from, std::min(sameDay, previous.range.to)});
+}
+
+void addMovingAverages(TrackerStatistics &statistics, const DailySeries &series, const DateRange &entryDays)
+{
+    const QDate lastDay = std::clamp(statistics.today, entryDays.to, entryDays.to.addDays(6));
+    const DateRange days = commonDays(statistics.overall.range, {entryDays.from, lastDay});
+    statistics.averageStep = static_cast<int>(std::max<qint64>(dayCountOf(days), 0) / maxMovingAverages + 1);
+    for (size_t field = 0; field < series.scales().size(); ++field)
+        statistics.averages.append(days.from <= days.to
+                                       ? series.movingAverages(field, days, statistics.averageStep)
+                                       : QList<MovingAverage>());
+}
+
+/// \p history lasts from the first entry to today.
+void addTargetPeriods(TrackerStatistics &statistics, const Series &series, const DateRange &history)
+{
+    const auto outcomesOf = [&](const DateRange &days) {
+        return targetOutcomes(series, statistics.tracker, statistics.calendar, recentDaysOf(days));
+    };
+    statistics.streak = streakOf(outcomesOf(history), statistics.today);
+    const DateRange &requested = statistics.period.range;
+    for (const TargetOutcome &outcome : outcomesOf(commonDays(history, statistics.overall.range))) {
+        if (requested.contains(outcome.days.from) && requested.contains(outcome.days.to))
+            statistics.periodsInTarget.add(outcome.comparison);
+    }
+}
+
+/// Returns the current streak. Reads more of the history only while the streak reaches back that far.
+Result<int> readCurrentStreak(ReadingSource &source, const Tracker &tracker, const Calendar &calendar,
+                              QDate today)
+{
+    TRY_ASSIGN(const auto first, findOutermostReading(source, Qt::AscendingOrder, tracker, calendar));
+    const DateRange history = recentDaysOf({first ? first->day : today, today});
+    for (qint64 dayCount = 32;; dayCount *= 4) {
+        const DateRange days = commonDays(history, {today.addDays(-dayCount), today});
+        const auto series = createSeries(tracker, calendar, today);
+        TRY(series->read(source, wholeTargetPeriods(days, tracker, calendar)));
+        const QList<TargetOutcome> outcomes = targetOutcomes(*series, tracker, calendar, days);
+        const bool isBroken =
+            std::any_of(outcomes.begin(), outcomes.end(), [today](const TargetOutcome &outcome) {
+                return outcome.comparison != 0 && !outcome.days.contains(today);
+            });
+        if (isBroken || days == history)
+            return streakOf(outcomes, today).current;
+    }
+}
+
+/// Sets the members of \p summary that apply only to amounts and meters, and `hasEntryToday`.
+Result<void> summarizeTotals(TrackerSummary &summary, ReadingSource &source, const Tracker &tracker,
+                             const Calendar &calendar)
+{
+    const QDate today = summary.today;
+    const Period running = calendar.period(tracker.targetPeriod, today);
+    const Period lastPoint = calendar.period(std::min(tracker.targetPeriod, PeriodUnit::Week), today);
+    const auto series = createSeries(tracker, calendar, today);
+    TRY(series->read(source, enclosingDays(running.range, {lastPoint.shifted(1 - sparklinePeriods).range.from,
+                                                           lastPoint.range.to})));
+    summary.hasEntryToday = series->bucket({today, today}).count > 0;
+
+    const qsizetype index = targetFieldIndex(tracker).value_or(0);
+    for (int offset = 1 - sparklinePeriods; offset <= 0; ++offset) {
+        const Bucket bucket = series->bucket(lastPoint.shifted(offset).range);
+        const std::optional<Rational> &total = bucket.fields.at(index).total;
+        // A partly covered period would look like a drop in consumption.
+        if (total && !(tracker.kind == TrackerKind::Meter && bucket.isPartial))
+            summary.sparkline.append(total->toDouble());
+    }
+
+    const TrackerField field = tracker.visibleFields().at(index);
+    summary.total = series->bucket(running.range).fields.at(index).total;
+    if (summary.total) {
+        summary.targetComparison = compareWithTarget(field, *summary.total);
+        if (const auto limit = targetLimit(field); limit && limit->sign() > 0)
+            summary.progress = (*summary.total / *limit).toDouble();
+    }
+    if (field.minimum > Decimal()) {
+        TRY_ASSIGN(summary.streak, readCurrentStreak(source, tracker, calendar, today));
+    }
+    return {};
+}
+
+} // namespace
+
+QList<int> TargetCounts::percentages() const
+{
+    return percentagesOf({Rational(below), Rational(within), Rational(above)});
+}
+
+Rational exactValue(const TrackerField &field, Decimal value)
+{
+    const FieldScale scale(field);
+    return Rational(scale.steps(value), scale.stepsPerUnit());
+}
+
+int compareWithTarget(const TrackerField &field, const Rational &value)
+{
+    if (field.minimum && value < exactValue(field, *field.minimum))
+        return -1;
+    return field.maximum && value > exactValue(field, *field.maximum) ? 1 : 0;
+}
+
+std::optional<qsizetype> targetFieldIndex(const Tracker &tracker)
+{
+    const QList<TrackerField> fields = tracker.visibleFields();
+    const auto found = std::find_if(fields.begin(), fields.end(), std::mem_fn(&TrackerField::hasTarget));
+    return found != fields.end() ? std::optional(found - fields.begin()) : std::nullopt;
+}
+
+std::optional<Rational> targetLimit(const TrackerField &field)
+{
+    const std::optional<Decimal> limit = field.minimum > Decimal() ? field.minimum : field.maximum;
+    return limit ? std::optional(exactValue(field, *limit)) : std::nullopt;
+}
+
+/// Uses the largest remainder method. Of equal remainders, the first is rounded up.
+QList<int> percentagesOf(const QList<Rational> &parts)
+{
+    Rational sum;
+    for (const Rational &part : parts)
+        sum = part.sign() > 0 ? sum + part : sum;
+    QList<int> percentages(parts.size());
+    std::vector<std::pair<Rational, qsizetype>> remainders;
+    for (qsizetype index = 0; index < parts.size(); ++index) {
+        if (parts[index].sign() <= 0)
+            continue;
+        const Rational share = parts[index] * Rational(100) / sum;
+        const Rational nearest = share.rounded();
+        percentages[index] = static_cast<int>(nearest.toDouble()) - int(nearest > share);
+        remainders.emplace_back(share - Rational(percentages[index]), index);
+    }
+    std::stable_sort(remainders.begin(), remainders.end(),
+                     [](const auto &a, const auto &b) { return a.first > b.first; });
+    int missing = 100 - std::accumulate(percentages.begin(), percentages.end(), 0);
+    for (auto remainder = remainders.begin(); remainder != remainders.end() && missing-- > 0; ++remainder)
+        ++percentages[remainder->second];
+    return percentages;
+}
+
+Result<TrackerStatistics> computeStatistics(ReadingSource &source, const Tracker &tracker,
+                                            const Period &period, const Calendar &calendar, Instant now,
+                                            std::optional<PeriodUnit> bucketUnit)
+{
+    const QDate today = calendar.dayAt(now);
+    TRY_ASSIGN(const auto foundFirst, findOutermostReading(source, Qt::AscendingOrder, tracker, calendar));
+    TRY_ASSIGN(const auto foundLast, findOutermostReading(source, Qt::DescendingOrder, tracker, calendar));
+    const OutermostReading first = foundFirst.value_or(OutermostReading{now, today});
+    const OutermostReading last = foundLast.value_or(first);
+    const DateRange days = boundedRange(period.range, {first.day, last.day});
+    if (days.from > days.to)
+        return Error{ErrorKind::InvalidArgument, u"the period ends before it starts"_s};
+
+    TrackerStatistics statistics{.tracker = tracker,
+                                 .calendar = calendar,
+                                 .today = today,
+                                 .period = period,
+                                 .bucketUnit = bucketUnit.value_or(defaultBucketUnit(days))};
+    const QList<Period> bucketPeriods =
+        periodsOverlapping(days, statistics.bucketUnit, calendar, TrackerStatistics::maxBuckets + 1);
+    if (bucketPeriods.size() > TrackerStatistics::maxBuckets)
+        return Error{
+            ErrorKind::InvalidArgument,
+            u"the period has more than %1 %2s; choose a shorter period or a larger unit"_s.arg(
+                QString::number(TrackerStatistics::maxBuckets), periodUnitName(statistics.bucketUnit))};
+
+    const DateRange history{first.day, today};
+    const bool hasTargetPeriods = tracker.kind != TrackerKind::Measurement && targetFieldIndex(tracker);
+    DateRange neededDays{days.from.addDays(-6), days.to}; // The 7-day average needs the preceding days.
+    if (period.range.isBounded())
+        neededDays = enclosingDays(neededDays, period.shifted(-1).range);
+    if (hasTargetPeriods)
+        neededDays = wholeTargetPeriods(enclosingDays(neededDays, recentDaysOf(history)), tracker, calendar);
+
+    const auto series = createSeries(tracker, calendar, today);
+    const TimeWindow window = TimeWindow::around(days);
+    Downsampler downsampler(std::max(first.at, window.from), std::min(last.at, window.until));
+    Breakdown breakdown(tracker.kind, series->scales());
+    TRY(series->read(source, neededDays, days, [&](const Reading &reading) {
+        downsampler.add(reading);
+        breakdown.add(reading);
+    }));
+    TRY_ASSIGN(statistics.points, source.readings(downsampler.finish()));
+    breakdown.writeTo(statistics);
+
+    statistics.overall = bucketOf(*series, period, days);
+    for (const Period &bucketPeriod : bucketPeriods)
+        statistics.buckets.append(bucketOf(*series, bucketPeriod, commonDays(bucketPeriod.range, days)));
+    if (period.range.isBounded())
+        addPreviousPeriod(statistics, *series);
+    if (hasTargetPeriods)
+        addTargetPeriods(statistics, *series, foundFirst ? history : DateRange{today.addDays(1), today});
+    if (tracker.kind == TrackerKind::Measurement)
+        addMovingAverages(statistics, static_cast<const DailySeries &>(*series), {first.day, last.day});
+    if (tracker.kind == TrackerKind::Meter) {
+        const QList<qint64> keys =
+            static_cast<const MeterSeries &>(*series).fallingKeys(days, maxFallingReadings);
+        TRY_ASSIGN(statistics.fallingReadings, source.readings(keys));
+    }
+    return statistics;
+}
+
+Result<TrackerSummary> computeSummary(ReadingSource &source, const Tracker &tracker, const Calendar &calendar,
+                                      Instant now)
+{
+    TrackerSummary summary{.today = calendar.dayAt(now)};
+    const bool isMeasurement = tracker.kind == TrackerKind::Measurement;
+    std::optional<qint64> latestKey;
+    TRY(source.scan(Instant::min(), Instant::max(), Qt::DescendingOrder, [&](const Reading &reading) {
+        latestKey = latestKey.value_or(reading.key);
+        if (isMeasurement)
+            summary.sparkline.prepend(Rational(reading.values.front().value_or(Decimal())).toDouble());
+        return isMeasurement && summary.sparkline.size() < sparklineReadings;
+    }));
+    if (latestKey) {
+        TRY_ASSIGN(const QList<Reading> latest, source.readings({*latestKey}));
+        summary.latest = latest.first();
+        summary.latestDay = dayOfReading(latest.first(), tracker, calendar);
+    }
+    if (!isMeasurement) {
+        TRY(summarizeTotals(summary, source, tracker, calendar));
+        return summary;
+    }
+    const TimeWindow window = TimeWindow::around({summary.today, summary.today});
+    TRY(source.scan(window.from, window.until, Qt::DescendingOrder, [&](const Reading &reading) {
+        summary.hasEntryToday = calendar.dayOf(reading.recordedAt) == summary.today;
+        return !summary.hasEntryToday;
+    }));
+    return summary;
+}
+
+} // namespace daybook

@@ -1,0 +1,193 @@
+#pragma once
+
+#include "models/statistics/rational.h"
+#include "models/statistics/reading.h"
+
+#include <QHash>
+
+#include <array>
+
+// The rules are described in resources/docs/statistics.md. All lists "by field" have one element for each of
+// Tracker::visibleFields(). All numbers are in the unit of their field, which is hours for a duration.
+
+namespace daybook {
+
+/// Counts values, readings or periods by their position relative to the target range.
+struct TargetCounts
+{
+    qint64 below = 0;
+    qint64 within = 0;
+    qint64 above = 0;
+
+    qint64 total() const { return below + within + above; }
+    /// Counts one result of compareWithTarget().
+    void add(int comparison) { ++(comparison < 0 ? below : comparison > 0 ? above : within); }
+    /// Returns the shares below, within and above. They add up to 100 unless total() is 0.
+    QList<int> percentages() const;
+
+    bool operator==(const TargetCounts &) const = default;
+};
+
+/// The statistics of one field. A member is empty if it is unknown or does not apply to the tracker's kind.
+struct FieldStatistics
+{
+    qint64 count = 0;                       ///< the readings that have a value for the field
+    std::optional<Rational> mean = {};      ///< of the readings; not for meters
+    std::optional<Rational> minimum = {};   ///< not for meters
+    std::optional<Rational> maximum = {};   ///< not for meters
+    std::optional<Rational> total = {};     ///< the sum of an amount, or the consumption of a meter
+    std::optional<Rational> dailyMean = {}; ///< `total` per elapsed day, or per 24 covered hours for a meter
+    TargetCounts target = {};               ///< the values of a measurement, if the field has a target
+
+    bool operator==(const FieldStatistics &) const = default;
+};
+
+/// The statistics of a range of days.
+struct Bucket
+{
+    Period period = {};   ///< the calendar period, or the custom range
+    DateRange range = {}; ///< the days of `period` that are included
+    /// True if `range` is only a part of `period`. Also true if the range has not ended yet or, for a meter,
+    /// if the readings do not cover all of it.
+    bool isPartial = false;
+    qint64 count = 0;                   ///< the number of readings
+    QList<FieldStatistics> fields = {}; ///< by field
+
+    bool operator==(const Bucket &) const = default;
+};
+
+/// Morning starts at 04:00, afternoon at 12:00 and evening at 18:00, on the entry's own clock.
+enum class DayPart { Morning, Afternoon, Evening };
+
+/// The mean of the daily means that exist on `day` and the six days before it.
+struct MovingAverage
+{
+    QDate day;
+    Rational value;
+
+    bool operator==(const MovingAverage &) const = default;
+};
+
+/// The sum of the primary values that have one label. Labels that differ only in case are combined.
+struct LabelTotal
+{
+    QString label; ///< empty for entries without a label
+    qint64 count = 0;
+    Rational total = {};
+    int percentage = 0; ///< the share of all positive totals; these shares add up to 100
+
+    bool operator==(const LabelTotal &) const = default;
+};
+
+/// Counts consecutive target periods that meet the target.
+struct Streak
+{
+    int current = 0; ///< up to today; the running period cannot break it
+    int best = 0;
+
+    bool operator==(const Streak &) const = default;
+};
+
+/// Selects the statistics to compute.
+struct StatisticsRequest
+{
+    QString trackerKey;
+    Period period = {};
+    /// If empty, the unit follows the length of the period: days for a month, and months for a year.
+    std::optional<PeriodUnit> bucketUnit = {};
+
+    bool operator==(const StatisticsRequest &) const = default;
+};
+
+/// The statistics of one tracker for one period.
+struct TrackerStatistics
+{
+    static constexpr int maxBuckets = 10'000;
+
+    Tracker tracker = {};
+    Calendar calendar{};
+    QDate today = {};
+    Period period = {}; ///< as requested
+    /// Covers the whole period. Its `range` is always bounded: an unbounded limit of `period` is replaced by
+    /// the day of the first or last entry, or by today if there are no entries.
+    Bucket overall = {};
+    PeriodUnit bucketUnit = PeriodUnit::Day;
+    QList<Bucket> buckets = {};          ///< cover `overall.range` without gaps, oldest first
+    std::optional<Bucket> previous = {}; ///< the preceding period; empty if `period` is unbounded
+    /// The readings to draw, oldest first. More than about 1,000 readings are downsampled.
+    QList<Reading> points = {};
+
+    // Measurements only:
+    std::array<Bucket, 3> dayParts = {}; ///< by DayPart; only `count` and `fields` are set
+    /// Counts readings. A reading is within the target if all of its values that have a target are.
+    TargetCounts readingsInTarget = {};
+    /// The 7-day averages by field, oldest first, up to today or the last entry. Days without an average are
+    /// omitted. A period of many years has an average only for every `averageStep` days.
+    QList<QList<MovingAverage>> averages = {};
+    int averageStep = 1;
+
+    // Amounts only:
+    QList<LabelTotal> labels = {}; ///< largest total first
+    /// If the period is running: as many days of the preceding period as have begun in this period.
+    std::optional<Bucket> previousToDate = {};
+
+    // Amounts and meters that have a targetFieldIndex():
+    TargetCounts periodsInTarget = {}; ///< the target periods that lie in `period`, since the first entry
+    std::optional<Streak> streak = {}; ///< independent of `period`
+
+    // Meters only:
+    /// Up to 100 readings that are lower than the preceding reading and affect this period. The consumption
+    /// between the two readings is unknown.
+    QList<Reading> fallingReadings = {};
+
+    const Bucket &dayPart(DayPart part) const { return dayParts[static_cast<size_t>(part)]; }
+
+    bool operator==(const TrackerStatistics &) const = default;
+};
+
+/// The current state of a tracker, for the sidebar, the overview and reminders.
+struct TrackerSummary
+{
+    QDate today = {};
+    std::optional<Reading> latest = {};
+    QDate latestDay = {}; ///< the day of `latest`
+    bool hasEntryToday = false;
+    /// The latest primary values of a measurement, or else recent daily or weekly totals. Oldest first.
+    QList<double> sparkline = {};
+
+    // Amounts and meters only. The members refer to the field targetFieldIndex(), or else to the primary
+    // field.
+    std::optional<Rational> total = {}; ///< of the running target period; empty if no meter readings cover it
+    std::optional<double> progress = {}; ///< `total` divided by targetLimit(); can exceed 1
+    int targetComparison = 0;            ///< compareWithTarget() for `total`
+    int streak = 0;                      ///< Streak::current if the target has a minimum, otherwise 0
+
+    bool operator==(const TrackerSummary &) const = default;
+};
+
+/// Summaries by Tracker::key, in its exact spelling.
+using TrackerSummaries = QHash<QString, TrackerSummary>;
+
+/// Returns \p value as statistics use it: a duration is rounded to whole minutes.
+Rational exactValue(const TrackerField &field, Decimal value);
+/// Returns -1 if \p value is below the target range of \p field, 1 if it is above, and 0 otherwise.
+int compareWithTarget(const TrackerField &field, const Rational &value);
+/// Returns the index of the first visible field that has a target. Progress and streaks refer to this field.
+std::optional<qsizetype> targetFieldIndex(const Tracker &tracker);
+/// Returns the limit against which progress is measured: the minimum if it is positive, or else the maximum.
+std::optional<Rational> targetLimit(const TrackerField &field);
+/// Returns the shares of \p parts, which add up to 100 if any part is positive. Other parts get 0.
+QList<int> percentagesOf(const QList<Rational> &parts);
+
+/// Computes the statistics of \p tracker from \p source. See StatisticsRequest for \p bucketUnit.
+///
+/// Fails with InvalidArgument if the period ends before it starts or has more than
+/// TrackerStatistics::maxBuckets buckets, and with any error of \p source.
+Result<TrackerStatistics> computeStatistics(ReadingSource &source, const Tracker &tracker,
+                                            const Period &period, const Calendar &calendar, Instant now,
+                                            std::optional<PeriodUnit> bucketUnit = {});
+/// Computes the summary of \p tracker. Scans only recent readings and those of the current streak.
+Result<TrackerSummary> computeSummary(ReadingSource &source, const Tracker &tracker, const Calendar &calendar,
+                                      Instant now);
+
+} // namespace daybook

@@ -1,0 +1,46 @@
+#pragma once
+
+#include "models/statistics/statistics.h"
+#include "models/tracker/trackerlist.h"
+#include "sync/core/account.h"
+
+namespace daybook {
+
+class Connection;
+
+/// The trackers and settings of an account at one point in time.
+struct TrackerOverview
+{
+    /// Limits the cost for accounts with thousands of imported categories.
+    static constexpr int maxSummaries = 100;
+
+    TrackerList trackers = {};
+    AccountSettings settings = {};
+    QList<Record> unsyncedRecords = {}; ///< the tracker and setting records that have unfinished operations
+    /// Covers up to maxSummaries trackers, preferring those with a record and then the most recently used.
+    /// Also covers all trackers that have a reminder.
+    TrackerSummaries summaries = {};
+};
+
+/// Computes statistics from the entries of one account. Use it only in the thread of its connection.
+///
+/// The functions take about a second per million readings, so call them in a worker thread. They fail with
+/// Stale once `isCanceled` returns true.
+class ReadingQuery
+{
+public:
+    ReadingQuery(Connection &connection, AccountId account, std::function<bool()> isCanceled = {});
+
+    /// Uses the stored tracker and account settings. See computeStatistics() for further errors.
+    Result<TrackerStatistics> statistics(const StatisticsRequest &request, Instant now) const;
+    Result<TrackerOverview> overview(Instant now) const;
+
+private:
+    Result<QList<Record>> records(const Collection &collection) const;
+
+    Connection &m_connection;
+    AccountId m_account;
+    std::function<bool()> m_isCanceled;
+};
+
+} // namespace daybook

@@ -1,0 +1,47 @@
+#pragma once
+
+#include "models/statistics/reading.h"
+#include "sync/core/account.h"
+
+namespace daybook {
+
+class Connection;
+class Statement;
+
+/// The ReadingSource for the entries of one tracker in the database. Use it only in the thread of its
+/// connection, and inside a ReadTransaction.
+class ReadingScanner final : public ReadingSource
+{
+public:
+    /// \p spellings are the categories that belong to \p tracker. A scan fails with Stale once \p isCanceled
+    /// returns true.
+    ReadingScanner(Connection &connection, AccountId account, const Tracker &tracker, QStringList spellings,
+                   std::function<bool()> isCanceled);
+
+    Result<void> scan(Instant from, Instant until, Qt::SortOrder order, const Visitor &visit) override;
+    Result<QList<Reading>> readings(const QList<qint64> &keys) override;
+
+private:
+    /// Assigns a member of the JSON object `values` to an element of Reading::values or
+    /// Reading::replacedValues.
+    struct Member
+    {
+        std::string quotedKey;
+        qsizetype field = 0;
+        bool isReplaced = false;
+    };
+
+    Reading emptyReading() const;
+    Result<void> readValues(const Statement &row, Reading &reading) const;
+    Result<void> parseMembers(std::string_view json, Reading &reading) const;
+
+    Connection &m_connection;
+    AccountId m_account;
+    TrackerKind m_kind;
+    qsizetype m_fieldCount = 0;
+    QStringList m_spellings;
+    std::function<bool()> m_isCanceled;
+    std::vector<Member> m_members;
+};
+
+} // namespace daybook

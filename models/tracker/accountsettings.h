@@ -1,0 +1,27 @@
+#pragma once
+
+#include "sync/record/recorddetails.h"
+
+namespace daybook {
+
+/// Returns the descriptor of the collection `settings`. Each record has the text fields `name` and `value`,
+/// and its id is derived from the name.
+const Collection &settingCollection();
+
+/// The settings that all devices of an account share. If a member is empty, the system's setting applies.
+struct AccountSettings
+{
+    std::optional<Qt::DayOfWeek> weekStart = {}; ///< the record `weekStart`: 1 (Monday) to 7
+    int dayStartHour = 0;                        ///< the record `dayStartHour`: 0 to 23
+    QByteArray timeZone = {};                    ///< the record `timeZone`: an IANA id
+
+    /// Reads \p records of settingCollection(). Ignores unknown names and invalid values.
+    static AccountSettings from(const QList<Record> &records);
+    /// Returns the changes for RecordStore::apply() that replace the settings in \p records with these
+    /// settings.
+    QList<RecordChange> changesTo(const QList<Record> &records) const;
+
+    bool operator==(const AccountSettings &) const = default;
+};
+
+} // namespace daybook

@@ -1,0 +1,69 @@
+#pragma once
+
+#include "models/tracker/accountsettings.h"
+
+#include <QDate>
+#include <QTimeZone>
+
+namespace daybook {
+
+enum class PeriodUnit { Day, Week, Month, Year };
+
+/// Returns `day`, `week`, `month` or `year`, as used in records and on the command line.
+QString periodUnitName(PeriodUnit unit);
+std::optional<PeriodUnit> periodUnitFromName(const QString &name);
+
+/// A range of days that includes both limits. A null limit is unbounded.
+struct DateRange
+{
+    QDate from = {};
+    QDate to = {};
+
+    bool isBounded() const { return from.isValid() && to.isValid(); }
+    bool contains(QDate day) const { return (from.isNull() || day >= from) && (to.isNull() || day <= to); }
+
+    bool operator==(const DateRange &) const = default;
+};
+
+/// The days that a page or a report covers.
+struct Period
+{
+    DateRange range = {};
+    std::optional<PeriodUnit> unit = {}; ///< empty for a custom range, and for all days
+
+    /// Returns the period of the same unit or length that is \p count periods later. An unbounded period is
+    /// unchanged.
+    Period shifted(int count) const;
+
+    bool operator==(const Period &) const = default;
+};
+
+/// Assigns times to days and days to periods, according to the account's settings. Usable in any thread.
+class Calendar
+{
+public:
+    /// Uses the default locale and the system time zone where \p settings has no value, or an unknown zone.
+    explicit Calendar(const AccountSettings &settings = {});
+
+    const AccountSettings &settings() const { return m_settings; }
+    Qt::DayOfWeek weekStart() const;
+    int dayStartHour() const { return m_settings.dayStartHour; }
+    QTimeZone timeZone() const;
+
+    /// Returns the day of an entry, which depends on the entry's own clock and not on timeZone().
+    QDate dayOf(const OffsetDateTime &recordedAt) const;
+    /// Returns the day that contains \p instant in timeZone(). Use it for meters and for "today".
+    QDate dayAt(Instant instant) const;
+    /// Returns the first instant of \p day in timeZone().
+    Instant startOf(QDate day) const;
+    /// Returns the calendar period that contains \p day.
+    Period period(PeriodUnit unit, QDate day) const;
+
+    bool operator==(const Calendar &other) const { return m_settings == other.m_settings; }
+
+private:
+    AccountSettings m_settings;
+    QTimeZone m_timeZone; ///< invalid if the system time zone applies
+};
+
+} // namespace daybook

@@ -1,0 +1,83 @@
+#include "models/tracker/trackerlist.h"
+
+#include "models/entry/textsearch.h"
+
+namespace daybook {
+
+TrackerList::TrackerList(const QList<Record> &records, const QMap<QString, Instant> &categories)
+{
+    for (const Record &record : records) {
+        // A record whose id does not match its key was not written by Daybook, and would shadow the real
+        // record.
+        auto tracker = Tracker::from(record.fields);
+        if (!tracker || record.deleted || tracker->id() != record.id)
+            continue;
+        tracker->record = record;
+        m_trackers.insert(foldCategory(tracker->key), *tracker);
+    }
+    for (const auto &[category, latestEntryAt] : categories.asKeyValueRange()) {
+        Tracker &tracker = m_trackers[foldCategory(category)];
+        if (tracker.fields.isEmpty())
+            tracker = Tracker::forCategory(category);
+        tracker.latestEntryAt = std::max(tracker.latestEntryAt.value_or(latestEntryAt), latestEntryAt);
+    }
+    QMultiMap<QString, Tracker> byName;
+    for (const Tracker &tracker : std::as_const(m_trackers)) {
+        if (tracker.isListed())
+            byName.insert(foldText(tracker.name), tracker);
+    }
+    m_listed = byName.values();
+}
+
+QList<Tracker> TrackerList::listed() const { return m_listed; }
+
+Tracker TrackerList::forCategory(const QString &category) const
+{
+    const auto tracker = m_trackers.constFind(foldCategory(category));
+    return tracker == m_trackers.cend() ? Tracker::forCategory(category) : *tracker;
+}
+
+std::optional<Tracker> TrackerList::findByName(const QString &name) const
+{
+    const QString folded = foldCategory(name);
+    // The sort key ignores more differences than foldCategory(), so a range of trackers can have the same
+    // key.
+    const QString sortKey = foldText(name);
+    const auto first =
+        std::partition_point(m_listed.begin(), m_listed.end(),
+                             [&sortKey](const Tracker &listed) { return foldText(listed.name) < sortKey; });
+    for (auto tracker = first; tracker != m_listed.end() && foldText(tracker->name) == sortKey; ++tracker) {
+        if (foldCategory(tracker->name) == folded)
+            return *tracker;
+    }
+    return std::nullopt;
+}
+
+Tracker TrackerList::resolve(const QString &name) const
+{
+    const auto named = findByName(name);
+    return named ? *named : forCategory(name);
+}
+
+Tracker TrackerList::prepareNew(Tracker definition) const
+{
+    for (int counter = 1;; ++counter) {
+        const QString suffix = counter == 1 ? QString() : u' ' + QString::number(counter);
+        const auto maxNameLength = static_cast<size_t>(maximumCategoryCodePoints - suffix.size());
+        const Tracker holder = forCategory(
+            QString::fromStdU32String(definition.name.toStdU32String().substr(0, maxNameLength)) + suffix);
+        // A category without a record gets the definition if the user has entered its name.
+        const bool isAvailable = holder.record ? !holder.isListed() && holder.hasSameStructure(definition)
+                                               : counter == 1 || !holder.latestEntryAt;
+        if (!isAvailable)
+            continue;
+        definition.key = holder.key;
+        definition.record = holder.record;
+        definition.latestEntryAt = holder.latestEntryAt;
+        if (definition.color.isEmpty())
+            definition.color = holder.color;
+        return definition;
+    }
+}
+
+} // namespace daybook

@@ -1,0 +1,34 @@
+#pragma once
+
+#include "models/tracker/tracker.h"
+
+namespace daybook {
+
+/// Formats \p value without its unit, such as `12.50` or `7:20`. Never drops digits of a number, and uses no
+/// group separators, so parseValue() accepts the result.
+QString formatValue(const TrackerField &field, Decimal value, const QLocale &locale = {});
+
+/// Adds \p unit to the formatted \p number, such as `71.8 kg`. A currency symbol is placed as \p locale
+/// requires.
+QString withUnit(const QString &number, const QString &unit, const QLocale &locale = {});
+
+/// Joins the formatted \p numbers of \p fields, such as `120/80 mmHg, 64 bpm`. Adjacent fields with the same
+/// unit share it. Both lists have the same length, and empty numbers are skipped.
+QString joinValues(const QList<TrackerField> &fields, const QStringList &numbers, const QLocale &locale = {});
+
+/// Formats the visible values of \p entry with joinValues().
+QString formatValues(const Tracker &tracker, const EntryFields &entry, const QLocale &locale = {});
+
+/// Parses user input. A duration is `1:30` or a number of hours. Fails with InvalidValue.
+Result<Decimal> parseValue(const TrackerField &field, const QString &text, const QLocale &locale = {});
+
+/// Splits \p text, such as `120/80 64`, into the texts of consecutive fields. The separators are slashes,
+/// semicolons and spaces. Two adjacent slashes skip a field.
+QStringList splitValues(const QString &text);
+
+/// Replaces the visible values of \p entry with those in \p text. Fails with InvalidValue if a value is
+/// invalid, if the primary value is missing, or if there are more values than fields.
+Result<void> parseValues(const Tracker &tracker, const QString &text, EntryFields &entry,
+                         const QLocale &locale = {});
+
+} // namespace daybook

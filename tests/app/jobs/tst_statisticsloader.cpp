@@ -1,0 +1,82 @@
+#include "app/jobs/statisticsloader.h"
+#include "tests/support/storefixture.h"
+#include "tests/support/testing.h"
+
+#include <QThread>
+
+namespace daybook::tst_statisticsloader {
+
+class TestStatisticsLoader : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init()
+    {
+        m_counts.clear();
+        m_summaryCounts.clear();
+        m_fixture = std::make_unique<StoreFixture>();
+        m_fixture->add(1);
+        m_loader = std::make_unique<StatisticsLoader>(m_fixture->path, m_fixture->clock);
+        connect(m_loader.get(), &StatisticsLoader::statisticsLoaded, this,
+                [this](const TrackerStatistics &statistics) { m_counts.append(statistics.overall.count); });
+        connect(
+            m_loader.get(), &StatisticsLoader::overviewLoaded, this,
+            [this](const TrackerOverview &overview) { m_summaryCounts.append(overview.summaries.size()); });
+        m_loader->setRequest(StatisticsRequest());
+        m_loader->setAccount(m_fixture->account.id);
+    }
+
+    void cleanup() { m_loader.reset(); }
+
+    void dropsResultsOfPreviousAccount()
+    {
+        QThread::msleep(50); // Lets the loads finish without delivering their results.
+        m_loader->setAccount(m_fixture->signIn(QStringLiteral("a-2")).id);
+        WAIT_VERIFY(!m_counts.isEmpty() && !m_summaryCounts.isEmpty());
+        QCOMPARE(m_counts, QList<qint64>{0});
+        QCOMPARE(m_summaryCounts, QList<qint64>{0});
+    }
+
+    void reloadShowsNewEntry()
+    {
+        WAIT_COMPARE(m_counts.size(), 1);
+        m_fixture->add(2);
+        m_loader->reload();
+        WAIT_COMPARE(m_counts.last(), 2);
+    }
+
+    void throttlesScheduledReloads()
+    {
+        constexpr int changeCount = 20;
+        for (int change = 0; change < changeCount; ++change) {
+            m_fixture->add(2);
+            m_loader->scheduleReload();
+            QTest::qWait(5);
+        }
+        WAIT_VERIFY(m_counts.endsWith(changeCount + 1));
+        QVERIFY(m_counts.size() < changeCount / 2);
+    }
+
+    void reportsFailure()
+    {
+        std::optional<ErrorKind> failure;
+        connect(m_loader.get(), &StatisticsLoader::loadFailed, this,
+                [&](const Error &error) { failure = error.kind; });
+        m_loader->setRequest(StatisticsRequest{{}, {{QDate(2026, 2, 1), QDate(2026, 1, 1)}}});
+        WAIT_VERIFY(failure == ErrorKind::InvalidArgument);
+        QVERIFY(m_counts.isEmpty());
+    }
+
+private:
+    std::unique_ptr<StoreFixture> m_fixture;
+    std::unique_ptr<StatisticsLoader> m_loader;
+    QList<qint64> m_counts;
+    QList<qint64> m_summaryCounts;
+};
+
+DAYBOOK_TEST(TestStatisticsLoader)
+
+} // namespace daybook::tst_statisticsloader
+
+#include "tst_statisticsloader.moc"

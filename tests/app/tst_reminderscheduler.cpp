@@ -1,0 +1,143 @@
+#include "app/reminderscheduler.h"
+
+#include "app/preferences.h"
+#include "app/profile/profilepaths.h"
+#include "tests/support/fakeclock.h"
+#include "tests/support/listentrysource.h"
+#include "tests/support/testing.h"
+
+#include <QTemporaryDir>
+
+namespace daybook::tst_reminderscheduler {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Returns a time on the device's clock in January 2026. January 12 is a Monday.
+Instant january(int day, int hour, int minute = 0)
+{
+    return fromEpochMilliseconds(QDateTime({2026, 1, day}, {hour, minute}).toMSecsSinceEpoch());
+}
+
+Tracker remindedTracker(const QString &name, const Reminder &reminder = {{20, 0}})
+{
+    Tracker tracker = Tracker::forCategory(name);
+    tracker.reminder = reminder;
+    return tracker;
+}
+
+struct Fixture
+{
+    explicit Fixture(const QList<Tracker> &trackers, int dayStartHour = 0)
+    {
+        restart(trackers, dayStartHour);
+    }
+
+    void restart(const QList<Tracker> &trackers, int dayStartHour = 0, AccountId account = AccountId(1))
+    {
+        QList<Record> records;
+        for (const Tracker &tracker : trackers)
+            records.append({trackerCollection(), tracker.id(), tracker.toFields()});
+        scheduler.emplace(clock, preferences);
+        QObject::connect(
+            &*scheduler, &ReminderScheduler::reminderChanged,
+            [this](const QString &text, const QString &key) { change = text.isEmpty() ? u"none"_s : key; });
+        scheduler->setAccount(account, &entries);
+        scheduler->setTrackers({records, {}}, dayStartHour);
+    }
+
+    /// Returns the key of the new reminder, `none` if it was withdrawn, or an empty string if nothing
+    /// changed.
+    QString checkAt(Instant time)
+    {
+        clock.setNow(time);
+        scheduler->check();
+        return std::exchange(change, {});
+    }
+
+    void addEntry(const QString &category, Instant time)
+    {
+        Entry entry{};
+        entry.id = Tracker::forCategory(category).id();
+        entry.fields.category = category;
+        entry.fields.recordedAt = withLocalOffset(time);
+        entries.put(entry);
+    }
+
+    QTemporaryDir folder;
+    Preferences preferences{ProfilePaths(folder.path())};
+    FakeClock clock;
+    ListEntrySource entries;
+    std::optional<ReminderScheduler> scheduler;
+    QString change;
+};
+
+} // namespace
+
+class TestReminderScheduler : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void remindsOncePerDayOnChosenWeekdays()
+    {
+        const QList<Tracker> trackers{remindedTracker(u"Run"_s, {{20, 0}, 0b1011})};
+        Fixture fixture(trackers);
+        QCOMPARE(fixture.checkAt(january(12, 19, 59)), QString());
+        QCOMPARE(fixture.checkAt(january(12, 20)), u"Run"_s);
+        QCOMPARE(fixture.checkAt(january(12, 20, 1)), QString());
+        QCOMPARE(fixture.checkAt(january(13, 22)), u"Run"_s); // after a suspend
+        QCOMPARE(fixture.checkAt(january(14, 0)), u"none"_s);
+        QCOMPARE(fixture.checkAt(january(14, 21)), QString()); // Wednesday is not chosen.
+
+        fixture.restart(trackers);
+        QCOMPARE(fixture.checkAt(january(15, 23)), u"Run"_s);
+        fixture.restart(trackers);
+        QCOMPARE(fixture.checkAt(january(15, 23, 30)), QString());
+        fixture.restart(trackers, 0, AccountId(2));
+        QCOMPARE(fixture.checkAt(january(15, 23, 30)), u"Run"_s);
+    }
+
+    void ignoresArchivedTrackersAndDaysWithEntry()
+    {
+        Tracker archived = remindedTracker(u"Old"_s);
+        archived.isArchived = true;
+        Fixture fixture({archived, remindedTracker(u"Run"_s)});
+        fixture.addEntry(u"run"_s, january(12, 7));
+        QCOMPARE(fixture.checkAt(january(12, 20)), QString());
+
+        fixture.entries.shouldFail = true;
+        QCOMPARE(fixture.checkAt(january(13, 20)), QString());
+        fixture.entries.shouldFail = false;
+        QCOMPARE(fixture.checkAt(january(13, 20, 1)), u"Run"_s);
+        fixture.addEntry(u"Run"_s, january(13, 20, 5));
+        QCOMPARE(fixture.checkAt(january(13, 20, 5)), u"none"_s);
+    }
+
+    void dismissedReminderDoesNotReturn()
+    {
+        Fixture fixture({remindedTracker(u"A"_s), remindedTracker(u"B"_s), remindedTracker(u"C"_s)});
+        QCOMPARE(fixture.checkAt(january(12, 20)), u"A"_s);
+        fixture.addEntry(u"A"_s, january(12, 20));
+        QCOMPARE(fixture.checkAt(january(12, 21)), u"B"_s);
+        fixture.scheduler->dismiss();
+        fixture.addEntry(u"B"_s, january(12, 21));
+        QCOMPARE(fixture.checkAt(january(12, 22)), QString());
+    }
+
+    void timeBeforeDayStartBelongsToPreviousDay()
+    {
+        Fixture fixture({remindedTracker(u"Run"_s, {{1, 0}, 0b1})}, 4);
+        QCOMPARE(fixture.checkAt(january(12, 1)), QString());
+        QCOMPARE(fixture.checkAt(january(12, 23)), QString());
+        QCOMPARE(fixture.checkAt(january(13, 1)), u"Run"_s);
+        QCOMPARE(fixture.checkAt(january(13, 4)), u"none"_s);
+    }
+};
+
+DAYBOOK_TEST(TestReminderScheduler)
+
+} // namespace daybook::tst_reminderscheduler
+
+#include "tst_reminderscheduler.moc"

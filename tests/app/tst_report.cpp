@@ -1,0 +1,206 @@
+#include "app/jobs/reportloader.h"
+#include "tests/app/applicationhelpers.h"
+#include "tests/support/files.h"
+#include "tests/support/installation.h"
+#include "tests/support/testing.h"
+#include "tests/ui/textchecks.h"
+#include "ui/report/reportdialog.h"
+#include "ui/widgets/inlinemessage.h"
+
+#include <QDateEdit>
+#include <QFileDialog>
+#include <QListWidget>
+#include <QPaintEngine>
+#include <QPrinter>
+#include <QPushButton>
+#include <QTemporaryDir>
+
+namespace daybook::tst_report {
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+/// A paint device with the size of an A4 page that records the text that is drawn within its bounds.
+class TextRecorder final : public QPaintDevice, private QPaintEngine
+{
+public:
+    TextRecorder() : QPaintEngine(AllFeatures) {}
+    QPaintEngine *paintEngine() const override { return const_cast<TextRecorder *>(this); }
+
+    QString text;
+
+private:
+    int metric(PaintDeviceMetric metric) const override { return m_metrics.value(metric, 96); }
+    bool begin(QPaintDevice *) override { return true; }
+    bool end() override { return true; }
+    Type type() const override { return User; }
+    void updateState(const QPaintEngineState &) override {}
+    void drawPixmap(const QRectF &, const QPixmap &, const QRectF &) override
+    {
+        QFAIL("not a vector drawing");
+    }
+    void drawPath(const QPainterPath &) override {}
+    void drawPolygon(const QPointF *, int, PolygonDrawMode) override {}
+    void drawTextItem(const QPointF &position, const QTextItem &item) override
+    {
+        if (position.x() + item.width() < width() && position.y() < height())
+            text += item.text() + u' ';
+    }
+
+    const QHash<int, int> m_metrics{{PdmWidth, 794},
+                                    {PdmHeight, 1123},
+                                    {PdmDevicePixelRatio, 1},
+                                    {PdmDevicePixelRatioScaled, static_cast<int>(devicePixelRatioFScale())}};
+};
+
+class TestReport : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        qputenv("XDG_CONFIG_HOME", m_folder.filePath(u"config"_s).toUtf8());
+        QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
+        m_application = std::make_unique<Application>(paths());
+        QVERIFY(m_application->start());
+        Tracker pressure = Tracker::forCategory(u"Pressure"_s);
+        pressure.fields[0].name = u"Systolic"_s;
+        pressure.fields[0].maximum = *Decimal::fromThousandths(135'000);
+        QVERIFY(store().saveTracker(pressure));
+        const Instant start = OffsetDateTime::fromRfc3339("2026-03-01T08:00:00Z")->instant;
+        const auto add = [&](int value, Instant time, const QString &key, const QString &note) {
+            QVERIFY(store().addEntry(
+                {*Decimal::fromThousandths(value * 1000), {time, {}}, key, note, note.left(3)}));
+        };
+        add(141, start, u"pressure"_s, u"Headache"_s);
+        add(122, start + 1h, u"Pressure"_s, u"WWWWWWWW "_s.repeated(220) + u"Finis"_s);
+        for (int i = 0; i < 50; ++i)
+            add(120, start + 2h + 12h * i, u"Pressure"_s, u"Reading%1x"_s.arg(i));
+        add(177, start - 48h, u"Pressure"_s, u"Earlier"_s);
+        add(987, start, u"Secret"_s, u"Confidential"_s);
+    }
+
+    void cleanupTestCase() { m_application.reset(); }
+
+    void containsOnlyChosenTrackersAndDays()
+    {
+        const QString text = pagesOf({{u"Pressure"_s}, m_march}).join(u' ');
+        VERIFY_CONTAINS(text, "Pressure", "March 2026", "Headache", u"▲");
+        for (const char *other : {"Secret", "Confidential", "Con", "987", "Earlier", "177"})
+            QVERIFY2(!containsAll(text, {other}), other);
+        VERIFY_CONTAINS(pagesOf({{u"Pressure"_s, u"Secret"_s}, m_march}).last(), "Secret", "Confidential",
+                        "987");
+        QVERIFY(!pagesOf({{u"Pressure"_s}, m_march, {}, false}).join(u' ').contains(u"Headache"));
+    }
+
+    void listsEveryEntryUnderRepeatedHeader()
+    {
+        const QStringList pages = pagesOf({{u"Pressure"_s}, m_march, u"Kim Lee"_s});
+        QVERIFY(pages.size() > 1);
+        for (const QString &page : pages)
+            VERIFY_CONTAINS(page, "Systolic", "Kim Lee");
+        const QString text = pages.join(u' ');
+        QCOMPARE(text.count(u"WWWWWWWW"), 220);
+        QCOMPARE(text.count(QRegularExpression(uR"(Reading\d+x)"_s)), 50);
+    }
+
+    void printsPageRangeAndCanBeCanceled()
+    {
+        const auto document = load({{u"Pressure"_s}, m_march});
+        QPrinter printer;
+        printer.setOutputFileName(m_folder.filePath(u"printed.pdf"_s));
+        printer.setFromTo(2, 2);
+        QVERIFY(document->print(printer));
+        QCOMPARE(fileContents(printer.outputFileName()).count("/Type /Page\n"), 1);
+        QCOMPARE(document->toPdf([] { return true; }).error().kind, ErrorKind::Stale);
+    }
+
+    void dialogValidatesChoicesAndSavesPdf()
+    {
+        const WindowDriver driver(*m_application);
+        Q_EMIT m_application->window().reportRequested(u"Pressure"_s, {m_march});
+        auto *dialog = driver.dialog<ReportDialog>();
+        QVERIFY(dialog);
+        QCOMPARE(dialog->request(), (ReportRequest{{u"Pressure"_s}, m_march, {}, true, PaperSize::Letter}));
+        auto *save = childNamed<QPushButton>(*dialog, "savePdfButton");
+        const auto *message = childNamed<InlineMessage>(*dialog, "reportMessage");
+        childNamed<QDateEdit>(*dialog, "reportTo")->setDate({2026, 2, 1});
+        QVERIFY(message->isVisible() && !save->isEnabled());
+        childNamed<QDateEdit>(*dialog, "reportTo")->setDate({2026, 3, 2});
+        QVERIFY(!message->isVisible());
+
+        const auto saveAs = [&](const QString &path) {
+            WAIT_VERIFY(save->isEnabled());
+            save->click();
+            auto *fileDialog = driver.dialog<QFileDialog>();
+            fileDialog->hide();
+            Q_EMIT fileDialog->fileSelected(path);
+        };
+        saveAs(m_folder.filePath(u"missing/report.pdf"_s));
+        WAIT_VERIFY(message->text().contains(u"missing/report.pdf"));
+        saveAs(m_folder.filePath(u"report.pdf"_s));
+        WAIT_VERIFY(!driver.dialog<ReportDialog>());
+        QVERIFY(fileContents(m_folder.filePath(u"report.pdf"_s)).startsWith("%PDF"));
+    }
+
+    void cliExportsPdfWithoutDisplay()
+    {
+        Installation cli = m_cli;
+        cli.setEnvironment(u"QT_QPA_PLATFORM"_s, u"xcb"_s);
+        cli.unsetEnvironment(u"DISPLAY"_s);
+        const QString path = m_folder.filePath(u"march.pdf"_s);
+        const QStringList arguments{u"export"_s,  path,        u"--from"_s, u"2026-03-01"_s,
+                                    u"--paper"_s, u"letter"_s, u"--json"_s, u"--tracker"_s};
+        QCOMPARE(cli.runCli(arguments + QStringList{u"Unknown"_s}).exitCode, 1);
+        QVERIFY(!QFile::exists(path));
+        const ProcessResult result = cli.runCli(arguments + QStringList{u"pressure"_s});
+        QVERIFY2(result.exitCode == 0, result.description());
+        QCOMPARE(result.json()["exported"_L1].toInt(), 52);
+        QVERIFY(fileContents(path).contains("/MediaBox [0 0 612"));
+        QCOMPARE(cli.runCli(arguments + QStringList{u"Secret"_s}).exitCode, 2); // The file exists.
+    }
+
+    void accountChangeClosesDialog()
+    {
+        Q_EMIT m_application->window().reportRequested({}, {});
+        const QPointer dialog = WindowDriver(*m_application).dialog<ReportDialog>();
+        QCOMPARE(dialog->request().trackerKeys.size(), 2);
+        Q_EMIT m_application->sessions().sessionAboutToClose();
+        WAIT_VERIFY(!dialog);
+    }
+
+private:
+    ProfilePaths paths() const { return ProfilePaths(m_cli.dataFolder()); }
+    EntryStore &store() const { return m_application->sessions().session()->store(); }
+
+    ReportDialog::Document load(const ReportRequest &request) const
+    {
+        return *loadReport(paths().databasePath(), store().account().id, request, Calendar(),
+                           m_application->clock().now(), [] { return false; });
+    }
+
+    QStringList pagesOf(const ReportRequest &request) const
+    {
+        const auto document = load(request);
+        QStringList pages;
+        for (int page = 0; page < document->pageCount(); ++page) {
+            TextRecorder recorder;
+            QPainter painter(static_cast<QPaintDevice *>(&recorder));
+            document->paintPage(painter, page);
+            pages += recorder.text;
+        }
+        return pages;
+    }
+
+    const DateRange m_march{{2026, 3, 1}, {2026, 3, 31}};
+    QTemporaryDir m_folder;
+    Installation m_cli{m_folder.path()};
+    std::unique_ptr<Application> m_application;
+};
+
+DAYBOOK_TEST(TestReport)
+
+} // namespace daybook::tst_report
+
+#include "tst_report.moc"

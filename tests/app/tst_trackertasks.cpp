@@ -1,0 +1,504 @@
+#include "app/application.h"
+
+#include "tests/app/keyboarddriver.h"
+#include "tests/app/windowdriver.h"
+#include "tests/support/files.h"
+#include "tests/support/serverprocess.h"
+#include "ui/conflict/conflictdialog.h"
+#include "ui/help/aboutdialog.h"
+#include "ui/help/userguidewindow.h"
+#include "ui/report/reportdialog.h"
+#include "ui/sidebar/sidebar.h"
+
+#include <QDateTimeEdit>
+#include <QListWidget>
+#include <QTemporaryDir>
+#include <QTextBrowser>
+#include <QTreeWidget>
+
+namespace daybook::tst_trackertasks {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QDateTime daysAgo(int days) { return {QDate::currentDate().addDays(-days), {8, 0}}; }
+
+/// Returns a time in the month that is \p months before the current month.
+QDateTime monthsAgo(int months, int day = 1, int hour = 0)
+{
+    const QDate month = QDate::currentDate().addMonths(-months);
+    return {{month.year(), month.month(), day}, {hour, 0}};
+}
+
+QDateTime twoYearsAgo(int month, int day)
+{
+    return QDate(QDate::currentDate().year() - 2, month, day).startOfDay();
+}
+
+/// One running application, operated with the keyboard.
+class Device : public KeyboardDriver
+{
+public:
+    explicit Device(const QString &path) : Device(std::make_unique<Application>(ProfilePaths(path))) {}
+
+    MainWindow &window() const { return m_application->window(); }
+    WindowDriver driver() const { return WindowDriver(*m_application); }
+    EntryStore &store() const { return m_application->sessions().session()->store(); }
+    Sidebar &sidebar() const { return *window().findChild<Sidebar *>(); }
+    EntryTableView &table() const { return *window().findChild<EntryTableView *>(); }
+
+    /// Opens the editor for a new tracker from the template \p id.
+    void chooseTemplate(const QString &id) const
+    {
+        trigger("newTrackerAction");
+        const auto *list = qobject_cast<QTreeWidget *>(focusWidget());
+        QVERIFY(list);
+        for (int i = 0; i < list->topLevelItemCount() && list->currentItem()->data(0, Qt::UserRole) != id;
+             ++i)
+            press(Qt::Key_Down);
+        press(Qt::Key_Return);
+    }
+
+    /// Creates a tracker from the template \p id, with the upper limits \p maximums for its first fields.
+    void createTracker(const QString &id, const QStringList &maximums = {}) const
+    {
+        chooseTemplate(id);
+        for (const QString &maximum : maximums) {
+            tabTo("maximumEdit");
+            type(maximum);
+        }
+        press(Qt::Key_Return);
+        QCOMPARE(focusWidget()->objectName(), u"quickEntryValue"_s);
+    }
+
+    void openTracker(const QString &name) const
+    {
+        trigger("sidebarAction");
+        press(Qt::Key_Home);
+        for (int i = 0; i < sidebar().model()->rowCount() && sidebar().currentIndex().data() != name; ++i)
+            press(Qt::Key_Down);
+        press(Qt::Key_Return);
+        QCOMPARE(visibleText(window(), "pageTitle"), name);
+    }
+
+    /// Sets the time in the entry form and submits it.
+    void submitAt(const QDateTime &time) const
+    {
+        tabTo("timePresetComboBox");
+        press(Qt::Key_End);
+        auto *edit = qobject_cast<QDateTimeEdit *>(focusWidget());
+        QVERIFY(edit);
+        edit->setDate(time.date());
+        edit->setTime(time.time());
+        press(Qt::Key_Return);
+    }
+
+    void addEntry(const QString &keys, const QDateTime &time) const
+    {
+        type(keys);
+        submitAt(time);
+        QCOMPARE(childNamed<QLineEdit>(window(), "quickEntryValue")->text(), QString());
+    }
+
+    /// Adds the values 1 to \p count like an older version or an import, which create no tracker record.
+    void storeEntries(const QString &category, int count, const QDateTime &time = daysAgo(0)) const
+    {
+        for (int i = 1; i <= count; ++i) {
+            const Instant instant = fromEpochMilliseconds(time.addSecs(-i).toMSecsSinceEpoch());
+            QVERIFY(store().addEntry(
+                {*Decimal::fromThousandths(i * 1000), withLocalOffset(instant), category, {}}));
+        }
+    }
+
+    void renameTracker(const QString &name) const
+    {
+        trigger("renameTrackerAction");
+        type(name + u'\n');
+    }
+
+    /// Enters \p path in the file dialog, and returns the contents of the file after it is saved.
+    QByteArray saveAs(const QString &path) const
+    {
+        auto *nameEdit = qobject_cast<QLineEdit *>(focusWidget());
+        if (!nameEdit || !driver().dialog<QFileDialog>())
+            return {};
+        nameEdit->setText(path);
+        press(Qt::Key_Return);
+        const bool isSaved = QTest::qWaitFor(
+            [&] { return QFile::exists(path) && window().findChildren<QDialog *>().isEmpty(); },
+            testTimeoutMs);
+        return isSaved ? fileContents(path) : QByteArray();
+    }
+
+    /// Returns the values of the summary tiles \p ids, separated by vertical bars.
+    QString figures(const QStringList &ids) const
+    {
+        QStringList values;
+        for (const QString &id : ids) {
+            const auto *tile = window().findChild<QWidget *>(id + u"Tile"_s);
+            values += tile && tile->isVisible() ? visibleText(*tile, "figureValue") : QString();
+        }
+        return values.join(u" | ");
+    }
+
+    /// Returns the cells of the table's value column.
+    QString tableValues() const
+    {
+        QStringList values;
+        for (int row = 0; row < table().model()->rowCount(); ++row)
+            values += table().model()->index(row, EntryTableModel::Value).data().toString();
+        return values.join(u' ');
+    }
+
+    /// Returns each tracker in the sidebar with the number of its entries, such as `Weight 2, Sleep 1`.
+    QString trackers() const
+    {
+        QStringList texts;
+        const QAbstractItemModel &rows = *sidebar().model();
+        const auto stored = store().trackers();
+        for (const Tracker &tracker : stored->listed()) {
+            if (!rows.match(rows.index(0, 0), Qt::DisplayRole, tracker.title(), 1, Qt::MatchExactly)
+                     .isEmpty())
+                texts +=
+                    u"%1 %2"_s.arg(tracker.title()).arg(store().entryIds({.category = tracker.key})->size());
+        }
+        return texts.join(u", ");
+    }
+
+    bool isSynced() const { return store().queueSummary()->unfinished() == 0; }
+
+private:
+    explicit Device(std::unique_ptr<Application> application)
+        : KeyboardDriver(application->window()),
+          m_application(std::move(application))
+    {
+        QVERIFY(m_application->start());
+        window().resize(1280, 900);
+        focusWidget();
+    }
+
+    std::unique_ptr<Application> m_application;
+};
+
+} // namespace
+
+/// Tests the tasks for which users keep trackers, from the key press to the figures on the screen.
+class TestTrackerTasks : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        // In this zone it is about noon, so the date cannot change during a test.
+        qputenv(
+            "TZ",
+            QString::asprintf("Etc/GMT%+d", QDateTime::currentDateTimeUtc().time().hour() - 12).toLatin1());
+        QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
+        qunsetenv("DBUS_SESSION_BUS_ADDRESS"); // Disables the keychain.
+    }
+
+    void init()
+    {
+        m_folder.emplace();
+        qputenv("XDG_CONFIG_HOME", m_folder->path().toUtf8());
+        m_home.emplace(m_folder->filePath(u"home"_s));
+    }
+
+    void cleanup() { m_home.reset(); }
+
+    void firstReadingNeedsNoAccount()
+    {
+        QCOMPARE(m_home->focusWidget()->objectName(), u"weightTemplate"_s);
+        m_home->type(u"\n72.4\n"_s);
+
+        QCOMPARE(m_home->trackers(), u"Weight 1"_s);
+        WAIT_COMPARE(m_home->figures({u"average"_s}), u"72.4 lb"_s);
+        WAIT_VERIFY(
+            m_home->sidebar().currentIndex().data(Qt::AccessibleTextRole).toString().contains(u"72.4 lb"));
+    }
+
+    void bloodPressureHasDayPartsAndReport()
+    {
+        m_home->storeEntries(u"Secret"_s, 1, monthsAgo(1, 5));
+        enterBloodPressure();
+        WAIT_COMPARE(m_home->figures(m_pressureIds), m_pressureFigures);
+
+        m_home->trigger("reportAction");
+        const auto *dialog = m_home->driver().dialog<ReportDialog>();
+        QVERIFY(dialog);
+        QCOMPARE(dialog->request().trackerKeys, QStringList{u"Blood Pressure"_s});
+        QCOMPARE(dialog->request().range, (DateRange{monthsAgo(1).date(), monthsAgo(0).date().addDays(-1)}));
+        WAIT_VERIFY(childNamed<QPushButton>(*dialog, "savePdfButton")->isEnabled());
+        m_home->tabTo("savePdfButton");
+        m_home->press(Qt::Key_Return);
+        const QByteArray pdf = m_home->saveAs(m_folder->filePath(u"report.pdf"_s));
+        QCOMPARE(pdf.count("/Type /Page\n"), 1); // A second tracker would start a new page.
+    }
+
+    void expensesAreComparedWithBudgetAndLastMonth()
+    {
+        enterExpenses();
+
+        WAIT_COMPARE(m_home->figures(m_expenseIds), m_expenseFigures);
+        WAIT_COMPARE(m_home->tableValues(), u"12.50 37.50"_s);
+        const auto *labels = childNamed<QListWidget>(m_home->window(), "labelBreakdown");
+        QVERIFY(labels->isVisible());
+        QCOMPARE(labels->count(), 2);
+        QCOMPARE(labels->item(0)->text(), u"food"_s);
+        QVERIFY(labels->item(0)->data(Qt::AccessibleTextRole).toString().contains(u"$37.50"));
+    }
+
+    void meterReplacementKeepsConsumptionPerMonth()
+    {
+        enterMeterReadings();
+
+        WAIT_COMPARE(m_home->figures({u"total"_s}), u"640 kWh"_s);
+        m_home->trigger("goToMonthAction");
+        m_home->chooseFromMenu([](const QAction *item) { return item->data() == twoYearsAgo(1, 1).date(); });
+        WAIT_COMPARE(m_home->figures({u"total"_s}), u"310 kWh"_s);
+    }
+
+    void weightSleepAndHabitShowProgress()
+    {
+        m_home->createTracker(u"weight"_s, {u"70"_s});
+        m_home->addEntry(u"73"_s, daysAgo(1));
+        m_home->type(u"72\n"_s);
+        WAIT_COMPARE(m_home->figures({u"trend"_s}), u"72.5 lb"_s);
+        QVERIFY(visibleText(*childNamed<QWidget>(m_home->window(), "trendTile"), "figureDetail")
+                    .contains(u"2.5 lb"));
+
+        m_home->createTracker(u"sleep"_s);
+        m_home->type(u"7:30\n6:50\n"_s);
+        WAIT_COMPARE(m_home->figures({u"average"_s}), u"7:10"_s);
+
+        m_home->chooseTemplate(u"habit"_s);
+        m_home->tabTo("reminderCheckBox");
+        m_home->type(u" \t"_s);
+        childNamed<QTimeEdit>(*m_home->focusWidget()->window(), "reminderTimeEdit")->setTime({6, 0});
+        m_home->press(Qt::Key_Return);
+        m_home->addEntry({}, daysAgo(1));
+        const auto *reminder = childNamed<QWidget>(m_home->window(), "reminderBanner");
+        WAIT_VERIFY(reminder->isVisible());
+
+        m_home->trigger("overviewAction");
+        m_home->press(Qt::Key_Return); // Habit has the first card.
+        WAIT_VERIFY(!reminder->isVisible());
+        WAIT_VERIFY(visibleText(*m_home->focusWidget()->parentWidget(), "cardStreak").contains(u'2'));
+    }
+
+    void eachTidyingStepCanBeUndone()
+    {
+        m_home->storeEntries(u"kg"_s, 50);
+        m_home->storeEntries(u"Weight"_s, 1);
+        m_home->storeEntries(u"weight"_s, 1);
+        m_home.emplace(m_folder->filePath(u"home"_s));
+        const QString initial = u"kg 50, Weight 2"_s;
+        QCOMPARE(m_home->trackers(), initial);
+        const auto verifyAndUndo = [&](const QString &expected) {
+            WAIT_COMPARE(m_home->trackers(), expected);
+            m_home->trigger("undoAction");
+            WAIT_COMPARE(m_home->trackers(), initial);
+            m_home->openTracker(u"kg"_s);
+        };
+
+        m_home->openTracker(u"kg"_s);
+        m_home->renameTracker(u"Mass"_s);
+        QCOMPARE(visibleText(m_home->window(), "pageTitle"), u"Mass"_s);
+        verifyAndUndo(u"Mass 50, Weight 2"_s);
+
+        m_home->trigger("mergeTrackerAction");
+        m_home->press(Qt::Key_Return);
+        verifyAndUndo(u"Weight 52"_s);
+
+        m_home->trigger("archiveTrackerAction");
+        QVERIFY(m_home->store().trackers()->forCategory(u"kg"_s).isArchived);
+        verifyAndUndo(initial);
+        QVERIFY(!m_home->store().trackers()->forCategory(u"kg"_s).isArchived);
+
+        m_home->trigger("deleteTrackerAction");
+        m_home->tabTo("acceptButton");
+        m_home->press(Qt::Key_Space);
+        verifyAndUndo(u"Weight 2"_s);
+
+        WAIT_COMPARE(m_home->table().model()->rowCount(), 50);
+        m_home->trigger("findAction");
+        m_home->press(Qt::Key_Down);
+        m_home->press(Qt::CTRL | Qt::Key_A);
+        m_home->trigger("moveToTrackerAction");
+        m_home->type(u"weight\n"_s);
+        verifyAndUndo(u"Weight 52"_s);
+    }
+
+    void pastMonthCanBeSortedAndExported()
+    {
+        const QDate march = monthsAgo((QDate::currentDate().month() + 8) % 12 + 1).date();
+        m_home->storeEntries(u"Weight"_s, 3, {march, {12, 0}});
+        m_home->storeEntries(u"Weight"_s, 1);
+        m_home->storeEntries(u"Other"_s, 1, {march, {12, 0}});
+        WAIT_COMPARE(m_home->trackers(), u"Other 1, Weight 4"_s);
+        m_home->openTracker(u"Weight"_s);
+
+        if (march == monthsAgo(12).date()) // The menu lists only the last eleven months and this month.
+            for (int i = 0; i < 12; ++i)
+                m_home->trigger("previousPeriodAction");
+        m_home->trigger("goToMonthAction");
+        m_home->chooseFromMenu([march](const QAction *item) { return item->data() == march; });
+        WAIT_COMPARE(m_home->tableValues(), u"1 2 3"_s);
+        m_home->chooseFromMenuBar(childNamed<QMenu>(m_home->window(), "sortMenu")->menuAction());
+        const QString title =
+            m_home->table().model()->headerData(EntryTableModel::Value, Qt::Horizontal).toString();
+        m_home->chooseFromMenu([&title](const QAction *item) { return item->text() == title; });
+        WAIT_COMPARE(m_home->tableValues(), u"3 2 1"_s);
+
+        m_home->trigger("findAction");
+        m_home->press(Qt::Key_Down);
+        m_home->press(Qt::CTRL | Qt::Key_Home);
+        m_home->press(Qt::SHIFT | Qt::Key_Down);
+        const QList<int> entryCounts{2, 3, 5}; // the selection, the view and everything
+        for (int choice = 0; choice < entryCounts.size(); ++choice) {
+            m_home->trigger("exportEntriesAction");
+            for (int i = 0; i < choice; ++i)
+                m_home->press(Qt::Key_Down);
+            m_home->press(Qt::Key_Return);
+            QCOMPARE(m_home->saveAs(m_folder->filePath(u"%1.csv"_s.arg(choice))).count('\n'),
+                     1 + entryCounts[choice]);
+        }
+    }
+
+    void settingsGuideAndAboutOpen()
+    {
+        m_home->trigger("settingsAction");
+        m_home->tabTo("dayStartComboBox");
+        m_home->press(Qt::Key_Down);
+        m_home->press(Qt::Key_Return);
+        QCOMPARE(m_home->store().settings()->dayStartHour, 1);
+
+        m_home->press(Qt::Key_F1);
+        const auto *guide = m_home->driver().dialog<UserGuideWindow>();
+        QVERIFY(guide);
+        QVERIFY(!childNamed<QTextBrowser>(*guide, "guideBrowser")->document()->isEmpty());
+        m_home->press(Qt::Key_Escape);
+
+        m_home->trigger("aboutAction");
+        const auto *about = m_home->driver().dialog<AboutDialog>();
+        QVERIFY(about);
+        QCOMPARE(childNamed<QLineEdit>(*about, "dataFolderEdit")->text(), m_folder->filePath(u"home"_s));
+        QVERIFY(!childNamed<QTextBrowser>(*about, "licenseText")->document()->isEmpty());
+    }
+
+    void largeTrackerIsDeletedInBackground()
+    {
+        m_home->storeEntries(u"Steps"_s, BulkEditJob::maxSynchronousEntries + 1);
+        WAIT_COMPARE(m_home->trackers(), u"Steps 201"_s);
+        m_home->openTracker(u"Steps"_s);
+
+        m_home->trigger("deleteTrackerAction");
+        m_home->tabTo("acceptButton");
+        m_home->press(Qt::Key_Space);
+
+        WAIT_COMPARE(m_home->focusWidget()->objectName(), u"weightTemplate"_s);
+        WAIT_VERIFY(m_home->driver().action("undoAction").isEnabled());
+        m_home->trigger("undoAction");
+        WAIT_COMPARE(m_home->trackers(), u"Steps 201"_s);
+    }
+
+    void offlineWorkAndTrackerConflictReachSecondDevice()
+    {
+        const QString password = u"correct horse battery"_s;
+        ServerProcess server(m_folder->filePath(u"server.sqlite"_s));
+        QVERIFY(server.addAccount(u"ana"_s, password));
+        QVERIFY(server.start());
+        const Device work(m_folder->filePath(u"work"_s));
+        for (const Device *device : {&std::as_const(*m_home), &work}) {
+            device->driver().signIn(server.url(), u"ana"_s, password);
+            device->driver().setWorkingOffline(true);
+        }
+        work.createTracker(u"electricity"_s); // Both devices create this tracker.
+        enterBloodPressure();
+        enterExpenses();
+        enterMeterReadings();
+        QVERIFY(!m_home->sidebar().currentIndex().data(Qt::DecorationRole).isNull());
+
+        m_home->driver().setWorkingOffline(false);
+        work.driver().setWorkingOffline(false);
+        WAIT_COMPARE(work.trackers(), u"Blood Pressure 3, Electricity 3, Expenses 3"_s);
+        WAIT_VERIFY(work.isSynced() && m_home->isSynced());
+        // A page opens at the latest entry that the window knows, so wait for the last summary.
+        WAIT_VERIFY(work.sidebar().currentIndex().data(Qt::AccessibleTextRole).toString().contains(u"493"));
+        work.openTracker(u"Blood Pressure"_s);
+        WAIT_COMPARE(work.figures(m_pressureIds), m_pressureFigures);
+        work.openTracker(u"Electricity"_s);
+        WAIT_COMPARE(work.figures({u"total"_s}), u"640 kWh"_s);
+        work.openTracker(u"Expenses"_s);
+        WAIT_COMPARE(work.figures(m_expenseIds), m_expenseFigures);
+        WAIT_VERIFY(m_home->sidebar().currentIndex().data(Qt::DecorationRole).isNull());
+
+        work.driver().setWorkingOffline(true);
+        work.renameTracker(u"Costs"_s);
+        m_home->openTracker(u"Expenses"_s);
+        m_home->renameTracker(u"Spending"_s);
+        WAIT_VERIFY(m_home->isSynced());
+        work.driver().setWorkingOffline(false);
+        WAIT_VERIFY(childNamed<QWidget>(work.window(), "problemBanner")->isVisible());
+        QVERIFY(!work.sidebar().currentIndex().data(Qt::DecorationRole).isNull());
+
+        work.trigger("conflictsAction");
+        WAIT_VERIFY(childNamed<QListWidget>(work.window(), "unsyncedRecordList")->isVisible());
+        work.tabTo("unsyncedRecordList");
+        work.press(Qt::Key_Return);
+        const auto *dialog = work.driver().dialog<ConflictDialog>();
+        QVERIFY(dialog);
+        work.tabTo("keepLocalButton");
+        work.press(Qt::Key_Space);
+        work.tabTo("saveButton");
+        work.press(Qt::Key_Space);
+        WAIT_COMPARE(visibleText(m_home->window(), "pageTitle"), u"Costs"_s);
+
+        work.driver().signOut();
+        QCOMPARE(work.window().currentPage(), Destination());
+        const QAbstractItemModel &rows = *work.sidebar().model();
+        QVERIFY(rows.match(rows.index(0, 0), Qt::DisplayRole, u"Costs"_s).isEmpty());
+    }
+
+private:
+    void enterBloodPressure()
+    {
+        m_home->createTracker(u"blood-pressure"_s, {u"135"_s, u"85"_s});
+        m_home->addEntry(u"120/80 64"_s, monthsAgo(1, 2, 7));
+        m_home->addEntry(u"140/90 70"_s, monthsAgo(1, 3, 7));
+        m_home->addEntry(u"124/78"_s, monthsAgo(1, 3, 21));
+    }
+
+    void enterExpenses()
+    {
+        m_home->createTracker(u"expenses"_s, {u"200"_s});
+        m_home->addEntry(u"30"_s, monthsAgo(1));
+        m_home->addEntry(u"37.5\tfood"_s, monthsAgo(0));
+        m_home->type(u"12.50\tbus\t\n"_s);
+    }
+
+    /// Enters readings with a consumption of 10 kWh per day.
+    void enterMeterReadings()
+    {
+        m_home->createTracker(u"electricity"_s);
+        m_home->addEntry(u"5400"_s, twoYearsAgo(1, 1));
+        m_home->type(u"3\t \t5550"_s);
+        m_home->submitAt(twoYearsAgo(1, 16));
+        m_home->addEntry(u"493"_s, twoYearsAgo(1, 16).addDays(49));
+    }
+
+    const QStringList m_pressureIds{u"morning"_s, u"evening"_s, u"inTarget"_s};
+    const QString m_pressureFigures = u"130/85 | 124/78 | 67%"_s;
+    const QStringList m_expenseIds{u"total"_s, u"target"_s, u"previous"_s, u"change"_s};
+    const QString m_expenseFigures = u"$50.00 | 25% | $30.00 | +$20.00"_s;
+    std::optional<QTemporaryDir> m_folder;
+    std::optional<Device> m_home;
+};
+
+DAYBOOK_TEST(TestTrackerTasks)
+
+} // namespace daybook::tst_trackertasks
+
+#include "tst_trackertasks.moc"

@@ -1,0 +1,69 @@
+#include "tests/support/installation.h"
+#include "tests/support/testing.h"
+
+#include <QJsonArray>
+#include <QTemporaryDir>
+
+namespace daybook::tst_clistats {
+
+using namespace Qt::StringLiterals;
+
+class TestCliStats : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase() { m_installation.setEnvironment(u"TZ"_s, u"Europe/Berlin"_s); }
+
+    void printsConsumptionByMonth()
+    {
+        for (const QString &command :
+             {u"tracker add Power --kind meter --field Reading:kWh"_s,
+              u"add 1000 --tracker Power --at 2026-01-20"_s, u"add 1210 --tracker Power --at 2026-02-10"_s,
+              u"add 1450 --tracker Power --at 2026-03-12"_s})
+            QCOMPARE(run(command).exitCode, 0);
+        const QString command = u"stats power --from 2026-01-01 --to 2026-04-30 --by month"_s;
+        const QJsonArray periods = run(command + u" --json"_s).json()["periods"_L1].toArray();
+        QCOMPARE(periods.size(), 4);
+        QCOMPARE(periods[1].toObject(),
+                 QJsonDocument::fromJson(R"({"start": "2026-02-01", "end": "2026-02-28", "partial": false,
+            "fields": {"Reading": {"count": 1, "total": 242, "exactTotal": "242"}}})")
+                     .object());
+        QCOMPARE(periods[2]["partial"_L1], QJsonValue(true));
+        QVERIFY(periods[3]["fields"_L1]["Reading"_L1]["total"_L1].isNull());
+        QVERIFY(run(command).output.simplified().contains("2026-01-01 (partial) 1 120 2026-02-01 1 242"));
+
+        QCOMPARE(run(u"add 7 --tracker Power --at 2026-04-01 --allow-lower"_s).exitCode, 0);
+        const ProcessResult result = run(command);
+        QCOMPARE(result.exitCode, 0);
+        QVERIFY2(result.errorOutput.contains("--old-meter"), result.description());
+    }
+
+    void printsOnePeriodByDefault()
+    {
+        for (const QString &entry :
+             {u"80 --at 2020-03-01"_s, u"80 --at 2020-03-02"_s, u"81 --at 2020-03-09"_s})
+            QCOMPARE(run(u"add --tracker Weight "_s + entry).exitCode, 0);
+        const QJsonArray periods = run(u"stats Weight --json"_s).json()["periods"_L1].toArray();
+        QCOMPARE(periods,
+                 QJsonDocument::fromJson(R"([{"start": "2020-03-01", "end": "2020-03-09", "partial": false,
+            "fields": {"Value": {"count": 3, "mean": 80.333, "min": 80, "max": 81}}}])")
+                     .array());
+
+        QCOMPARE(run(u"stats Height"_s).exitCode, 1);
+        QCOMPARE(run(u"stats Weight --from 2020-03-02 --to 2020-03-01"_s).exitCode, 2);
+        QCOMPARE(run(u"stats Weight --from 0001-01-01 --to 9999-12-31 --by day"_s).exitCode, 2);
+    }
+
+private:
+    ProcessResult run(const QString &command) const { return m_installation.runCli(command.split(u' ')); }
+
+    QTemporaryDir m_folder;
+    Installation m_installation{m_folder.path()};
+};
+
+DAYBOOK_TEST(TestCliStats)
+
+} // namespace daybook::tst_clistats
+
+#include "tst_clistats.moc"

@@ -1,0 +1,166 @@
+#include "tests/integration/systemfixture.h"
+#include "tests/support/testing.h"
+
+namespace daybook::tst_clitrackers {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+ProcessResult run(const Installation &device, const char *line)
+{
+    return device.runCli(QProcess::splitCommand(QString::fromUtf8(line)));
+}
+
+/// Runs \p lines in order, and returns a description of the first failure.
+QByteArray runAll(const Installation &device, std::initializer_list<const char *> lines)
+{
+    for (const char *line : lines) {
+        if (const ProcessResult result = run(device, line); result.exitCode != 0)
+            return line + (": " + result.description());
+    }
+    return {};
+}
+
+/// Returns the member \p name of each object in \p array.
+QStringList members(const QJsonValue &array, const char *name)
+{
+    QStringList texts;
+    for (const QJsonValue &object : array.toArray())
+        texts += stringField(object, name);
+    return texts;
+}
+
+QStringList trackerNames(const Installation &device)
+{
+    return members(run(device, "tracker list --json").json()["trackers"_L1], "name");
+}
+
+QJsonValue parseJson(const char *text) { return QJsonDocument::fromJson(text).object(); }
+
+} // namespace
+
+/// Tests the commands of daybook-cli for trackers, account settings and sample data.
+class TestCliTrackers : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void recordsSeveralValues()
+    {
+        const QTemporaryDir folder;
+        const Installation client(folder.path());
+        QCOMPARE(runAll(client,
+                        {"tracker add BP --field Systolic:mmHg --field Diastolic:mmHg --field Rest::duration",
+                         "tracker rename bp Pressure"}),
+                 QByteArray());
+        const QJsonObject added =
+            run(client, "add 120/80/0:30 --tracker pressure --at 2026-03-02 --json").json();
+        QCOMPARE(stringField(added, "category"), u"BP"_s);
+        QCOMPARE(stringField(added, "tracker"), u"Pressure"_s);
+        QCOMPARE(added["values"_L1], parseJson(R"({"diastolic":80,"rest":0.5})"));
+        QCOMPARE(run(client, "add 1/2/3/4 --tracker Pressure").exitCode, 2);
+        QCOMPARE(run(client, "add 1:30 --tracker Pressure").exitCode, 2);
+
+        const QString id = stringField(added, "clientEntryId");
+        QCOMPARE(client.runCli({u"edit"_s, id, u"--value=121"_s}).exitCode, 0);
+        QVERIFY(run(client, "list --category BP").output.contains(" 121/80/0:30 "));
+        QCOMPARE(client.runCli({u"edit"_s, id, u"--value=/-/1:00"_s, u"--json"_s}).json()["values"_L1],
+                 parseJson(R"({"rest":1})"));
+
+        const QJsonObject edited = run(client, "tracker edit Pressure --remove-field Rest --target "
+                                               "Diastolic=..85 --reminder 7:30,mon --json")
+                                       .json();
+        QCOMPARE(members(edited["fields"_L1], "key"), (QStringList{u"systolic"_s, u"diastolic"_s}));
+        QCOMPARE(edited["fields"_L1][1]["max"_L1].toInt(), 85);
+        QCOMPARE(edited["reminder"_L1], parseJson(R"({"time":"07:30","days":["monday"]})"));
+        QVERIFY(client.runCli({u"show"_s, id}).output.contains("1:00"));
+        QCOMPARE(run(client, "tracker delete Pressure").exitCode, 2);
+
+        // The entry was recorded at midnight, so it now belongs to the previous day.
+        QCOMPARE(run(client, "settings --day-start 4 --json").json()["dayStartHour"_L1].toInt(), 4);
+        QVERIFY(run(client, "export - --tracker Pressure --to 2026-03-01").output.contains(id.toUtf8()));
+        QVERIFY(!run(client, "export - --from 2026-03-02").output.contains(id.toUtf8()));
+    }
+
+    void neverGuessesMeterReplacement()
+    {
+        const QTemporaryDir folder;
+        const Installation client(folder.path());
+        QCOMPARE(runAll(client, {"tracker add Gas --template gas", "add 5400 --tracker Gas --at 2026-01-01"}),
+                 QByteArray());
+        const ProcessResult lower = run(client, "add 3 --tracker Gas --at 2026-01-16");
+        QVERIFY2(lower.exitCode == 2 && lower.errorOutput.contains("--old-meter"), lower.description());
+        QCOMPARE(
+            run(client, "add 3 --old-meter 5550 --tracker Gas --at 2026-01-16 --json").json()["values"_L1],
+            parseJson(R"({"reading:replaced":5550})"));
+        QCOMPARE(
+            runAll(client, {"add 163 --tracker Gas --at 2026-02-01", "add 162 --tracker Gas --allow-lower"}),
+            QByteArray());
+    }
+
+    void addsSampleDataOnlyOnce()
+    {
+        const QTemporaryDir folder;
+        const Installation client(folder.filePath(u"empty"_s));
+        const int count = run(client, "sample-data --json").json()["entries"_L1].toInt();
+        QVERIFY(count > 1400 && count < 1700);
+        QCOMPARE(runAll(client, {R"x(tracker delete "Electricity (Sample)" --yes)x"}), QByteArray());
+        QCOMPARE(QJsonValue(run(client, "sample-data --json").json()),
+                 parseJson(R"({"entries":0,"trackers":0})"));
+        QCOMPARE(trackerNames(client).size(), 5);
+
+        const Installation used(folder.filePath(u"used"_s));
+        QCOMPARE(run(used, "add 1").exitCode, 0);
+        QCOMPARE(run(used, "sample-data").exitCode, 1);
+    }
+
+    void twoDevicesConverge()
+    {
+        const SystemFixture setup;
+        QVERIFY(setup.isReady());
+        const Installation &first = setup.client;
+        const Installation second(setup.path(u"second"_s));
+        QCOMPARE(runAll(second, {"settings --day-start 4"}), QByteArray());
+        QVERIFY(setup.signInOn(second));
+        QCOMPARE(run(second, "adopt --json").json()["adopted"_L1],
+                 QJsonValue(0));                          // A setting is not an entry.
+        QCOMPARE(run(second, "sample-data").exitCode, 1); // The account's data is unknown before a sync.
+
+        // Both devices create Weight offline, and Distance with different units.
+        QCOMPARE(runAll(first, {"tracker add Weight --field Weight:kg", "tracker add Mass --field Mass:kg",
+                                "tracker add Water --template habit", "tracker add Distance --field Run:km",
+                                "sync"}),
+                 QByteArray());
+        QCOMPARE(runAll(second, {"tracker add weight --field Weight:kg --color #123456",
+                                 "tracker add Distance --field Run:mi"}),
+                 QByteArray());
+        QCOMPARE(run(second, "sync").exitCode, 4);
+        const QJsonObject conflicts = run(second, "list --show conflicts --json").json();
+        QCOMPARE(members(conflicts["otherRecords"_L1], "name"), QStringList(u"Distance"_s));
+        QVERIFY(conflicts["entries"_L1].toArray().isEmpty());
+        const QString id = members(conflicts["otherRecords"_L1], "id").first().right(8);
+        const QByteArray shown = second.runCli({u"show"_s, id}).output;
+        QVERIFY2(shown.contains("(km)") && shown.contains("(mi)"), shown);
+        QCOMPARE(second.runCli({u"delete"_s, id}).exitCode, 2);
+        QCOMPARE(second.runCli({u"resolve"_s, id, u"--keep=both"_s}).exitCode, 2);
+        QCOMPARE(second.runCli({u"resolve"_s, id, u"--keep=theirs"_s}).exitCode, 0);
+
+        // The second device saves entries for trackers that the first has removed meanwhile.
+        QCOMPARE(runAll(first, {"tracker merge Mass Weight", "tracker delete Water", "sync"}), QByteArray());
+        QCOMPARE(trackerNames(first), (QStringList{u"Distance"_s, u"Weight"_s}));
+        QCOMPARE(runAll(second, {"add 70 --tracker Mass", "add --tracker Water", "sync"}), QByteArray());
+        QCOMPARE(runAll(first, {"sync", "verify --remote"}), QByteArray());
+        for (const Installation *device : {&first, &second}) {
+            QCOMPARE(trackerNames(*device), (QStringList{u"Distance"_s, u"Mass"_s, u"Water"_s, u"Weight"_s}));
+            QCOMPARE(members(run(*device, "list --json").json()["entries"_L1], "tracker"),
+                     (QStringList{u"Water"_s, u"Mass"_s}));
+        }
+    }
+};
+
+DAYBOOK_TEST(TestCliTrackers)
+
+} // namespace daybook::tst_clitrackers
+
+#include "tst_clitrackers.moc"

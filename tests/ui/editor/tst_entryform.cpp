@@ -1,0 +1,562 @@
+#include "ui/editor/entryform.h"
+
+#include "tests/support/fakeclock.h"
+#include "tests/support/testing.h"
+#include "tests/support/testtrackers.h"
+#include "tests/ui/textchecks.h"
+#include "tests/ui/widgetlookup.h"
+#include "ui/editor/entrylookup.h"
+#include "ui/editor/timestampedit.h"
+#include "ui/widgets/inlinemessage.h"
+
+#include <QAbstractItemView>
+#include <QCheckBox>
+#include <QClipboard>
+#include <QComboBox>
+#include <QCompleter>
+#include <QDateTimeEdit>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QSignalSpy>
+
+namespace daybook::tst_entryform {
+
+using namespace std::chrono_literals;
+using namespace Qt::StringLiterals;
+using namespace testtrackers;
+
+/// Provides one label, and one preceding entry for each of `values`.
+struct FixedLookup final : EntryLookup
+{
+    QStringList labels(const QString &key) const override { return {key + u" label"_s}; }
+    QList<Entry> precedingEntries(const QString &, const OffsetDateTime &) const override
+    {
+        QList<Entry> entries;
+        for (const QByteArray &value : values)
+            entries.emplaceBack().fields.value = number(value);
+        return entries;
+    }
+
+    QByteArrayList values;
+};
+
+class TestEntryForm : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        qputenv("TZ", "UTC");
+        QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
+    }
+
+    void init()
+    {
+        m_form = std::make_unique<EntryForm>(m_clock);
+        m_lookup.values.clear();
+        m_form->setLookup(&m_lookup);
+        m_form->setTrackers(listOf({simple("Weight (kg)"), simple("Glucose"), bloodPressure()}));
+        m_saved = std::make_unique<QSignalSpy>(m_form.get(), &EntryForm::saveRequested);
+        m_form->show();
+        QVERIFY(QTest::qWaitForWindowActive(m_form.get()));
+        value()->setFocus();
+    }
+
+    void cleanup()
+    {
+        m_saved.reset();
+        m_form.reset();
+    }
+
+    void supportsKeyboard()
+    {
+        press(Qt::Key_Backtab);
+        type("Mood \t72.5\t calm \t  after breakfast \t"); // Only the note keeps surrounding spaces.
+        QVERIFY(timePresets()->hasFocus());
+        press(Qt::Key_Return);
+        QCOMPARE(m_saved->size(), 1);
+        const EntryFields fields = saved();
+        QCOMPARE(fields.value.thousandths(), 72'500);
+        QCOMPARE(fields.category, QStringLiteral("Mood"));
+        QCOMPARE(fields.label, u"calm"_s);
+        QCOMPARE(fields.note, QStringLiteral("  after breakfast "));
+        QVERIFY(fields.recordedAt == withLocalOffset(m_clock.now()));
+    }
+
+    void enterSavesFromEveryField()
+    {
+        value()->setText(QStringLiteral("1"));
+        const QList<QWidget *> fields{
+            value(), category(), lineEdit("Label"), timePresets(), m_form->findChild<QDateTimeEdit *>(),
+            note()};
+        for (QWidget *field : fields)
+            QTest::keyClick(field, Qt::Key_Enter);
+        QCOMPARE(m_saved->size(), fields.size());
+    }
+
+    void keepsInputUntilCleared()
+    {
+        value()->setText(QStringLiteral("5"));
+        category()->setText(QStringLiteral("Glucose"));
+        note()->setText(QStringLiteral("fasting"));
+        note()->setFocus();
+        press(Qt::Key_Return);
+        m_form->showError(QStringLiteral("The disk is full."));
+        QVERIFY(error()->isVisible());
+        QCOMPARE(error()->text(), QStringLiteral("The disk is full."));
+        QCOMPARE(value()->text() + category()->text() + note()->text(), QStringLiteral("5Glucosefasting"));
+        QVERIFY(note()->hasFocus());
+
+        m_form->clear();
+        QVERIFY(!error()->isVisible());
+        QCOMPARE(value()->text() + category()->text() + note()->text(), u"Glucose"_s);
+        QVERIFY(value()->hasFocus());
+    }
+
+    void reportsInvalidInput_data()
+    {
+        QTest::addColumn<QString>("typedValue");
+        QTest::addColumn<QString>("typedCategory");
+        QTest::addColumn<QString>("typedNote");
+        QTest::addColumn<QString>("focusedField");
+        QTest::addColumn<QStringList>("parts");
+        const QString one = QStringLiteral("1");
+        QTest::newRow("empty") << QString() << QString() << QString() << QStringLiteral("quickEntryValue")
+                               << QStringList{};
+        QTest::newRow("not a number")
+            << QStringLiteral("abc") << QString() << QString() << QStringLiteral("quickEntryValue")
+            << QStringList{QStringLiteral("abc")};
+        QTest::newRow("four decimals")
+            << QStringLiteral("1.2345") << QString() << QString() << QStringLiteral("quickEntryValue")
+            << QStringList{QStringLiteral("1.2345"), QStringLiteral("3")};
+        QTest::newRow("too large") << QStringLiteral("1000000000000") << QString() << QString()
+                                   << QStringLiteral("quickEntryValue")
+                                   << QStringList{QStringLiteral("999,999,999,999.999")};
+        QTest::newRow("long category")
+            << one << QString(65, u'c') << QString() << QStringLiteral("quickEntryCategory")
+            << QStringList{QStringLiteral("65"), QStringLiteral("64")};
+        QTest::newRow("long note") << one << QString() << QString(2001, u'n')
+                                   << QStringLiteral("quickEntryNote")
+                                   << QStringList{QStringLiteral("2001"), QStringLiteral("2000")};
+    }
+
+    void reportsInvalidInput()
+    {
+        QFETCH(QString, typedValue);
+        QFETCH(QString, typedCategory);
+        QFETCH(QString, typedNote);
+        QFETCH(QStringList, parts);
+        value()->setText(typedValue);
+        category()->setText(typedCategory);
+        note()->setText(typedNote);
+        press(Qt::Key_Return);
+        QCOMPARE(m_saved->size(), 0);
+        QVERIFY(error()->isVisible());
+        QTEST(focused()->objectName(), "focusedField");
+        QVERIFY(!error()->text().isEmpty());
+        for (const QString &part : parts)
+            VERIFY_CONTAINS(error()->text(), part);
+        if (typedValue == QLatin1StringView("abc")) // The message gives an example, but no limit.
+            QCOMPARE(numbersIn(error()->text()), QStringLiteral("72.5"));
+        if (typedValue.isEmpty()) // No limit was exceeded.
+            QCOMPARE(numbersIn(error()->text()), QString());
+        QCOMPARE(value()->text(), typedValue);
+        QCOMPARE(category()->text(), typedCategory);
+        QCOMPARE(note()->text(), typedNote);
+    }
+
+    void limitsAreInCodePoints()
+    {
+        value()->setText(QStringLiteral("1"));
+        category()->setText(QStringLiteral("😀").repeated(64)); // 128 UTF-16 units
+        press(Qt::Key_Return);
+        QCOMPARE(m_saved->size(), 1);
+    }
+
+    void removesInvalidCharacters()
+    {
+        value()->setText(QStringLiteral(" 1 "));
+        QString pasted = QStringLiteral("a");
+        pasted += QChar(0);
+        pasted += QChar(0xD800);
+        pasted += QStringLiteral("b😀");
+        note()->setText(pasted);
+        press(Qt::Key_Return);
+        QCOMPARE(m_saved->size(), 1);
+        QCOMPARE(saved().note, QStringLiteral("ab😀"));
+    }
+
+    void completesCategoryOnlyWhenSelected()
+    {
+        value()->setText(QStringLiteral("1"));
+        category()->setFocus();
+        QTest::keyClicks(category(), QStringLiteral("weig"));
+        QWidget *popup = category()->completer()->popup();
+        WAIT_VERIFY(popup->isVisible());
+        QTest::keyClick(popup, Qt::Key_Return); // No completion is selected.
+        WAIT_COMPARE(m_saved->size(), 1);
+        QCOMPARE(saved().category, QStringLiteral("weig"));
+
+        category()->clear();
+        QTest::keyClicks(category(), QStringLiteral("weig"));
+        WAIT_VERIFY(popup->isVisible());
+        QTest::keyClick(popup, Qt::Key_Down);
+        QTest::keyClick(popup, Qt::Key_Return); // Accepts the completion.
+        QCOMPARE(category()->text(), QStringLiteral("Weight (kg)"));
+        QCOMPARE(m_saved->size(), 1);
+        QTest::keyClick(category(), Qt::Key_Return);
+        QCOMPARE(saved().category, QStringLiteral("Weight (kg)"));
+    }
+
+    void timeFollowsClockUntilEdited()
+    {
+        value()->setText(QStringLiteral("1"));
+        m_clock.advance(90s);
+        press(Qt::Key_Return);
+        QVERIFY(saved().recordedAt == withLocalOffset(m_clock.now()));
+
+        auto *time = m_form->findChild<QDateTimeEdit *>();
+        time->setDateTime(QDateTime(QDate(2025, 12, 31), QTime(23, 59), utcZone));
+        m_clock.advance(1h);
+        press(Qt::Key_Return);
+        QCOMPARE(saved().recordedAt.toRfc3339(), QStringLiteral("2025-12-31T23:59:00Z"));
+
+        m_form->clear();
+        value()->setText(QStringLiteral("1"));
+        press(Qt::Key_Return);
+        QVERIFY(saved().recordedAt == withLocalOffset(m_clock.now()));
+    }
+
+    void presetOpensTimeEditor()
+    {
+        value()->setText(u"1"_s);
+        for (const QLabel *caption : m_form->findChildren<QLabel *>()) {
+            if (caption->buddy() == timePresets()->parentWidget())
+                QTest::keySequence(m_form.get(), QKeySequence::mnemonic(caption->text()));
+        }
+        type("y");
+        QVERIFY(m_form->findChild<QDateTimeEdit *>()->hasFocus());
+        const Instant expected = std::chrono::floor<std::chrono::minutes>(m_clock.now()) - 24h;
+        m_clock.advance(5min);
+        press(Qt::Key_Return);
+        QVERIFY(saved().recordedAt.instant == expected);
+    }
+
+    void fillsSeveralFields_data()
+    {
+        QTest::addColumn<QByteArray>("text");
+        QTest::addColumn<bool>("isPasted");
+        QTest::addColumn<bool>("hasDiastolic");
+        for (const bool isPasted : {false, true}) {
+            for (const char *text : {"120/80 64", "120 / 80; 64", "120//64"})
+                QTest::addRow("%s %s", isPasted ? "paste" : "type", text)
+                    << QByteArray(text) << isPasted << QByteArray(text).contains("80");
+        }
+    }
+
+    void fillsSeveralFields()
+    {
+        QFETCH(QByteArray, text);
+        QFETCH(bool, isPasted);
+        QFETCH(bool, hasDiastolic);
+        category()->setText(u"blood pressure"_s);
+        if (isPasted)
+            value()->insert(QString::fromLatin1(text));
+        else
+            type(text);
+        QVERIFY(lineEdit("Value3")->hasFocus());
+        press(Qt::Key_Return);
+        EntryValues expected{{u"pulse"_s, number("64")}};
+        if (hasDiastolic)
+            expected[u"diastolic"_s] = number("80");
+        QCOMPARE(saved().category, u"bp"_s);
+        QCOMPARE(saved().value, number("120"));
+        QCOMPARE(saved().values, expected);
+    }
+
+    void reportsErrorAtFurtherField()
+    {
+        m_form->setTracker(bloodPressure());
+        m_form->submit(u"120/8x0/64"_s);
+        QVERIFY(lineEdit("Value2")->hasFocus());
+        VERIFY_CONTAINS(error()->text(), "8x0");
+        m_form->submit(u"1/2/3/4"_s);
+        QCOMPARE(value()->text(), u"1/2/3/4"_s);
+        QCOMPARE(m_saved->size(), 0);
+    }
+
+    void acceptsDurationAndDefaultValue()
+    {
+        Tracker sleep = simple("Sleep");
+        sleep.fields.first().isDuration = true;
+        sleep.defaultValue = number("8");
+        m_form->setTracker(sleep);
+        press(Qt::Key_Return);
+        QCOMPARE(saved().value, number("8"));
+        m_form->submit(u"1:30"_s);
+        QCOMPARE(saved().value, number("1.5"));
+        m_form->submit(u"90 min"_s);
+        QCOMPARE(m_saved->size(), 2);
+        QCOMPARE(suggestions(), QStringList());
+    }
+
+    void asksOnceAboutImplausibleValue_data()
+    {
+        QTest::addColumn<TrackerKind>("kind");
+        QTest::addColumn<QByteArray>("preceding");
+        QTest::addColumn<QString>("typed");
+        QTest::addColumn<bool>("asks");
+        const auto addRow = [](const char *name, TrackerKind kind, const char *preceding, const char *typed,
+                               bool asks) {
+            QTest::newRow(name) << kind << QByteArray(preceding) << QString::fromLatin1(typed) << asks;
+        };
+        using enum TrackerKind;
+        addRow("missing point", Measurement, "72.4", "724", true);
+        addRow("misplaced point", Measurement, "72.4", "7.24", true);
+        addRow("ordinary change", Measurement, "72.4", "95", false);
+        addRow("varying values", Measurement, "4 250 12", "300", false);
+        addRow("rating scale", Measurement, "1", "9", false);
+        addRow("amount", Amount, "3.5", "900", false);
+        addRow("extra digit on a meter", Meter, "5400", "54100", true);
+        addRow("new meter", Meter, "3", "163", false);
+        addRow("falling meter", Meter, "5400", "5399", true);
+    }
+
+    void asksOnceAboutImplausibleValue()
+    {
+        QFETCH(TrackerKind, kind);
+        QFETCH(QByteArray, preceding);
+        QFETCH(QString, typed);
+        QFETCH(bool, asks);
+        m_lookup.values = preceding.split(' ');
+        m_form->setTracker(simple("Test", kind));
+        m_form->submit(typed);
+        QCOMPARE(m_saved->isEmpty(), asks);
+        if (!asks)
+            return;
+        VERIFY_CONTAINS(error()->text(), typed, QString::fromLatin1(preceding));
+        press(Qt::Key_Return);
+        QCOMPARE(m_saved->size(), 1);
+    }
+
+    void entersMeterReplacement()
+    {
+        m_lookup.values = {"5400"};
+        m_form->setTracker(simple("Gas", TrackerKind::Meter));
+        type("3\r\t\r"); // Chooses the first answer to the question.
+        QVERIFY(childNamed<QCheckBox>(*m_form, "quickEntryReplaced")->isChecked());
+        press(Qt::Key_Return);
+        QCOMPARE(m_saved->size(), 0); // The old meter's reading is required.
+        type("5550\r");
+        QCOMPARE(saved().value, number("3"));
+        QCOMPARE(saved().values, (EntryValues{{u"value:replaced"_s, number("5550")}}));
+        m_form->clear();
+        QVERIFY(!lineEdit("ReplacedValue")->isVisible());
+    }
+
+    void keepsInputWhenTrackerChanges()
+    {
+        Tracker tracker = bloodPressure();
+        m_form->setTracker(tracker);
+        type("120/80 64");
+        tracker.fields[1].isHidden = true; // Another device removes a field that has text.
+        m_form->setTrackers(listOf({tracker}));
+        m_form->setTracker(tracker);
+        press(Qt::Key_Return);
+        QCOMPARE(saved().values, (EntryValues{{u"diastolic"_s, number("80")}, {u"pulse"_s, number("64")}}));
+        m_form->clear();
+        QVERIFY(!lineEdit("Value3")->isVisible());
+    }
+
+    void keepsDraftOfEachPage()
+    {
+        m_form->setTracker(bloodPressure());
+        type("120/80\t\tleft\tdizzy");
+        m_form->findChild<QDateTimeEdit *>()->setDate(QDate(2025, 12, 31));
+        m_form->setTracker({});
+        QCOMPARE(value()->text() + lineEdit("Label")->text() + note()->text(), QString());
+        QVERIFY(timePresets()->isVisible());
+        QVERIFY(m_form->hasUnsavedChanges());
+        m_form->setTracker(bloodPressure());
+        QTest::keyClick(note(), Qt::Key_Return);
+        QCOMPARE(saved().values.value(u"diastolic"_s), number("80"));
+        QCOMPARE(saved().label + saved().note, u"leftdizzy"_s);
+        QCOMPARE(saved().recordedAt.wallClock().date(), QDate(2025, 12, 31));
+        m_form->setTracker({});
+        m_form->reset();
+        QVERIFY(!m_form->hasUnsavedChanges());
+    }
+
+    void suggestsLabelsOfTracker()
+    {
+        m_form->setTracker(bloodPressure());
+        lineEdit("Label")->setFocus();
+        press(Qt::Key_Down);
+        QWidget *popup = lineEdit("Label")->completer()->popup();
+        QTest::keyClick(popup, Qt::Key_Down);
+        QTest::keyClick(popup, Qt::Key_Return);
+        QCOMPARE(lineEdit("Label")->text(), u"bp label"_s);
+    }
+
+    void wrapsSixteenFields()
+    {
+        Tracker tracker = simple("Blood Test");
+        while (tracker.fields.size() < maximumTrackerFields)
+            tracker.addField({.key = {}, .name = u"Field"_s, .unit = u"mmol/L"_s});
+        m_form->setTracker(tracker);
+        m_form->resize(600, m_form->heightForWidth(600));
+        QCoreApplication::processEvents();
+        const QList<QLineEdit *> edits = visibleChildren<QLineEdit>(*m_form);
+        QCOMPARE(edits.size(), maximumTrackerFields + 2);
+        QCOMPARE(m_form->width(), 600);
+        for (const QLineEdit *edit : edits)
+            QCOMPARE(edit->visibleRegion().boundingRect(), edit->rect());
+    }
+
+    void acceptsMaximumTimeInAnyZone() // The maximum also determines the field's width.
+    {
+        qputenv("TZ", "Asia/Seoul");
+        const TimestampEdit time(m_clock);
+        qputenv("TZ", "UTC");
+        auto *edit = time.findChild<QDateTimeEdit *>();
+        edit->setDateTime(QDateTime(QDate(9999, 12, 31), QTime(23, 59), utcZone));
+        QCOMPARE(edit->time(), QTime(23, 59));
+    }
+
+    void offersBothValuesForAmbiguousNumber_data()
+    {
+        QTest::addColumn<int>("tabs");
+        QTest::addColumn<qint64>("thousandths");
+        QTest::newRow("grouped") << 1 << qint64(1'234'000);
+        QTest::newRow("decimals") << 2 << qint64(1234);
+    }
+
+    void offersBothValuesForAmbiguousNumber()
+    {
+        QFETCH(int, tabs);
+        QFETCH(qint64, thousandths);
+        m_form->setLocale(QLocale(QLocale::German, QLocale::Germany));
+        QTest::keyClicks(value(), QStringLiteral("1.234"));
+        press(Qt::Key_Return);
+        press(Qt::Key_Return); // A second Enter must not pick a suggestion.
+        QCOMPARE(m_saved->size(), 0);
+        VERIFY_CONTAINS(error()->text(), "1.234", "1234", "1,234");
+        QCOMPARE(suggestions(), (QStringList{QStringLiteral("1234"), QStringLiteral("1,234")}));
+        QVERIFY(value()->hasFocus());
+        for (int i = 0; i < tabs; ++i)
+            press(Qt::Key_Tab);
+        press(Qt::Key_Return);
+        QCOMPARE(m_saved->size(), 1);
+        QCOMPARE(saved().value.thousandths(), thousandths);
+        QVERIFY(!error()->isVisible());
+    }
+
+    void suggestsDecimalPointForComma()
+    {
+        QTest::keyClicks(value(), QStringLiteral("72,4"));
+        press(Qt::Key_Return);
+        QCOMPARE(m_saved->size(), 0);
+        VERIFY_CONTAINS(error()->text(), "72.4");
+        QCOMPARE(suggestions(), QStringList{QStringLiteral("72.4")});
+        press(Qt::Key_Tab);
+        press(Qt::Key_Return);
+        QCOMPARE(m_saved->size(), 1);
+        QCOMPARE(saved().value.thousandths(), 72'400);
+    }
+
+    void suggestsValueWithoutUnit_data()
+    {
+        QTest::addColumn<QString>("typed");
+        QTest::addColumn<QString>("suggestion");
+        QTest::newRow("trailing unit") << QStringLiteral("72.4 kg") << QStringLiteral("72.4");
+        QTest::newRow("currency") << QStringLiteral("€ -12.30") << QStringLiteral("-12.3");
+        QTest::newRow("sign before the currency") << QStringLiteral("-$5") << QString();
+        QTest::newRow("two numbers") << QStringLiteral("5 ft 11") << QString();
+        QTest::newRow("only a unit") << QStringLiteral("kg") << QString();
+    }
+
+    void suggestsValueWithoutUnit()
+    {
+        QFETCH(QString, typed);
+        QFETCH(QString, suggestion);
+        value()->setText(typed);
+        press(Qt::Key_Return);
+        QCOMPARE(m_saved->size(), 0);
+        if (suggestion.isEmpty()) {
+            VERIFY_CONTAINS(error()->text(), typed);
+            QCOMPARE(suggestions(), QStringList());
+            return;
+        }
+        VERIFY_CONTAINS(error()->text(), suggestion);
+        QCOMPARE(suggestions(), QStringList{suggestion});
+        press(Qt::Key_Tab);
+        press(Qt::Key_Return);
+        QCOMPARE(m_saved->size(), 1);
+        QCOMPARE(saved().value.toUserText(QLocale::c()), suggestion);
+    }
+
+    void escapeHidesError()
+    {
+        press(Qt::Key_Return);
+        QVERIFY(error()->isVisible());
+        press(Qt::Key_Escape);
+        QVERIFY(!error()->isVisible());
+    }
+
+    void keepsLineBreaksInPastedNote()
+    {
+        value()->setText(QStringLiteral("1"));
+        QGuiApplication::clipboard()->setText(QStringLiteral("one\ntwo"));
+        note()->setFocus();
+        note()->paste();
+        press(Qt::Key_Return);
+        QCOMPARE(saved().note, QStringLiteral("one\ntwo"));
+    }
+
+    void usesLocaleDecimalSeparator()
+    {
+        m_form->setLocale(QLocale(QLocale::German, QLocale::Germany));
+        value()->setText(QStringLiteral("93,5"));
+        press(Qt::Key_Return);
+        QCOMPARE(saved().value.thousandths(), 93'500);
+    }
+
+private:
+    QLineEdit *lineEdit(const char *name) const
+    {
+        return m_form->findChild<QLineEdit *>(QStringLiteral("quickEntry") + QLatin1StringView(name));
+    }
+    /// Sends each character of \p text to the widget that has the focus at that moment.
+    void type(QByteArrayView text)
+    {
+        for (const char character : text)
+            QTest::keyClick(focused(), character);
+    }
+    QComboBox *timePresets() const { return childNamed<QComboBox>(*m_form, "timePresetComboBox"); }
+    QLineEdit *value() const { return lineEdit("Value"); }
+    QLineEdit *category() const { return lineEdit("Category"); }
+    QLineEdit *note() const { return lineEdit("Note"); }
+    InlineMessage *error() const { return m_form->findChild<InlineMessage *>(); }
+    QStringList suggestions() const
+    {
+        QStringList values;
+        for (const QPushButton *button : visibleChildren<QPushButton>(*error()))
+            values << button->text();
+        return values;
+    }
+    QWidget *focused() const { return m_form->window()->focusWidget(); }
+    void press(Qt::Key key) { QTest::keyClick(focused(), key); }
+    EntryFields saved() const { return m_saved->last().first().value<EntryFields>(); }
+
+    FakeClock m_clock;
+    FixedLookup m_lookup;
+    std::unique_ptr<EntryForm> m_form;
+    std::unique_ptr<QSignalSpy> m_saved;
+};
+
+DAYBOOK_TEST(TestEntryForm)
+
+} // namespace daybook::tst_entryform
+
+#include "tst_entryform.moc"

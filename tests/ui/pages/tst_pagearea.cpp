@@ -1,0 +1,167 @@
+#include "tests/support/testing.h"
+#include "tests/ui/windowfixture.h"
+#include "ui/conflict/conflictdialog.h"
+#include "ui/details/syncdetailspanel.h"
+
+#include <QListWidget>
+#include <QSignalSpy>
+
+namespace daybook::tst_pagearea {
+
+using namespace std::chrono_literals;
+using Page = Destination::Page;
+
+/// Tests the navigation between the pages of the main window. Today is January 13, 2026.
+class TestPageArea : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase() { WindowFixture::initEnvironment(); }
+
+    void init()
+    {
+        m_fixture = std::make_unique<WindowFixture>(std::make_unique<SyntheticEntrySource>(5));
+        m_fixture->setTrackers({m_key});
+    }
+    void cleanup() { m_fixture.reset(); }
+
+    void trackerOpensOnLatestEntryAndFollowsNewEntry()
+    {
+        QSignalSpy statisticsSpy(&window(), &MainWindow::statisticsRequested);
+        m_fixture->setTrackers({m_key}, m_fixture->clock.now() - 24h * 60);
+        window().showTracker(m_key);
+        const Period november = Calendar().period(PeriodUnit::Month, {2025, 11, 1});
+        QCOMPARE(m_fixture->model.filter(),
+                 (EntryFilter{.category = m_key, .from = november.range.from, .to = november.range.to}));
+        QCOMPARE(statisticsSpy.size(), 1);
+        QCOMPARE(statisticsSpy.last().first().value<std::optional<StatisticsRequest>>(),
+                 (StatisticsRequest{m_key, november}));
+        QTest::keyClick(&m_fixture->valueEdit(), Qt::Key_Right, Qt::AltModifier);
+        QCOMPARE(m_fixture->model.filter().from, QDate(2025, 12, 1));
+
+        QTest::keyClicks(&m_fixture->valueEdit(), QStringLiteral("72\r"));
+        window().entryAdded(SyntheticEntrySource::idAt(0));
+        QCOMPARE(m_fixture->model.filter().from, QDate(2026, 1, 1));
+        QVERIFY(!m_fixture->message().isVisible());
+    }
+
+    void leavesRemovedTrackerUnlessTyping()
+    {
+        window().showTracker(m_key);
+        QTest::keyClicks(&m_fixture->valueEdit(), QStringLiteral("72"));
+        m_fixture->setTrackers({});
+        QCOMPARE(window().currentPage(), Destination::forTracker(m_key));
+        m_fixture->valueEdit().clear();
+        m_fixture->setTrackers({});
+        QCOMPARE(window().currentPage().page, Page::Overview);
+    }
+
+    void overviewDisablesEntryActions()
+    {
+        m_fixture->select(0);
+        window().showPage({Page::Overview});
+        QVERIFY(!m_fixture->action("removeAction").isEnabled());
+        m_fixture->action("findAction").trigger();
+        QCOMPARE(window().currentPage().page, Page::AllEntries);
+    }
+
+    void remembersLastPageForEachAccount()
+    {
+        const auto switchAccount = [this](qint64 id) {
+            ViewState viewState = WindowFixture::signedInState();
+            viewState.account.id = AccountId(id);
+            window().setEntryModel(&m_fixture->model);
+            m_fixture->setTrackers({m_key});
+            window().setViewState(viewState);
+        };
+        switchAccount(1);
+        window().showTracker(m_key);
+        switchAccount(2);
+        QCOMPARE(window().currentPage().page, Page::Overview);
+        window().showPage({Page::NotSynced});
+        const QVariantMap state = window().saveUiState();
+        init();
+        window().restoreUiState(state);
+        switchAccount(1);
+        QCOMPARE(window().currentPage(), Destination::forTracker(m_key));
+        switchAccount(2);
+        QCOMPARE(window().currentPage().page, Page::NotSynced);
+    }
+
+    void problemBannerLeadsToErrorsThenConflicts()
+    {
+        auto *button = childNamed<QAbstractButton>(window(), "problemButton");
+        QVERIFY(!button->isVisible());
+        ViewState viewState = WindowFixture::signedInState();
+        for (const auto page : {Page::Errors, Page::Conflicts}) {
+            window().showPage({Page::AllEntries});
+            viewState.entryCounts = {2, page == Page::Errors ? 1 : 0, 1};
+            window().setViewState(viewState);
+            QVERIFY(button->isVisible());
+            button->click();
+            QCOMPARE(window().currentPage().page, page);
+            QVERIFY(!button->isVisible());
+        }
+    }
+
+    void trackerBadgeOpensItsUnsyncedChange_data()
+    {
+        QTest::addColumn<SyncState>("state");
+        QTest::addColumn<Page>("page");
+        QTest::newRow("pending") << SyncState::Pending << Page::NotSynced;
+        QTest::newRow("rejected") << SyncState::NeedsAttention << Page::Errors;
+        QTest::newRow("conflict") << SyncState::Conflict << Page::Conflicts;
+    }
+
+    void trackerBadgeOpensItsUnsyncedChange()
+    {
+        QFETCH(SyncState, state);
+        Tracker tracker = Tracker::forCategory(m_key);
+        Entry entry = SyntheticEntrySource::entry(0);
+        entry.id = tracker.id();
+        entry.sync = {state, QStringLiteral("FORBIDDEN"), {}};
+        RecordDetails details = WindowFixture::detailsOf(entry);
+        const ServerState server{{}, 2, tracker.toFields()};
+        tracker.name = QStringLiteral("Mass");
+        details.record = {trackerCollection(), entry.id, tracker.toFields(), false, server, entry.sync};
+        connect(&window(), &MainWindow::detailsRequested, &window(),
+                [this, details](const std::optional<RecordId> &id) {
+                    if (id == details.record.id)
+                        window().setDetails(details);
+                });
+        window().showTracker(m_key);
+        auto *badge = childNamed<QAbstractButton>(window(), "trackerBadgeButton");
+        QVERIFY(!badge->isVisible());
+        window().setUnsyncedRecords({details.record});
+        QVERIFY(badge->isVisible());
+
+        badge->click();
+        QTEST(window().currentPage().page, "page");
+        const auto *list = childNamed<QListWidget>(window(), "unsyncedRecordList");
+        QVERIFY(list->isVisible() && list->item(0)->text().contains(tracker.name));
+        QVERIFY(!m_fixture->action("removeAction").isEnabled());
+        if (state == SyncState::Conflict) {
+            QVERIFY(window().findChild<ConflictDialog *>());
+            return;
+        }
+        QVERIFY(window().findChild<SyncDetailsPanel *>()->isVisible());
+        QSignalSpy retrySpy(&window(), &MainWindow::retryRequested);
+        m_fixture->action("retryAction").trigger();
+        QCOMPARE(retrySpy.value(0).value(0).value<RecordId>(), entry.id);
+        window().setUnsyncedRecords({});
+        QVERIFY(!list->isVisible() && !m_fixture->detailsEntryId);
+    }
+
+private:
+    MainWindow &window() const { return m_fixture->window; }
+
+    const QString m_key = SyntheticEntrySource::entry(0).fields.category;
+    std::unique_ptr<WindowFixture> m_fixture;
+};
+
+DAYBOOK_TEST(TestPageArea)
+
+} // namespace daybook::tst_pagearea
+
+#include "tst_pagearea.moc"

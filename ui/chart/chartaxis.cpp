@@ -1,0 +1,103 @@
+#include "ui/chart/chartaxis.h"
+
+#include "models/statistics/figuretext.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <cmath>
+
+namespace daybook {
+
+namespace {
+
+/// The translation context of this file.
+struct ChartAxis
+{
+    Q_DECLARE_TR_FUNCTIONS(ChartAxis)
+};
+
+/// Returns the first of \p steps that satisfies \p fits, or else the first such number among 1, 2, 5, 10, 20
+/// and so on times the last of \p steps.
+template<typename Predicate>
+double firstFittingStep(const QList<double> &steps, const Predicate &fits)
+{
+    if (const auto found = std::ranges::find_if(steps, fits); found != steps.end())
+        return *found;
+    double step = steps.last();
+    for (int i = 0; !fits(step); ++i)
+        step *= i % 3 == 1 ? 2.5 : 2;
+    return step;
+}
+
+QString bucketTickText(const TrackerStatistics &statistics, QDate day, const QLocale &locale)
+{
+    const DateRange &range = statistics.overall.range;
+    if (statistics.bucketUnit <= PeriodUnit::Week) {
+        //: A QDate format for the axis of a chart, such as "Dec 21"
+        return locale.toString(day, ChartAxis::tr("MMM d"));
+    }
+    if (statistics.bucketUnit == PeriodUnit::Year ||
+        (day.month() == 1 && range.from.year() != range.to.year()))
+        return QString::number(day.year());
+    return locale.standaloneMonthName(day.month(), QLocale::ShortFormat);
+}
+
+} // namespace
+
+QList<AxisTick> valueAxisTicks(double lowest, double highest, AxisScale scale, int maxTicks,
+                               const QLocale &locale)
+{
+    // Calculate in the smallest displayed unit, so that all steps are integers.
+    const bool isDuration = scale == AxisScale::Duration;
+    const double factor = isDuration ? 60 : 1000;
+    const double minStep = scale == AxisScale::Integer ? factor : 1;
+    double from = std::round(lowest * factor);
+    double to = std::round(highest * factor);
+    if (const double magnitude = std::abs(to); to - from <= magnitude * 1e-14) { // The precision of a double.
+        const double margin = std::max(magnitude / 20, minStep);
+        from -= magnitude > 0 ? margin : 0;
+        to += margin;
+    }
+    const double step = firstFittingStep(
+        isDuration ? QList<double>{1, 2, 5, 10, 15, 30, 60} : QList<double>{minStep}, [&](double candidate) {
+            return std::ceil(to / candidate) - std::floor(from / candidate) < maxTicks;
+        });
+
+    const int decimals = step < 10 ? 3 : step < 100 ? 2 : step < 1000 ? 1 : 0;
+    const double first = std::floor(from / step);
+    QList<AxisTick> ticks;
+    for (int i = 0; first + i <= std::ceil(to / step); ++i) {
+        const double units = (first + i) * step;
+        const double value = units / factor;
+        const QString text =
+            std::abs(value) >= 1e13 ? locale.toString(value, 'g', 14)
+            : isDuration ? formatExact({.key = {}, .isDuration = true}, Rational(qRound64(units), 60), locale)
+                         : locale.toString(value, 'f', decimals);
+        ticks.append({value, text});
+    }
+    return ticks;
+}
+
+QList<AxisTick> timeAxisTicks(const TrackerStatistics &statistics, int maxTicks, const QLocale &locale)
+{
+    const QList<Bucket> &buckets = statistics.buckets;
+    const PeriodUnit unit = statistics.bucketUnit;
+    const QList<double> steps = unit == PeriodUnit::Day     ? QList<double>{1, 2, 7}
+                                : unit == PeriodUnit::Month ? QList<double>{1, 2, 3, 6, 12}
+                                                            : QList<double>{1};
+    const qint64 step = qRound64(firstFittingStep(steps, [&](double candidate) {
+        return static_cast<double>(buckets.size()) <= candidate * maxTicks;
+    }));
+    QList<AxisTick> ticks;
+    for (qsizetype i = 0; i < buckets.size(); ++i) {
+        const QDate day = buckets[i].range.from;
+        // Months are counted from January, because its label shows the year.
+        const qint64 number = unit == PeriodUnit::Month ? day.year() * 12 + day.month() - 1 : i;
+        if (number % step == 0)
+            ticks.append({static_cast<double>(i), bucketTickText(statistics, day, locale)});
+    }
+    return ticks;
+}
+
+} // namespace daybook

@@ -1,0 +1,189 @@
+#include "ui/chart/chartdata.h"
+
+#include "models/items/datetimeformat.h"
+#include "models/statistics/figuretext.h"
+#include "models/tracker/valuetext.h"
+#include "ui/widgets/painting.h"
+
+#include <algorithm>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+ChartData::ChartData(TrackerStatistics statistics, const QHash<QString, bool> &isShown)
+    : m_statistics(std::move(statistics)),
+      m_definitions(m_statistics.tracker.visibleFields())
+{
+    for (qsizetype i = 0; i < m_definitions.size(); ++i) {
+        const TrackerField &field = m_definitions[i];
+        const TrackerField &primary = m_definitions.first();
+        if (isShown.value(field.key, field.unit == primary.unit && field.isDuration == primary.isDuration))
+            m_fields.append(i);
+    }
+    if (m_statistics.tracker.kind == TrackerKind::Amount && m_statistics.overall.count == 0)
+        return;
+    const qsizetype count = hasBars() ? m_statistics.buckets.size() : m_statistics.points.size();
+    for (qsizetype source = 0; source < count; ++source) {
+        const auto valueOf = [&](qsizetype field) -> std::optional<double> {
+            if (!hasBars()) {
+                const auto value = m_statistics.points.at(source).values[field];
+                return value ? std::optional(exactValue(definition(field), *value).toDouble()) : std::nullopt;
+            }
+            const Bucket &bucket = m_statistics.buckets.at(source);
+            const auto &total = bucket.fields[field].total;
+            const bool isFuture = bucket.range.from > m_statistics.today && bucket.count == 0;
+            return total && !(isFuture && total->sign() == 0) ? std::optional(total->toDouble())
+                                                              : std::nullopt;
+        };
+        ChartItem item{source, {}};
+        for (const qsizetype field : std::as_const(m_fields))
+            item.values.append(valueOf(field));
+        if (item.values.count(std::nullopt) < item.values.size())
+            m_items.append(item);
+    }
+}
+
+QColor ChartData::color(qsizetype field, const QPalette &palette) const
+{
+    QStringList colors = trackerColors();
+    colors.removeAll(m_statistics.tracker.color.toLower());
+    colors.prepend(m_statistics.tracker.color);
+    return trackerColor(colors[field % colors.size()], palette);
+}
+
+bool ChartData::hasTarget(qsizetype field) const
+{
+    return definition(field).hasTarget() &&
+           (!hasBars() || m_statistics.bucketUnit == m_statistics.tracker.targetPeriod);
+}
+
+std::optional<RecordId> ChartData::entryId(qsizetype item) const
+{
+    const QList<Reading> &points = m_statistics.points;
+    const qsizetype source = m_items[item].source;
+    if (!hasBars())
+        return points[source].id;
+    const auto newest = std::find_if(points.rbegin(), points.rend(), [&](const Reading &point) {
+        return m_statistics.buckets[source].range.contains(m_statistics.calendar.dayOf(point.recordedAt));
+    });
+    return newest == points.rend() ? std::nullopt : std::optional(newest->id);
+}
+
+qsizetype ChartData::indexOf(const RecordId &id) const
+{
+    for (qsizetype i = 0; i < m_items.size() && !hasBars(); ++i) {
+        if (entryId(i) == id)
+            return i;
+    }
+    return -1;
+}
+
+QStringList ChartData::itemText(qsizetype item, const QLocale &locale) const
+{
+    const qsizetype source = m_items[item].source;
+    QStringList numbers;
+    if (hasBars()) {
+        const Bucket &bucket = m_statistics.buckets[source];
+        for (qsizetype i = 0; i < m_definitions.size(); ++i) {
+            const auto &total = bucket.fields[i].total;
+            numbers += total ? totalText(i, *total, locale) : QString();
+        }
+        const QString period =
+            periodText(bucket.range == bucket.period.range ? bucket.period : Period{bucket.range}, locale);
+        return {bucket.isPartial ? tr("%1 (partial)").arg(period) : period,
+                joinValues(m_definitions, numbers, locale)};
+    }
+    const Reading &point = m_statistics.points[source];
+    for (qsizetype i = 0; i < m_definitions.size(); ++i)
+        numbers += point.values[i] ? formatValue(definition(i), *point.values[i], locale) : QString();
+    QStringList lines{dateTimeText(point.recordedAt, locale), joinValues(m_definitions, numbers, locale)};
+    QStringList remarks{point.label, point.note.simplified()};
+    remarks.removeAll(QString());
+    if (!remarks.isEmpty())
+        lines += remarks.join(u" · "_s);
+    return lines;
+}
+
+QString ChartData::totalText(qsizetype field, const Rational &total, const QLocale &locale) const
+{
+    TrackerField format = definition(field);
+    if (m_statistics.tracker.kind != TrackerKind::Meter)
+        return formatExact(format, total, locale);
+    format.decimals = format.decimals.value_or(1);
+    return formatRounded(format, total, locale);
+}
+
+QString ChartData::fieldText(qsizetype field) const
+{
+    const TrackerField &shown = definition(field);
+    const QString name = shown.name.isEmpty() ? m_statistics.tracker.title() : shown.name;
+    return shown.unit.isEmpty() ? name : tr("%1 (%2)").arg(name, shown.unit);
+}
+
+QString ChartData::legendText(qsizetype field) const
+{
+    if (m_statistics.tracker.kind != TrackerKind::Meter || m_definitions.size() > 1)
+        return fieldText(field);
+    const QString &unit = definition(field).unit;
+    return unit.isEmpty() ? tr("Consumption") : tr("%1 (%2)").arg(tr("Consumption"), unit);
+}
+
+QString ChartData::barCaption() const
+{
+    const bool isMeter = m_statistics.tracker.kind == TrackerKind::Meter;
+    switch (m_statistics.bucketUnit) {
+    case PeriodUnit::Day: return isMeter ? tr("Consumption per day") : tr("Total per day");
+    case PeriodUnit::Week: return isMeter ? tr("Consumption per week") : tr("Total per week");
+    case PeriodUnit::Month: return isMeter ? tr("Consumption per month") : tr("Total per month");
+    case PeriodUnit::Year: break;
+    }
+    return isMeter ? tr("Consumption per year") : tr("Total per year");
+}
+
+QString ChartData::caption() const
+{
+    if (m_items.isEmpty())
+        return {};
+    QStringList parts;
+    if (hasAverages())
+        parts += tr("Line: 7-day average");
+    if (hasBars())
+        parts += barCaption();
+    if (std::ranges::any_of(m_fields, [this](qsizetype field) { return hasTarget(field); }))
+        parts += hasBars() ? tr("Dashed: target") : tr("Band: target");
+    const auto isPartialBar = [this](const ChartItem &item) {
+        return m_statistics.buckets[item.source].isPartial && item.values.first().value_or(0) != 0;
+    };
+    if (hasBars() && std::ranges::any_of(m_items, isPartialBar))
+        parts += tr("Outlined: partial");
+    return parts.join(u"  ·  "_s);
+}
+
+QString ChartData::summary(const QLocale &locale) const
+{
+    if (m_definitions.isEmpty())
+        return {};
+    if (m_fields.isEmpty())
+        return tr("Select a field in the legend.");
+    if (m_items.isEmpty() && m_statistics.overall.count == 0)
+        return tr("No entries in this period");
+    if (m_items.isEmpty())
+        return m_statistics.tracker.kind == TrackerKind::Meter
+                   ? tr("Consumption is shown between two readings. Add another reading.")
+                   : tr("No values in this period");
+    QStringList sentences;
+    for (const qsizetype field : m_fields) {
+        const FieldStatistics &values = m_statistics.overall.fields[field];
+        if (hasBars() && values.total)
+            sentences +=
+                tr("%1: %2 in total.").arg(legendText(field), totalText(field, *values.total, locale));
+        else if (values.minimum && values.maximum)
+            sentences += tr("%1: %Ln value(s) from %2 to %3.", nullptr, static_cast<int>(values.count))
+                             .arg(legendText(field), formatExact(definition(field), *values.minimum, locale),
+                                  formatExact(definition(field), *values.maximum, locale));
+    }
+    return sentences.join(u' ');
+}
+
+} // namespace daybook

@@ -1,0 +1,71 @@
+#pragma once
+
+#include "models/statistics/statistics.h"
+
+#include <QCoreApplication>
+#include <QPalette>
+
+namespace daybook {
+
+/// The points of one entry, or the bars of one bucket.
+struct ChartItem
+{
+    qsizetype source = 0;                ///< the index in TrackerStatistics::points or in `buckets`
+    QList<std::optional<double>> values; ///< one for each of ChartData::fields()
+};
+
+/// Selects and describes the values that a chart shows. Has no geometry; see ChartRenderer.
+///
+/// A field is identified by its index in Tracker::visibleFields().
+class ChartData
+{
+    Q_DECLARE_TR_FUNCTIONS(ChartData)
+
+public:
+    ChartData() = default;
+    /// Shows the fields for which \p isShown has true under their key. Any other field is shown if it has the
+    /// unit of the primary field.
+    explicit ChartData(TrackerStatistics statistics, const QHash<QString, bool> &isShown = {});
+
+    const TrackerStatistics &statistics() const { return m_statistics; }
+    /// Returns the shown fields in ascending order.
+    const QList<qsizetype> &fields() const { return m_fields; }
+    const TrackerField &definition(qsizetype field) const { return m_definitions[field]; }
+    /// Returns the color of \p field, adjusted to the background of \p palette.
+    QColor color(qsizetype field, const QPalette &palette) const;
+    bool hasBars() const { return m_statistics.tracker.kind != TrackerKind::Measurement; }
+    bool hasAverages() const { return !hasBars() && m_items.size() > 1; }
+    /// Returns true if \p field has a target that is comparable with the points or bars.
+    bool hasTarget(qsizetype field) const;
+
+    /// Returns the items that have a value, oldest first.
+    const QList<ChartItem> &items() const { return m_items; }
+    /// Returns the entry of a point, or the newest entry of a bar.
+    std::optional<RecordId> entryId(qsizetype item) const;
+    /// Returns the item of the entry \p id, or -1. Always returns -1 for bars.
+    qsizetype indexOf(const RecordId &id) const;
+
+    /// Returns the time of \p item, its values, and any label and note, as one line each.
+    QStringList itemText(qsizetype item, const QLocale &locale) const;
+    /// Formats a \p total of \p field without its unit. Rounds the consumption of a meter, which is
+    /// interpolated.
+    QString totalText(qsizetype field, const Rational &total, const QLocale &locale) const;
+    /// Returns the name and unit of \p field.
+    QString fieldText(qsizetype field) const;
+    /// Returns fieldText(), except that the only field of a meter is named after its consumption.
+    QString legendText(qsizetype field) const;
+    /// Explains the lines, bands and bars.
+    QString caption() const;
+    /// Returns the number and range of the values, or the reason why there are none.
+    QString summary(const QLocale &locale) const;
+
+private:
+    QString barCaption() const;
+
+    TrackerStatistics m_statistics;
+    QList<TrackerField> m_definitions;
+    QList<qsizetype> m_fields;
+    QList<ChartItem> m_items;
+};
+
+} // namespace daybook

@@ -1,0 +1,337 @@
+#include "ui/chart/chartrenderer.h"
+
+#include "ui/widgets/painting.h"
+
+#include <QPainter>
+#include <QPainterPath>
+
+#include <algorithm>
+#include <cmath>
+
+namespace daybook {
+
+namespace {
+
+constexpr qreal chartHitRadius = 18;
+constexpr qreal maxBarWidth = 44;
+
+QList<double> targetLimitsOf(const TrackerField &field)
+{
+    QList<double> limits;
+    for (const auto &limit : {field.minimum, field.maximum}) {
+        if (limit)
+            limits += exactValue(field, *limit).toDouble();
+    }
+    return limits;
+}
+
+} // namespace
+
+ChartRenderer::ChartRenderer(const ChartData &data, const QRectF &rect, const QFont &font,
+                             const QPalette &palette, const QLocale &locale)
+    : m_data(data),
+      m_rect(rect),
+      m_font(font),
+      m_palette(palette),
+      m_locale(locale),
+      m_lineHeight(QFontMetricsF(font).height()),
+      m_plot(rect.adjusted(0, m_lineHeight * 0.6, -1, -m_lineHeight * 1.55))
+{
+    if (data.items().isEmpty())
+        return;
+    m_valueTicks = createValueTicks();
+    qreal labelWidth = 0;
+    for (const AxisTick &tick : std::as_const(m_valueTicks))
+        labelWidth = std::max(labelWidth, QFontMetricsF(font).horizontalAdvance(tick.text));
+    m_plot.setLeft(rect.left() + std::min(labelWidth + m_lineHeight * 0.6, rect.width() / 2));
+}
+
+/// Returns the range of the points, averages and bars of \p series. It is inverted if there are none.
+ChartRenderer::Range ChartRenderer::valueRange(qsizetype series) const
+{
+    Range range{qInf(), -qInf()};
+    const auto include = [&range](double value) {
+        range = {std::min(range.lowest, value), std::max(range.highest, value)};
+    };
+    for (const ChartItem &item : m_data.items()) {
+        if (const auto value = item.values[series])
+            include(*value);
+    }
+    if (m_data.hasBars())
+        include(0);
+    if (m_data.hasAverages()) { // The first averages include readings from before the period.
+        for (const MovingAverage &average : m_data.statistics().averages.value(m_data.fields()[series]))
+            include(average.value.toDouble());
+    }
+    return range;
+}
+
+QList<AxisTick> ChartRenderer::createValueTicks() const
+{
+    QList<double> values;
+    bool areDurations = true;
+    for (qsizetype series = 0; series < m_data.fields().size(); ++series) {
+        const qsizetype field = m_data.fields()[series];
+        areDurations = areDurations && m_data.definition(field).isDuration;
+        const auto [lowest, highest] = valueRange(series);
+        if (lowest > highest)
+            continue;
+        values << lowest << highest;
+        // A distant target would flatten the values, so it stays outside the chart.
+        const double reach = std::max((highest - lowest) * 4, std::abs(highest) / 4);
+        const TrackerField &definition = m_data.definition(field);
+        for (const double limit : targetLimitsOf(definition)) {
+            if (!m_data.hasTarget(field) || limit < lowest - reach || limit > highest + reach)
+                continue;
+            values << limit;
+            // Leave room above a dashed line, and for the band on the open side of a limit.
+            const double margin = (std::max(highest, limit) - std::min(lowest, limit)) / 20;
+            if (m_data.hasBars() || !definition.maximum)
+                values << limit + margin;
+            else if (!definition.minimum)
+                values << limit - margin;
+        }
+    }
+    const bool areIntegers = std::ranges::all_of(m_data.items(), [](const ChartItem &item) {
+        return std::ranges::all_of(item.values,
+                                   [](const auto &value) { return !value || *value == std::floor(*value); });
+    });
+    const auto [lowest, highest] = std::ranges::minmax(values);
+    const AxisScale scale = areDurations  ? AxisScale::Duration
+                            : areIntegers ? AxisScale::Integer
+                                          : AxisScale::Decimal;
+    const int maxTicks = std::clamp(static_cast<int>(m_plot.height() / (m_lineHeight * 1.6)) + 1, 3, 8);
+    return valueAxisTicks(lowest, highest, scale, maxTicks, m_locale);
+}
+
+/// Returns the position of \p fraction (0 to 1) of \p day. Applies only to points: all bars have one width.
+qreal ChartRenderer::dayX(QDate day, qreal fraction) const
+{
+    const DateRange &range = m_data.statistics().overall.range;
+    return m_plot.left() + m_plot.width() * (static_cast<qreal>(range.from.daysTo(day)) + fraction) /
+                               static_cast<qreal>(range.from.daysTo(range.to) + 1);
+}
+
+qreal ChartRenderer::bucketWidth() const
+{
+    return m_plot.width() / static_cast<qreal>(m_data.statistics().buckets.size());
+}
+
+/// Returns the center of the label or the bars of \p bucket.
+qreal ChartRenderer::bucketX(qsizetype bucket) const
+{
+    if (m_data.hasBars())
+        return m_plot.left() + bucketWidth() * (static_cast<qreal>(bucket) + 0.5);
+    const DateRange &range = m_data.statistics().buckets[bucket].range;
+    const bool isLabeledByFirstDay = m_data.statistics().bucketUnit == PeriodUnit::Week;
+    return (dayX(range.from, 0) + dayX(isLabeledByFirstDay ? range.from : range.to, 1)) / 2;
+}
+
+qreal ChartRenderer::itemX(const ChartItem &item) const
+{
+    if (m_data.hasBars())
+        return bucketX(item.source);
+    const Calendar &calendar = m_data.statistics().calendar;
+    const OffsetDateTime &recordedAt = m_data.statistics().points[item.source].recordedAt;
+    const QTime time = recordedAt.wallClock().time().addSecs(calendar.dayStartHour() * -3600);
+    return dayX(calendar.dayOf(recordedAt), time.msecsSinceStartOfDay() / 86'400'000.0);
+}
+
+/// Returns the position of \p value, limited to the plot area.
+qreal ChartRenderer::valueY(double value) const
+{
+    const double lowest = m_valueTicks.first().position;
+    const double fraction = (value - lowest) / (m_valueTicks.last().position - lowest);
+    return m_plot.bottom() - m_plot.height() * std::clamp(fraction, 0.0, 1.0);
+}
+
+QColor ChartRenderer::seriesColor(qsizetype series, float opacity) const
+{
+    return translucent(m_data.color(m_data.fields()[series], m_palette), opacity);
+}
+
+QPointF ChartRenderer::positionOf(qsizetype item) const
+{
+    const ChartItem &shown = m_data.items()[item];
+    return {itemX(shown), valueY(std::ranges::max(shown.values).value_or(0))};
+}
+
+qsizetype ChartRenderer::itemAt(const QPointF &position) const
+{
+    qsizetype nearest = -1;
+    qreal minDistance = m_data.hasBars() && !m_data.items().isEmpty() ? bucketWidth() / 2 : chartHitRadius;
+    for (qsizetype i = 0; i < m_data.items().size(); ++i) {
+        const ChartItem &item = m_data.items()[i];
+        const qreal dx = itemX(item) - position.x();
+        for (const auto &value : item.values) {
+            if (!value)
+                continue;
+            const qreal distance = std::hypot(dx, m_data.hasBars() ? 0 : valueY(*value) - position.y());
+            if (distance <= minDistance) {
+                nearest = i;
+                minDistance = distance;
+            }
+        }
+    }
+    return nearest;
+}
+
+void ChartRenderer::paint(QPainter &painter) const
+{
+    if (m_data.statistics().buckets.isEmpty())
+        return;
+    painter.save();
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setFont(m_font);
+    paintAxes(painter);
+    if (m_data.items().isEmpty()) {
+        painter.setPen(m_palette.placeholderText().color());
+        painter.drawText(m_plot, Qt::AlignCenter | Qt::TextWordWrap, m_data.summary(m_locale));
+    } else {
+        const auto layers = m_data.hasBars() ? QList{&ChartRenderer::paintBars, &ChartRenderer::paintTarget}
+                                             : QList{&ChartRenderer::paintTarget, &ChartRenderer::paintPoints,
+                                                     &ChartRenderer::paintAverage};
+        for (const auto paintLayer : layers) {
+            for (qsizetype series = 0; series < m_data.fields().size(); ++series)
+                (this->*paintLayer)(painter, series);
+        }
+    }
+    painter.restore();
+}
+
+void ChartRenderer::paintAxes(QPainter &painter) const
+{
+    const QColor labelColor = m_palette.placeholderText().color();
+    const auto drawGridLine = [&](qreal y, bool isBaseline) {
+        painter.fillRect(QRectF(m_plot.left(), std::floor(y), m_plot.width(), 1),
+                         translucent(m_palette.text().color(), isBaseline ? 0.22F : 0.08F));
+    };
+    painter.setPen(labelColor);
+    if (m_valueTicks.isEmpty())
+        drawGridLine(m_plot.bottom(), false);
+    for (const AxisTick &tick : m_valueTicks) {
+        const qreal y = valueY(tick.position);
+        drawGridLine(y, tick.position == 0);
+        painter.drawText(QRectF(m_rect.left(), y - m_lineHeight,
+                                m_plot.left() - m_rect.left() - m_lineHeight / 2, m_lineHeight * 2),
+                         Qt::AlignRight | Qt::AlignVCenter, tick.text);
+    }
+
+    const QFontMetricsF metrics(m_font);
+    const qreal tickWidth = m_lineHeight * (m_data.statistics().bucketUnit <= PeriodUnit::Week ? 4.5 : 3);
+    const int maxTicks = std::clamp(static_cast<int>(m_plot.width() / tickWidth), 1, 14);
+    qreal freeFrom = m_rect.left();
+    for (const AxisTick &tick : timeAxisTicks(m_data.statistics(), maxTicks, m_locale)) {
+        const qreal width = metrics.horizontalAdvance(tick.text) + 2;
+        const qreal centered = bucketX(static_cast<qsizetype>(tick.position)) - width / 2;
+        const qreal left = std::max(m_rect.left(), std::min(centered, m_rect.right() - width));
+        if (left < freeFrom) // The first and last buckets can be narrow.
+            continue;
+        painter.drawText(QRectF(left, m_plot.bottom() + m_lineHeight * 0.5, width, m_lineHeight),
+                         Qt::AlignCenter | Qt::TextDontClip, tick.text);
+        freeFrom = left + width + m_lineHeight / 2;
+    }
+}
+
+void ChartRenderer::paintTarget(QPainter &painter, qsizetype series) const
+{
+    const qsizetype field = m_data.fields()[series];
+    const auto [lowest, highest] = valueRange(series);
+    if (!m_data.hasTarget(field) || lowest > highest)
+        return;
+    const TrackerField &definition = m_data.definition(field);
+    const QList<double> limits = targetLimitsOf(definition);
+    if (!m_data.hasBars()) {
+        // With several fields, an open side ends near the field's values, so that the bands do not overlap.
+        const qreal margin = m_data.fields().size() > 1 ? m_lineHeight : m_plot.height();
+        const qreal top =
+            definition.maximum ? valueY(limits.last()) : valueY(std::max(highest, limits.first())) - margin;
+        const qreal bottom =
+            definition.minimum ? valueY(limits.first()) : valueY(std::min(lowest, limits.last())) + margin;
+        painter.fillRect(QRectF(m_plot.left(), top, m_plot.width(), bottom - top) & m_plot,
+                         seriesColor(series, 0.08F));
+    }
+    painter.setPen(m_data.hasBars() ? QPen(seriesColor(series), 1.5, Qt::DashLine, Qt::FlatCap)
+                                    : QPen(seriesColor(series, 0.3F), 1, Qt::SolidLine, Qt::FlatCap));
+    for (const double limit : limits) {
+        const qreal y = std::floor(valueY(limit)) + 0.5;
+        if (limit >= m_valueTicks.first().position && limit <= m_valueTicks.last().position)
+            painter.drawLine(QPointF(m_plot.left(), y), QPointF(m_plot.right(), y));
+    }
+}
+
+void ChartRenderer::paintPoints(QPainter &painter, qsizetype series) const
+{
+    const qreal spacing = m_plot.width() / static_cast<qreal>(m_data.items().size());
+    const qreal radius = spacing > 60 ? 4 : spacing > 6 ? 3 : 2;
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(seriesColor(series, spacing > 60 ? 0.8F : spacing > 6 ? 0.5F : 0.3F));
+    for (const ChartItem &item : m_data.items()) {
+        if (const auto value = item.values[series])
+            painter.drawEllipse(QPointF(itemX(item), valueY(*value)), radius, radius);
+    }
+}
+
+void ChartRenderer::paintAverage(QPainter &painter, qsizetype series) const
+{
+    if (!m_data.hasAverages())
+        return;
+    const TrackerStatistics &statistics = m_data.statistics();
+    QPainterPath path;
+    QDate previousDay;
+    const QDate lastDay = statistics.calendar.dayOf(statistics.points.last().recordedAt);
+    for (const MovingAverage &average : statistics.averages.value(m_data.fields()[series])) {
+        if (average.day > lastDay) // Later averages change only because old readings drop out.
+            break;
+        const QPointF point(dayX(average.day, 0.5), valueY(average.value.toDouble()));
+        if (previousDay.isValid() && previousDay.daysTo(average.day) <= statistics.averageStep)
+            path.lineTo(point);
+        else
+            path.moveTo(point);
+        previousDay = average.day;
+    }
+    painter.strokePath(path, QPen(seriesColor(series), 2, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+}
+
+void ChartRenderer::paintBars(QPainter &painter, qsizetype series) const
+{
+    const auto seriesCount = static_cast<qreal>(m_data.fields().size());
+    const qreal width = std::min(bucketWidth() * 0.72 / seriesCount, maxBarWidth);
+    const qreal radius = std::min(width / 6, 2.5);
+    const qreal baseline = valueY(0);
+    for (const ChartItem &item : m_data.items()) {
+        const double value = item.values[series].value_or(0);
+        if (value == 0)
+            continue;
+        // A value that is tiny next to the others remains visible.
+        const qreal height = std::max(std::abs(valueY(value) - baseline), 1.5);
+        const QRectF bar(itemX(item) + width * (static_cast<qreal>(series) - seriesCount / 2),
+                         value > 0 ? baseline - height : baseline, width, height);
+        const bool isPartial = m_data.statistics().buckets[item.source].isPartial;
+        painter.setPen(isPartial ? QPen(seriesColor(series), 1) : QPen(Qt::NoPen));
+        painter.setBrush(seriesColor(series, isPartial ? 0.2F : 0.8F));
+        painter.drawRoundedRect(isPartial ? bar.adjusted(0.5, 0.5, -0.5, -0.5) : bar, radius, radius);
+    }
+}
+
+void ChartRenderer::paintHighlight(QPainter &painter, qsizetype item) const
+{
+    const ChartItem &shown = m_data.items()[item];
+    const qreal x = itemX(shown);
+    if (m_data.hasBars()) {
+        painter.fillRect(QRectF(x - bucketWidth() / 2, m_plot.top(), bucketWidth(), m_plot.height()),
+                         translucent(m_palette.text().color(), 0.07F));
+        return;
+    }
+    painter.save();
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setBrush(m_palette.base());
+    for (qsizetype series = 0; series < shown.values.size(); ++series) {
+        painter.setPen(QPen(seriesColor(series), 2.5));
+        if (const auto value = shown.values[series])
+            painter.drawEllipse(QPointF(x, valueY(*value)), 4.5, 4.5);
+    }
+    painter.restore();
+}
+
+} // namespace daybook

@@ -1,0 +1,121 @@
+#include "ui/chart/labelbreakdown.h"
+
+#include "models/statistics/figuretext.h"
+#include "models/tracker/valuetext.h"
+#include "ui/presentation/theme.h"
+#include "ui/widgets/widgetutils.h"
+
+#include <QPainter>
+#include <QStyledItemDelegate>
+
+#include <algorithm>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int labelTotalRole = Qt::UserRole;
+constexpr int labelShareRole = Qt::UserRole + 1; ///< in percent
+constexpr int labelColorRole = Qt::UserRole + 2;
+
+/// Paints the label, the total and the share in one line, and the bar below them.
+class LabelShareDelegate final : public QStyledItemDelegate
+{
+public:
+    using QStyledItemDelegate::QStyledItemDelegate;
+
+    QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &) const override
+    {
+        return {0, option.fontMetrics.height() + 15};
+    }
+
+    void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override
+    {
+        const QFontMetrics &metrics = option.fontMetrics;
+        const QString total = index.data(labelTotalRole).toString();
+        const int share = index.data(labelShareRole).toInt();
+        painter->save();
+        painter->setRenderHint(QPainter::Antialiasing);
+        if (option.state & QStyle::State_HasFocus) {
+            painter->setPen(accentColor(option.palette));
+            painter->drawRoundedRect(QRectF(option.rect).adjusted(0.5, 0.5, -0.5, -0.5), 5, 5);
+        }
+        QRect line(option.rect.left() + 4, option.rect.top() + 3, option.rect.width() - 8, metrics.height());
+        QRectF bar(line.left(), line.bottom() + 4, line.width(), 4);
+        painter->setPen(option.palette.placeholderText().color());
+        painter->drawText(line, Qt::AlignRight, formatPercentage(share, option.locale));
+        line.setWidth(line.width() - metrics.horizontalAdvance(u' ' + formatPercentage(100, option.locale)));
+        painter->setPen(option.palette.text().color());
+        painter->drawText(line, Qt::AlignRight, total);
+        const int labelWidth = line.width() - metrics.horizontalAdvance(total + u"  "_s);
+        painter->drawText(line, Qt::AlignLeft,
+                          metrics.elidedText(index.data().toString(), Qt::ElideRight, labelWidth));
+
+        auto color = index.data(labelColorRole).value<QColor>();
+        painter->setPen(Qt::NoPen);
+        for (const auto &[percentage, alpha] : {std::pair(100, 30), std::pair(share, 200)}) {
+            color.setAlpha(alpha);
+            painter->setBrush(color);
+            painter->drawRoundedRect(bar.adjusted(0, 0, bar.width() * (percentage - 100) / 100, 0), 2, 2);
+        }
+        painter->restore();
+    }
+};
+
+} // namespace
+
+LabelBreakdown::LabelBreakdown(QWidget *parent) : QListWidget(parent)
+{
+    setAccessibleName(tr("Totals by label"));
+    setItemDelegate(new LabelShareDelegate(this));
+    setFrameShape(QFrame::NoFrame);
+    setFocusPolicy(Qt::TabFocus);
+    setSelectionMode(NoSelection);
+    setUniformItemSizes(true);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Expanding);
+    viewport()->setAutoFillBackground(false);
+}
+
+bool LabelBreakdown::appliesTo(const TrackerStatistics &statistics)
+{
+    return std::ranges::any_of(statistics.labels,
+                               [](const LabelTotal &total) { return !total.label.isEmpty(); });
+}
+
+QString LabelBreakdown::labelText(const LabelTotal &total)
+{
+    return total.label.isEmpty() ? tr("No label") : total.label;
+}
+
+void LabelBreakdown::setStatistics(const TrackerStatistics &statistics, const QColor &color)
+{
+    constexpr qsizetype maxRows = 100; // Imported data can have a different label for each entry.
+    const auto rowCount = static_cast<int>(std::min(statistics.labels.size(), maxRows));
+    while (count() > rowCount)
+        delete item(count() - 1);
+    for (int row = 0; row < rowCount; ++row) {
+        const TrackerField &field = statistics.tracker.fields.first();
+        const LabelTotal &label = statistics.labels[row];
+        const QString total = withUnit(formatExact(field, label.total, locale()), field.unit, locale());
+        const QString text =
+            tr("%1: %2 (%3)").arg(labelText(label), total, formatPercentage(label.percentage, locale()));
+        if (row == count())
+            addItem(QString());
+        QListWidgetItem *shown = item(row);
+        shown->setText(labelText(label));
+        shown->setToolTip(plainToolTip(text));
+        shown->setData(Qt::AccessibleTextRole, text);
+        shown->setData(labelTotalRole, total);
+        shown->setData(labelShareRole, label.percentage);
+        shown->setData(labelColorRole, color);
+    }
+}
+
+QSize LabelBreakdown::sizeHint() const { return QSize(15, 5) * fontMetrics().height(); }
+
+QSize LabelBreakdown::minimumSizeHint() const { return QSize(13, 2) * fontMetrics().height(); }
+
+} // namespace daybook

@@ -1,0 +1,101 @@
+#include "ui/chart/trackerchart.h"
+
+#include "ui/chart/chartview.h"
+#include "ui/chart/labelbreakdown.h"
+#include "ui/chart/legendbutton.h"
+#include "ui/widgets/elidedlabel.h"
+#include "ui/widgets/flowlayout.h"
+
+#include <QBoxLayout>
+#include <QEvent>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+TrackerChart::TrackerChart(QWidget *parent)
+    : QWidget(parent),
+      m_legend(new FlowLayout),
+      m_fieldLabel(new ElidedLabel),
+      m_caption(new ElidedLabel),
+      m_view(new ChartView),
+      m_labels(new LabelBreakdown)
+{
+    m_view->setObjectName(u"chartView"_s);
+    m_labels->setObjectName(u"labelBreakdown"_s);
+    for (QLabel *label : {m_fieldLabel, m_caption}) {
+        label->setTextFormat(Qt::PlainText);
+        label->setForegroundRole(QPalette::PlaceholderText);
+        label->setMinimumHeight(fontMetrics().height() + 6); // The height of a LegendButton.
+    }
+    m_legend->addWidget(m_fieldLabel);
+
+    auto *header = new QHBoxLayout;
+    header->addLayout(m_legend, 1);
+    header->addWidget(m_caption, 0, Qt::AlignTop);
+    auto *column = new QVBoxLayout;
+    column->setSpacing(2);
+    column->addLayout(header);
+    column->addWidget(m_view, 1);
+    auto *row = new QHBoxLayout(this);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(fontMetrics().height());
+    row->addLayout(column, 3);
+    row->addWidget(m_labels, 1);
+    setTabOrder(m_view, m_labels);
+
+    connect(m_view, &ChartView::entryActivated, this, &TrackerChart::entryActivated);
+    updateLegend();
+}
+
+void TrackerChart::setStatistics(const TrackerStatistics &statistics)
+{
+    m_view->setChartData(ChartData(statistics, m_shownFields.value(statistics.tracker.key)));
+    updateLegend();
+}
+
+void TrackerChart::clear() { setStatistics({}); }
+
+void TrackerChart::setSelectedEntry(const std::optional<RecordId> &id) { m_view->setCurrentEntry(id); }
+
+/// Updates the legend, the caption and the label breakdown. Reuses the buttons, so that they keep the focus.
+void TrackerChart::updateLegend()
+{
+    const ChartData &chart = m_view->chartData();
+    const qsizetype fieldCount = chart.statistics().tracker.visibleFields().size();
+    // A tracker can lose its other fields while the primary field is hidden, so keep that button.
+    const qsizetype buttonCount = fieldCount == 1 && !chart.fields().isEmpty() ? 0 : fieldCount;
+    while (m_legendButtons.size() > buttonCount) {
+        m_legendButtons.last()->hide();
+        m_legendButtons.takeLast()->deleteLater();
+    }
+    for (qsizetype field = m_legendButtons.size(); field < buttonCount; ++field) {
+        auto *button = new LegendButton(this);
+        m_legend->addWidget(button);
+        setTabOrder(field == 0 ? static_cast<QWidget *>(m_view) : m_legendButtons.last(), button);
+        m_legendButtons.append(button);
+        connect(button, &LegendButton::clicked, this, [this, field](bool isShown) {
+            const ChartData current = m_view->chartData();
+            m_shownFields[current.statistics().tracker.key][current.definition(field).key] = isShown;
+            setStatistics(current.statistics());
+        });
+    }
+    for (qsizetype field = 0; field < buttonCount; ++field) {
+        m_legendButtons[field]->setField(chart.legendText(field), chart.color(field, palette()));
+        m_legendButtons[field]->setChecked(chart.fields().contains(field));
+    }
+    m_fieldLabel->setText(fieldCount == 1 ? chart.legendText(0) : QString());
+    m_fieldLabel->setVisible(buttonCount == 0);
+    m_caption->setText(chart.caption());
+    m_labels->setStatistics(chart.statistics(), chart.color(0, palette()));
+    m_labels->setVisible(LabelBreakdown::appliesTo(chart.statistics()));
+}
+
+void TrackerChart::changeEvent(QEvent *event)
+{
+    if (event->type() == QEvent::PaletteChange)
+        updateLegend();
+    QWidget::changeEvent(event);
+}
+
+} // namespace daybook

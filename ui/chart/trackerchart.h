@@ -1,0 +1,55 @@
+#pragma once
+
+#include "models/statistics/statistics.h"
+
+#include <QWidget>
+
+#include <optional>
+
+class QLabel;
+
+namespace daybook {
+
+class ChartView;
+class FlowLayout;
+class LabelBreakdown;
+class LegendButton;
+
+/// Shows the chart of one tracker with its legend, and the totals by label if the tracker is an amount.
+///
+/// The legend shows and hides fields. Initially, the chart shows the fields that have the unit of the primary
+/// field.
+class TrackerChart final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    explicit TrackerChart(QWidget *parent = nullptr);
+
+    /// Replaces the data. The user's choice of fields is kept for each tracker while the widget exists.
+    void setStatistics(const TrackerStatistics &statistics);
+    /// Shows an empty area until the next setStatistics().
+    void clear();
+    /// Highlights the point of the entry \p id, or no point if the chart does not contain that entry.
+    void setSelectedEntry(const std::optional<RecordId> &id);
+
+Q_SIGNALS:
+    /// Emitted when the user clicks a point or a bar, or presses Enter on it.
+    void entryActivated(const daybook::RecordId &id);
+
+protected:
+    void changeEvent(QEvent *event) override;
+
+private:
+    void updateLegend();
+
+    FlowLayout *m_legend;
+    QList<LegendButton *> m_legendButtons; ///< by field; empty if the tracker has only one field
+    QLabel *m_fieldLabel;                  ///< replaces the buttons if the tracker has only one field
+    QLabel *m_caption;
+    ChartView *m_view;
+    LabelBreakdown *m_labels;
+    QHash<QString, QHash<QString, bool>> m_shownFields; ///< by tracker key and field key
+};
+
+} // namespace daybook

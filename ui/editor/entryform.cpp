@@ -1,0 +1,131 @@
+#include "ui/editor/entryform.h"
+
+#include "models/entry/fieldtext.h"
+#include "ui/editor/entryinputs.h"
+#include "ui/editor/timestampedit.h"
+#include "ui/widgets/inlinemessage.h"
+
+#include <QKeyEvent>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+EntryForm::EntryForm(const Clock &clock, QWidget *parent)
+    : QWidget(parent),
+      m_inputs(new EntryInputs(u"quickEntry"_s)),
+      m_note(new QLineEdit),
+      m_time(new TimestampEdit(clock))
+{
+    m_note->setObjectName(u"quickEntryNote"_s);
+    m_note->setAccessibleName(fieldTitle(u"note"_s));
+    m_inputs->addInput(u"note"_s, tr("&Note"), m_note, 5);
+    m_time->setObjectName(u"quickEntryTime"_s);
+    m_time->followClock();
+    m_inputs->addInput(u"recordedAt"_s, tr("Ti&me"), m_time);
+    auto *addButton = new QPushButton(tr("A&dd"));
+    addButton->setObjectName(u"quickEntrySaveButton"_s);
+    addButton->setToolTip(tr("Save the entry (Enter)"));
+    addButton->setDefault(true);
+    m_inputs->addInput({}, {}, addButton);
+
+    auto *mainLayout = new QVBoxLayout(this);
+    mainLayout->setContentsMargins(0, 0, 0, 0);
+    mainLayout->addWidget(m_inputs);
+    setFocusProxy(m_inputs);
+    connect(addButton, &QPushButton::clicked, this, &EntryForm::save);
+    connect(m_inputs, &EntryInputs::submitRequested, this, &EntryForm::save);
+}
+
+void EntryForm::setLookup(const EntryLookup *lookup) { m_inputs->setLookup(lookup); }
+
+void EntryForm::setTrackers(const TrackerList &trackers)
+{
+    m_trackers = trackers;
+    m_inputs->setTrackers(trackers);
+}
+
+void EntryForm::setTracker(const std::optional<Tracker> &tracker)
+{
+    const auto key = tracker ? std::optional(foldCategory(tracker->key)) : std::nullopt;
+    const Draft previous = draft();
+    m_inputs->setTracker(tracker);
+    if (key == m_key)
+        return;
+    m_drafts[std::exchange(m_key, key)] = previous;
+    showDraft(m_drafts.take(key));
+}
+
+EntryForm::Draft EntryForm::draft() const
+{
+    const auto time = m_time->recordedAt();
+    return {m_inputs->texts(), m_note->text(),
+            time && !m_time->isFollowingClock() ? std::optional(*time) : std::nullopt};
+}
+
+void EntryForm::showDraft(const Draft &draft)
+{
+    m_inputs->setTexts(draft.texts);
+    m_note->setText(draft.note);
+    if (draft.time)
+        m_time->setRecordedAt(*draft.time);
+    else
+        m_time->followClock();
+}
+
+void EntryForm::submit(const QString &values)
+{
+    showDraft({.texts = {{u"value"_s, values}}});
+    save();
+}
+
+void EntryForm::clear()
+{
+    showDraft({.texts = {{u"category"_s, m_inputs->texts().value(u"category"_s)}}});
+    m_inputs->focusFirstValue();
+}
+
+void EntryForm::reset()
+{
+    m_drafts.clear();
+    showDraft({});
+}
+
+void EntryForm::showError(const QString &text) { m_inputs->message().showError(text); }
+
+bool EntryForm::hasUnsavedChanges() const
+{
+    const auto hasInput = [](Draft candidate) {
+        candidate.texts.remove(u"category"_s);
+        return !candidate.texts.isEmpty() || !candidate.note.isEmpty();
+    };
+    for (const auto &[key, stored] : m_drafts.asKeyValueRange()) {
+        // The user cannot return to the draft of a deleted tracker.
+        if (hasInput(stored) && (!key || m_trackers.forCategory(*key).isListed()))
+            return true;
+    }
+    return hasInput(draft());
+}
+
+void EntryForm::save()
+{
+    if (const auto entry = m_inputs->validate(m_time->recordedAt(), {{u"note"_s, m_note->text()}}))
+        Q_EMIT saveRequested(*entry);
+}
+
+/// Handles the Enter and Escape keys that the inputs ignore.
+void EntryForm::keyPressEvent(QKeyEvent *event)
+{
+    // A key that is held down must not confirm a question or add the default value repeatedly.
+    if ((event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) && !event->isAutoRepeat())
+        save();
+    else if (event->key() == Qt::Key_Escape && !m_inputs->message().isHidden())
+        m_inputs->message().clear();
+    else
+        QWidget::keyPressEvent(event);
+}
+
+} // namespace daybook

@@ -1,0 +1,76 @@
+#pragma once
+
+#include "models/tracker/trackerlist.h"
+
+#include <QWidget>
+
+class QLineEdit;
+
+namespace daybook {
+
+class EntryInputs;
+class EntryLookup;
+class TimestampEdit;
+
+/// The form for adding an entry: the fields of one tracker, label, note and time. It wraps if it is too
+/// narrow.
+///
+/// Enter in any input emits saveRequested(). The input stays until the owner calls clear() after saving.
+///
+/// The inputs have the object names `quickEntryCategory`, `quickEntryValue`, `quickEntryValue2` and so on,
+/// `quickEntryLabel`, `quickEntryNote`, `quickEntryTime` and `quickEntrySaveButton`.
+class EntryForm final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    /// \p clock must outlive the form.
+    explicit EntryForm(const Clock &clock, QWidget *parent = nullptr);
+
+    /// Sets the source of labels and earlier values. \p lookup may be null and is not owned.
+    void setLookup(const EntryLookup *lookup);
+    /// Sets the trackers that the user can choose from. Keeps the input.
+    void setTrackers(const TrackerList &trackers);
+    /// Shows the fields of \p tracker, or a tracker chooser if \p tracker is empty.
+    ///
+    /// Each tracker has a draft of its own, which reappears when the form returns to that tracker. Call this
+    /// again if the definition of the tracker changes.
+    void setTracker(const std::optional<Tracker> &tracker);
+
+    /// Replaces the visible input with \p values, such as `120/80 64`, and acts as if the user pressed Enter.
+    void submit(const QString &values);
+    /// Clears the visible input except for the chosen tracker, and focuses the first value.
+    void clear();
+    /// Discards the visible input and all drafts. Call this when the account changes.
+    void reset();
+    void showError(const QString &text);
+    /// Returns true if the visible input or a draft has a value, a label or a note.
+    bool hasUnsavedChanges() const;
+
+Q_SIGNALS:
+    void saveRequested(const daybook::EntryFields &fields);
+
+protected:
+    void keyPressEvent(QKeyEvent *event) override;
+
+private:
+    struct Draft
+    {
+        QMap<QString, QString> texts = {}; ///< see EntryInputs::texts()
+        QString note = {};
+        std::optional<OffsetDateTime> time = {}; ///< empty for "Now"
+    };
+
+    Draft draft() const;
+    void showDraft(const Draft &draft);
+    void save();
+
+    EntryInputs *m_inputs;
+    QLineEdit *m_note;
+    TimestampEdit *m_time;
+    std::optional<QString> m_key;                 ///< the folded key of the tracker; empty for the chooser
+    QMap<std::optional<QString>, Draft> m_drafts; ///< the unsaved input for other values of m_key
+    TrackerList m_trackers;
+};
+
+} // namespace daybook

@@ -1,0 +1,128 @@
+#pragma once
+
+#include "models/tracker/trackerlist.h"
+
+#include <QWidget>
+
+#include <functional>
+
+class QCheckBox;
+class QHBoxLayout;
+class QLabel;
+
+namespace daybook {
+
+class EntryLookup;
+class FlowLayout;
+class InlineMessage;
+class SuggestionEdit;
+class ValueEdit;
+
+/// The inputs that EntryForm and EntryEditDialog share: a tracker chooser, the tracker's values and the
+/// label.
+///
+/// The inputs wrap into rows, and errors and questions appear below them. A slash, semicolon or space in a
+/// value moves on to the next value, so `120/80 64` fills three inputs.
+class EntryInputs final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    /// The object names of the inputs start with \p namePrefix.
+    explicit EntryInputs(QString namePrefix, QWidget *parent = nullptr);
+
+    /// Appends \p input below \p caption. It receives the focus if the entry field \p field is invalid. An
+    /// input with a \p stretch factor gets the spare width of its row.
+    void addInput(const QString &field, const QString &caption, QWidget *input, int stretch = 0);
+    /// Makes \p input, which is outside this widget, receive the focus if the entry field \p field is
+    /// invalid.
+    void setExternalInput(const QString &field, QWidget *input) { m_inputs[field] = input; }
+
+    void setLookup(const EntryLookup *lookup) { m_lookup = lookup; } ///< \p lookup may be null.
+    void setTrackers(const TrackerList &trackers);
+    /// Shows the fields of \p tracker, or the chooser if \p tracker is empty.
+    ///
+    /// If only the definition has changed, each text stays with its field, and a removed field remains
+    /// visible while it has text.
+    void setTracker(const std::optional<Tracker> &tracker);
+    /// Shows \p entry for editing. Call setTrackers() first.
+    void setEntry(const Entry &entry);
+
+    /// Returns the nonempty texts of the visible inputs. The keys are `category`, `value`, `label`, and
+    /// EntryOrder::valuesPrefix followed by the key of a further value.
+    QMap<QString, QString> texts() const;
+    /// Replaces the contents of all inputs with \p texts, and hides the message.
+    void setTexts(const QMap<QString, QString> &texts);
+
+    /// Returns the entry with the time \p recordedAt and the optional fields \p otherTexts. Inputs that are
+    /// unchanged since setEntry() keep their stored values.
+    ///
+    /// Shows an error and returns no value if an input is invalid. An unusual value causes a question
+    /// instead, and the next call accepts that value.
+    std::optional<EntryFields> validate(const Result<OffsetDateTime> &recordedAt,
+                                        QMap<QString, QString> otherTexts);
+    void focusFirstValue();
+    InlineMessage &message() const { return *m_message; }
+
+Q_SIGNALS:
+    /// Emitted after the user has accepted a suggestion or confirmed a value. The owner should save again.
+    void submitRequested();
+
+protected:
+    void focusInEvent(QFocusEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
+private:
+    /// The input for the value at one position. Surplus inputs are hidden and keep their text.
+    struct ValueInput
+    {
+        QLabel *caption = nullptr;
+        ValueEdit *edit = nullptr;
+        QString initialText = {};
+    };
+    /// A visible ValueInput with its meaning.
+    struct BoundInput
+    {
+        ValueInput input;
+        TrackerField field; ///< has the key TrackerField::replacedMeterKey() for an old meter
+        QString name;       ///< the key in texts()
+    };
+
+    QWidget *createCell(QWidget *input, const QString &text = {}, int stretch = 0);
+    void createValueInputs(QList<ValueInput> &inputs, QWidget *predecessor, const QString &objectName);
+    QList<BoundInput> boundInputs() const;
+    void updateTracker();
+    void updateInputs();
+    void setValueTexts(const QMap<QString, QString> &texts);
+
+    qsizetype positionOf(const QObject *edit) const;
+    bool handleSeparator(qsizetype position, const QString &typed);
+    void distributeText(qsizetype position);
+
+    bool readValues(EntryFields &entry);
+    bool confirmValues(const EntryFields &entry);
+
+    QString m_namePrefix;
+    FlowLayout *m_layout;
+    QHBoxLayout *m_trailingRow; ///< holds the inputs of addInput(), which wrap together
+    SuggestionEdit *m_chooser;
+    QCheckBox *m_replacedCheckBox;
+    SuggestionEdit *m_label;
+    InlineMessage *m_message;
+    QList<ValueInput> m_valueInputs;
+    QList<ValueInput> m_oldMeterInputs;
+    QMap<QString, QWidget *> m_inputs; ///< by the name of the entry field
+
+    const EntryLookup *m_lookup = nullptr;
+    TrackerList m_trackers;
+    std::optional<Tracker> m_fixedTracker;
+    Tracker m_tracker;            ///< m_fixedTracker, or the tracker in the chooser
+    QList<TrackerField> m_fields; ///< the fields that have an input
+    std::optional<Entry> m_entry;
+    QMap<QString, QString> m_initialTexts;
+    QMap<QString, QString> m_questionedTexts;            ///< the result of texts() at the last question
+    std::function<void(const QString &)> m_handleChoice; ///< handles the buttons of the current message
+    QString m_lastTyped;                                 ///< the text of the last key press in a value
+};
+
+} // namespace daybook

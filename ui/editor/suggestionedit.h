@@ -1,0 +1,33 @@
+#pragma once
+
+#include <QLineEdit>
+
+class QStringListModel;
+
+namespace daybook {
+
+/// A line edit that completes its text from a list of suggestions.
+///
+/// An arrow button, the Down key and F4 show the whole list. Enter accepts a completion only if the user has
+/// selected it. Otherwise the key goes to the surrounding form.
+class SuggestionEdit final : public QLineEdit
+{
+    Q_OBJECT
+
+public:
+    explicit SuggestionEdit(QWidget *parent = nullptr);
+    /// Sets the completions. The call has no effect while the popup is open, unless \p suggestions is empty.
+    void setSuggestions(const QStringList &suggestions);
+    QSize sizeHint() const override;
+
+protected:
+    void keyPressEvent(QKeyEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
+private:
+    void showAllSuggestions();
+
+    QStringListModel *m_suggestions;
+};
+
+} // namespace daybook

@@ -1,0 +1,115 @@
+#include "ui/entries/selectionsummary.h"
+
+#include "models/statistics/figuretext.h"
+#include "models/tracker/valuetext.h"
+#include "ui/entries/entrytableview.h"
+#include "ui/widgets/widgetutils.h"
+
+namespace daybook {
+
+using namespace std::chrono_literals;
+
+namespace {
+
+/// Takes a few milliseconds to read.
+constexpr qsizetype entriesPerBatch = 200;
+
+} // namespace
+
+SelectionSummary::SelectionSummary(const EntryTableView &table, QWidget *parent)
+    : ElidedLabel(parent),
+      m_table(table)
+{
+    setObjectName(QStringLiteral("selectionSummary"));
+    setTextFormat(Qt::PlainText);
+    setForegroundRole(QPalette::PlaceholderText);
+    m_checkTimer.setSingleShot(true);
+    m_checkTimer.setInterval(50ms);
+    connect(&m_checkTimer, &QTimer::timeout, this, &SelectionSummary::checkSelection);
+    connect(&m_batchTimer, &QTimer::timeout, this, &SelectionSummary::readBatch);
+    connect(&table, &EntryTableView::selectionChangedOrUpdated, this, [this] {
+        if (!m_checkTimer.isActive())
+            m_checkTimer.start();
+    });
+}
+
+void SelectionSummary::checkSelection()
+{
+    QList<RecordId> ids = m_table.selectedIds();
+    if (ids.size() < 2)
+        ids.clear();
+    const bool isSameSelection = std::exchange(m_ids, ids) == ids;
+    // Restarting for each change would never finish during a long sync.
+    m_isOutdated = isSameSelection && m_batchTimer.isActive();
+    if (m_isOutdated)
+        return;
+    if (!isSameSelection)
+        showSummary(false);
+    m_readCount = 0;
+    m_tracker.reset();
+    m_batchTimer.stop();
+    if (!ids.isEmpty())
+        m_batchTimer.start();
+}
+
+void SelectionSummary::readBatch()
+{
+    const EntryTableModel *model = m_table.entryModel();
+    const auto entries = model ? model->readEntries(m_ids.mid(m_readCount, entriesPerBatch)) : QList<Entry>();
+    const bool hasTotals = entries && addEntries(*entries) && m_tracker;
+    m_readCount += entriesPerBatch;
+    if (hasTotals && m_readCount < m_ids.size())
+        return;
+    m_batchTimer.stop();
+    showSummary(hasTotals);
+    if (m_isOutdated)
+        m_checkTimer.start();
+}
+
+/// Adds the values of \p entries to m_totals. Returns false if an entry belongs to another tracker.
+bool SelectionSummary::addEntries(const QList<Entry> &entries)
+{
+    if (entries.isEmpty())
+        return true;
+    if (!m_tracker) {
+        m_tracker = m_table.entryModel()->columns().trackers().forCategory(entries.first().fields.category);
+        m_totals = QList<FieldTotal>(m_tracker->visibleFields().size());
+    }
+    const QList<TrackerField> fields = m_tracker->visibleFields();
+    for (const Entry &entry : entries) {
+        const QString &category = entry.fields.category;
+        if (category != m_tracker->key && foldCategory(category) != foldCategory(m_tracker->key))
+            return false;
+        for (qsizetype i = 0; i < fields.size(); ++i) {
+            if (const auto value = m_tracker->valueOf(entry.fields, fields[i].key))
+                m_totals[i] = {m_totals[i].sum + exactValue(fields[i], *value), m_totals[i].count + 1};
+        }
+    }
+    return true;
+}
+
+void SelectionSummary::showSummary(bool hasTotals)
+{
+    QStringList parts;
+    if (!m_ids.isEmpty())
+        parts += tr("%L1 selected").arg(m_ids.size());
+    if (hasTotals) {
+        const QList<TrackerField> fields = m_tracker->visibleFields();
+        QStringList sums(fields.size());
+        QStringList means(fields.size());
+        for (qsizetype i = 0; i < fields.size(); ++i) {
+            if (m_totals[i].count == 0)
+                continue;
+            sums[i] = formatExact(fields[i], m_totals[i].sum, locale());
+            means[i] = formatRounded(fields[i], m_totals[i].sum / Rational(m_totals[i].count), locale());
+        }
+        parts += tr("Sum %1").arg(joinValues(fields, sums, locale()));
+        // The label elides its end, so the more useful figure comes first.
+        parts.insert(m_tracker->kind == TrackerKind::Amount ? 2 : 1,
+                     tr("Mean %1").arg(joinValues(fields, means, locale())));
+    }
+    setText(parts.join(QStringLiteral("  ·  ")));
+    setToolTip(plainToolTip(parts.join(u'\n')));
+}
+
+} // namespace daybook

@@ -1,0 +1,47 @@
+#pragma once
+
+#include "models/statistics/rational.h"
+#include "models/tracker/tracker.h"
+#include "ui/widgets/elidedlabel.h"
+
+#include <QTimer>
+
+namespace daybook {
+
+class EntryTableView;
+
+/// Shows the number of selected entries, and their sum and mean if they belong to one tracker.
+///
+/// The text is empty unless several entries are selected. The entries are read in small batches from the
+/// event loop, so a large selection does not block the window.
+class SelectionSummary final : public ElidedLabel
+{
+    Q_OBJECT
+
+public:
+    /// Follows the selection of \p table, which must exist while the event loop runs.
+    explicit SelectionSummary(const EntryTableView &table, QWidget *parent = nullptr);
+
+private:
+    struct FieldTotal
+    {
+        Rational sum = {};
+        qint64 count = 0;
+    };
+
+    void checkSelection();
+    void readBatch();
+    bool addEntries(const QList<Entry> &entries);
+    void showSummary(bool hasTotals);
+
+    const EntryTableView &m_table;
+    QTimer m_checkTimer;
+    QTimer m_batchTimer;
+    QList<RecordId> m_ids;
+    qsizetype m_readCount = 0;
+    bool m_isOutdated = false; ///< The entries may have changed while they were being read.
+    std::optional<Tracker> m_tracker;
+    QList<FieldTotal> m_totals; ///< By visible field.
+};
+
+} // namespace daybook

@@ -1,0 +1,142 @@
+#include "ui/mainwindow/bannerarea.h"
+
+#include "ui/diagnostics/invalidrecordsbanner.h"
+#include "ui/mainwindow/mainwindowactions.h"
+#include "ui/networklab/faultbanner.h"
+#include "ui/widgets/accessibility.h"
+#include "ui/widgets/banner.h"
+#include "ui/widgets/inlinemessage.h"
+#include "ui/widgets/widgetutils.h"
+
+#include <QAction>
+#include <QBoxLayout>
+#include <QEvent>
+#include <QLabel>
+#include <QPushButton>
+
+namespace daybook {
+
+BannerArea::BannerArea(const MainWindowActions &actions, QWidget *parent)
+    : QWidget(parent),
+      m_problemLabel(createWrappingLabel()),
+      m_problemButton(new QPushButton),
+      m_faultBanner(new FaultBanner),
+      m_invalidRecordsBanner(new InvalidRecordsBanner),
+      m_reminderLabel(createWrappingLabel()),
+      m_message(new InlineMessage(InlineMessage::CloseMode::CloseButton))
+{
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    m_signInBanner = addActionBanner("signInAgain", "sign-in",
+                                     tr("Your session has expired. Changes are saved on this device and will "
+                                        "be synced after you sign in."),
+                                     tr("Sign In…"), actions.signIn);
+    m_certificateBanner = addActionBanner(
+        "certificate", "session", tr("Syncing has stopped because the server’s certificate is not trusted."),
+        tr("Review Certificate…"), actions.certificate);
+    m_problemBanner = addBanner("problem", "needs-attention", m_problemLabel, m_problemButton);
+    m_problemButton->setObjectName(QStringLiteral("problemButton"));
+    column->addWidget(m_faultBanner);
+    column->addWidget(m_invalidRecordsBanner);
+    m_reminderBanner = addBanner("reminder", "waiting", m_reminderLabel, createReminderButtons());
+    column->addWidget(m_message);
+    m_message->setObjectName(QStringLiteral("windowMessage"));
+
+    connect(m_problemButton, &QPushButton::clicked, this, [this, &actions] {
+        using enum Destination::Page;
+        actions.pageAction(m_counts.needAttention > 0 ? Errors : Conflicts)->trigger();
+    });
+    connect(m_faultBanner, &FaultBanner::removeAllRequested, this, &BannerArea::removeFaultsRequested);
+    connect(m_invalidRecordsBanner, &InvalidRecordsBanner::detailsRequested, actions.diagnostics,
+            &QAction::trigger);
+}
+
+Banner *BannerArea::addBanner(const char *name, const char *icon, QLabel *label, QWidget *button)
+{
+    auto *banner = new Banner;
+    banner->setObjectName(QLatin1StringView(name) + QStringLiteral("Banner"));
+    banner->setContents(QLatin1StringView(icon), label, button);
+    layout()->addWidget(banner);
+    return banner;
+}
+
+Banner *BannerArea::addActionBanner(const char *name, const char *icon, const QString &text,
+                                    const QString &buttonText, QAction *action)
+{
+    QLabel *label = createWrappingLabel();
+    label->setText(text);
+    auto *button = new QPushButton(buttonText);
+    button->setObjectName(QLatin1StringView(name) + QStringLiteral("Button"));
+    connect(button, &QPushButton::clicked, action, &QAction::trigger);
+    return addBanner(name, icon, label, button);
+}
+
+QWidget *BannerArea::createReminderButtons()
+{
+    auto *openButton = new QPushButton(tr("Add Entry"));
+    auto *dismissButton = new QPushButton(tr("Dismiss"));
+    openButton->setObjectName(QStringLiteral("openReminderButton"));
+    dismissButton->setObjectName(QStringLiteral("dismissReminderButton"));
+    connect(openButton, &QPushButton::clicked, this, [this] { Q_EMIT trackerRequested(m_reminderKey); });
+    connect(dismissButton, &QPushButton::clicked, this, [this] {
+        m_reminderBanner->hide();
+        Q_EMIT reminderDismissed();
+    });
+    auto *buttons = new QWidget;
+    auto *row = new QHBoxLayout(buttons);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->addWidget(openButton);
+    row->addWidget(dismissButton);
+    return buttons;
+}
+
+void BannerArea::setViewState(const ViewState &viewState)
+{
+    m_signInBanner->setVisible(viewState.connection == ViewState::Connection::SignInNeeded);
+    m_certificateBanner->setVisible(viewState.untrustedCertificate.has_value());
+    m_faultBanner->setFaults(viewState.faults);
+    m_invalidRecordsBanner->setCount(viewState.invalidRecordCount);
+    m_counts = viewState.entryCounts;
+    updateProblemBanner();
+}
+
+void BannerArea::setCurrentPage(const Destination &destination)
+{
+    using enum Destination::Page;
+    m_isProblemPageOpen = destination.page == Errors || destination.page == Conflicts;
+    updateProblemBanner();
+}
+
+void BannerArea::setReminder(const QString &text, const QString &trackerKey)
+{
+    m_reminderKey = trackerKey;
+    m_reminderLabel->setText(text);
+    m_reminderBanner->setHidden(text.isEmpty());
+    if (!text.isEmpty())
+        announce(this, text);
+}
+
+bool BannerArea::event(QEvent *event)
+{
+    if (event->type() == QEvent::LayoutRequest || event->type() == QEvent::Resize) {
+        const int margin = layout()->isEmpty() ? 0 : pageMargin(*this);
+        layout()->setContentsMargins(margin, margin / 2, margin, 0);
+    }
+    return QWidget::event(event);
+}
+
+void BannerArea::updateProblemBanner()
+{
+    const auto errors = static_cast<int>(m_counts.needAttention);
+    const auto conflicts = static_cast<int>(m_counts.conflicts);
+    QStringList sentences;
+    if (errors > 0)
+        sentences << tr("%Ln change(s) could not be synced.", nullptr, errors);
+    if (conflicts > 0)
+        sentences << tr("%Ln change(s) conflict with another device.", nullptr, conflicts);
+    m_problemLabel->setText(sentences.join(u' '));
+    m_problemButton->setText(errors > 0 ? tr("Show Errors") : tr("Show Conflicts"));
+    m_problemBanner->setHidden(sentences.isEmpty() || m_isProblemPageOpen);
+}
+
+} // namespace daybook

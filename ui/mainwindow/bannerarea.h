@@ -1,0 +1,67 @@
+#pragma once
+
+#include "ui/presentation/viewstate.h"
+#include "ui/sidebar/destination.h"
+
+#include <QWidget>
+
+class QAction;
+class QLabel;
+class QPushButton;
+
+namespace daybook {
+
+class Banner;
+class FaultBanner;
+class InlineMessage;
+class InvalidRecordsBanner;
+struct MainWindowActions;
+
+/// Shows the conditions that need the user's action above the current page, each with a button, followed by
+/// the message about the last action. Takes no space while it is empty.
+class BannerArea final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    /// The buttons trigger \p actions, which must outlive the widget.
+    explicit BannerArea(const MainWindowActions &actions, QWidget *parent = nullptr);
+
+    void setViewState(const ViewState &viewState);
+    /// Hides the banner about errors and conflicts while \p destination is one of their pages.
+    void setCurrentPage(const Destination &destination);
+    /// Shows a reminder whose button opens the tracker \p trackerKey, or hides it if \p text is empty.
+    void setReminder(const QString &text, const QString &trackerKey);
+    InlineMessage &message() { return *m_message; }
+
+Q_SIGNALS:
+    void removeFaultsRequested();
+    void reminderDismissed();
+    void trackerRequested(const QString &key);
+
+protected:
+    bool event(QEvent *event) override;
+
+private:
+    Banner *addBanner(const char *name, const char *icon, QLabel *label, QWidget *button);
+    Banner *addActionBanner(const char *name, const char *icon, const QString &text,
+                            const QString &buttonText, QAction *action);
+    QWidget *createReminderButtons();
+    void updateProblemBanner();
+
+    Banner *m_signInBanner = nullptr;
+    Banner *m_certificateBanner = nullptr;
+    Banner *m_problemBanner = nullptr;
+    QLabel *m_problemLabel;
+    QPushButton *m_problemButton;
+    FaultBanner *m_faultBanner;
+    InvalidRecordsBanner *m_invalidRecordsBanner;
+    Banner *m_reminderBanner = nullptr;
+    QLabel *m_reminderLabel;
+    InlineMessage *m_message;
+    QString m_reminderKey;
+    RecordCounts m_counts;
+    bool m_isProblemPageOpen = false;
+};
+
+} // namespace daybook

@@ -1,0 +1,38 @@
+#pragma once
+
+#include "ui/presentation/viewstate.h"
+
+#include <QWidget>
+
+class QAbstractButton;
+class QToolButton;
+
+namespace daybook {
+
+struct MainWindowActions;
+
+/// Shows Sync Now, Work Offline, Network Lab and the account menu at the right of the status bar.
+///
+/// The widget uses only the width that the status labels leave, and hides the buttons that do not fit. The
+/// buttons take no focus, because the menus have the same actions.
+class StatusBarButtons final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    explicit StatusBarButtons(const MainWindowActions &actions, QWidget *parent = nullptr);
+    void setViewState(const ViewState &viewState);
+
+protected:
+    void resizeEvent(QResizeEvent *event) override;
+
+private:
+    void updateVisibility();
+
+    QToolButton *m_signInButton;
+    QToolButton *m_accountButton;
+    QList<QAbstractButton *> m_syncButtons; ///< the most important first
+    bool m_hasAccount = false;
+};
+
+} // namespace daybook

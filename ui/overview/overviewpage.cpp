@@ -1,0 +1,219 @@
+#include "ui/overview/overviewpage.h"
+
+#include "ui/editor/entrylookup.h"
+#include "ui/editor/entryvalidation.h"
+#include "ui/overview/tilelayout.h"
+#include "ui/overview/trackercard.h"
+#include "ui/overview/welcomepage.h"
+#include "ui/widgets/accessibility.h"
+#include "ui/widgets/painting.h"
+#include "ui/widgets/widgetutils.h"
+
+#include <QBoxLayout>
+#include <QLabel>
+#include <QShowEvent>
+
+#include <algorithm>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Returns the most recently used of the \p listed trackers that are not archived, in their original order.
+QList<const Tracker *> recentTrackers(const QList<Tracker> &listed)
+{
+    QList<const Tracker *> recent;
+    for (const Tracker &tracker : listed) {
+        if (!tracker.isArchived)
+            recent.append(&tracker);
+    }
+    // A tracker without entries was probably just created.
+    std::ranges::stable_sort(recent, std::greater(), [](const Tracker *tracker) {
+        return tracker->latestEntryAt.value_or(Instant::max());
+    });
+    recent.resize(std::min<qsizetype>(recent.size(), OverviewPage::maxCards));
+    std::ranges::sort(recent);
+    return recent;
+}
+
+} // namespace
+
+OverviewPage::OverviewPage(const Clock &clock, QWidget *parent)
+    : QScrollArea(parent),
+      m_clock(clock),
+      m_welcomePage(new WelcomePage),
+      m_cardPage(new QWidget),
+      m_cardLayout(new TileLayout(TileLayout::Columns::Fixed, fontInfo().pixelSize() * 22)),
+      m_moreLabel(createWrappingLabel())
+{
+    setObjectName(u"overviewPage"_s);
+    setFrameShape(NoFrame);
+    setFocusPolicy(Qt::NoFocus);
+    setWidgetResizable(true);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+
+    auto *title = new QLabel(tr("Overview"));
+    title->setFont(scaledFont(font(), 1.6, QFont::Bold));
+    m_moreLabel->setForegroundRole(QPalette::PlaceholderText);
+    auto *cardColumn = new QVBoxLayout(m_cardPage);
+    cardColumn->setContentsMargins(0, 0, 0, 0);
+    cardColumn->setSpacing(14);
+    cardColumn->addWidget(title);
+    cardColumn->addLayout(m_cardLayout);
+    cardColumn->addWidget(m_moreLabel);
+
+    auto *contents = new QWidget;
+    contents->setBackgroundRole(QPalette::Base);
+    auto *column = new QVBoxLayout(contents);
+    column->setContentsMargins(24, 18, 24, 18);
+    column->addWidget(m_welcomePage);
+    column->addWidget(m_cardPage);
+    column->addStretch(1);
+    setWidget(contents);
+    updateCards(false);
+
+    connect(m_welcomePage, &WelcomePage::templateChosen, this, &OverviewPage::templateChosen);
+    connect(m_welcomePage, &WelcomePage::importRequested, this, &OverviewPage::importRequested);
+    connect(m_welcomePage, &WelcomePage::signInRequested, this, &OverviewPage::signInRequested);
+}
+
+void OverviewPage::setTrackers(const TrackerList &trackers)
+{
+    m_trackers = trackers;
+    if (isVisible())
+        updateCards(true);
+}
+
+void OverviewPage::setSummaries(const TrackerSummaries &summaries)
+{
+    m_summaries = summaries;
+    if (isVisible())
+        updateCards(true);
+}
+
+void OverviewPage::setViewState(const ViewState &viewState) { m_welcomePage->setViewState(viewState); }
+
+void OverviewPage::reset()
+{
+    qDeleteAll(std::exchange(m_cards, {}));
+    m_trackers = {};
+    m_summaries = {};
+    updateCards(false);
+}
+
+void OverviewPage::entryAdded()
+{
+    if (!m_pendingCard)
+        return;
+    m_pendingCard->clear();
+    announce(this, tr("Added an entry to %1.").arg(m_pendingCard->tracker().title()));
+}
+
+void OverviewPage::showError(const QString &text)
+{
+    if (m_pendingCard)
+        m_pendingCard->showError(text);
+}
+
+bool OverviewPage::hasUnsavedChanges() const
+{
+    return std::ranges::any_of(m_cards, [](const TrackerCard *card) { return !card->text().isEmpty(); });
+}
+
+void OverviewPage::focusFirstInput()
+{
+    if (!m_cards.isEmpty())
+        m_cards.first()->setFocus();
+    else if (m_welcomePage->focusProxy()->isVisibleTo(this))
+        m_welcomePage->setFocus();
+}
+
+void OverviewPage::showEvent(QShowEvent *event)
+{
+    updateCards(event->spontaneous());
+    QScrollArea::showEvent(event);
+}
+
+/// Shows a card for each recent tracker. If \p keepsPositions is true, new cards are appended, and a card is
+/// removed only if its tracker is gone or archived. A card with input is never removed.
+void OverviewPage::updateCards(bool keepsPositions)
+{
+    const QList<Tracker> listed = m_trackers.listed();
+    QList<TrackerCard *> unused = m_cards;
+    QList<TrackerCard *> cards;
+    const auto place = [&](const Tracker &tracker) {
+        const auto hasTracker = [key = foldCategory(tracker.key)](const TrackerCard *card) {
+            return foldCategory(card->tracker().key) == key;
+        };
+        if (std::ranges::any_of(cards, hasTracker))
+            return;
+        const auto found = std::ranges::find_if(unused, hasTracker);
+        cards.append(found == unused.end() ? createCard() : unused.takeAt(found - unused.begin()));
+        const auto summary = m_summaries.constFind(tracker.key);
+        cards.last()->setTracker(tracker,
+                                 summary == m_summaries.cend() ? std::nullopt : std::optional(*summary));
+    };
+    const auto placeExistingCards = [&] {
+        for (const TrackerCard *card : std::as_const(m_cards)) {
+            const Tracker tracker = m_trackers.forCategory(card->tracker().key);
+            const bool exists = (tracker.record || tracker.latestEntryAt) && tracker.isListed();
+            if (!card->text().isEmpty() || (keepsPositions && exists && !tracker.isArchived))
+                place(tracker);
+        }
+    };
+    if (keepsPositions)
+        placeExistingCards();
+    const auto recent = cards.size() < maxCards ? recentTrackers(listed) : QList<const Tracker *>();
+    for (const Tracker *tracker : recent) {
+        if (cards.size() < maxCards)
+            place(*tracker);
+    }
+    if (!keepsPositions)
+        placeExistingCards();
+    qDeleteAll(unused);
+
+    if (std::exchange(m_cards, cards) != cards) {
+        QWidget *previous = m_welcomePage->findChild<QWidget *>(u"welcomeSignInButton"_s);
+        for (TrackerCard *card : std::as_const(cards)) {
+            m_cardLayout->removeWidget(card);
+            m_cardLayout->addWidget(card);
+            card->show();
+            previous = card->appendToTabOrder(previous);
+        }
+    }
+    const bool isEmpty = listed.isEmpty() && cards.isEmpty();
+    m_welcomePage->setVisible(isEmpty);
+    m_cardPage->setVisible(!isEmpty);
+    const auto otherCount = static_cast<int>(listed.size() - cards.size());
+    m_moreLabel->setText(tr("The sidebar lists %Ln more tracker(s).", nullptr, otherCount));
+    m_moreLabel->setVisible(otherCount > 0 && (cards.isEmpty() || cards.size() >= maxCards));
+}
+
+TrackerCard *OverviewPage::createCard()
+{
+    auto *card = new TrackerCard(m_cardPage);
+    connect(card, &TrackerCard::clicked, this,
+            [this, card] { Q_EMIT trackerRequested(card->tracker().key); });
+    connect(card, &TrackerCard::addRequested, this,
+            [this, card](const EntryFields &fields) { addEntry(card, fields); });
+    return card;
+}
+
+void OverviewPage::addEntry(TrackerCard *card, EntryFields fields)
+{
+    fields.recordedAt = withLocalOffset(m_clock.now());
+    const QString values = card->text();
+    const QList<Entry> preceding =
+        m_lookup ? m_lookup->precedingEntries(fields.category, fields.recordedAt) : QList<Entry>();
+    if (!values.isEmpty() && findUnusualValue(card->tracker(), fields, preceding, locale())) {
+        card->clear();
+        Q_EMIT entryFormRequested(fields.category, values);
+        return;
+    }
+    m_pendingCard = card;
+    Q_EMIT addEntryRequested(fields);
+}
+
+} // namespace daybook

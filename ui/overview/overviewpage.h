@@ -1,0 +1,80 @@
+#pragma once
+
+#include "models/statistics/statistics.h"
+#include "models/tracker/trackerlist.h"
+#include "ui/presentation/viewstate.h"
+
+#include <QPointer>
+#include <QScrollArea>
+
+class QLabel;
+
+namespace daybook {
+
+class EntryLookup;
+class TileLayout;
+class TrackerCard;
+class WelcomePage;
+
+/// Shows a card for each recently used tracker, or the WelcomePage if there are no trackers.
+///
+/// The page scrolls, and has its own title and margins. Cards are sorted when the page is shown. While it is
+/// visible, they keep their positions and their input.
+class OverviewPage final : public QScrollArea
+{
+    Q_OBJECT
+
+public:
+    static constexpr int maxCards = 24;
+
+    /// \p clock must outlive the page.
+    explicit OverviewPage(const Clock &clock, QWidget *parent = nullptr);
+
+    /// Sets the source of earlier values for the plausibility check. \p lookup may be null and is not owned.
+    void setLookup(const EntryLookup *lookup) { m_lookup = lookup; }
+    void setTrackers(const TrackerList &trackers);
+    void setSummaries(const TrackerSummaries &summaries);
+    void setViewState(const ViewState &viewState);
+    /// Removes all cards with their input. Call this when the account changes.
+    void reset();
+
+    /// Completes addEntryRequested(): clears the input of the card.
+    void entryAdded();
+    /// Completes addEntryRequested(): shows \p text in the card and keeps its input.
+    void showError(const QString &text);
+    /// Returns true if the user has typed text into a card.
+    bool hasUnsavedChanges() const;
+    /// Focuses the input of the first card, or the first template.
+    void focusFirstInput();
+
+Q_SIGNALS:
+    void addEntryRequested(const daybook::EntryFields &fields);
+    /// Requests to open the page of the tracker \p key and to submit \p values in its form, because the form
+    /// must ask a question about them. The card is already cleared.
+    void entryFormRequested(const QString &key, const QString &values);
+    void trackerRequested(const QString &key); ///< The user wants to open the tracker's page.
+    void templateChosen(const QString &id);    ///< See TrackerActions::createFromTemplate().
+    void importRequested();
+    void signInRequested();
+
+protected:
+    void showEvent(QShowEvent *event) override;
+
+private:
+    void updateCards(bool keepsPositions);
+    TrackerCard *createCard();
+    void addEntry(TrackerCard *card, EntryFields fields);
+
+    const Clock &m_clock;
+    const EntryLookup *m_lookup = nullptr;
+    WelcomePage *m_welcomePage;
+    QWidget *m_cardPage;
+    TileLayout *m_cardLayout;
+    QLabel *m_moreLabel;
+    QList<TrackerCard *> m_cards;        ///< in display order
+    QPointer<TrackerCard> m_pendingCard; ///< the source of the last addEntryRequested()
+    TrackerList m_trackers;
+    TrackerSummaries m_summaries;
+};
+
+} // namespace daybook

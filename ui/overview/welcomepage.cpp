@@ -1,0 +1,89 @@
+#include "ui/overview/welcomepage.h"
+
+#include "ui/overview/templatebutton.h"
+#include "ui/overview/tilelayout.h"
+#include "ui/presentation/syncbadge.h"
+#include "ui/widgets/painting.h"
+#include "ui/widgets/widgetutils.h"
+
+#include <QBoxLayout>
+#include <QLabel>
+#include <QPushButton>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+WelcomePage::WelcomePage(QWidget *parent)
+    : QWidget(parent),
+      m_text(createWrappingLabel()),
+      m_choices(new QWidget)
+{
+    QLabel *title = createWrappingLabel();
+    title->setFont(scaledFont(font(), 1.6, QFont::Bold));
+    title->setText(tr("Welcome to Daybook"));
+    m_text->setObjectName(u"welcomeText"_s);
+
+    auto *choices = new QVBoxLayout(m_choices);
+    choices->setContentsMargins(0, 8, 0, 0);
+    choices->setSpacing(20);
+    auto *templates = new TileLayout(TileLayout::Columns::Fixed, fontInfo().pixelSize() * 15);
+    choices->addLayout(templates);
+    for (const TrackerTemplate &trackerTemplate : trackerTemplates(locale())) {
+        auto *button = new TemplateButton(trackerTemplate);
+        templates->addWidget(button);
+        connect(button, &QAbstractButton::clicked, this,
+                [this, id = trackerTemplate.id] { Q_EMIT templateChosen(id); });
+        if (!focusProxy())
+            setFocusProxy(button);
+    }
+
+    auto *buttonRow = new QHBoxLayout;
+    buttonRow->setSpacing(8);
+    choices->addLayout(buttonRow);
+    buttonRow->addWidget(new QLabel(tr("Already have data?")));
+    const auto addButton = [&](const QString &text, const QString &name, void (WelcomePage::*signal)()) {
+        auto *button = new QPushButton(text);
+        button->setObjectName(name);
+        button->setAutoDefault(true); // Enter triggers the focused button.
+        connect(button, &QPushButton::clicked, this, signal);
+        buttonRow->addWidget(button);
+        return button;
+    };
+    addButton(tr("&Import…"), u"welcomeImportButton"_s, &WelcomePage::importRequested);
+    m_signInButton = addButton(tr("&Sign In…"), u"welcomeSignInButton"_s, &WelcomePage::signInRequested);
+    buttonRow->addStretch();
+
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->addWidget(title);
+    column->addWidget(m_text);
+    column->addWidget(m_choices);
+    setViewState({});
+}
+
+void WelcomePage::setViewState(const ViewState &viewState)
+{
+    const bool hasAccount = !viewState.account.isLocalOnly();
+    const bool isIncomplete = hasAccount && (!viewState.hasPulled || viewState.receivedCount > 0);
+    const SyncBlocker blocker = syncBlockerFor(viewState);
+    QString text;
+    if (!hasAccount)
+        text = tr("Choose what you want to track. Daybook works offline and needs no account.");
+    else if (!isIncomplete)
+        text = tr("Choose what you want to track.");
+    else if (blocker.reason.isEmpty())
+        text = tr("Downloading your trackers and entries…");
+    else
+        text = tr("The entries of this account have not been downloaded yet.") + u'\n' + blocker.advice;
+    if (viewState.localEntryCount > 0)
+        text += u'\n' +
+                tr("This device has %Ln local entry(s) outside this account. To sync local entries, choose "
+                   "Account > Move Local Entries to Account.",
+                   nullptr, static_cast<int>(viewState.localEntryCount));
+    m_text->setText(text.trimmed());
+    m_choices->setVisible(!isIncomplete);
+    m_signInButton->setVisible(!hasAccount);
+}
+
+} // namespace daybook

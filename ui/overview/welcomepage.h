@@ -1,0 +1,35 @@
+#pragma once
+
+#include "ui/presentation/viewstate.h"
+
+#include <QWidget>
+
+class QLabel;
+
+namespace daybook {
+
+/// Offers the templates, Import and Sign In while there are no trackers.
+///
+/// While the account's data has not been downloaded, the page says so and offers nothing, because the account
+/// probably has trackers already.
+class WelcomePage final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    explicit WelcomePage(QWidget *parent = nullptr);
+
+    void setViewState(const ViewState &viewState);
+
+Q_SIGNALS:
+    void templateChosen(const QString &id);
+    void importRequested();
+    void signInRequested();
+
+private:
+    QLabel *m_text;
+    QWidget *m_choices;
+    QWidget *m_signInButton;
+};
+
+} // namespace daybook

@@ -1,0 +1,106 @@
+#pragma once
+
+#include "models/statistics/statistics.h"
+#include "models/tracker/trackerlist.h"
+#include "ui/sidebar/destination.h"
+
+#include <QWidget>
+
+class QLabel;
+class QPushButton;
+class QSplitter;
+class QToolButton;
+
+namespace daybook {
+
+class EntryBrowser;
+class EntryForm;
+class FigureTiles;
+class PeriodSelector;
+class TrackerChart;
+struct MainWindowActions;
+
+/// Shows the entries of one tracker with its figures and its chart, or All Entries, Not Synced, Errors or
+/// Conflicts.
+///
+/// If the page is too low for both, it shows either the chart or the table.
+class EntryPage final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    /// \p clock and \p actions must outlive the page.
+    EntryPage(const Clock &clock, const MainWindowActions &actions, QWidget *parent = nullptr);
+
+    /// Shows \p destination and clears the search and the selection. A tracker opens on the current period,
+    /// or on the period of its latest entry if that is earlier. The other pages open on all days.
+    void setDestination(const Destination &destination);
+    void setTrackers(const TrackerList &trackers);
+    void setCalendar(const Calendar &calendar);
+    /// Ignores \p statistics unless they belong to the current tracker and period.
+    void setStatistics(const TrackerStatistics &statistics);
+    /// Updates the sync badge of the tracker and the browser. See MainWindow::setUnsyncedRecords().
+    void setUnsyncedRecords(const QList<Record> &records);
+    /// Clears the form, and shows the period and the row of the entry \p id that the form has saved.
+    /// \returns false if the search hides the entry.
+    bool finishAdding(const RecordId &id);
+    /// Focuses the form, or the table if the page has no form.
+    void focusFirstInput();
+    void focusSearch();
+
+    const Period &period() const;
+    EntryForm &form() { return *m_form; }
+    EntryBrowser &browser() { return *m_browser; }
+
+    /// Adds the visibility and the size of the chart to \p state.
+    void saveState(QVariantMap &state) const;
+    void restoreState(const QVariantMap &state);
+
+Q_SIGNALS:
+    /// See MainWindow::statisticsRequested().
+    void statisticsRequested(const std::optional<daybook::StatisticsRequest> &request);
+    /// Emitted when the user clicks the sync badge of the tracker, whose state is \p record.
+    void trackerBadgeClicked(const daybook::Record &record);
+
+protected:
+    void resizeEvent(QResizeEvent *event) override;
+
+private:
+    void setupUi();
+    void connectActions();
+    QString title() const;
+    bool isSyncPage() const;
+    Period initialPeriod() const;
+    std::optional<Record> unsyncedTrackerRecord() const;
+    void applyPeriod();
+    void updateHeader();
+    void updateSections();
+    void setChartShown(bool shown);
+
+    const Clock &m_clock;
+    const MainWindowActions &m_actions;
+    QLabel *m_title;
+    QToolButton *m_badgeButton;
+    PeriodSelector *m_periodSelector;
+    QPushButton *m_chartButton;
+    QPushButton *m_reportButton;
+    QPushButton *m_exportButton;
+    EntryForm *m_form;
+    FigureTiles *m_tiles;
+    QSplitter *m_splitter;
+    TrackerChart *m_chart;
+    EntryBrowser *m_browser;
+
+    Destination m_destination;
+    std::optional<Tracker> m_tracker;
+    TrackerList m_trackers;
+    Calendar m_calendar;
+    QList<Record> m_unsyncedRecords;
+    QHash<RecordId, PeriodUnit> m_lastUnits; ///< the last period unit of each tracker
+    QDate m_savedDay;                        ///< the day of the entry that the form is saving
+    bool m_prefersChart = true;              ///< applies if there is room for the chart and the table
+    bool m_isChartReplacingTable = false;    ///< applies otherwise
+    bool m_hasRoomForBoth = true;
+};
+
+} // namespace daybook

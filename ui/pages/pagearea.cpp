@@ -1,0 +1,275 @@
+#include "ui/pages/pagearea.h"
+
+#include "ui/editor/entryform.h"
+#include "ui/entries/entrybrowser.h"
+#include "ui/mainwindow/mainwindowactions.h"
+#include "ui/overview/overviewpage.h"
+#include "ui/pages/entrypage.h"
+#include "ui/pages/sidebardrawer.h"
+#include "ui/sidebar/sidebar.h"
+
+#include <QAction>
+#include <QApplication>
+#include <QStackedWidget>
+#include <QVBoxLayout>
+
+#include <array>
+
+namespace daybook {
+
+namespace {
+
+// These texts are stored in the settings file.
+constexpr QLatin1StringView lastPageKeyPrefix("last-page-");
+/// Indexed by Destination::Page. The page of a tracker is stored as the tracker's id.
+constexpr std::array storedPageNames = {"overview", "all-entries", "not-synced", "errors", "conflicts"};
+
+bool requiresAccount(Destination::Page page)
+{
+    using enum Destination::Page;
+    return page == NotSynced || page == Errors || page == Conflicts;
+}
+
+} // namespace
+
+PageArea::PageArea(const Clock &clock, const MainWindowActions &actions, QWidget *banners, QWidget *parent)
+    : QWidget(parent),
+      m_clock(clock),
+      m_actions(actions),
+      m_sidebar(new Sidebar(clock)),
+      m_drawer(new SidebarDrawer(m_sidebar, this)),
+      m_stack(new QStackedWidget),
+      m_entryPage(new EntryPage(clock, actions))
+{
+    setBackgroundRole(QPalette::Base);
+    setAutoFillBackground(true);
+    m_stack->addWidget(m_entryPage);
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addWidget(banners);
+    column->addWidget(m_stack, 1);
+    m_drawer->raise();
+    openPage({});
+
+    connect(m_sidebar, &Sidebar::destinationChanged, this, &PageArea::showPage);
+    connect(m_sidebar, &Sidebar::destinationActivated, this, &PageArea::activatePage);
+    connect(m_drawer, &SidebarDrawer::collapsedChanged, this, &PageArea::sidebarCollapsedChanged);
+    connect(m_drawer, &SidebarDrawer::dismissed, this, &PageArea::focusFirstInput);
+    connect(actions.sidebar, &QAction::triggered, m_drawer, &SidebarDrawer::toggle);
+    for (size_t page = 0; page < actions.pages.size(); ++page)
+        connect(actions.pages[page], &QAction::triggered, this,
+                [this, page] { activatePage({static_cast<Destination::Page>(page)}); });
+    connect(actions.newEntry, &QAction::triggered, this, [this] {
+        activatePage(requiresAccount(m_destination.page) ? Destination{Destination::Page::AllEntries}
+                                                         : m_destination);
+    });
+    connect(actions.find, &QAction::triggered, this, [this] {
+        if (m_destination.page == Destination::Page::Overview)
+            showPage({Destination::Page::AllEntries});
+        m_entryPage->focusSearch();
+    });
+    connect(m_entryPage, &EntryPage::trackerBadgeClicked, this, [this](const Record &record) {
+        using enum Destination::Page;
+        const SyncState state = record.sync.state;
+        showPage({state == SyncState::Conflict         ? Conflicts
+                  : state == SyncState::NeedsAttention ? Errors
+                                                       : NotSynced});
+        m_entryPage->browser().openRecord(record.id);
+    });
+}
+
+std::optional<QString> PageArea::currentTrackerKey() const
+{
+    return m_destination.page == Destination::Page::Tracker ? std::optional(m_destination.trackerKey)
+                                                            : std::nullopt;
+}
+
+void PageArea::showPage(const Destination &destination)
+{
+    if (destination != m_destination)
+        openPage(destination);
+    if (m_lastPageKey.isEmpty())
+        return;
+    const auto key = currentTrackerKey();
+    m_lastPages[m_lastPageKey] =
+        key ? m_trackers.forCategory(*key).id().toString()
+            : QLatin1StringView(storedPageNames[static_cast<size_t>(m_destination.page)]);
+}
+
+void PageArea::activatePage(const Destination &destination)
+{
+    showPage(destination);
+    focusFirstInput();
+}
+
+void PageArea::reset()
+{
+    m_lastPageKey.clear();
+    openPage(m_destination.page == Destination::Page::AllEntries ? m_destination : Destination());
+    setTrackers({});
+    setSummaries({});
+    m_entryPage->setUnsyncedRecords({});
+    if (m_overviewPage)
+        m_overviewPage->reset();
+}
+
+void PageArea::setViewState(const ViewState &viewState)
+{
+    m_viewState = viewState;
+    m_sidebar->setViewState(viewState);
+    m_entryPage->browser().setViewState(viewState);
+    if (m_overviewPage)
+        m_overviewPage->setViewState(viewState);
+    const QString key = lastPageKeyPrefix + QString::number(viewState.account.id.key());
+    if (std::exchange(m_lastPageKey, key) != key)
+        restoreLastPage();
+    if (viewState.account.isLocalOnly() && requiresAccount(m_destination.page))
+        showPage({});
+}
+
+void PageArea::setTrackers(const TrackerList &trackers)
+{
+    m_trackers = trackers;
+    m_sidebar->setTrackers(trackers);
+    m_entryPage->setTrackers(trackers);
+    if (m_overviewPage)
+        m_overviewPage->setTrackers(trackers);
+    const auto key = currentTrackerKey();
+    if (!key)
+        return;
+    const QList<Tracker> listed = trackers.listed();
+    const auto tracker = std::ranges::find(listed, foldCategory(*key),
+                                           [](const Tracker &other) { return foldCategory(other.key); });
+    const EntryForm &form = m_entryPage->form();
+    if (tracker == listed.end()) {
+        if (!form.hasUnsavedChanges() || !form.isAncestorOf(QApplication::focusWidget()))
+            activatePage({});
+    } else if (tracker->key != *key) { // The spelling of a key can change when its record arrives.
+        m_destination.trackerKey = tracker->key;
+        m_sidebar->setDestination(m_destination);
+    }
+}
+
+void PageArea::setSummaries(const TrackerSummaries &summaries)
+{
+    m_summaries = summaries;
+    m_sidebar->setSummaries(summaries);
+    if (m_overviewPage)
+        m_overviewPage->setSummaries(summaries);
+}
+
+void PageArea::setLookup(const EntryLookup *lookup)
+{
+    m_lookup = lookup;
+    m_entryPage->form().setLookup(lookup);
+    if (m_overviewPage)
+        m_overviewPage->setLookup(lookup);
+}
+
+bool PageArea::hasUnsavedChanges() const
+{
+    return m_entryPage->form().hasUnsavedChanges() || (m_overviewPage && m_overviewPage->hasUnsavedChanges());
+}
+
+void PageArea::saveState(QVariantMap &state) const
+{
+    state.insert(m_lastPages);
+    m_entryPage->saveState(state);
+}
+
+void PageArea::restoreState(const QVariantMap &state)
+{
+    for (auto it = state.begin(); it != state.end(); ++it) {
+        if (it.key().startsWith(lastPageKeyPrefix))
+            m_lastPages.insert(it.key(), it.value());
+    }
+    m_entryPage->restoreState(state);
+    restoreLastPage();
+}
+
+/// Returns a size that is independent of the layout, because the pages hide sections as they shrink.
+QSize PageArea::minimumSizeHint() const
+{
+    return QSize(fontMetrics().averageCharWidth() * 84, fontMetrics().height() * 24).boundedTo({640, 420});
+}
+
+void PageArea::showEvent(QShowEvent *event)
+{
+    QWidget::showEvent(event);
+    updateStack();
+    if (!event->spontaneous())
+        focusFirstInput();
+}
+
+void PageArea::resizeEvent(QResizeEvent *event)
+{
+    QWidget::resizeEvent(event);
+    const bool isNarrow = width() < m_sidebar->sizeHint().width() + fontMetrics().averageCharWidth() * 90;
+    m_drawer->setCollapsed(isNarrow);
+    layout()->setContentsMargins(isNarrow ? 0 : m_drawer->width(), 0, 0, 0);
+}
+
+void PageArea::openPage(const Destination &destination)
+{
+    m_destination = destination;
+    m_sidebar->setDestination(destination);
+    m_actions.syncDetails->setEnabled(destination.page != Destination::Page::Overview);
+    m_entryPage->setDestination(destination);
+    updateStack();
+    Q_EMIT currentPageChanged(m_destination);
+}
+
+void PageArea::restoreLastPage()
+{
+    const QString stored = m_lastPages.value(m_lastPageKey).toString();
+    for (size_t page = 0; page < storedPageNames.size(); ++page) {
+        if (stored == QLatin1StringView(storedPageNames[page]))
+            showPage({static_cast<Destination::Page>(page)});
+    }
+    for (const Tracker &tracker : m_trackers.listed()) {
+        if (stored == tracker.id().toString())
+            showPage(Destination::forTracker(tracker.key));
+    }
+}
+
+void PageArea::updateStack()
+{
+    const bool isOverview = m_destination.page == Destination::Page::Overview;
+    if (isOverview && !m_overviewPage && isVisible())
+        createOverviewPage();
+    m_stack->setCurrentWidget(isOverview && m_overviewPage ? static_cast<QWidget *>(m_overviewPage)
+                                                           : m_entryPage);
+}
+
+void PageArea::createOverviewPage()
+{
+    m_overviewPage = new OverviewPage(m_clock);
+    m_overviewPage->setLookup(m_lookup);
+    m_overviewPage->setViewState(m_viewState);
+    m_overviewPage->setTrackers(m_trackers);
+    m_overviewPage->setSummaries(m_summaries);
+    m_stack->addWidget(m_overviewPage);
+    connect(m_overviewPage, &OverviewPage::addEntryRequested, this, &PageArea::quickAddRequested);
+    connect(m_overviewPage, &OverviewPage::templateChosen, this, &PageArea::templateChosen);
+    connect(m_overviewPage, &OverviewPage::importRequested, m_actions.importEntries, &QAction::trigger);
+    connect(m_overviewPage, &OverviewPage::signInRequested, m_actions.signIn, &QAction::trigger);
+    connect(m_overviewPage, &OverviewPage::trackerRequested, this,
+            [this](const QString &key) { activatePage(Destination::forTracker(key)); });
+    connect(m_overviewPage, &OverviewPage::entryFormRequested, this,
+            [this](const QString &key, const QString &values) {
+                activatePage(Destination::forTracker(key));
+                m_entryPage->form().submit(values);
+            });
+}
+
+void PageArea::focusFirstInput()
+{
+    m_drawer->closeOverlay();
+    if (m_destination.page != Destination::Page::Overview)
+        m_entryPage->focusFirstInput();
+    else if (m_overviewPage)
+        m_overviewPage->focusFirstInput();
+}
+
+} // namespace daybook

@@ -1,0 +1,190 @@
+#include "ui/pages/periodselector.h"
+
+#include "models/items/datetimeformat.h"
+#include "models/statistics/figuretext.h"
+#include "ui/presentation/themedicon.h"
+
+#include <QComboBox>
+#include <QDateEdit>
+#include <QHBoxLayout>
+#include <QMenu>
+#include <QPushButton>
+
+#include <array>
+
+namespace daybook {
+
+namespace {
+
+/// Indexed by PeriodSelector::Length.
+constexpr std::array selectableUnits = {PeriodUnit::Week, PeriodUnit::Month, PeriodUnit::Year};
+
+PeriodSelector::Length lengthOf(const Period &period)
+{
+    if (const auto unit = std::ranges::find(selectableUnits, period.unit); unit != selectableUnits.end())
+        return static_cast<PeriodSelector::Length>(unit - selectableUnits.begin());
+    return period.range.isBounded() ? PeriodSelector::Custom : PeriodSelector::AllTime;
+}
+
+} // namespace
+
+PeriodSelector::PeriodSelector(const Clock &clock, QWidget *parent)
+    : QWidget(parent),
+      m_dateWatcher(clock),
+      m_today(m_dateWatcher.today()),
+      m_previousButton(createShiftButton("previous", tr("Previous period"), -1)),
+      m_titleButton(new QPushButton),
+      m_fromEdit(createDateEdit(tr("First day"))),
+      m_toEdit(createDateEdit(tr("Last day"))),
+      m_nextButton(createShiftButton("next", tr("Next period"), 1)),
+      m_lengthCombo(new QComboBox)
+{
+    m_previousButton->setObjectName(QStringLiteral("previousPeriodButton"));
+    m_titleButton->setObjectName(QStringLiteral("periodButton"));
+    m_fromEdit->setObjectName(QStringLiteral("fromDateEdit"));
+    m_toEdit->setObjectName(QStringLiteral("toDateEdit"));
+    m_nextButton->setObjectName(QStringLiteral("nextPeriodButton"));
+    m_lengthCombo->setObjectName(QStringLiteral("periodCombo"));
+
+    QFont titleFont;
+    titleFont.setBold(true);
+    m_titleButton->setFont(titleFont);
+    m_titleButton->setFlat(true);
+    m_titleButton->setToolTip(tr("Go to a month or to today"));
+    m_lengthCombo->setAccessibleName(tr("Length of the period"));
+    m_lengthCombo->addItems({tr("Week"), tr("Month"), tr("Year"), tr("All Time"), tr("Custom")});
+
+    auto *row = new QHBoxLayout(this);
+    row->setContentsMargins(0, 0, 0, 0);
+    for (QWidget *widget : std::initializer_list<QWidget *>{m_previousButton, m_titleButton, m_fromEdit,
+                                                            m_toEdit, m_nextButton, m_lengthCombo})
+        row->addWidget(widget);
+    setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    updateWidgets();
+
+    connect(m_titleButton, &QPushButton::clicked, this, &PeriodSelector::showMonthMenu);
+    connect(m_lengthCombo, &QComboBox::currentIndexChanged, this,
+            [this](int index) { setLength(static_cast<Length>(index)); });
+    connect(&m_dateWatcher, &DateWatcher::dateChanged, this, &PeriodSelector::followDate);
+    // Moving one limit past the other moves both, so that the range is never reversed.
+    connect(m_fromEdit, &QDateEdit::dateChanged, this, [this](QDate from) {
+        setPeriod({{from, std::max(from, m_period.range.to)}});
+    });
+    connect(m_toEdit, &QDateEdit::dateChanged, this, [this](QDate to) {
+        setPeriod({{std::min(m_period.range.from, to), to}});
+    });
+}
+
+QPushButton *PeriodSelector::createShiftButton(const char *icon, const QString &name, int count)
+{
+    auto *button = new QPushButton(themedIcon(QLatin1StringView(icon)), {});
+    button->setAccessibleName(name);
+    button->setToolTip(name);
+    button->setFixedWidth(button->sizeHint().height());
+    connect(button, &QPushButton::clicked, this, [this, count] { shift(count); });
+    return button;
+}
+
+QDateEdit *PeriodSelector::createDateEdit(const QString &name)
+{
+    auto *edit = new QDateEdit;
+    edit->setCalendarPopup(true);
+    edit->setKeyboardTracking(false);
+    edit->setDisplayFormat(dateFormat(locale()));
+    edit->setAccessibleName(name);
+    edit->setToolTip(name);
+    return edit;
+}
+
+void PeriodSelector::setPeriod(const Period &period)
+{
+    if (std::exchange(m_period, period) == period)
+        return;
+    updateWidgets();
+    Q_EMIT periodChanged(m_period);
+}
+
+void PeriodSelector::setCalendar(const Calendar &calendar)
+{
+    m_calendar = calendar;
+    m_dateWatcher.setCalendar(calendar);
+    followDate();
+}
+
+void PeriodSelector::shift(int count) { setPeriod(m_period.shifted(count)); }
+
+void PeriodSelector::showDay(QDate day)
+{
+    if (!m_period.range.contains(day))
+        setPeriod(m_calendar.period(m_period.unit.value_or(PeriodUnit::Month), day));
+}
+
+void PeriodSelector::showMonthMenu()
+{
+    auto *menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    menu->setObjectName(QStringLiteral("monthMenu"));
+    menu->addAction(tr("&Today"), this, [this] {
+        setPeriod(m_calendar.period(m_period.unit.value_or(PeriodUnit::Month), m_today));
+    });
+    menu->addSeparator();
+    // List the last twelve months, or the year of the period if the period is older.
+    const QDate oldestRecentDay = m_calendar.period(PeriodUnit::Month, m_today.addMonths(-11)).range.from;
+    const QDate newest = anchorDay() < oldestRecentDay ? QDate(anchorDay().year(), 12, 1) : m_today;
+    for (int age = 0; age < 12; ++age) {
+        const Period month = m_calendar.period(PeriodUnit::Month, newest.addMonths(-age));
+        QAction *action = menu->addAction(periodText(month), this, [this, month] { setPeriod(month); });
+        action->setData(month.range.from);
+        action->setCheckable(month == m_period);
+        action->setChecked(month == m_period);
+    }
+    menu->popup(mapToGlobal(QPoint(m_previousButton->width(), height())));
+}
+
+void PeriodSelector::setLength(Length length)
+{
+    if (length == AllTime)
+        setPeriod({});
+    else if (length != Custom)
+        setPeriod(m_calendar.period(selectableUnits[length], anchorDay()));
+    else
+        setPeriod({m_period.range.isBounded() ? m_period.range : DateRange{m_today.addMonths(-1), m_today}});
+}
+
+void PeriodSelector::followDate()
+{
+    const bool wasCurrent = m_period.range.contains(m_today);
+    m_today = m_dateWatcher.today();
+    if (m_period.unit)
+        setPeriod(m_calendar.period(*m_period.unit, wasCurrent ? m_today : anchorDay()));
+}
+
+/// Returns the day that stays in view when the length changes: today if possible, or else the middle day.
+QDate PeriodSelector::anchorDay() const
+{
+    const DateRange &range = m_period.range;
+    return range.contains(m_today) ? m_today : range.from.addDays(range.from.daysTo(range.to) / 2);
+}
+
+void PeriodSelector::updateWidgets()
+{
+    const Length length = lengthOf(m_period);
+    const QSignalBlocker comboBlocker(m_lengthCombo);
+    const QSignalBlocker fromBlocker(m_fromEdit);
+    const QSignalBlocker toBlocker(m_toEdit);
+    m_lengthCombo->setCurrentIndex(length);
+    m_fromEdit->setDate(m_period.range.from);
+    m_toEdit->setDate(m_period.range.to);
+    m_titleButton->setText(periodText(m_period));
+    m_titleButton->setAccessibleName(tr("Period: %1").arg(m_titleButton->text()));
+    // A common width keeps the Previous button under the pointer while the user steps through the periods.
+    const int titleWidth = fontMetrics().averageCharWidth() * (length == Week ? 28 : 20);
+    m_titleButton->setMinimumWidth(std::max(titleWidth, m_titleButton->sizeHint().width()));
+    m_titleButton->setHidden(length == Custom);
+    m_fromEdit->setHidden(length != Custom);
+    m_toEdit->setHidden(length != Custom);
+    m_previousButton->setEnabled(length != AllTime);
+    m_nextButton->setEnabled(length != AllTime);
+}
+
+} // namespace daybook

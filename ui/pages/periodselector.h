@@ -1,0 +1,63 @@
+#pragma once
+
+#include "models/items/datewatcher.h"
+#include "models/tracker/calendar.h"
+
+#include <QWidget>
+
+class QComboBox;
+class QDateEdit;
+class QPushButton;
+
+namespace daybook {
+
+/// Selects a week, a month, a year, all days or a custom range. The initial period is all days.
+///
+/// The title of the period opens a menu of months. A calendar period that contains today follows the date.
+class PeriodSelector final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    /// The values are the indexes in the combo box.
+    enum Length { Week, Month, Year, AllTime, Custom };
+
+    /// \p clock must outlive the widget.
+    explicit PeriodSelector(const Clock &clock, QWidget *parent = nullptr);
+
+    const Period &period() const { return m_period; }
+    void setPeriod(const Period &period);
+    void setCalendar(const Calendar &calendar);
+
+    /// Moves the period by \p count times its length.
+    void shift(int count);
+    /// Selects the period of the current unit that contains \p day. A custom range without that day becomes a
+    /// month.
+    void showDay(QDate day);
+    void showToday() { showDay(m_today); }
+    void showMonthMenu();
+
+Q_SIGNALS:
+    void periodChanged(const daybook::Period &period);
+
+private:
+    QPushButton *createShiftButton(const char *icon, const QString &name, int count);
+    QDateEdit *createDateEdit(const QString &name);
+    void setLength(Length length);
+    void followDate();
+    QDate anchorDay() const;
+    void updateWidgets();
+
+    DateWatcher m_dateWatcher;
+    Calendar m_calendar;
+    QDate m_today;
+    Period m_period;
+    QPushButton *m_previousButton;
+    QPushButton *m_titleButton;
+    QDateEdit *m_fromEdit;
+    QDateEdit *m_toEdit;
+    QPushButton *m_nextButton;
+    QComboBox *m_lengthCombo;
+};
+
+} // namespace daybook

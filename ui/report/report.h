@@ -1,0 +1,41 @@
+#pragma once
+
+#include "models/statistics/statistics.h"
+
+#include <QStringList>
+
+namespace daybook {
+
+enum class PaperSize { A4, Letter };
+
+/// Returns the paper size that is customary in the territory of \p locale.
+inline PaperSize defaultPaperSize(const QLocale &locale = {})
+{
+    static const QList letterTerritories{QLocale::Belize,       QLocale::Canada,      QLocale::Chile,
+                                         QLocale::Colombia,     QLocale::CostaRica,   QLocale::ElSalvador,
+                                         QLocale::Guatemala,    QLocale::Mexico,      QLocale::Nicaragua,
+                                         QLocale::Panama,       QLocale::Philippines, QLocale::PuertoRico,
+                                         QLocale::UnitedStates, QLocale::Venezuela};
+    return letterTerritories.contains(locale.territory()) ? PaperSize::Letter : PaperSize::A4;
+}
+
+/// Selects the content and the format of a report.
+struct ReportRequest
+{
+    QStringList trackerKeys = {};
+    DateRange range = {};
+    QString name = {}; ///< the user's name for the first page of each tracker; can be empty
+    bool includesNotes = true;
+    PaperSize paperSize = PaperSize::A4;
+
+    bool operator==(const ReportRequest &) const = default;
+};
+
+/// The data of one tracker in a report.
+struct ReportSection
+{
+    TrackerStatistics statistics;
+    QList<EntryFields> entries; ///< oldest first
+};
+
+} // namespace daybook

@@ -1,0 +1,327 @@
+#include "ui/report/reportdialog.h"
+
+#include "models/items/datetimeformat.h"
+#include "models/statistics/figuretext.h"
+#include "ui/presentation/errortext.h"
+#include "ui/report/reportdocument.h"
+#include "ui/widgets/elidedlabel.h"
+#include "ui/widgets/inlinemessage.h"
+#include "ui/widgets/savefiledialog.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QDateEdit>
+#include <QDialogButtonBox>
+#include <QFormLayout>
+#include <QGraphicsView>
+#include <QLineEdit>
+#include <QListWidget>
+#include <QPainter>
+#include <QPrintDialog>
+#include <QPrintPreviewWidget>
+#include <QPrinter>
+#include <QPushButton>
+#include <QRegularExpression>
+#include <QScreen>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// The preview is painted on the GUI thread, so its length is limited.
+constexpr int maxPreviewPages = 10;
+/// Coalesces the changes while the user types.
+constexpr std::chrono::milliseconds previewDelay(150);
+constexpr int reportTrackerKeyRole = Qt::UserRole;
+
+} // namespace
+
+ReportDialog::ReportDialog(const QList<Tracker> &trackers, const Calendar &calendar, QDate today,
+                           const ReportRequest &initial, QWidget *parent)
+    : QDialog(parent),
+      m_trackers(new QListWidget),
+      m_period(new QComboBox),
+      m_from(new QDateEdit),
+      m_to(new QDateEdit),
+      m_name(new QLineEdit(initial.name)),
+      m_paperSize(new QComboBox),
+      m_includesNotes(new QCheckBox(tr("Include n&otes"))),
+      m_previewPrinter(std::make_unique<QPrinter>()),
+      m_preview(new QPrintPreviewWidget(m_previewPrinter.get())),
+      m_message(new InlineMessage),
+      m_status(new ElidedLabel),
+      m_saveButton(new QPushButton(tr("&Save PDF…"))),
+      m_printButton(new QPushButton(tr("&Print…")))
+{
+    setWindowTitle(tr("Report"));
+    m_previewPrinter->setOutputFormat(QPrinter::PdfFormat); // Supports every paper size.
+    setupUi();
+    for (const Tracker &tracker : trackers) {
+        auto *item = new QListWidgetItem(tracker.title(), m_trackers);
+        item->setData(reportTrackerKeyRole, tracker.key);
+        item->setCheckState(initial.trackerKeys.contains(tracker.key) ? Qt::Checked : Qt::Unchecked);
+        if (item->checkState() == Qt::Checked && !m_trackers->currentItem())
+            m_trackers->setCurrentItem(item, QItemSelectionModel::NoUpdate);
+    }
+    addPeriods(calendar, today, initial.range);
+    m_includesNotes->setChecked(initial.includesNotes);
+    m_paperSize->setCurrentIndex(static_cast<int>(initial.paperSize));
+
+    m_requestTimer.setSingleShot(true);
+    connect(&m_requestTimer, &QTimer::timeout, this, [this] { Q_EMIT documentRequested(request()); });
+    connect(m_trackers, &QListWidget::itemChanged, this, &ReportDialog::scheduleRequest);
+    connect(m_period, &QComboBox::currentIndexChanged, this, &ReportDialog::applyPeriod);
+    for (const QDateEdit *edit : {m_from, m_to}) {
+        connect(edit, &QDateEdit::dateChanged, this, [this] {
+            m_period->setCurrentIndex(m_period->count() - 1);
+            scheduleRequest();
+        });
+    }
+    connect(m_name, &QLineEdit::textChanged, this, &ReportDialog::scheduleRequest);
+    connect(m_paperSize, &QComboBox::currentIndexChanged, this, &ReportDialog::scheduleRequest);
+    connect(m_includesNotes, &QCheckBox::toggled, this, &ReportDialog::scheduleRequest);
+    connect(m_preview, &QPrintPreviewWidget::paintRequested, this, &ReportDialog::paintPreview);
+    connect(m_saveButton, &QPushButton::clicked, this, &ReportDialog::chooseFile);
+    connect(m_printButton, &QPushButton::clicked, this, &ReportDialog::choosePrinter);
+    applyPeriod();
+}
+
+ReportDialog::~ReportDialog()
+{
+    // A print dialog may be running a nested event loop, so it must survive. Reparenting also hides it.
+    for (QPrintDialog *dialog : findChildren<QPrintDialog *>())
+        dialog->setParent(parentWidget(), dialog->windowFlags());
+    delete m_preview; // The preview refers to m_previewPrinter.
+}
+
+QWidget *ReportDialog::createOptions()
+{
+    m_trackers->setObjectName(u"reportTrackers"_s);
+    m_trackers->setSpacing(3);
+    m_trackers->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_trackers->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Expanding);
+    m_period->setObjectName(u"reportPeriod"_s);
+    m_period->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    m_period->setMinimumContentsLength(12);
+    m_from->setObjectName(u"reportFrom"_s);
+    m_to->setObjectName(u"reportTo"_s);
+    for (QDateEdit *edit : {m_from, m_to}) {
+        edit->setCalendarPopup(true);
+        edit->setDisplayFormat(dateFormat(locale()));
+    }
+    m_name->setObjectName(u"reportName"_s);
+    m_name->setPlaceholderText(tr("Optional"));
+    m_name->setMaxLength(100);
+    m_paperSize->setObjectName(u"reportPaperSize"_s);
+    m_paperSize->addItems({tr("A4"), tr("Letter")}); // In the order of PaperSize.
+    m_includesNotes->setObjectName(u"reportNotes"_s);
+
+    auto *trackersLabel = new QLabel(tr("T&rackers:"));
+    trackersLabel->setBuddy(m_trackers);
+    auto *form = new QFormLayout;
+    form->addRow(tr("P&eriod:"), m_period);
+    form->addRow(tr("&From:"), m_from);
+    form->addRow(tr("&To:"), m_to);
+    form->addRow(tr("&Name:"), m_name);
+    form->addRow(tr("P&aper:"), m_paperSize);
+    form->addRow(QString(), m_includesNotes);
+    auto *options = new QWidget;
+    auto *layout = new QVBoxLayout(options);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(trackersLabel);
+    layout->addWidget(m_trackers, 1);
+    layout->addLayout(form);
+    return options;
+}
+
+void ReportDialog::setupUi()
+{
+    m_options = createOptions();
+    m_preview->setObjectName(u"reportPreview"_s);
+    m_preview->setZoomMode(QPrintPreviewWidget::FitToWidth);
+    if (auto *view = m_preview->findChild<QGraphicsView *>()) { // This child receives the focus.
+        view->setAccessibleName(tr("Preview"));
+        view->scene()->setBackgroundBrush(palette().mid());
+        view->setRenderHints(QPainter::Antialiasing | QPainter::TextAntialiasing);
+    }
+    m_message->setObjectName(u"reportMessage"_s);
+    m_status->setObjectName(u"reportStatus"_s);
+    m_status->setForegroundRole(QPalette::PlaceholderText);
+    m_saveButton->setObjectName(u"savePdfButton"_s);
+    m_printButton->setObjectName(u"printButton"_s);
+    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Cancel);
+    buttons->addButton(m_printButton, QDialogButtonBox::ActionRole);
+    buttons->addButton(m_saveButton, QDialogButtonBox::AcceptRole);
+    connect(buttons, &QDialogButtonBox::rejected, this, &ReportDialog::reject);
+
+    auto *layout = new QGridLayout(this);
+    layout->setSpacing(fontMetrics().height() * 2 / 3);
+    layout->addWidget(m_options, 0, 0);
+    layout->addWidget(m_preview, 0, 1);
+    layout->addWidget(m_message, 1, 0, 1, 2);
+    auto *footer = new QHBoxLayout;
+    layout->addLayout(footer, 2, 0, 1, 2);
+    footer->addWidget(m_status, 1);
+    footer->addWidget(buttons);
+    layout->setRowStretch(0, 1);
+    layout->setColumnStretch(1, 1);
+    m_saveButton->setDefault(true);
+    resize((QSize(68, 50) * fontMetrics().height()).boundedTo(screen()->availableSize() * 9 / 10));
+}
+
+void ReportDialog::addPeriods(const Calendar &calendar, QDate today, const DateRange &initial)
+{
+    const auto add = [this](const QString &text, const DateRange &range) {
+        m_period->addItem(text);
+        m_ranges.append(range);
+    };
+    const Period month = calendar.period(PeriodUnit::Month, today);
+    const Period year = calendar.period(PeriodUnit::Year, today);
+    add(tr("This Month"), month.range);
+    add(tr("Last Month"), month.shifted(-1).range);
+    add(tr("Last 90 Days"), {today.addDays(-89), today});
+    add(tr("This Year"), year.range);
+    add(tr("Last Year"), year.shifted(-1).range);
+    add(tr("All Time"), {});
+    m_period->addItem(tr("Custom"));
+    m_from->setDate(initial.from.isValid() ? initial.from : month.range.from);
+    m_to->setDate(initial.to.isValid() ? initial.to : today);
+    const qsizetype index = m_ranges.indexOf(initial);
+    m_period->setCurrentIndex(static_cast<int>(index < 0 ? m_ranges.size() : index));
+}
+
+/// Copies the selected period to the date fields, so that a custom range starts from it.
+void ReportDialog::applyPeriod()
+{
+    const DateRange range = request().range;
+    for (const auto &[edit, day] : {std::pair(m_from, range.from), std::pair(m_to, range.to)}) {
+        const QSignalBlocker blocker(edit);
+        edit->setEnabled(day.isValid());
+        if (day.isValid())
+            edit->setDate(day);
+    }
+    scheduleRequest();
+}
+
+ReportRequest ReportDialog::request() const
+{
+    ReportRequest result{.range = m_ranges.value(m_period->currentIndex(), {m_from->date(), m_to->date()}),
+                         .name = m_name->text().simplified(),
+                         .includesNotes = m_includesNotes->isChecked(),
+                         .paperSize = static_cast<PaperSize>(m_paperSize->currentIndex())};
+    for (int row = 0; row < m_trackers->count(); ++row) {
+        if (const QListWidgetItem *item = m_trackers->item(row); item->checkState() == Qt::Checked)
+            result.trackerKeys += item->data(reportTrackerKeyRole).toString();
+    }
+    return result;
+}
+
+void ReportDialog::scheduleRequest()
+{
+    const ReportRequest current = request();
+    const QString problem = m_trackers->count() == 0 ? tr("There are no trackers yet. Add an entry first.")
+                            : current.trackerKeys.isEmpty() ? tr("Select at least one tracker.")
+                            : current.range.from > current.range.to
+                                ? tr("The first day is after the last day. Change one of the dates.")
+                                : QString();
+    m_document.reset();
+    m_message->clear();
+    m_requestTimer.start(isVisible() ? previewDelay : std::chrono::milliseconds(0));
+    if (!problem.isEmpty()) {
+        m_requestTimer.stop();
+        m_message->showError(problem);
+        m_preview->updatePreview();
+    }
+    updateControls();
+}
+
+void ReportDialog::setDocument(const ReportRequest &request, const Result<Document> &document)
+{
+    if (request != this->request())
+        return;
+    if (document) {
+        m_document = *document;
+        m_previewPrinter->setPageSize(m_document->pageSize());
+    } else {
+        const bool isReadError = document.error().kind != ErrorKind::InvalidArgument;
+        m_message->showError(isReadError ? readErrorText(document.error()) : errorText(document.error()));
+    }
+    m_preview->updatePreview();
+    updateControls();
+}
+
+void ReportDialog::paintPreview()
+{
+    m_previewPrinter->setFullPage(true);
+    QPainter painter(m_previewPrinter.get());
+    for (int page = 0; m_document && page < std::min(m_document->pageCount(), maxPreviewPages); ++page) {
+        if (page > 0)
+            m_previewPrinter->newPage();
+        m_document->paintPage(painter, page);
+    }
+}
+
+void ReportDialog::setBusy(const QString &status)
+{
+    m_busyStatus = status;
+    m_message->clear();
+    updateControls();
+}
+
+void ReportDialog::showOutputError(const Error &error)
+{
+    setBusy({});
+    m_message->showError(errorText(error));
+    m_saveButton->setFocus();
+}
+
+void ReportDialog::updateControls()
+{
+    const bool isBusy = !m_busyStatus.isEmpty();
+    m_options->setEnabled(!isBusy);
+    m_saveButton->setEnabled(m_document && !isBusy);
+    m_printButton->setEnabled(m_document && !isBusy);
+    if (isBusy)
+        m_status->setText(m_busyStatus);
+    else if (!m_document)
+        m_status->setText(m_message->isHidden() ? tr("Preparing the preview…") : QString());
+    else if (m_document->pageCount() > maxPreviewPages)
+        m_status->setText(tr("The preview shows %1 of %Ln page(s).", nullptr, m_document->pageCount())
+                              .arg(locale().toString(maxPreviewPages)));
+    else
+        m_status->setText(tr("%Ln page(s)", nullptr, m_document->pageCount()));
+}
+
+void ReportDialog::chooseFile()
+{
+    static const QRegularExpression reservedCharacters(uR"([/\\:*?"<>|\p{Cc}])"_s);
+    constexpr qsizetype maxNameLength = 80; // File systems allow 255 bytes.
+    const QString name = m_document->title().replace(reservedCharacters, u"-"_s).left(maxNameLength);
+    openSaveFileDialog(this, tr("Save Report"), {tr("PDF files (*.pdf)")}, name,
+                       [this, document = m_document](const QString &path) {
+                           setBusy(tr("Saving…"));
+                           Q_EMIT saveRequested(document, path);
+                       });
+}
+
+void ReportDialog::choosePrinter()
+{
+    const auto printer = std::make_shared<QPrinter>(QPrinter::HighResolution);
+    printer->setPageSize(m_document->pageSize());
+    printer->setDocName(m_document->title());
+    auto *dialog = new QPrintDialog(printer.get(), this);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setMinMax(1, m_document->pageCount());
+    connect(dialog, &QObject::destroyed, [printer] {}); // The printer must outlive the dialog.
+    connect(dialog, &QDialog::finished, this, [this, document = m_document, printer](int result) {
+        if (result != QDialog::Accepted)
+            return;
+        setBusy(tr("Printing…"));
+        Q_EMIT printRequested(document, printer);
+    });
+    dialog->open();
+}
+
+} // namespace daybook

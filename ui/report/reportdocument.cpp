@@ -1,0 +1,240 @@
+#include "ui/report/reportdocument.h"
+
+#include "models/items/datetimeformat.h"
+#include "models/statistics/figuretext.h"
+#include "ui/chart/chartrenderer.h"
+#include "ui/presentation/theme.h"
+#include "ui/presentation/themedicon.h"
+#include "ui/report/reporttables.h"
+
+#include <QBuffer>
+#include <QPainter>
+#include <QPdfWriter>
+#include <QPrinter>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+PageTextStyle reportText(int pixelSize, bool isBold = false)
+{
+    return {pixelSize, isBold, lightPalette().text().color()};
+}
+
+PageTextStyle mutedReportText(int pixelSize)
+{
+    return {pixelSize, false, lightPalette().placeholderText().color()};
+}
+
+/// Returns \p style with the largest size, down to two thirds of its own, at which \p text fits into \p
+/// width.
+PageTextStyle shrunkToFit(PageTextStyle style, const QString &text, qreal width)
+{
+    const int minSize = (style.pixelSize * 2 + 2) / 3;
+    while (style.pixelSize > minSize && QFontMetricsF(style.font()).horizontalAdvance(text) > width)
+        --style.pixelSize;
+    return style;
+}
+
+/// Returns the title of the period, and uses the days of the entries for an unbounded limit.
+QString reportPeriodText(const TrackerStatistics &statistics, const QLocale &locale)
+{
+    const bool isBounded = statistics.period.range.isBounded();
+    return periodText(isBounded ? statistics.period : Period{statistics.overall.range}, locale);
+}
+
+Error reportPrintError()
+{
+    return {ErrorKind::InvalidArgument,
+            ReportDocument::tr("The report could not be printed. Check the printer, or save a PDF instead."),
+            u"FILE_ERROR"_s};
+}
+
+} // namespace
+
+ReportDocument::ReportDocument(const ReportRequest &request, const QList<ReportSection> &sections,
+                               const CancelCheck &isCanceled)
+    : m_pageSize(request.paperSize == PaperSize::Letter ? QPageSize::Letter : QPageSize::A4),
+      m_layout(m_pageSize.sizePixels(96))
+{
+    QStringList names;
+    for (const auto &section : sections) {
+        const TrackerStatistics &statistics = section.statistics;
+        m_layout.startPage();
+        addHeader(statistics, request.name);
+        if (statistics.overall.count > 0 || !ChartData(statistics).items().isEmpty())
+            addFigures(statistics);
+        addChart(statistics);
+        for (const PageTable &table : reportSummaryTables(statistics, m_locale))
+            m_layout.addTable(table, isCanceled);
+        if (!section.entries.isEmpty())
+            m_layout.addTable(reportEntryTable(section, request.includesNotes, m_locale), isCanceled);
+
+        QStringList footer{request.name, statistics.tracker.title(), reportPeriodText(statistics, m_locale)};
+        footer.removeAll(QString());
+        m_footers.resize(pageCount(), footer.join(u" · "_s));
+        names += statistics.tracker.title();
+    }
+    m_title = (names.size() > 3 ? tr("Report") : names.join(u", "_s)) + u" – "_s +
+              periodText(sections.first().statistics.period, m_locale);
+}
+
+void ReportDocument::addHeader(const TrackerStatistics &statistics, const QString &name)
+{
+    const QString title = statistics.tracker.title();
+    QRectF line = m_layout.allocate(34);
+    const qreal nameWidth =
+        std::min(QFontMetricsF(reportText(13, true).font()).horizontalAdvance(name) + 2, line.width() * 0.4);
+    m_layout.addText(line.adjusted(line.width() - nameWidth, 8, 0, 0), name, reportText(13, true),
+                     Qt::AlignRight);
+    line.setWidth(line.width() - nameWidth - 16);
+    m_layout.addText(line, title, shrunkToFit(reportText(24, true), title, line.width()));
+
+    line = m_layout.allocate(22);
+    m_layout.addText(line, periodText({statistics.overall.range}, m_locale), mutedReportText(13));
+    m_layout.addText(line, tr("Created on %1").arg(m_locale.toString(statistics.today, dateFormat(m_locale))),
+                     mutedReportText(10), Qt::AlignRight);
+    m_layout.addSpacing(8);
+    m_layout.addItem([rule = m_layout.allocate(2), color = QColor(statistics.tracker.color)](
+                         QPainter &painter) { painter.fillRect(rule, color); });
+    m_layout.addSpacing(16);
+}
+
+void ReportDocument::addFigures(const TrackerStatistics &statistics)
+{
+    constexpr qreal gap = 8;
+    const QList<Figure> figures = summaryFigures(statistics, m_locale);
+    const qreal width = (m_layout.contentRect().width() + gap) / static_cast<qreal>(figures.size()) - gap;
+    const PageTextStyle detailStyle = mutedReportText(9);
+    const auto detailLines = [&](const Figure &figure) {
+        return detailStyle.wrap(figure.detail, width - 16);
+    };
+    qsizetype lineCount = 1;
+    for (const Figure &figure : figures)
+        lineCount = std::max(lineCount, detailLines(figure).size());
+    QRectF tile = m_layout.allocate(58 + 12 * static_cast<qreal>(lineCount));
+    tile.setWidth(width);
+    for (const Figure &figure : figures) {
+        m_layout.addItem([tile](QPainter &painter) {
+            painter.setPen(QPen(QColor(0xdde3e3), 0.7));
+            painter.setBrush(QColor(0xf6f8f8));
+            painter.drawRoundedRect(tile, 6, 6);
+        });
+        const auto addLine = [&](qreal center, const QString &text, const PageTextStyle &style) {
+            const QRectF line(tile.left() + 10, tile.top() + center - 10, tile.width() - 16, 20);
+            m_layout.addText(line, text, shrunkToFit(style, text, line.width()));
+        };
+        PageTextStyle valueStyle = reportText(19, true);
+        if (figure.isWarning)
+            valueStyle.color = severityColor(Severity::Warning, lightPalette());
+        addLine(15, figure.title, mutedReportText(10));
+        addLine(35, figure.value, valueStyle);
+        qreal center = 55;
+        for (const QString &line : detailLines(figure))
+            addLine(std::exchange(center, center + 12), line, detailStyle);
+        tile.translate(tile.width() + gap, 0);
+    }
+    m_layout.addSpacing(16);
+}
+
+void ReportDocument::addChart(const TrackerStatistics &statistics)
+{
+    const ChartData chart(statistics);
+    const qreal captionWidth = QFontMetricsF(mutedReportText(10).font()).horizontalAdvance(chart.caption());
+    QRectF line = m_layout.allocate(20);
+    m_layout.addText(line, chart.caption(), mutedReportText(10), Qt::AlignRight);
+    line.setWidth(line.width() - captionWidth);
+    for (const qsizetype field : chart.fields()) {
+        const QString name = chart.legendText(field);
+        const qreal width = QFontMetricsF(reportText(11).font()).horizontalAdvance(name) + 28;
+        if (width > line.width())
+            line = m_layout.allocate(20);
+        m_layout.addItem([center = QPointF(line.left() + 4, line.center().y()),
+                          color = chart.color(field, lightPalette())](QPainter &painter) {
+            painter.setPen(Qt::NoPen);
+            painter.setBrush(color);
+            painter.drawEllipse(center, 4, 4);
+        });
+        m_layout.addText(line.adjusted(13, 0, 0, 0), name, reportText(11));
+        line.setLeft(line.left() + width);
+    }
+    m_layout.addSpacing(4);
+    m_layout.addItem([chart, rect = m_layout.allocate(chart.items().isEmpty() ? 120 : 250),
+                      locale = m_locale](QPainter &painter) {
+        ChartRenderer(chart, rect, mutedReportText(10).font(), lightPalette(), locale).paint(painter);
+    });
+}
+
+void ReportDocument::paintPage(QPainter &painter, int page) const
+{
+    const QSizeF size = m_layout.pageSize();
+    const qreal scale =
+        std::min(painter.device()->width() / size.width(), painter.device()->height() / size.height());
+    painter.save();
+    painter.scale(scale, scale);
+    m_layout.paintPage(painter, page);
+
+    const PageTextStyle style = mutedReportText(9);
+    const QRectF content = m_layout.contentRect();
+    const QRectF footer(content.left(), content.bottom() + 20, content.width(), 20);
+    painter.setFont(style.font());
+    painter.setPen(style.color);
+    painter.drawText(
+        footer, Qt::AlignLeft,
+        QFontMetricsF(style.font()).elidedText(m_footers[page], Qt::ElideMiddle, footer.width() * 0.8));
+    painter.drawText(footer, Qt::AlignRight,
+                     tr("Page %1 of %2").arg(m_locale.toString(page + 1), m_locale.toString(pageCount())));
+    painter.restore();
+}
+
+Result<void> ReportDocument::paintPages(QPainter &painter, QPagedPaintDevice &device,
+                                        const CancelCheck &isCanceled) const
+{
+    const QPageRanges ranges = device.pageRanges();
+    bool isFirstPage = true;
+    for (int page = 0; page < pageCount(); ++page) {
+        if (isCanceled && isCanceled())
+            return Error{ErrorKind::Stale, u"the report was canceled"_s};
+        if (!ranges.isEmpty() && !ranges.contains(page + 1))
+            continue;
+        if (!std::exchange(isFirstPage, false) && !device.newPage())
+            return reportPrintError();
+        paintPage(painter, page);
+    }
+    return {};
+}
+
+Result<QByteArray> ReportDocument::toPdf(const CancelCheck &isCanceled) const
+{
+    // QPdfWriter ignores write errors, so it writes to memory.
+    QBuffer buffer;
+    buffer.open(QIODevice::WriteOnly);
+    QPdfWriter writer(&buffer);
+    writer.setTitle(m_title);
+    writer.setCreator(u"Daybook"_s);
+    writer.setPageLayout({m_pageSize, QPageLayout::Portrait, {}});
+    QPainter painter(&writer);
+    TRY(paintPages(painter, writer, isCanceled));
+    painter.end();
+    return buffer.data();
+}
+
+Result<void> ReportDocument::print(QPrinter &printer, const CancelCheck &isCanceled) const
+{
+    printer.setFullPage(true); // The layout includes the margins.
+    QPainter painter;
+    if (!painter.begin(&printer))
+        return reportPrintError();
+    const Result<void> painted = paintPages(painter, printer, isCanceled);
+    if (!painted)
+        printer.abort();
+    const bool isEnded = painter.end();
+    TRY(painted);
+    if (!isEnded || printer.printerState() == QPrinter::Error)
+        return reportPrintError();
+    return {};
+}
+
+} // namespace daybook

@@ -1,0 +1,58 @@
+#pragma once
+
+#include "ui/report/pagelayout.h"
+#include "ui/report/report.h"
+
+#include <QCoreApplication>
+#include <QPageSize>
+
+class QPagedPaintDevice;
+class QPrinter;
+
+namespace daybook {
+
+/// The pages of a report. Each tracker starts on a new page with its summary and chart, followed by its
+/// entries.
+///
+/// The colors are always light. Requires a QGuiApplication, but can be created and used in any thread.
+class ReportDocument
+{
+    Q_DECLARE_TR_FUNCTIONS(ReportDocument)
+
+public:
+    using CancelCheck = std::function<bool()>;
+
+    /// Lays out \p sections, which must not be empty. The document is incomplete if \p isCanceled has
+    /// returned true.
+    ReportDocument(const ReportRequest &request, const QList<ReportSection> &sections,
+                   const CancelCheck &isCanceled = {});
+
+    /// Returns the names of the trackers and the period.
+    QString title() const { return m_title; }
+    QPageSize pageSize() const { return m_pageSize; }
+    int pageCount() const { return m_layout.pageCount(); }
+
+    /// Paints the page with the index \p page, scaled to the painter's device.
+    void paintPage(QPainter &painter, int page) const;
+    /// Returns the content of a PDF file. Fails with Stale once \p isCanceled returns true.
+    Result<QByteArray> toPdf(const CancelCheck &isCanceled = {}) const;
+    /// Prints the pages in the page ranges of \p printer, or all pages if it has none.
+    ///
+    /// Fails with Stale once \p isCanceled returns true. Other errors have a translated detail.
+    Result<void> print(QPrinter &printer, const CancelCheck &isCanceled = {}) const;
+
+private:
+    Result<void> paintPages(QPainter &painter, QPagedPaintDevice &device,
+                            const CancelCheck &isCanceled) const;
+    void addHeader(const TrackerStatistics &statistics, const QString &name);
+    void addFigures(const TrackerStatistics &statistics);
+    void addChart(const TrackerStatistics &statistics);
+
+    QLocale m_locale;
+    QPageSize m_pageSize;
+    PageLayout m_layout;
+    QString m_title;
+    QStringList m_footers; ///< by page
+};
+
+} // namespace daybook

@@ -1,0 +1,237 @@
+#include "ui/report/reporttables.h"
+
+#include "models/items/datetimeformat.h"
+#include "models/statistics/figuretext.h"
+#include "models/tracker/valuetext.h"
+#include "ui/chart/chartdata.h"
+#include "ui/chart/labelbreakdown.h"
+#include "ui/presentation/theme.h"
+#include "ui/presentation/themedicon.h"
+
+#include <algorithm>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// The translation context of this file.
+struct ReportTables
+{
+    Q_DECLARE_TR_FUNCTIONS(ReportTables)
+};
+
+/// More fields do not fit side by side, and share one column.
+constexpr qsizetype maxReportValueColumns = 6;
+
+/// Returns a cell that marks \p text as below or above the target if \p comparison is not 0.
+PageTable::Cell markedCell(const QString &text, int comparison)
+{
+    static const QColor color = severityColor(Severity::Warning, lightPalette());
+    if (comparison == 0)
+        return {text};
+    return {(comparison > 0 ? u"▲\u00a0"_s : u"▼\u00a0"_s) + text, color};
+}
+
+/// Adds a column for each field of \p chart to \p table, and to each row the cells that \p cellOf returns.
+void addFieldColumns(PageTable &table, const ChartData &chart,
+                     const std::function<PageTable::Cell(qsizetype row, qsizetype field)> &cellOf)
+{
+    const qsizetype fieldCount = chart.statistics().overall.fields.size();
+    const bool isShared = fieldCount > maxReportValueColumns;
+    if (isShared)
+        table.columns.append({ReportTables::tr("Values")});
+    for (qsizetype field = 0; field < fieldCount && !isShared; ++field)
+        table.columns.append({chart.fieldText(field), Qt::AlignRight});
+    for (qsizetype row = 0; row < table.rows.size(); ++row) {
+        QStringList parts;
+        for (qsizetype field = 0; field < fieldCount; ++field) {
+            const PageTable::Cell cell = cellOf(row, field);
+            if (cell.color.isValid())
+                table.remark = ReportTables::tr("▲ above target   ▼ below target");
+            if (!isShared)
+                table.rows[row] += cell;
+            else if (!cell.text.isEmpty())
+                parts += ReportTables::tr("%1: %2")
+                             .arg(chart.fieldText(field), cell.text)
+                             .replace(u' ', QChar::Nbsp);
+        }
+        if (isShared)
+            table.rows[row].append({parts.join(u"  ·  "_s)});
+    }
+}
+
+/// Returns the number of fraction digits that aligns all values of \p field in \p section.
+int commonDecimals(const ReportSection &section, const TrackerField &field)
+{
+    int decimals = field.decimals.value_or(0);
+    for (const EntryFields &entry : section.entries) {
+        const qint64 value =
+            section.statistics.tracker.valueOf(entry, field.key).value_or(Decimal()).thousandths();
+        decimals = std::max(decimals, value % 10 != 0 ? 3 : value % 100 != 0 ? 2 : value % 1000 != 0 ? 1 : 0);
+    }
+    return decimals;
+}
+
+PageTable fieldSummaryTable(const ChartData &chart, const QLocale &locale)
+{
+    const TrackerStatistics &statistics = chart.statistics();
+    const bool hasTarget = targetFieldIndex(statistics.tracker).has_value();
+    QStringList titles{ReportTables::tr("Readings"), ReportTables::tr("Average"), ReportTables::tr("Lowest"),
+                       ReportTables::tr("Highest")};
+    if (hasTarget)
+        titles << ReportTables::tr("Target") << ReportTables::tr("Below") << ReportTables::tr("Within")
+               << ReportTables::tr("Above");
+    PageTable table{ReportTables::tr("Summary"), {{}}};
+    for (const QString &title : std::as_const(titles))
+        table.columns.append({title, Qt::AlignRight});
+    for (qsizetype i = 0; i < statistics.overall.fields.size(); ++i) {
+        const FieldStatistics &values = statistics.overall.fields[i];
+        TrackerField field = chart.definition(i);
+        if (!values.mean || !values.minimum || !values.maximum)
+            continue;
+        QList<PageTable::Cell> row{{chart.legendText(i)},
+                                   {locale.toString(values.count)},
+                                   {formatRounded(field, *values.mean, locale)},
+                                   {formatExact(field, *values.minimum, locale)},
+                                   {formatExact(field, *values.maximum, locale)}};
+        if (field.hasTarget()) {
+            field.unit.clear(); // The first column has the unit.
+            row.append({targetText(field, locale)});
+            for (const int percentage : values.target.percentages())
+                row.append({formatPercentage(percentage, locale)});
+        }
+        row.resize(table.columns.size());
+        table.rows += row;
+    }
+    return table;
+}
+
+PageTable dayPartTable(const ChartData &chart, const QLocale &locale)
+{
+    const std::array names{ReportTables::tr("Morning"), ReportTables::tr("Afternoon"),
+                           ReportTables::tr("Evening")};
+    constexpr std::array startHours{4, 12, 18, 4};
+    const auto timeText = [&](int hour) { return locale.toString(QTime(hour, 0), timeFormat(locale)); };
+    PageTable table{ReportTables::tr("Averages by Time of Day"),
+                    {{}, {ReportTables::tr("Time")}, {ReportTables::tr("Readings"), Qt::AlignRight}}};
+    QList<Bucket> parts;
+    for (size_t i = 0; i < names.size(); ++i) {
+        const Bucket &part = chart.statistics().dayParts[i];
+        if (part.count == 0)
+            continue;
+        parts += part;
+        table.rows.append({{names[i]},
+                           {timeText(startHours[i]) + u" – "_s + timeText(startHours[i + 1])},
+                           {locale.toString(part.count)}});
+    }
+    addFieldColumns(table, chart, [&](qsizetype row, qsizetype field) -> PageTable::Cell {
+        const FieldStatistics &values = parts[row].fields[field];
+        if (!values.mean)
+            return {};
+        const QString mean = formatRounded(chart.definition(field), *values.mean, locale);
+        if (values.count == parts[row].count)
+            return markedCell(mean, compareWithTarget(chart.definition(field), *values.mean));
+        //: An average and the number of values, such as "64 (n = 12)"
+        return markedCell(ReportTables::tr("%1 (n = %2)").arg(mean, locale.toString(values.count)),
+                          compareWithTarget(chart.definition(field), *values.mean));
+    });
+    return table;
+}
+
+PageTable periodTotalTable(const ChartData &chart, const QLocale &locale)
+{
+    const TrackerStatistics &statistics = chart.statistics();
+    const bool isMeter = statistics.tracker.kind == TrackerKind::Meter;
+    PageTable table{isMeter ? ReportTables::tr("Consumption") : ReportTables::tr("Totals"),
+                    {{ReportTables::tr("Period")}}};
+    for (qsizetype item = 0; item < chart.items().size(); ++item)
+        table.rows.append({{chart.itemText(item, locale).first()}});
+    addFieldColumns(table, chart, [&](qsizetype row, qsizetype field) -> PageTable::Cell {
+        const Bucket &bucket = statistics.buckets[chart.items()[row].source];
+        const TrackerField &definition = chart.definition(field);
+        const auto &total = bucket.fields[field].total;
+        if (!total)
+            return {};
+        const int comparison = chart.hasTarget(field) ? compareWithTarget(definition, *total) : 0;
+        // A partial period can still reach its minimum.
+        return markedCell(chart.totalText(field, *total, locale),
+                          bucket.isPartial ? std::max(comparison, 0) : comparison);
+    });
+    if (statistics.overall.fields.size() == 1)
+        table.columns.last().title = chart.legendText(0);
+    return table;
+}
+
+PageTable labelTotalTable(const ChartData &chart, const QLocale &locale)
+{
+    PageTable table{ReportTables::tr("Totals by Label"),
+                    {{ReportTables::tr("Label")},
+                     {ReportTables::tr("Entries"), Qt::AlignRight},
+                     {chart.legendText(0), Qt::AlignRight},
+                     {ReportTables::tr("Share"), Qt::AlignRight}}};
+    for (const LabelTotal &label : chart.statistics().labels)
+        table.rows.append({{LabelBreakdown::labelText(label)},
+                           {locale.toString(label.count)},
+                           {chart.totalText(0, label.total, locale)},
+                           {formatPercentage(label.percentage, locale)}});
+    return table;
+}
+
+} // namespace
+
+QList<PageTable> reportSummaryTables(const TrackerStatistics &statistics, const QLocale &locale)
+{
+    const ChartData chart(statistics);
+    QList<PageTable> tables;
+    if (!chart.hasBars())
+        tables += fieldSummaryTable(chart, locale);
+    if (!chart.hasBars() && hasMorningAndEvening(statistics))
+        tables += dayPartTable(chart, locale);
+    if (chart.hasBars() && statistics.bucketUnit != PeriodUnit::Day)
+        tables += periodTotalTable(chart, locale);
+    if (LabelBreakdown::appliesTo(statistics))
+        tables += labelTotalTable(chart, locale);
+    tables.removeIf([](const PageTable &table) { return table.rows.isEmpty(); });
+    return tables;
+}
+
+PageTable reportEntryTable(const ReportSection &section, bool includesNotes, const QLocale &locale)
+{
+    const ChartData chart(section.statistics);
+    const Tracker &tracker = section.statistics.tracker;
+    PageTable table{ReportTables::tr("Entries"), {{ReportTables::tr("Date")}, {ReportTables::tr("Time")}}};
+    const QString dayFormat = dateFormat(locale);
+    for (const EntryFields &entry : section.entries)
+        table.rows.append({{locale.toString(entry.recordedAt.wallClock().date(), dayFormat)},
+                           {timeOfDayText(entry.recordedAt, locale)}});
+    QList<TrackerField> fields = tracker.visibleFields();
+    for (TrackerField &field : fields)
+        field.decimals = commonDecimals(section, field);
+    addFieldColumns(table, chart, [&](qsizetype row, qsizetype index) -> PageTable::Cell {
+        const TrackerField &field = fields.at(index);
+        const auto value = tracker.valueOf(section.entries[row], field.key);
+        if (!value)
+            return {};
+        const QString text = formatExact(field, exactValue(field, *value), locale);
+        const auto replaced = tracker.valueOf(section.entries[row], field.replacedMeterKey());
+        if (replaced && tracker.kind == TrackerKind::Meter)
+            return {ReportTables::tr("%1, then new meter at %2")
+                        .arg(formatExact(field, exactValue(field, *replaced), locale), text)};
+        return markedCell(text, chart.hasBars() ? 0 : compareWithTarget(field, exactValue(field, *value)));
+    });
+    const auto addTextColumn = [&](const QString &title, QString EntryFields::*text) {
+        if (std::ranges::all_of(section.entries, &QString::isEmpty, text))
+            return;
+        table.columns.append({title});
+        for (qsizetype row = 0; row < table.rows.size(); ++row)
+            table.rows[row].append({(section.entries[row].*text).simplified()});
+    };
+    addTextColumn(ReportTables::tr("Label"), &EntryFields::label);
+    if (includesNotes)
+        addTextColumn(ReportTables::tr("Note"), &EntryFields::note);
+    return table;
+}
+
+} // namespace daybook

@@ -1,0 +1,15 @@
+#pragma once
+
+#include "ui/report/pagelayout.h"
+#include "ui/report/report.h"
+
+namespace daybook {
+
+/// Returns the tables that follow the chart: the statistics by field and time of day for a measurement, and
+/// otherwise the totals by period and label. Omits tables that would be empty.
+QList<PageTable> reportSummaryTables(const TrackerStatistics &statistics, const QLocale &locale);
+
+/// Returns the table of the entries in \p section. Marks values outside the target with a symbol and a color.
+PageTable reportEntryTable(const ReportSection &section, bool includesNotes, const QLocale &locale);
+
+} // namespace daybook

@@ -1,0 +1,195 @@
+#include "ui/sidebar/sidebarmodel.h"
+
+#include "models/statistics/figuretext.h"
+#include "ui/widgets/widgetutils.h"
+
+#include <algorithm>
+
+namespace daybook {
+
+SidebarModel::SidebarModel(const Clock &clock, QObject *parent) : QAbstractListModel(parent), m_clock(clock)
+{
+    updateRows({});
+}
+
+void SidebarModel::setTrackers(const QList<Tracker> &trackers) { updateRows(trackers); }
+
+void SidebarModel::setSummaries(const TrackerSummaries &summaries)
+{
+    m_summaries = summaries;
+    notifyDataChanged();
+}
+
+void SidebarModel::setViewState(const ViewState &viewState)
+{
+    m_blocker = syncBlockerFor(viewState);
+    const bool hasAccount = !viewState.account.isLocalOnly();
+    if (m_counts == viewState.entryCounts && m_hasAccount == hasAccount)
+        return;
+    m_counts = viewState.entryCounts;
+    m_hasAccount = hasAccount;
+    updateRows(m_trackers);
+}
+
+void SidebarModel::setCurrentPage(Destination::Page page)
+{
+    if (std::exchange(m_currentPage, page) != page)
+        updateRows(m_trackers);
+}
+
+void SidebarModel::setArchiveExpanded(bool expanded)
+{
+    m_isArchiveExpanded = expanded;
+    updateRows(m_trackers);
+}
+
+bool SidebarModel::isArchived(const Destination &destination) const
+{
+    return std::ranges::any_of(m_trackers, [&destination](const Tracker &tracker) {
+        return tracker.isArchived && Destination::forTracker(tracker.key) == destination;
+    });
+}
+
+QModelIndex SidebarModel::indexOf(const Row &row) const
+{
+    return index(static_cast<int>(m_rows.indexOf(row)));
+}
+
+const Tracker *SidebarModel::trackerAt(const QModelIndex &index) const
+{
+    const qsizetype trackerIndex = m_trackerIndexes.value(index.row(), -1);
+    return trackerIndex < 0 ? nullptr : &m_trackers.at(trackerIndex);
+}
+
+int SidebarModel::rowCount(const QModelIndex &parent) const
+{
+    return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
+}
+
+QVariant SidebarModel::data(const QModelIndex &index, int role) const
+{
+    if (!index.isValid())
+        return {};
+    const Tracker *tracker = trackerAt(index);
+    const SyncStatus sync = tracker && tracker->record ? tracker->record->sync : SyncStatus();
+    const bool hasBadge = isUnsynced(sync.state);
+    const auto description = [&] {
+        QStringList lines{title(index), detail(index)};
+        if (hasBadge)
+            lines += badgeToolTip(sync, m_clock.now(), m_blocker);
+        lines.removeAll(QString());
+        return lines.join(u'\n');
+    };
+    switch (role) {
+    case Qt::DisplayRole: return title(index);
+    case DetailRole: return detail(index);
+    case Qt::DecorationRole: return hasBadge ? badgeIcon(sync.state) : QVariant();
+    case Qt::AccessibleTextRole: return description();
+    case Qt::ToolTipRole: return tracker ? plainToolTip(description()) : QVariant();
+    case Qt::AccessibleDescriptionRole:
+        if (rowAt(index).type == Row::Type::ArchiveHeading)
+            return m_isArchiveExpanded ? tr("Expanded") : tr("Collapsed");
+        return {};
+    default: return {};
+    }
+}
+
+Qt::ItemFlags SidebarModel::flags(const QModelIndex &index) const
+{
+    if (!index.isValid() || rowAt(index).type == Row::Type::Heading)
+        return Qt::NoItemFlags;
+    return rowAt(index).type == Row::Type::Page ? Qt::ItemIsEnabled | Qt::ItemIsSelectable
+                                                : Qt::ItemIsEnabled;
+}
+
+void SidebarModel::updateRows(const QList<Tracker> &trackers)
+{
+    using Page = Destination::Page;
+    QList<Row> rows;
+    QList<qsizetype> trackerIndexes;
+    const auto append = [&](const Row &row, qsizetype trackerIndex = -1) {
+        rows.append(row);
+        trackerIndexes.append(trackerIndex);
+    };
+    const auto appendTrackers = [&](bool isArchived) {
+        for (qsizetype i = 0; i < trackers.size(); ++i) {
+            if (trackers.at(i).isArchived == isArchived)
+                append({.destination = Destination::forTracker(trackers.at(i).key)}, i);
+        }
+    };
+    append({.destination = {Page::Overview}});
+    append({.destination = {Page::AllEntries}});
+    for (const Page page : {Page::NotSynced, Page::Errors, Page::Conflicts}) {
+        if (page == m_currentPage || (m_hasAccount && (page == Page::NotSynced || countOf(page) > 0)))
+            append({.destination = {page}});
+    }
+    append({Row::Type::Heading});
+    appendTrackers(false);
+    append({Row::Type::NewTracker});
+    m_archivedCount = std::ranges::count(trackers, true, &Tracker::isArchived);
+    if (m_archivedCount > 0)
+        append({Row::Type::ArchiveHeading});
+    if (m_isArchiveExpanded)
+        appendTrackers(true);
+
+    const bool needsReset = rows != m_rows;
+    if (needsReset)
+        beginResetModel();
+    m_rows = rows;
+    m_trackers = trackers;
+    m_trackerIndexes = trackerIndexes;
+    if (needsReset)
+        endResetModel();
+    else
+        notifyDataChanged();
+}
+
+void SidebarModel::notifyDataChanged() { Q_EMIT dataChanged(index(0), index(rowCount() - 1)); }
+
+qint64 SidebarModel::countOf(Destination::Page page) const
+{
+    switch (page) {
+    case Destination::Page::NotSynced: return m_counts.notSynced;
+    case Destination::Page::Errors: return m_counts.needAttention;
+    case Destination::Page::Conflicts: return m_counts.conflicts;
+    default: return 0;
+    }
+}
+
+QString SidebarModel::title(const QModelIndex &index) const
+{
+    const Row row = rowAt(index);
+    switch (row.type) {
+    case Row::Type::Heading: return tr("Trackers");
+    case Row::Type::NewTracker: return tr("New Tracker…");
+    case Row::Type::ArchiveHeading: return tr("Archived (%L1)").arg(m_archivedCount);
+    case Row::Type::Page: break;
+    }
+    switch (row.destination.page) {
+    case Destination::Page::Overview: return tr("Overview");
+    case Destination::Page::AllEntries: return tr("All Entries");
+    case Destination::Page::NotSynced: return tr("Not Synced");
+    case Destination::Page::Errors: return tr("Errors");
+    case Destination::Page::Conflicts: return tr("Conflicts");
+    case Destination::Page::Tracker: break;
+    }
+    return trackerAt(index)->title();
+}
+
+QString SidebarModel::detail(const QModelIndex &index) const
+{
+    const Tracker *tracker = trackerAt(index);
+    if (!tracker) {
+        const qint64 count = countOf(rowAt(index).destination.page);
+        return count > 0 ? QLocale().toString(count) : QString();
+    }
+    if (const auto summary = m_summaries.constFind(tracker->key); summary != m_summaries.cend())
+        return summaryText(*tracker, *summary).line;
+    // Only the most recently used trackers have a summary.
+    if (m_summaries.isEmpty() || !tracker->latestEntryAt)
+        return {};
+    return QLocale().toString(toUtcDateTime(*tracker->latestEntryAt).toLocalTime().date(),
+                              QLocale::ShortFormat);
+}
+
+} // namespace daybook

@@ -1,0 +1,104 @@
+#pragma once
+
+#include "models/tracker/trackerlist.h"
+
+#include <QObject>
+#include <QPointer>
+
+class QAction;
+class QDialog;
+
+namespace daybook {
+
+/// Provides the actions of the Tracker menu and opens their window-modal dialogs.
+///
+/// The receiver of saveRequested(), mergeRequested() and deleteRequested() must complete each request with
+/// requestSucceeded() or requestFailed(). Until then, the dialog stays open.
+class TrackerActions final : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// \p window becomes the parent of this object and of the dialogs.
+    explicit TrackerActions(QWidget *window);
+
+    QAction *newAction() const { return m_newAction; }
+    QAction *editAction() const { return m_editAction; }
+    /// The shortcut F2 applies only in the widgets to which the action is added, because the table also uses
+    /// it.
+    QAction *renameAction() const { return m_renameAction; }
+    QAction *mergeAction() const { return m_mergeAction; }
+    QAction *archiveAction() const { return m_archiveAction; } ///< also unarchives
+    QAction *deleteAction() const { return m_deleteAction; }
+    /// Returns the actions that apply to the current tracker, in menu order and with separators.
+    QList<QAction *> currentTrackerActions() const;
+
+    void setTrackers(const TrackerList &trackers);
+    /// Selects the tracker to which the actions apply. Without \p key, only newAction() is enabled.
+    void setCurrentTracker(const std::optional<QString> &key);
+
+    /// Requests to save the template \p templateId as a new tracker, without a dialog. Opens the editor
+    /// instead for the template `custom`, or if a tracker with the template's name exists.
+    void createFromTemplate(const QString &templateId);
+
+    /// Returns true if the editor is open and has input that has not been saved.
+    bool hasUnsavedChanges() const;
+    /// Closes the open dialog without a request. Call this function when the account changes.
+    void closeDialogs();
+
+public Q_SLOTS:
+    /// Closes the dialog that made the request, and emits showTrackerRequested() and succeeded() as needed.
+    /// Call setTrackers() with the new state first.
+    void requestSucceeded();
+    /// Shows \p error in the dialog that made the request. Emits failed() if no dialog is open.
+    void requestFailed(const daybook::Error &error);
+
+Q_SIGNALS:
+    /// Requests EntryStore::saveTracker(). A new tracker already has its key.
+    void saveRequested(const daybook::Tracker &tracker);
+    void mergeRequested(const daybook::Tracker &source, const daybook::Tracker &target);
+    void deleteRequested(const daybook::Tracker &tracker); ///< already confirmed by the user
+
+    /// Emitted after the tracker \p key was created, or another tracker was merged into it.
+    void showTrackerRequested(const QString &key);
+    void succeeded(const QString &text); ///< a confirmation to show in the window
+    void failed(const QString &text);    ///< an error to show in the window
+
+private:
+    /// Describes the result of the pending request.
+    struct Completion
+    {
+        QString text = {};
+        std::optional<QString> keyToShow = {};
+    };
+
+    Tracker currentTracker() const;
+    void updateActions();
+    void openDialog(QDialog *dialog);
+    void dismissDialog();
+    void chooseTemplate();
+    void editTemplate(const QString &templateId, Tracker definition);
+    void edit();
+    void rename();
+    void merge();
+    void toggleArchived();
+    void confirmDeletion();
+    void create(const Tracker &definition);
+    void save(const Tracker &tracker, const Completion &completion);
+
+    QWidget *m_window;
+    QAction *m_newAction = nullptr;
+    QAction *m_editAction = nullptr;
+    QAction *m_renameAction = nullptr;
+    QAction *m_mergeAction = nullptr;
+    QAction *m_archiveAction = nullptr;
+    QAction *m_deleteAction = nullptr;
+    QAction *m_separator;
+
+    TrackerList m_trackers;
+    std::optional<QString> m_currentKey;
+    QPointer<QDialog> m_dialog;
+    std::optional<Completion> m_completion; ///< set while a request is pending
+};
+
+} // namespace daybook

@@ -1,0 +1,75 @@
+#pragma once
+
+#include "models/tracker/tracker.h"
+
+#include <QWidget>
+
+class QComboBox;
+class QGridLayout;
+class QLabel;
+class QLineEdit;
+class QPushButton;
+class QToolButton;
+
+namespace daybook {
+
+class InlineMessage;
+
+/// Edits the fields of a tracker, with one row per field.
+///
+/// At first, only the units and targets are shown, and the names if there are several fields.
+class TrackerFieldsEditor final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    /// If \p isStored is true, entries may have values for \p fields, so removing one of them only hides it.
+    TrackerFieldsEditor(const QList<TrackerField> &fields, bool isStored, QWidget *parent = nullptr);
+
+    /// Also shows the formats, and the controls that add, remove and restore fields.
+    void showAllOptions();
+    /// Replaces the fields of \p tracker. If the input is invalid, shows an error, focuses its control and
+    /// returns false.
+    bool applyTo(Tracker &tracker);
+
+    /// Parses the text of \p edit in the format of \p field. Empty text yields no value. The \p stored value
+    /// is kept if its text is unchanged, because durations are displayed rounded. The error's detail is a
+    /// message for the user.
+    static Result<std::optional<Decimal>> parseOptional(const QLineEdit &edit, const TrackerField &field,
+                                                        const std::optional<Decimal> &stored);
+
+Q_SIGNALS:
+    void edited();
+
+private:
+    struct Row
+    {
+        TrackerField field; ///< the initial state, except for `isHidden`; a new field has no key
+        QLineEdit *name = nullptr;
+        QLineEdit *unit = nullptr;
+        QLineEdit *minimum = nullptr;
+        QLineEdit *maximum = nullptr;
+        QComboBox *format = nullptr;
+        QToolButton *removeButton = nullptr;
+        QLabel *removedNote = nullptr;
+        QPushButton *restoreButton = nullptr;
+        InlineMessage *error = nullptr;
+    };
+
+    void addRow(const TrackerField &field);
+    void setRowHidden(qsizetype index, bool isHidden);
+    void updateRows();
+    bool isRestorable(const Row &row) const { return m_isStored && !row.field.key.isEmpty(); }
+    static TrackerField withFormat(const Row &row);
+    std::optional<TrackerField> readRow(const Row &row, const QStringList &usedNames) const;
+
+    bool m_isStored;
+    bool m_showsAllOptions = false;
+    QList<Row> m_rows;
+    QGridLayout *m_grid;
+    QLabel *m_nameHeading;
+    QLabel *m_formatHeading;
+    QPushButton *m_addButton;
+};
+
+} // namespace daybook

@@ -1,0 +1,31 @@
+#pragma once
+
+#include <QColor>
+#include <QFont>
+#include <QList>
+
+class QPainter;
+class QPalette;
+class QRectF;
+
+namespace daybook {
+
+/// Returns \p font with its size multiplied by \p factor.
+QFont scaledFont(QFont font, qreal factor, QFont::Weight weight = QFont::Normal);
+
+/// Returns \p color with the opacity \p alpha, from 0 to 1.
+QColor translucent(QColor color, float alpha);
+
+/// Returns a variant of \p name, a Tracker::color, that is legible on the background of \p palette.
+QColor trackerColor(const QString &name, const QPalette &palette);
+
+/// Draws the rounded background of a card or tile. A highlighted card has an outline in the accent color.
+void drawCard(QPainter &painter, const QRectF &rect, const QPalette &palette, bool isHighlighted = false);
+
+/// Draws the dot that identifies a tracker in the center of \p rect.
+void drawColorDot(QPainter &painter, const QRectF &rect, const QColor &color);
+
+/// Draws \p values as a line that fills \p rect. Draws nothing for fewer than two values.
+void drawSparkline(QPainter &painter, const QRectF &rect, const QList<double> &values, const QColor &color);
+
+} // namespace daybook
