@@ -329,7 +329,7 @@ CLI::Option *addHandledOption(CLI::App *command, const std::string &name, const 
 /// Adds an option or positional argument whose parsed value is stored in \p target. The last occurrence wins.
 template<typename Target, typename Parser = decltype(&parseText)>
 CLI::Option *addOption(CLI::App *command, const char *name, const char *valueName, const std::string &help,
-                       Target &target, Parser parse = parseText)
+                       Target &target, const Parser &parse = &parseText)
 {
     return addHandledOption(command, name, valueName, help,
                             [&target, parse](const QString &text) -> Result<void> {

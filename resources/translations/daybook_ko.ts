@@ -4401,6 +4401,10 @@ Sign in to sync your entries with other devices.</source>
         <source>Period: %1</source>
         <translation>기간: %1</translation>
     </message>
+    <message>
+        <source>Go to Month…</source>
+        <translation>월로 이동…</translation>
+    </message>
 </context>
 <context>
     <name>daybook::ReminderScheduler</name>

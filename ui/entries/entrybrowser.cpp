@@ -185,7 +185,12 @@ void EntryBrowser::setCalendar(const Calendar &calendar)
 void EntryBrowser::setUnsyncedRecords(const QList<Record> &records)
 {
     m_unsyncedRecords = records;
+    const bool wasHidden = m_recordList->isHidden();
     updateRecordList();
+    updatePlaceholderText();
+    // The records can arrive after their page has opened.
+    if (wasHidden && m_table->hasFocus() && m_proxyModel->rowCount() == 0)
+        focusList();
 }
 
 void EntryBrowser::setScope(const EntryFilter &scope)

@@ -3,6 +3,7 @@
 #include "models/items/datetimeformat.h"
 #include "models/statistics/figuretext.h"
 #include "ui/presentation/themedicon.h"
+#include "ui/widgets/painting.h"
 
 #include <QComboBox>
 #include <QDateEdit>
@@ -46,10 +47,6 @@ PeriodSelector::PeriodSelector(const Clock &clock, QWidget *parent)
     m_nextButton->setObjectName(QStringLiteral("nextPeriodButton"));
     m_lengthCombo->setObjectName(QStringLiteral("periodCombo"));
 
-    QFont titleFont;
-    titleFont.setBold(true);
-    m_titleButton->setFont(titleFont);
-    m_titleButton->setFlat(true);
     m_titleButton->setToolTip(tr("Go to a month or to today"));
     m_lengthCombo->setAccessibleName(tr("Length of the period"));
     m_lengthCombo->addItems({tr("Week"), tr("Month"), tr("Year"), tr("All Time"), tr("Custom")});
@@ -138,7 +135,7 @@ void PeriodSelector::showMonthMenu()
         action->setCheckable(month == m_period);
         action->setChecked(month == m_period);
     }
-    menu->popup(mapToGlobal(QPoint(m_previousButton->width(), height())));
+    menu->popup(mapToGlobal(QPoint(m_titleButton->x(), height())));
 }
 
 void PeriodSelector::setLength(Length length)
@@ -175,16 +172,18 @@ void PeriodSelector::updateWidgets()
     m_lengthCombo->setCurrentIndex(length);
     m_fromEdit->setDate(m_period.range.from);
     m_toEdit->setDate(m_period.range.to);
-    m_titleButton->setText(periodText(m_period));
-    m_titleButton->setAccessibleName(tr("Period: %1").arg(m_titleButton->text()));
+    m_titleButton->setText(length == AllTime ? tr("Go to Month…") : periodText(m_period));
+    m_titleButton->setAccessibleName(tr("Period: %1").arg(periodText(m_period)));
+    m_titleButton->setFlat(length != AllTime);
+    m_titleButton->setFont(scaledFont(font(), 1, length == AllTime ? QFont::Normal : QFont::Bold));
     // A common width keeps the Previous button under the pointer while the user steps through the periods.
     const int titleWidth = fontMetrics().averageCharWidth() * (length == Week ? 28 : 20);
     m_titleButton->setMinimumWidth(std::max(titleWidth, m_titleButton->sizeHint().width()));
     m_titleButton->setHidden(length == Custom);
     m_fromEdit->setHidden(length != Custom);
     m_toEdit->setHidden(length != Custom);
-    m_previousButton->setEnabled(length != AllTime);
-    m_nextButton->setEnabled(length != AllTime);
+    m_previousButton->setHidden(length == AllTime);
+    m_nextButton->setHidden(length == AllTime);
 }
 
 } // namespace daybook

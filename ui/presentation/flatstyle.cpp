@@ -46,6 +46,13 @@ bool isAccentButton(const QStyleOption *option)
            !(button->features & QStyleOptionButton::Flat) && button->state & QStyle::State_Enabled;
 }
 
+/// Returns \p icon in the colors for a background in the highlight color.
+QIcon highlightedIcon(const QIcon &icon, const QSize &size, const QPainter &painter)
+{
+    return icon.isNull() ? icon
+                         : QIcon(icon.pixmap(size, painter.device()->devicePixelRatio(), QIcon::Selected));
+}
+
 void drawButtonPanel(const QStyleOption &option, QPainter *painter)
 {
     const bool isPressed = option.state & (QStyle::State_Sunken | QStyle::State_On);
@@ -144,6 +151,10 @@ void FlatStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *opti
         if (widget->inherits("QPushButton") && !widget->property("flat").toBool())
             return; // The panel shows the focus.
         drawRoundedPanel(painter, option->rect, Qt::NoBrush, accentColor(option->palette));
+    } else if (element == PE_PanelMenu) {
+        painter->fillRect(option->rect, option->palette.base());
+        painter->fillRect(option->rect, translucentText(option->palette, 0.3F));
+        painter->fillRect(option->rect.adjusted(1, 1, -1, -1), option->palette.button());
     } else if (element == PE_PanelStatusBar) {
         painter->fillRect(0, 0, option->rect.width(), 1, separatorColor(option->palette));
     } else if (button && (element == PE_IndicatorCheckBox || element == PE_IndicatorRadioButton)) {
@@ -161,9 +172,11 @@ void FlatStyle::drawControl(ControlElement element, const QStyleOption *option, 
 {
     const QRect &rect = option->rect;
     const auto *header = qstyleoption_cast<const QStyleOptionHeader *>(option);
+    const auto *item = qstyleoption_cast<const QStyleOptionMenuItem *>(option);
     if (element == CE_PushButtonLabel && isAccentButton(option)) {
         QStyleOptionButton label = *qstyleoption_cast<const QStyleOptionButton *>(option);
         label.palette.setBrush(QPalette::ButtonText, option->palette.highlightedText());
+        label.icon = highlightedIcon(label.icon, label.iconSize, *painter);
         QProxyStyle::drawControl(element, &label, painter, widget);
     } else if (element == CE_HeaderSection || element == CE_HeaderEmptyArea) {
         painter->fillRect(rect, option->palette.base());
@@ -172,8 +185,12 @@ void FlatStyle::drawControl(ControlElement element, const QStyleOption *option, 
         QStyleOptionHeader label = *header;
         label.palette.setBrush(QPalette::ButtonText, option->palette.placeholderText());
         QProxyStyle::drawControl(element, &label, painter, widget);
-    } else if (const auto *item = qstyleoption_cast<const QStyleOptionMenuItem *>(option);
-               item && element == CE_MenuBarItem) {
+    } else if (element == CE_MenuItem && item && item->state.testFlags(State_Selected | State_Enabled)) {
+        QStyleOptionMenuItem selected = *item;
+        const int extent = pixelMetric(PM_SmallIconSize, option, widget);
+        selected.icon = highlightedIcon(item->icon, {extent, extent}, *painter);
+        QProxyStyle::drawControl(element, &selected, painter, widget);
+    } else if (element == CE_MenuBarItem && item) {
         painter->fillRect(rect, option->palette.window());
         if (option->state & State_Selected)
             drawRoundedPanel(painter, rect.adjusted(0, 1, 0, -1), separatorColor(option->palette), Qt::NoPen);

@@ -144,8 +144,12 @@ QList<qreal> PageLayout::columnWidths(const PageTable &table) const
     }
     QList<qreal> ascending = widths;
     std::ranges::sort(ascending);
-    for (qsizetype i = 0; columnCount > 1 && ascending[i] * columnCount <= available; ++i, --columnCount)
-        available -= ascending[i];
+    for (const qreal width : ascending) {
+        if (columnCount <= 1 || width * columnCount > available)
+            break;
+        available -= width;
+        --columnCount;
+    }
     for (qreal &width : widths)
         width = std::min(width, available / columnCount);
     return widths;

@@ -164,6 +164,7 @@ std::vector<ServerResponse> Batch::executeElements(const std::vector<Element> &e
 ServerResponse Batch::respondToAll(const ServerResponse &response) const
 {
     std::vector<BatchResult> results;
+    results.reserve(m_elements.size());
     for (const Element &element : m_elements)
         results.push_back(toBatchResult(element.operationId, response));
     return jsonResponse(200, encodeBatchResults(results));

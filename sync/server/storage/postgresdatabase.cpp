@@ -154,11 +154,14 @@ public:
 
     bool next() override { return !m_failure && ++m_row < PQntuples(m_result); }
     std::optional<Failure> failure() const override { return m_failure; }
-    bool hasAffectedRows() const override { return std::atoll(PQcmdTuples(m_result)) > 0; }
+    bool hasAffectedRows() const override { return QByteArrayView(PQcmdTuples(m_result)).toLongLong() > 0; }
 
     int columnCount() const override { return PQnfields(m_result); }
     bool isNull(int column) const override { return PQgetisnull(m_result, m_row, column) != 0; }
-    qint64 integer(int column) const override { return std::atoll(PQgetvalue(m_result, m_row, column)); }
+    qint64 integer(int column) const override
+    {
+        return QByteArrayView(PQgetvalue(m_result, m_row, column)).toLongLong();
+    }
     QByteArray bytes(int column) const override
     {
         const char *value = PQgetvalue(m_result, m_row, column);

@@ -1,5 +1,5 @@
-#include "models/items/datetimeformat.h"
 #include "models/entry/entry.h"
+#include "models/items/datetimeformat.h"
 #include "tests/support/testing.h"
 
 namespace daybook::tst_datetimeformat {
