@@ -101,25 +101,23 @@ if(NOT DAYBOOK_SANITIZE) # A separate project could not link the instrumented li
   set_tests_properties(library_install PROPERTIES ENVIRONMENT "CXX=${CMAKE_CXX_COMPILER};CXXFLAGS=" PROCESSORS 2)
 endif()
 
-# SQLite and PostgreSQL must behave identically.
-foreach(name batch changefeed collections exactcontent idempotency idempotencyproperties legacytables recordcommands
-    retentionjob serverintegrity sessions webhooks)
+# SQLite and PostgreSQL must behave identically. The first variants cover the driver and the locking, and the others
+# run in tests/run --full.
+foreach(name batch changefeed idempotency legacytables)
   daybook_add_test(server tst_${name} SUFFIX _postgresql ENVIRONMENT DAYBOOK_TEST_POSTGRESQL=1)
-  # AddressSanitizer checks the request handlers with SQLite. These tests suffice to check the PostgreSQL driver.
-  if(NOT name MATCHES "^(batch|changefeed|idempotency|legacytables)$")
-    set_tests_properties(tst_${name}_postgresql PROPERTIES LABELS "server;tsan")
-  endif()
+endforeach()
+foreach(name collections exactcontent idempotencyproperties recordcommands retentionjob serverintegrity sessions webhooks)
+  daybook_add_test(server tst_${name} SUFFIX _postgresql ENVIRONMENT DAYBOOK_TEST_POSTGRESQL=1 CONFIGURATIONS Full)
 endforeach()
 foreach(name blackboxcollections blackboxidempotency blackboxvalidation)
-  foreach(count 1 2)
-    daybook_add_test(blackbox tst_${name} SUFFIX _postgresql_${count}
-      ENVIRONMENT "DAYBOOK_SUBJECT=exec $<TARGET_FILE:daybook-servers> ${count}")
-  endforeach()
+  set(subject "DAYBOOK_SUBJECT=exec $<TARGET_FILE:daybook-servers>")
+  daybook_add_test(blackbox tst_${name} SUFFIX _postgresql_2 ENVIRONMENT "${subject} 2")
+  daybook_add_test(blackbox tst_${name} SUFFIX _postgresql_1 ENVIRONMENT "${subject} 1" CONFIGURATIONS Full)
 endforeach()
 
 # These tests repeat code that shorter tests also cover, so only tests/run --full runs them under AddressSanitizer.
 foreach(name changefeed_postgresql blackboxcollections_postgresql_2 blackboxidempotency_postgresql_2
-    blackboxvalidation_postgresql_2 protocolproperties retention storecrash syncbatches undoproperties)
+    blackboxvalidation_postgresql_2 legacyschema protocolproperties retention sessions storecrash syncbatches undoproperties)
   get_test_property(tst_${name} LABELS labels)
   list(TRANSFORM labels REPLACE ^asan$ asan_long)
   set_tests_properties(tst_${name} PROPERTIES LABELS "${labels}")

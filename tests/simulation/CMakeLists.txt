@@ -38,8 +38,8 @@ function(add_simulation name)
 endfunction()
 
 # Even seeds roll the server back.
-add_simulation(simulation --seeds 24)
-add_simulation(simulation_lifecycle --seeds 8 --lifecycle)
+add_simulation(simulation --seeds 16)
+add_simulation(simulation_lifecycle --seeds 6 --lifecycle)
 
 # For tests/run --full. --everything fails unless the seeds cover every case that expectations.cpp lists.
 add_simulation(simulation_long_1 --seeds 250 --everything CONFIGURATIONS Full)

@@ -6,6 +6,18 @@ using namespace Qt::StringLiterals;
 
 namespace daybook {
 
+namespace {
+
+/// Omits the JSON field `values` of an entry. The collection `goals` covers merge groups.
+QList<FieldSpec> enteredFields(const Collection &collection)
+{
+    QList<FieldSpec> fields = collection.fields;
+    fields.removeIf([](const FieldSpec &field) { return field.type == FieldType::Json; });
+    return fields;
+}
+
+} // namespace
+
 const Collection &FieldGenerator::randomCollection(const Schema &schema)
 {
     return schema.collections[randomInt(static_cast<int>(schema.collections.size()))];
@@ -14,7 +26,7 @@ const Collection &FieldGenerator::randomCollection(const Schema &schema)
 Fields FieldGenerator::create(const Collection &collection, Instant now)
 {
     Fields fields;
-    for (const FieldSpec &field : collection.fields)
+    for (const FieldSpec &field : enteredFields(collection))
         fields.set(field.name, randomValue(field, now));
     m_enteredRanges.insert(rangeOf(fields));
     return fields;
@@ -25,7 +37,7 @@ Fields FieldGenerator::modify(const Collection &collection, Fields fields, Insta
 {
     static const QStringList frequent = {u"value"_s,   u"note"_s,    u"label"_s,
                                          u"minimum"_s, u"maximum"_s, u"dueAt"_s};
-    QList<FieldSpec> candidates = collection.fields;
+    QList<FieldSpec> candidates = enteredFields(collection);
     if (randomInt(5) > 0)
         candidates.removeIf([](const FieldSpec &field) { return !frequent.contains(field.name); });
     const FieldSpec &field = candidates[randomInt(static_cast<int>(candidates.size()))];

@@ -64,15 +64,15 @@ function(daybook_test_group group)
   endforeach()
 endfunction()
 
-# daybook_add_test(<group> <name> [SUFFIX <suffix>] [ENVIRONMENT <variable=value>...])
+# daybook_add_test(<group> <name> [SUFFIX <suffix>] [ENVIRONMENT <variable=value>...] [CONFIGURATIONS Full])
 #
 # Adds the CTest entry <name><suffix>, which runs the class in <name>.cpp. A skipped test function fails it.
 function(daybook_add_test group name)
-  cmake_parse_arguments(PARSE_ARGV 2 arg "" "SUFFIX" "ENVIRONMENT")
+  cmake_parse_arguments(PARSE_ARGV 2 arg "" "SUFFIX" "ENVIRONMENT;CONFIGURATIONS")
   get_target_property(labels test_${group} LABELS)
   list(APPEND labels ${group})
   list(APPEND arg_ENVIRONMENT QT_QPA_PLATFORM=offscreen LC_ALL=C.UTF-8 XDG_CONFIG_HOME=${CMAKE_CURRENT_BINARY_DIR}/config)
-  add_test(NAME ${name}${arg_SUFFIX} COMMAND test_${group} ${name})
+  add_test(NAME ${name}${arg_SUFFIX} COMMAND test_${group} ${name} CONFIGURATIONS ${arg_CONFIGURATIONS})
   set_tests_properties(${name}${arg_SUFFIX} PROPERTIES
     TIMEOUT 400
     ENVIRONMENT "${arg_ENVIRONMENT}"

@@ -98,7 +98,8 @@ private Q_SLOTS:
         QCOMPARE(m_server->run({u"restore"_s, m_backup}), 1);
         QVERIFY(QFile::remove(m_database));
         QCOMPARE(m_server->run({u"restore"_s, m_backup}), 1);
-        QVERIFY(!QFile::exists(m_database));
+        // A worker of the server can still connect, which creates an empty database.
+        QVERIFY(QFileInfo(m_database).size() < QFileInfo(m_backup).size());
     }
 
     /// The killed server leaves the second account in the write-ahead log.

@@ -33,10 +33,11 @@ QStringList contents(Connection &connection)
     QStringList rows;
     for (const QString &table : tables) {
         const QString columns =
-            unwrap(selectFirst(connection,
-                               QStringLiteral("SELECT group_concat('quote(' || name || ')', ' || '' '' || ') "
-                                              "FROM pragma_table_info(?)"),
-                               readText, table))
+            unwrap(
+                selectFirst(connection,
+                            QStringLiteral("SELECT group_concat('quote([' || name || '])', ' || '' '' || ') "
+                                           "FROM pragma_table_info(?)"),
+                            readText, table))
                 .value();
         for (const QString &row :
              unwrap(selectAll(connection, QStringLiteral("SELECT %1 FROM %2").arg(columns, table), readText)))
