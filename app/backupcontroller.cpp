@@ -114,7 +114,7 @@ void BackupController::backUp(const QString &path)
             dialog->deleteLater();
             if (count)
                 m_window.showSuccess(
-                    tr("%Ln entry(s) backed up to %1.", nullptr, static_cast<int>(*count)).arg(path));
+                    tr("%Ln record(s) backed up to %1.", nullptr, static_cast<int>(*count)).arg(path));
             else if (count.error().kind != ErrorKind::Stale) // Stale means that the user stopped the backup.
                 m_window.showWarning(errorText(count.error()));
         });

@@ -26,7 +26,7 @@ void ReminderScheduler::setTrackers(const TrackerList &trackers, int dayStartHou
     m_dayStartHour = dayStartHour;
     m_trackers.clear();
     for (const Tracker &tracker : trackers.listed()) {
-        if (tracker.reminder && !tracker.isArchived && !tracker.isHidden)
+        if (tracker.reminder && !tracker.isArchived)
             m_trackers.append(tracker);
     }
 }

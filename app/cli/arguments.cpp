@@ -40,7 +40,7 @@ time with an offset (2026-05-01T09:00:00+09:00).)";
 
 constexpr const char *valueHelp =
     R"(VALUE is a number with up to 3 decimals, or a duration such as 7:30. Separate the
-values of several fields with slashes, as in 120/80/64.
+values of several fields with slashes or spaces, as in 120/80/64.
 )";
 
 constexpr const char *definitionHelp =
@@ -102,7 +102,7 @@ Result<int> parsePositive(const QString &text)
 /// known yet.
 Result<QStringList> parseValueList(const QString &text)
 {
-    const QStringList values = text.split(u'/');
+    const QStringList values = splitValues(text);
     for (const QString &value : values) {
         if (value != "-"_L1 && (!value.isEmpty() || values.size() == 1))
             TRY(parseValueArgument({.key = {}, .isDuration = value.contains(u':')}, value));
@@ -752,7 +752,11 @@ CLI::Option *ArgumentParser::addEntryId(CLI::App *command)
 
 void ArgumentParser::addFieldOptions(CLI::App *command)
 {
-    addOption(command, "--at", "TIME", "The time of the entry", m_arguments.recordedAt, parseTime);
+    addOption(command, "--at", "TIME", "The time of the entry", m_arguments.recordedAt,
+              [this](const QString &text) {
+                  m_arguments.isDateOnly = !text.contains(u':');
+                  return parseTime(text);
+              });
     addTrackerOption(command, "The tracker, up to 64 characters");
     addOption(command, "--note", "TEXT", "The note, up to 2000 characters", m_arguments.note);
     for (const FieldSpec &field : additionalEntryFields()) {

@@ -34,6 +34,7 @@ struct Arguments
     QStringList oldMeterReadings; ///< has the same form as `values`
     bool allowsLowerReading = false;
     std::optional<OffsetDateTime> recordedAt;
+    bool isDateOnly = false; ///< `recordedAt` was given without a time, and is midnight
     std::optional<QString> note;
     QMap<QString, FieldValue> additionalFields; ///< by field name; an absent value clears the field
 

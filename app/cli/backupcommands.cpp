@@ -91,13 +91,13 @@ Result<ExitCode> runBackup(const CommandContext &context)
         for (const SignedOutAccountSummary &summary : profile->signedOutAccounts)
             context.console.printWarning(
                 u"The backup omits %1 of %2, because that account is signed out. Sign in and back up again, "
-                "or run '%3'."_s.arg(formatEntryCount(summary.recordCount),
+                "or run '%3'."_s.arg(formatRecordCount(summary.recordCount),
                                      describeBackupAccount(summary.account),
                                      toSingleLine(summary.exportCommand)));
     }
-    context.console.printResult(
-        {{u"entries"_s, count}},
-        u"Backed up %1 of %2.\n"_s.arg(formatEntryCount(count), describeBackupAccount(account)));
+    context.console.printResult({{u"entries"_s, count}},
+                                u"Backed up %1 (entries, trackers and settings) of %2.\n"_s.arg(
+                                    formatRecordCount(count), describeBackupAccount(account)));
     return ExitCode::Success;
 }
 
@@ -127,7 +127,7 @@ Result<ExitCode> runRestore(const CommandContext &context)
             .arg(report->notInBackup);
     if (report->skipped > 0)
         text += u"Skipped %1 with a conflict. Resolve the conflicts, then restore again.\n"_s.arg(
-            formatEntryCount(report->skipped));
+            formatRecordCount(report->skipped));
     if (arguments.dryRun)
         text += u"This was a dry run. Nothing was restored.\n"_s;
     context.console.printResult({{u"username"_s, report->source.username},

@@ -35,7 +35,7 @@ qint64 countViolations(const IntegrityReport &report)
 
 QString describeIntegrity(const IntegrityReport &report)
 {
-    QString text = u"entries: %1, operations: %2, attempts: %3, violations: %4\n"_s.arg(report.records)
+    QString text = u"records: %1, operations: %2, attempts: %3, violations: %4\n"_s.arg(report.records)
                        .arg(report.operations)
                        .arg(report.attempts)
                        .arg(countViolations(report));
@@ -119,7 +119,7 @@ Result<ExitCode> runRescue(const CommandContext &context)
     if (!context.console.isJson())
         context.console.print(
             u"recovered: %1 (%2 unsynced), lost: %3\nThe previous file was kept as %4\n"_s.arg(
-                formatEntryCount(recovery.recordCount), QString::number(recovery.unsyncedCount),
+                formatRecordCount(recovery.recordCount), QString::number(recovery.unsyncedCount),
                 recovery.lostCount ? QString::number(*recovery.lostCount) : u"unknown"_s,
                 recovery.damagedFilePath));
     TRY_ASSIGN(const IntegrityReport report, checkDatabase(context));

@@ -115,8 +115,21 @@ Result<void> assignValues(const Tracker &tracker, const QStringList &texts, bool
     return {};
 }
 
+/// Returns the first local time that belongs to the date of \p midnight if days start at \p dayStartHour.
+OffsetDateTime startOfAccountDay(const OffsetDateTime &midnight, int dayStartHour)
+{
+    // A daylight saving transition can skip the hour.
+    for (const int hour : {dayStartHour, dayStartHour + 1}) {
+        const auto times = resolveLocalTime(midnight.wallClock().addSecs(qint64(hour) * 3600));
+        if (!times.isEmpty())
+            return times.first();
+    }
+    return midnight;
+}
+
 /// Returns \p entry, which belongs to \p tracker, with the values that the command line sets.
-Result<Fields> withFieldOptions(const Tracker &tracker, EntryFields entry, const Arguments &arguments)
+Result<Fields> withFieldOptions(const EntryStore &store, const Tracker &tracker, EntryFields entry,
+                                const Arguments &arguments)
 {
     if (!arguments.oldMeterReadings.isEmpty() && tracker.kind != TrackerKind::Meter)
         return Error{ErrorKind::InvalidArgument,
@@ -124,6 +137,10 @@ Result<Fields> withFieldOptions(const Tracker &tracker, EntryFields entry, const
     TRY(assignValues(tracker, arguments.values, false, entry));
     TRY(assignValues(tracker, arguments.oldMeterReadings, true, entry));
     entry.recordedAt = arguments.recordedAt.value_or(entry.recordedAt);
+    if (arguments.isDateOnly) {
+        TRY_ASSIGN(const AccountSettings settings, store.settings());
+        entry.recordedAt = startOfAccountDay(entry.recordedAt, settings.dayStartHour);
+    }
     entry.note = arguments.note.value_or(entry.note);
     Fields result = entry;
     for (const auto &[name, value] : arguments.additionalFields.asKeyValueRange())
@@ -131,39 +148,67 @@ Result<Fields> withFieldOptions(const Tracker &tracker, EntryFields entry, const
     return result;
 }
 
-/// Fails if \p tracker is a meter and a value of \p entry is below the previous reading. Only the user knows
-/// whether the cause is a typing error, a replacement, or a meter that runs backward. \p id is null for a new
-/// entry.
+/// Returns the nearest entries of the meter \p tracker on one side of \p time, nearest first. They precede
+/// \p time if \p direction is descending, and follow it otherwise. The entry \p id is omitted.
+Result<QList<Entry>> adjacentReadings(const EntryStore &store, const Tracker &tracker,
+                                      const OffsetDateTime &time, const RecordId &id, Qt::SortOrder direction)
+{
+    const bool isBefore = direction == Qt::DescendingOrder;
+    // The filter compares dates, which depend on the UTC offset of each entry.
+    EntryFilter filter{.category = tracker.key};
+    (isBefore ? filter.to : filter.from) = entryDay(time, 0).addDays(isBefore ? 2 : -2);
+    for (int limit = meterPageSize;; limit *= 2) {
+        TRY_ASSIGN(auto readings, store.entries(filter, {.direction = direction}, limit));
+        const bool isComplete = readings.size() < limit;
+        readings.removeIf([&](const Entry &other) {
+            return other.id == id || (other.fields.recordedAt.instant <= time.instant) != isBefore;
+        });
+        if (isComplete || !readings.isEmpty())
+            return readings;
+    }
+}
+
+/// Fails if \p tracker is a meter and a value of \p entry is below the previous reading or above the next
+/// reading. Only the user knows whether the cause is a typing error, a replacement, or a meter that runs
+/// backward. \p id is null for a new entry.
 Result<void> checkMeterReading(const EntryStore &store, const Tracker &tracker, const EntryFields &entry,
                                const RecordId &id)
 {
     if (tracker.kind != TrackerKind::Meter)
         return {};
-    // The entries are listed newest first. Load more until the list reaches the previous reading.
-    const auto isEarlier = [&](const Entry &other) {
-        return other.id != id && other.fields.recordedAt.instant <= entry.recordedAt.instant;
+    TRY_ASSIGN(const auto earlier,
+               adjacentReadings(store, tracker, entry.recordedAt, id, Qt::DescendingOrder));
+    TRY_ASSIGN(const auto later, adjacentReadings(store, tracker, entry.recordedAt, id, Qt::AscendingOrder));
+    const auto rejection = [](const QString &problem) {
+        return Error{ErrorKind::InvalidArgument, problem + " If the value is correct, add --allow-lower."_L1};
     };
-    const EntryFilter filter{.category = tracker.key, .to = entryDay(entry.recordedAt, 0).addDays(2)};
-    QList<Entry> readings;
-    for (int limit = meterPageSize;; limit *= 2) {
-        TRY_ASSIGN(readings, store.entries(filter, {}, limit));
-        if (readings.size() < limit || isEarlier(readings.last()))
-            break;
-    }
     for (const TrackerField &field : tracker.visibleFields()) {
-        const auto oldMeter = tracker.valueOf(entry, field.replacedMeterKey());
-        const auto value = oldMeter ? oldMeter : tracker.valueOf(entry, field.key);
-        const auto previous = std::ranges::find_if(readings, [&](const Entry &other) {
-            return isEarlier(other) && tracker.valueOf(other.fields, field.key);
-        });
-        if (!value || previous == readings.end())
-            continue;
-        if (const Decimal last = *tracker.valueOf(previous->fields, field.key); *value < last)
-            return Error{
-                ErrorKind::InvalidArgument,
-                u"%1 is below the previous reading, %2. If the meter was replaced, pass its last reading "
-                "with --old-meter. If the value is correct, add --allow-lower."_s.arg(value->toString(),
-                                                                                      last.toString())};
+        const auto reading = [&](const EntryFields &fields) { return tracker.valueOf(fields, field.key); };
+        // In a replacement, the old meter continues the series.
+        const auto continuation = [&](const EntryFields &fields) {
+            const auto oldMeter = tracker.valueOf(fields, field.replacedMeterKey());
+            return oldMeter ? oldMeter : reading(fields);
+        };
+        const auto nearest = [](const QList<Entry> &entries, const auto &valueOf) -> std::optional<Decimal> {
+            for (const Entry &other : entries) {
+                if (const auto value = valueOf(other.fields))
+                    return value;
+            }
+            return std::nullopt;
+        };
+        if (const auto value = continuation(entry), previous = nearest(earlier, reading);
+            value && previous && *value < *previous) {
+            const QString problem =
+                entry.values.contains(field.replacedMeterKey())
+                    ? u"The last reading of the old meter, %1, is below the previous reading, %2."_s
+                    : u"%1 is below the previous reading, %2. If the meter was replaced, pass its last "
+                      "reading with --old-meter."_s;
+            return rejection(problem.arg(value->toString(), previous->toString()));
+        }
+        if (const auto value = reading(entry), next = nearest(later, continuation);
+            value && next && *value > *next)
+            return rejection(u"%1 is above the next reading, %2. Check the value and the time."_s.arg(
+                value->toString(), next->toString()));
     }
     return {};
 }
@@ -238,11 +283,14 @@ Result<ExitCode> runAdd(const CommandContext &context)
     const Tracker tracker =
         arguments.tracker ? trackers.resolve(*arguments.tracker) : trackers.forCategory({});
     if (arguments.values.value(0).isEmpty() && !tracker.defaultValue)
-        return Error{ErrorKind::InvalidArgument,
-                     u"VALUE is required. Run 'daybook-cli add --help' for usage."_s};
+        return Error{
+            ErrorKind::InvalidArgument,
+            arguments.values.isEmpty()
+                ? u"VALUE is required. Run 'daybook-cli add --help' for usage."_s
+                : u"The first value is required. Only later values can be omitted, as in 120//64."_s};
     const EntryFields defaults{
         tracker.defaultValue.value_or(Decimal()), withLocalOffset(context.clock.now()), tracker.key, {}};
-    TRY_ASSIGN(const Fields fields, withFieldOptions(tracker, defaults, arguments));
+    TRY_ASSIGN(const Fields fields, withFieldOptions(*store, tracker, defaults, arguments));
     if (!arguments.allowsLowerReading)
         TRY(checkMeterReading(*store, tracker, EntryFields::from(fields), {}));
     TRY_ASSIGN(const auto id, store->create(entryCollection().name, fields));
@@ -262,7 +310,7 @@ Result<ExitCode> runEdit(const CommandContext &context)
         EntryFields moved = entry.fields;
         if (tracker.id() != source.id())
             tracker.adopt(moved, source);
-        TRY_ASSIGN(const Fields fields, withFieldOptions(tracker, moved, arguments));
+        TRY_ASSIGN(const Fields fields, withFieldOptions(store, tracker, moved, arguments));
         // The user may have accepted a lower reading before, so a new note or label is not checked.
         const EntryFields edited = EntryFields::from(fields);
         const auto reading = [](const EntryFields &e) {

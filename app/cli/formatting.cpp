@@ -519,6 +519,8 @@ QString formatInstant(Instant instant) { return OffsetDateTime{instant, {}}.toRf
 
 QString formatEntryCount(qint64 count) { return (count == 1 ? u"%1 entry"_s : u"%1 entries"_s).arg(count); }
 
+QString formatRecordCount(qint64 count) { return (count == 1 ? u"%1 record"_s : u"%1 records"_s).arg(count); }
+
 QString formatChangeCount(qint64 count) { return (count == 1 ? u"%1 change"_s : u"%1 changes"_s).arg(count); }
 
 QString toText(const SignedOutAccountSummary &summary)

@@ -46,6 +46,8 @@ QString weekdayName(int day);
 QString formatInstant(Instant instant);
 /// Returns "1 entry" or, for example, "2 entries".
 QString formatEntryCount(qint64 count);
+/// Formats a \p count that includes trackers and settings as well as entries.
+QString formatRecordCount(qint64 count);
 /// Returns "1 change" or, for example, "2 changes".
 QString formatChangeCount(qint64 count);
 /// Returns a line that suggests the `adopt` command, or an empty string if \p localEntryCount is 0.

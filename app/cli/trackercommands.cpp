@@ -159,6 +159,8 @@ Result<ExitCode> runTrackerAdd(const CommandContext &context)
 {
     const TrackerOptions &options = context.arguments.trackerOptions;
     const QString name = context.arguments.tracker->trimmed();
+    if (name.isEmpty())
+        return invalidDefinition(u"The name is required. Run 'daybook-cli tracker add --help' for usage."_s);
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     if (const auto existing = trackers.findByName(name))

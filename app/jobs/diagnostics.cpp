@@ -26,7 +26,7 @@ VerificationResult toVerificationResult(const IntegrityReport &report)
     const QString verdict = report.isClean() ? Diagnostics::tr("No problems were found.")
                                              : Diagnostics::tr("%Ln problem(s) were found.", nullptr,
                                                                static_cast<int>(problemCount));
-    const QString totals = Diagnostics::tr("Entries: %1, operations: %2, attempts: %3")
+    const QString totals = Diagnostics::tr("Records: %1, operations: %2, attempts: %3")
                                .arg(locale.toString(report.records), locale.toString(report.operations),
                                     locale.toString(report.attempts));
     VerificationResult result;

@@ -80,7 +80,7 @@ QString formatSystemInfo(const DatabaseInfo &info, Instant now)
 QString formatIntegrityReport(const IntegrityReport &report)
 {
     QString text =
-        QStringLiteral("all accounts: entries: %1, operations: %2, attempts: %3, violations: %4\n")
+        QStringLiteral("all accounts: records: %1, operations: %2, attempts: %3, violations: %4\n")
             .arg(report.records)
             .arg(report.operations)
             .arg(report.attempts)

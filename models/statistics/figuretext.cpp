@@ -55,7 +55,8 @@ QString formatMagnitude(const TrackerField &field, const Rational &value, int de
 {
     if (field.isDuration) {
         const Rational minutes = (value.abs() * Rational(60)).rounded();
-        // Subtracting 29.5 minutes turns the rounding into truncation.
+        // Rational cannot truncate. For whole minutes, round((minutes - 29.5) / 60) equals floor(minutes /
+        // 60).
         const Rational hours = ((minutes - Rational(59, 2)) / Rational(60)).rounded();
         const QString remainder = (minutes - hours * Rational(60)).toString(0).rightJustified(2, u'0');
         return groupedDigits(hours.toString(0), locale) + u':' + localizedDigits(remainder, locale);
@@ -286,7 +287,7 @@ private:
     /// Returns the number for a field, or an empty string if it is unknown.
     using FieldFormatter = std::function<QString(const TrackerField &field, qsizetype index)>;
 
-    /// Formats the headline fields. A pair has no unit, because it would not fit into a tile.
+    /// Formats the headline fields. Two values, such as `124/79`, omit the unit so that they fit into a tile.
     QString headline(const FieldFormatter &format) const
     {
         QStringList numbers;
@@ -315,7 +316,13 @@ private:
     Figure trend() const
     {
         Figure figure{u"trend"_s, FigureText::tr("7-day average"), unknownFigure()};
-        const QList<MovingAverage> averages = m_statistics.averages.value(0);
+        QList<MovingAverage> averages = m_statistics.averages.value(0);
+        // End at the last entry, like the line in the chart.
+        if (!m_statistics.points.isEmpty()) {
+            const QDate lastDay = m_statistics.calendar.dayOf(m_statistics.points.last().recordedAt);
+            while (averages.size() > 1 && averages.last().day > lastDay)
+                averages.removeLast();
+        }
         if (averages.isEmpty())
             return figure;
         const TrackerField &field = m_fields.first();
@@ -362,7 +369,10 @@ private:
             return current && before ? formatChange(m_tracker.kind, field, *current, *before, m_locale)
                                      : QString();
         });
-        return {u"change"_s, title, value, FigureText::tr("compared with %1").arg(name)};
+        const bool isPartlyCovered = m_tracker.kind == TrackerKind::Meter && previous.isPartial;
+        const QString detail =
+            isPartlyCovered ? FigureText::tr("compared with part of %1") : FigureText::tr("compared with %1");
+        return {u"change"_s, title, value, detail.arg(name)};
     }
 
     Figure total(const QString &id, const QString &title, const Bucket &bucket) const

@@ -22,8 +22,8 @@ struct TimeWindow
     }
 };
 
-/// Condenses the readings of one tracker, and computes the statistics of any range of the days that were
-/// read.
+/// Aggregates the readings of one tracker in a single pass, so that the statistics of any range of days can
+/// be computed without reading them again.
 class Series
 {
 public:
@@ -42,6 +42,7 @@ public:
     /// Reads the readings that are needed for \p days. Call it only once.
     ///
     /// If \p observe is set, it receives the readings that belong to \p observedDays, oldest first.
+    /// \p observedDays is the displayed period, whereas \p days also covers the days needed for comparisons.
     virtual Result<void> read(ReadingSource &source, const DateRange &days,
                               const DateRange &observedDays = {}, const Observer &observe = {}) = 0;
     /// Returns the statistics of the bounded range \p days. Bucket::period is not set.

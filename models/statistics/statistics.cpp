@@ -345,6 +345,22 @@ Result<void> summarizeTotals(TrackerSummary &summary, ReadingSource &source, con
     return {};
 }
 
+/// Returns the current day in the account's time zone, unless the user is traveling: if the latest reading
+/// has another date on its own clock, and that date has not ended there, returns that date.
+Result<QDate> findToday(ReadingSource &source, const Tracker &tracker, const Calendar &calendar, Instant now)
+{
+    QDate today = calendar.dayAt(now);
+    TRY(source.scan(now - std::chrono::days(1), now + Milliseconds(1), Qt::DescendingOrder,
+                    [&](const Reading &reading) {
+                        const QDate day = dayOfReading(reading, tracker, calendar);
+                        if (day != calendar.dayAt(reading.recordedAt.instant) &&
+                            day == calendar.dayOf({now, reading.recordedAt.utcOffset}))
+                            today = day;
+                        return false;
+                    }));
+    return today;
+}
+
 } // namespace
 
 QList<int> TargetCounts::percentages() const
@@ -406,7 +422,7 @@ Result<TrackerStatistics> computeStatistics(ReadingSource &source, const Tracker
                                             const Period &period, const Calendar &calendar, Instant now,
                                             std::optional<PeriodUnit> bucketUnit)
 {
-    const QDate today = calendar.dayAt(now);
+    TRY_ASSIGN(const QDate today, findToday(source, tracker, calendar, now));
     TRY_ASSIGN(const auto foundFirst, findOutermostReading(source, Qt::AscendingOrder, tracker, calendar));
     TRY_ASSIGN(const auto foundLast, findOutermostReading(source, Qt::DescendingOrder, tracker, calendar));
     const OutermostReading first = foundFirst.value_or(OutermostReading{now, today});
@@ -467,7 +483,8 @@ Result<TrackerStatistics> computeStatistics(ReadingSource &source, const Tracker
 Result<TrackerSummary> computeSummary(ReadingSource &source, const Tracker &tracker, const Calendar &calendar,
                                       Instant now)
 {
-    TrackerSummary summary{.today = calendar.dayAt(now)};
+    TRY_ASSIGN(const QDate today, findToday(source, tracker, calendar, now));
+    TrackerSummary summary{.today = today};
     const bool isMeasurement = tracker.kind == TrackerKind::Measurement;
     std::optional<qint64> latestKey;
     TRY(source.scan(Instant::min(), Instant::max(), Qt::DescendingOrder, [&](const Reading &reading) {

@@ -128,7 +128,8 @@ struct TrackerStatistics
 
     // Amounts only:
     QList<LabelTotal> labels = {}; ///< largest total first
-    /// If the period is running: as many days of the preceding period as have begun in this period.
+    /// The start of the previous period, with as many days as have begun in this period. Set only while this
+    /// period is running.
     std::optional<Bucket> previousToDate = {};
 
     // Amounts and meters that have a targetFieldIndex():

@@ -19,6 +19,22 @@ QList<RecordChange> changesToHide(Tracker tracker)
     return tracker.record ? QList{tracker.toChange()} : QList<RecordChange>();
 }
 
+/// Returns the tracker of \p entries that has the most visible fields, preferring trackers with a record.
+Tracker trackerWithMostFields(const TrackerList &trackers, const QList<Entry> &entries)
+{
+    QMap<QString, Tracker> sources;
+    for (const Entry &entry : entries) {
+        if (!sources.contains(entry.fields.category))
+            sources.insert(entry.fields.category, trackers.forCategory(entry.fields.category));
+    }
+    Tracker widest = Tracker::forCategory({});
+    for (const Tracker &source : std::as_const(sources)) {
+        if (!widest.record || source.visibleFields().size() > widest.visibleFields().size())
+            widest = source;
+    }
+    return widest;
+}
+
 } // namespace
 
 Result<std::unique_ptr<EntryStore>> EntryStore::open(const QString &databasePath, AccountId account,
@@ -81,7 +97,7 @@ Result<TrackerList> EntryStore::trackers() const
 
 Result<void> EntryStore::saveTracker(const Tracker &tracker)
 {
-    // Two devices can give different trackers the same name. That must not prevent other changes to them.
+    // Reading all trackers is unnecessary for most changes.
     const bool isNameUnchanged = tracker.record && !tracker.record->fields.get<bool>(u"hidden"_s) &&
                                  tracker.record->fields.get<QString>(u"name"_s) == tracker.name;
     if (!isNameUnchanged) {
@@ -119,12 +135,26 @@ Result<void> EntryStore::deleteTracker(const Tracker &tracker)
 
 Result<void> EntryStore::moveEntries(const QList<RecordId> &ids, const Tracker &target)
 {
-    TRY_ASSIGN(const auto stored, records(trackerCollection().name));
-    const TrackerList sources(stored, {});
+    TRY_ASSIGN(const auto all, trackers());
+    Tracker destination = all.forCategory(target.key);
+    QList<RecordChange> changes;
+    if (!destination.latestEntryAt && (!destination.record || destination.isHidden)) {
+        TRY_ASSIGN(const auto moved, entriesById(ids));
+        const Tracker source = trackerWithMostFields(all, moved);
+        // Without any record, the default definition applies to both trackers.
+        if (!target.key.isEmpty() && (source.record || destination.record)) {
+            destination = all.prepareNew({.name = target.name,
+                                          .kind = source.kind,
+                                          .fields = source.fields,
+                                          .targetPeriod = source.targetPeriod,
+                                          .defaultValue = source.defaultValue});
+            changes += destination.toChange();
+        }
+    }
     TRY_ASSIGN(const auto edits, editsOf(ids, [&](EntryFields &fields) {
-                   target.adopt(fields, sources.forCategory(fields.category));
+                   destination.adopt(fields, all.forCategory(fields.category));
                }));
-    return apply(MutationKind::Edit, edits);
+    return apply(MutationKind::Edit, changes + edits);
 }
 
 Result<void> EntryStore::setLabel(const QList<RecordId> &ids, const QString &label)

@@ -18,7 +18,8 @@ enum ReadingColumn { KeyColumn, TimeColumn, ValueColumn, FirstOptionalColumn };
 constexpr auto readingColumns = "record_key, recorded_at * 4096 + recorded_at_offset + 2048, value"_L1;
 constexpr auto membersColumn = R"(, CAST("values" AS BLOB))"_L1;
 
-/// Unpacks TimeColumn, which combines the instant and the offset because each column adds a tenth to a scan.
+/// Unpacks TimeColumn, which combines the instant and the offset because Qt SQL needs about 10% longer for
+/// each further column.
 OffsetDateTime readPackedTime(const Statement &row)
 {
     const qint64 packed = row.number(TimeColumn);

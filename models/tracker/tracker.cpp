@@ -128,19 +128,29 @@ Result<void> validateTracker(const Fields &fields)
 std::optional<Fields> mergeCreatedTrackers(const Fields &localFields, const Fields &remoteFields)
 {
     const auto local = Tracker::from(localFields);
-    auto remote = Tracker::from(remoteFields);
-    if (!local || !remote || !local->hasSameStructure(*remote))
+    const auto remote = Tracker::from(remoteFields);
+    if (!local || !remote || local->kind != remote->kind ||
+        !std::ranges::equal(local->visibleFields(), remote->visibleFields(), {}, &TrackerField::unit,
+                            &TrackerField::unit))
         return std::nullopt;
     const Fields defaults = Tracker::forCategory(local->key).toFields();
     Fields merged = mergeFields(trackerCollection(), defaults, remoteFields, localFields).fields;
     merged.set(u"hidden"_s, trueOrAbsent(local->isHidden && remote->isHidden));
+
     // The targets are part of the definition, which merges as a unit.
     const auto hasTarget = [](const Tracker &tracker) {
         return std::ranges::any_of(tracker.fields, &TrackerField::hasTarget);
     };
-    if (hasTarget(*local) && !hasTarget(*remote)) {
-        for (const QString &name : trackerCollection().mergeUnit(u"fields"_s))
-            merged.set(name, localFields.value(name));
+    const bool keepsLocal = hasTarget(*local) && !hasTarget(*remote);
+    for (const QString &name : trackerCollection().mergeUnit(u"fields"_s))
+        merged.set(name, (keepsLocal ? localFields : remoteFields).value(name));
+    // Entries have their values under the field keys of both definitions.
+    QList<TrackerField> fields = (keepsLocal ? local : remote)->fields;
+    for (const TrackerField &field : (keepsLocal ? remote : local)->fields.sliced(1)) {
+        if (std::ranges::find(fields, field.key, &TrackerField::key) != fields.end())
+            continue;
+        fields += field;
+        merged.set(u"fields"_s, encodeTrackerFields(fields));
     }
     return merged;
 }

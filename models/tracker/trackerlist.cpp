@@ -2,7 +2,42 @@
 
 #include "models/entry/textsearch.h"
 
+#include <QSet>
+
 namespace daybook {
+
+namespace {
+
+/// Returns \p text followed by \p suffix, shortened to the length of a key or a name.
+QString withSuffix(const QString &text, const QString &suffix)
+{
+    const auto maxLength = static_cast<size_t>(maximumCategoryCodePoints - suffix.size());
+    return QString::fromStdU32String(text.toStdU32String().substr(0, maxLength)) + suffix;
+}
+
+/// Makes the names of the listed \p trackers unique, because offline devices can give two trackers the same
+/// name. A tracker that is named after its key keeps the name.
+void numberDuplicateNames(QMap<QString, Tracker> &trackers)
+{
+    QSet<QString> names;
+    QList<Tracker *> renamed;
+    for (const auto &[key, tracker] : trackers.asKeyValueRange()) {
+        if (!tracker.isListed())
+            continue;
+        if (!tracker.record || foldCategory(tracker.name) == key)
+            names.insert(key);
+        else
+            renamed.append(&tracker);
+    }
+    for (Tracker *tracker : std::as_const(renamed)) {
+        const QString name = tracker->name;
+        for (int counter = 2; names.contains(foldCategory(tracker->name)); ++counter)
+            tracker->name = withSuffix(name, QStringLiteral(" (%1)").arg(counter));
+        names.insert(foldCategory(tracker->name));
+    }
+}
+
+} // namespace
 
 TrackerList::TrackerList(const QList<Record> &records, const QMap<QString, Instant> &categories)
 {
@@ -21,6 +56,7 @@ TrackerList::TrackerList(const QList<Record> &records, const QMap<QString, Insta
             tracker = Tracker::forCategory(category);
         tracker.latestEntryAt = std::max(tracker.latestEntryAt.value_or(latestEntryAt), latestEntryAt);
     }
+    numberDuplicateNames(m_trackers);
     QMultiMap<QString, Tracker> byName;
     for (const Tracker &tracker : std::as_const(m_trackers)) {
         if (tracker.isListed())
@@ -63,9 +99,7 @@ Tracker TrackerList::prepareNew(Tracker definition) const
 {
     for (int counter = 1;; ++counter) {
         const QString suffix = counter == 1 ? QString() : u' ' + QString::number(counter);
-        const auto maxNameLength = static_cast<size_t>(maximumCategoryCodePoints - suffix.size());
-        const Tracker holder = forCategory(
-            QString::fromStdU32String(definition.name.toStdU32String().substr(0, maxNameLength)) + suffix);
+        const Tracker holder = forCategory(withSuffix(definition.name, suffix));
         // A category without a record gets the definition if the user has entered its name.
         const bool isAvailable = holder.record ? !holder.isListed() && holder.hasSameStructure(definition)
                                                : counter == 1 || !holder.latestEntryAt;

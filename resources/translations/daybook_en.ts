@@ -89,10 +89,10 @@
 <context>
     <name>daybook::BackupController</name>
     <message numerus="yes">
-        <source>%Ln entry(s) backed up to %1.</source>
+        <source>%Ln record(s) backed up to %1.</source>
         <translation>
-            <numerusform>%Ln entry backed up to %1.</numerusform>
-            <numerusform>%Ln entries backed up to %1.</numerusform>
+            <numerusform>%Ln record backed up to %1.</numerusform>
+            <numerusform>%Ln records backed up to %1.</numerusform>
         </translation>
     </message>
 </context>
@@ -116,20 +116,6 @@
 <context>
     <name>daybook::ComparisonDialog</name>
     <message numerus="yes">
-        <source>%Ln synced entry(s) compared with the server.</source>
-        <translation>
-            <numerusform>%Ln synced entry was compared with the server.</numerusform>
-            <numerusform>%Ln synced entries were compared with the server.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln entry(s) must be repaired.</source>
-        <translation>
-            <numerusform>%Ln entry must be repaired.</numerusform>
-            <numerusform>%Ln entries must be repaired.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>The next sync will download %Ln change(s).</source>
         <translation>
             <numerusform>The next sync will download %Ln change.</numerusform>
@@ -137,17 +123,31 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln entry(s) with a pending change, an error or a conflict skipped.</source>
+        <source>%Ln synced record(s) compared with the server.</source>
         <translation>
-            <numerusform>%Ln entry with a pending change, an error or a conflict was skipped.</numerusform>
-            <numerusform>%Ln entries with a pending change, an error or a conflict were skipped.</numerusform>
+            <numerusform>%Ln synced record compared with the server.</numerusform>
+            <numerusform>%Ln synced records compared with the server.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>Comparing… %Ln entry(s) read from the server.</source>
+        <source>%Ln record(s) must be repaired.</source>
         <translation>
-            <numerusform>Comparing… %Ln entry has been read from the server.</numerusform>
-            <numerusform>Comparing… %Ln entries have been read from the server.</numerusform>
+            <numerusform>%Ln record must be repaired.</numerusform>
+            <numerusform>%Ln records must be repaired.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln record(s) with a pending change, an error or a conflict skipped.</source>
+        <translation>
+            <numerusform>%Ln record with a pending change, an error or a conflict skipped.</numerusform>
+            <numerusform>%Ln records with a pending change, an error or a conflict skipped.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Comparing… %Ln record(s) read from the server.</source>
+        <translation>
+            <numerusform>Comparing… %Ln record read from the server.</numerusform>
+            <numerusform>Comparing… %Ln records read from the server.</numerusform>
         </translation>
     </message>
 </context>
@@ -444,10 +444,10 @@
 <context>
     <name>daybook::RestoreDialog</name>
     <message numerus="yes">
-        <source>%Ln entry(s) restored.</source>
+        <source>%Ln record(s) restored.</source>
         <translation>
-            <numerusform>%Ln entry restored.</numerusform>
-            <numerusform>%Ln entries restored.</numerusform>
+            <numerusform>%Ln record restored.</numerusform>
+            <numerusform>%Ln records restored.</numerusform>
         </translation>
     </message>
 </context>

@@ -239,10 +239,6 @@
         <translation>띠: 목표</translation>
     </message>
     <message>
-        <source>Outlined: partial</source>
-        <translation>테두리 막대: 일부 기간</translation>
-    </message>
-    <message>
         <source>Select a field in the legend.</source>
         <translation>범례에서 필드를 선택하세요.</translation>
     </message>
@@ -267,6 +263,10 @@
         <translation>
             <numerusform>%1: 값 %Ln개, 최저 %2, 최고 %3.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Outlined bars: incomplete periods</source>
+        <translation>윤곽선 막대: 불완전한 기간</translation>
     </message>
 </context>
 <context>
@@ -1135,6 +1135,10 @@
     <message>
         <source>at most %1</source>
         <translation>%1 이하</translation>
+    </message>
+    <message>
+        <source>compared with part of %1</source>
+        <translation>%1 일부 기간 대비</translation>
     </message>
 </context>
 <context>
@@ -2484,9 +2488,9 @@ Last error: %2</source>
         <translation>중지</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln entry(s) backed up to %1.</source>
+        <source>%Ln record(s) backed up to %1.</source>
         <translation>
-            <numerusform>기록 %Ln개를 %1 파일에 백업했습니다.</numerusform>
+            <numerusform>레코드 %Ln개를 %1 파일에 백업했습니다.</numerusform>
         </translation>
     </message>
 </context>
@@ -2625,18 +2629,6 @@ Last error: %2</source>
         <source>Not downloaded yet</source>
         <translation>아직 다운로드되지 않음</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln synced entry(s) compared with the server.</source>
-        <translation>
-            <numerusform>동기화된 항목 %Ln개를 서버와 비교했습니다.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln entry(s) must be repaired.</source>
-        <translation>
-            <numerusform>항목 %Ln개를 복구해야 합니다.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>No repair is needed.</source>
         <translation>복구할 필요가 없습니다.</translation>
@@ -2647,21 +2639,9 @@ Last error: %2</source>
             <numerusform>다음 동기화에서 변경 사항 %Ln개를 다운로드합니다.</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln entry(s) with a pending change, an error or a conflict skipped.</source>
-        <translation>
-            <numerusform>대기 중인 변경 사항, 오류 또는 충돌이 있는 항목 %Ln개는 건너뛰었습니다.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Only the first %L1 differences are listed.</source>
         <translation>처음 %L1개의 차이만 표시됩니다.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Comparing… %Ln entry(s) read from the server.</source>
-        <translation>
-            <numerusform>비교 중… 서버에서 항목 %Ln개를 읽었습니다.</numerusform>
-        </translation>
     </message>
     <message>
         <source>Repairing… The repair continues if you close this dialog.</source>
@@ -2670,6 +2650,30 @@ Last error: %2</source>
     <message>
         <source>The entries could not be compared with the server.</source>
         <translation>항목을 서버와 비교할 수 없습니다.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln synced record(s) compared with the server.</source>
+        <translation>
+            <numerusform>동기화된 레코드 %Ln개를 서버와 비교했습니다.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln record(s) must be repaired.</source>
+        <translation>
+            <numerusform>레코드 %Ln개를 복구해야 합니다.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln record(s) with a pending change, an error or a conflict skipped.</source>
+        <translation>
+            <numerusform>대기 중인 변경 사항, 오류 또는 충돌이 있는 레코드 %Ln개는 건너뛰었습니다.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Comparing… %Ln record(s) read from the server.</source>
+        <translation>
+            <numerusform>비교 중… 서버에서 레코드 %Ln개를 읽었습니다.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -2784,6 +2788,10 @@ Last error: %2</source>
     <message>
         <source>On the server: %1</source>
         <translation>서버: %1</translation>
+    </message>
+    <message>
+        <source>(differences only)</source>
+        <translation>(다른 부분만)</translation>
     </message>
 </context>
 <context>
@@ -3005,16 +3013,16 @@ Last error: %2</source>
         </translation>
     </message>
     <message>
-        <source>Entries: %1, operations: %2, attempts: %3</source>
-        <translation>기록: %1, 작업: %2, 시도: %3</translation>
-    </message>
-    <message>
         <source>Invariant %1: %2</source>
         <translation>불변 조건 %1: %2</translation>
     </message>
     <message>
         <source>cannot save the report to “%1”: %2</source>
         <translation>보고서를 “%1”에 저장할 수 없습니다: %2</translation>
+    </message>
+    <message>
+        <source>Records: %1, operations: %2, attempts: %3</source>
+        <translation>레코드: %1, 작업: %2, 시도: %3</translation>
     </message>
 </context>
 <context>
@@ -3216,10 +3224,6 @@ Last error: %2</source>
         </translation>
     </message>
     <message>
-        <source>Choose a tracker or type a new name. The values keep their order and are not converted.</source>
-        <translation>트래커를 선택하거나 새 이름을 입력하세요. 값은 순서대로 옮겨지며 단위는 변환되지 않습니다.</translation>
-    </message>
-    <message>
         <source>Choose a tracker.</source>
         <translation>트래커를 선택하세요.</translation>
     </message>
@@ -3248,6 +3252,14 @@ Last error: %2</source>
     <message>
         <source>The default will be restored. No entries will be deleted.</source>
         <translation>기본값으로 되돌립니다. 기록은 삭제되지 않습니다.</translation>
+    </message>
+    <message>
+        <source>“%1” has no fields for these values: %2. They will be kept, but will not appear in columns, charts or statistics. Choose another tracker, or click Move again.</source>
+        <translation>“%1”에는 다음 값에 해당하는 필드가 없습니다: %2. 값은 보관되지만 열, 차트, 통계에는 표시되지 않습니다. 다른 트래커를 선택하거나 이동을 한 번 더 클릭하세요.</translation>
+    </message>
+    <message>
+        <source>Choose a tracker, or type a name to create one with the same fields. The values keep their order and are not converted.</source>
+        <translation>트래커를 선택하거나, 이름을 입력하여 같은 필드를 가진 트래커를 만드세요. 값의 순서는 유지되며 단위는 변환되지 않습니다.</translation>
     </message>
 </context>
 <context>
@@ -3413,8 +3425,8 @@ Sign in to sync your entries with other devices.</source>
         <translation>그대로 저장</translation>
     </message>
     <message>
-        <source>Enter Replacement</source>
-        <translation>교체 입력</translation>
+        <source>Yes, It Was Replaced</source>
+        <translation>예, 교체했습니다</translation>
     </message>
 </context>
 <context>
@@ -4097,10 +4109,6 @@ Sign in to sync your entries with other devices.</source>
         <translation>종료(&amp;Q)</translation>
     </message>
     <message>
-        <source>Sign in now?</source>
-        <translation>지금 로그인하시겠습니까?</translation>
-    </message>
-    <message>
         <source>Sign out now?</source>
         <translation>지금 로그아웃하시겠습니까?</translation>
     </message>
@@ -4199,6 +4207,10 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>The tracker that you are editing has not been saved.</source>
         <translation>편집 중인 트래커가 저장되지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>Sign in now? Switching to another account discards unsaved input.</source>
+        <translation>지금 로그인할까요? 다른 계정으로 전환하면 저장하지 않은 입력이 사라집니다.</translation>
     </message>
 </context>
 <context>
@@ -4652,26 +4664,6 @@ Sign in to sync your entries with other devices.</source>
         <translation>이 백업에는 %2 서버의 %1 계정 기록이 들어 있습니다.</translation>
     </message>
     <message>
-        <source>Entries to add: %1</source>
-        <translation>추가할 기록: %1</translation>
-    </message>
-    <message>
-        <source>Entries to change: %1</source>
-        <translation>변경할 기록: %1</translation>
-    </message>
-    <message>
-        <source>Unchanged entries: %1</source>
-        <translation>변경되지 않는 기록: %1</translation>
-    </message>
-    <message>
-        <source>Entries that are not in the backup and are kept: %1</source>
-        <translation>백업에 없지만 유지되는 기록: %1</translation>
-    </message>
-    <message>
-        <source>Entries that are skipped because of a conflict: %1</source>
-        <translation>충돌 때문에 건너뛰는 기록: %1</translation>
-    </message>
-    <message>
         <source>The current values of changed entries remain under Earlier Versions.</source>
         <translation>변경되는 기록의 현재 값은 이전 버전에 남습니다.</translation>
     </message>
@@ -4731,12 +4723,6 @@ Sign in to sync your entries with other devices.</source>
         <source>Comparing…</source>
         <translation>비교 중…</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln entry(s) restored.</source>
-        <translation>
-            <numerusform>기록 %Ln개를 복원했습니다.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The restore is incomplete. Click Restore to restore the remaining entries.</source>
         <translation>복원이 완료되지 않았습니다. 나머지 기록을 복원하려면 복원을 클릭하세요.</translation>
@@ -4748,6 +4734,32 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>&amp;Close</source>
         <translation>닫기(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Records to add: %1</source>
+        <translation>추가할 레코드: %1</translation>
+    </message>
+    <message>
+        <source>Records to change: %1</source>
+        <translation>변경할 레코드: %1</translation>
+    </message>
+    <message>
+        <source>Unchanged records: %1</source>
+        <translation>변경되지 않는 레코드: %1</translation>
+    </message>
+    <message>
+        <source>Records that are not in the backup and are kept: %1</source>
+        <translation>백업에 없지만 유지되는 레코드: %1</translation>
+    </message>
+    <message>
+        <source>Records that are skipped because of a conflict: %1</source>
+        <translation>충돌 때문에 건너뛰는 레코드: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln record(s) restored.</source>
+        <translation>
+            <numerusform>레코드 %Ln개를 복원했습니다.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -5075,6 +5087,10 @@ Sign in to sync your entries with other devices.</source>
 %1</source>
         <translation>현재 계정이 해당 계정을 대체한다면 다음 명령으로 기록을 업로드하세요:
 %1</translation>
+    </message>
+    <message>
+        <source>The data of “%1” stays on this device, where it can be read without a password. To remove it, cancel and choose Account &gt; Sign Out.</source>
+        <translation>“%1”의 데이터는 이 기기에 남아 있으며 비밀번호 없이 읽을 수 있습니다. 데이터를 제거하려면 취소한 다음 계정 &gt; 로그아웃을 선택하세요.</translation>
     </message>
 </context>
 <context>

@@ -115,6 +115,18 @@ private Q_SLOTS:
         QCOMPARE(fixture.checkAt(january(13, 20, 5)), u"none"_s);
     }
 
+    void deletedTrackerRemindsOnlyWhileItHasEntries()
+    {
+        Tracker deleted = remindedTracker(u"Run"_s);
+        deleted.isHidden = true;
+        Fixture fixture({deleted});
+        QCOMPARE(fixture.checkAt(january(12, 20)), QString());
+        fixture.scheduler->setTrackers({{Record{trackerCollection(), deleted.id(), deleted.toFields()}},
+                                        {{deleted.key, january(10, 7)}}},
+                                       0);
+        QCOMPARE(fixture.checkAt(january(12, 21)), u"Run"_s);
+    }
+
     void dismissedReminderDoesNotReturn()
     {
         Fixture fixture({remindedTracker(u"A"_s), remindedTracker(u"B"_s), remindedTracker(u"C"_s)});

@@ -67,6 +67,7 @@ private Q_SLOTS:
         Tracker pressure = Tracker::forCategory(u"Pressure"_s);
         pressure.fields[0].name = u"Systolic"_s;
         pressure.fields[0].maximum = *Decimal::fromThousandths(135'000);
+        pressure.fields[0].decimals = 0;
         QVERIFY(store().saveTracker(pressure));
         const Instant start = OffsetDateTime::fromRfc3339("2026-03-01T08:00:00Z")->instant;
         const auto add = [&](int value, Instant time, const QString &key, const QString &note) {
@@ -79,6 +80,7 @@ private Q_SLOTS:
             add(120, start + 2h + 12h * i, u"Pressure"_s, u"Reading%1x"_s.arg(i));
         add(177, start - 48h, u"Pressure"_s, u"Earlier"_s);
         add(987, start, u"Secret"_s, u"Confidential"_s);
+        QVERIFY(store().addEntry({*Decimal::fromThousandths(120'505), {start, {}}, u"Pressure"_s, {}}));
     }
 
     void cleanupTestCase() { m_application.reset(); }
@@ -92,6 +94,13 @@ private Q_SLOTS:
         VERIFY_CONTAINS(pagesOf({{u"Pressure"_s, u"Secret"_s}, m_march}).last(), "Secret", "Confidential",
                         "987");
         QVERIFY(!pagesOf({{u"Pressure"_s}, m_march, {}, false}).join(u' ').contains(u"Headache"));
+    }
+
+    void extraDigitsOfOneValueDoNotAffectOthers()
+    {
+        const QString text = pagesOf({{u"Pressure"_s}, m_march}).join(u' ');
+        QVERIFY(text.contains(u"120.505"));
+        QVERIFY(!text.contains(u"120.000"));
     }
 
     void listsEveryEntryUnderRepeatedHeader()
@@ -156,7 +165,7 @@ private Q_SLOTS:
         QVERIFY(!QFile::exists(path));
         const ProcessResult result = cli.runCli(arguments + QStringList{u"pressure"_s});
         QVERIFY2(result.exitCode == 0, result.description());
-        QCOMPARE(result.json()["exported"_L1].toInt(), 52);
+        QCOMPARE(result.json()["exported"_L1].toInt(), 53);
         QVERIFY(fileContents(path).contains("/MediaBox [0 0 612"));
         QCOMPARE(cli.runCli(arguments + QStringList{u"Secret"_s}).exitCode, 2); // The file exists.
     }

@@ -300,7 +300,7 @@ void TestCli::reportsFileSizeLimitAsDiskFull()
         result = client.runCli({QStringLiteral("add"), QStringLiteral("2")});
     }
     QVERIFY2(result.exitCode == 1 && result.errorOutput.contains("disk"), result.description());
-    QVERIFY2(client.runCli({QStringLiteral("verify")}).output.contains("entries: 1,"), result.description());
+    QVERIFY2(client.runCli({QStringLiteral("verify")}).output.contains("records: 1,"), result.description());
 }
 
 void TestCli::recoversCorruptDatabase()

@@ -236,7 +236,7 @@ void TestCliFaults::metricsAndReportOmitPersonalData()
     for (const char *expectedText :
          {"Daybook ", "SQLite 3.", "schema version: ", "accounts: 1\n",
           "offline_queue_depth{state=\"pending\"} 1\n", "confirmed", "HTTP 201, replayed",
-          "all accounts: entries: 3, operations: 3, attempts: 3, violations: 0\n"}) {
+          "all accounts: records: 3, operations: 3, attempts: 3, violations: 0\n"}) {
         QVERIFY2(report.output.contains(expectedText), expectedText + ("\n" + report.description()));
     }
     const QByteArray output = (metrics.output + report.output).toLower();

@@ -55,12 +55,13 @@ private Q_SLOTS:
                          "tracker rename bp Pressure"}),
                  QByteArray());
         const QJsonObject added =
-            run(client, "add 120/80/0:30 --tracker pressure --at 2026-03-02 --json").json();
+            run(client, R"(add "120/80 0:30" --tracker pressure --at 2026-03-02 --json)").json();
         QCOMPARE(stringField(added, "category"), u"BP"_s);
         QCOMPARE(stringField(added, "tracker"), u"Pressure"_s);
         QCOMPARE(added["values"_L1], parseJson(R"({"diastolic":80,"rest":0.5})"));
         QCOMPARE(run(client, "add 1/2/3/4 --tracker Pressure").exitCode, 2);
         QCOMPARE(run(client, "add 1:30 --tracker Pressure").exitCode, 2);
+        QCOMPARE(client.runCli({u"tracker"_s, u"add"_s, u" "_s}).exitCode, 2);
 
         const QString id = stringField(added, "clientEntryId");
         QCOMPARE(client.runCli({u"edit"_s, id, u"--value=121"_s}).exitCode, 0);
@@ -81,6 +82,7 @@ private Q_SLOTS:
         QCOMPARE(run(client, "settings --day-start 4 --json").json()["dayStartHour"_L1].toInt(), 4);
         QVERIFY(run(client, "export - --tracker Pressure --to 2026-03-01").output.contains(id.toUtf8()));
         QVERIFY(!run(client, "export - --from 2026-03-02").output.contains(id.toUtf8()));
+        QVERIFY(run(client, "add 1 --at 2026-03-02 --json").output.contains("2026-03-02T04:00:00"));
     }
 
     void neverGuessesMeterReplacement()
@@ -97,6 +99,8 @@ private Q_SLOTS:
         QCOMPARE(
             runAll(client, {"add 163 --tracker Gas --at 2026-02-01", "add 162 --tracker Gas --allow-lower"}),
             QByteArray());
+        QCOMPARE(run(client, "add 5551 --tracker Gas --at 2026-01-10").exitCode, 2);
+        QCOMPARE(run(client, "add 5500 --tracker Gas --at 2026-01-10").exitCode, 0);
     }
 
     void addsSampleDataOnlyOnce()

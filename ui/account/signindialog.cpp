@@ -56,6 +56,16 @@ SignInDialog::SignInDialog(const Account &account, bool hasLocalEntries, QWidget
 
 SignInDialog::~SignInDialog() = default;
 
+void SignInDialog::showSwitchHint(const QString &username)
+{
+    ui->localEntriesHintLabel->setText(
+        tr("The data of “%1” stays on this device, where it can be read without a password. To remove it, "
+           "cancel and choose Account > Sign Out.")
+            .arg(username));
+    ui->localEntriesHintLabel->show();
+    growToFit(*this);
+}
+
 void SignInDialog::updateMode()
 {
     const bool signUp = ui->signUpCheckBox->isChecked();

@@ -27,6 +27,9 @@ public:
     /// created without an account can be moved later.
     explicit SignInDialog(const Account &account, bool hasLocalEntries = false, QWidget *parent = nullptr);
     ~SignInDialog() override;
+
+    /// Explains that the data of the current account \p username remains after switching accounts.
+    void showSwitchHint(const QString &username);
     void showError(const QString &text);
     /// Lists the accounts that have entries on this device. Clicking an account prefills the form.
     /// For an account that no longer exists, the dialog explains how to export the entries.

@@ -42,13 +42,13 @@ QString restoreSummaryText(const RestoreReport &report)
             ? RestoreDialog::tr("The backup contains entries that were created without an account.")
             : RestoreDialog::tr("The backup contains the entries of %1 at %2.")
                   .arg(report.source.username, report.source.serverOrigin),
-        RestoreDialog::tr("Entries to add: %1").arg(number(report.added)),
-        RestoreDialog::tr("Entries to change: %1").arg(number(report.changed)),
-        RestoreDialog::tr("Unchanged entries: %1").arg(number(report.unchanged)),
-        RestoreDialog::tr("Entries that are not in the backup and are kept: %1")
+        RestoreDialog::tr("Records to add: %1").arg(number(report.added)),
+        RestoreDialog::tr("Records to change: %1").arg(number(report.changed)),
+        RestoreDialog::tr("Unchanged records: %1").arg(number(report.unchanged)),
+        RestoreDialog::tr("Records that are not in the backup and are kept: %1")
             .arg(number(report.notInBackup))};
     if (report.skipped > 0)
-        lines += RestoreDialog::tr("Entries that are skipped because of a conflict: %1")
+        lines += RestoreDialog::tr("Records that are skipped because of a conflict: %1")
                      .arg(number(report.skipped));
     if (report.changed > 0)
         lines += RestoreDialog::tr("The current values of changed entries remain under Earlier Versions.");
@@ -167,7 +167,7 @@ void RestoreDialog::setResult(const Result<RestoreReport> &result)
     m_summary->clear();
     if (result && isRestore) {
         m_message->showSuccess(
-            tr("%Ln entry(s) restored.", nullptr, static_cast<int>(result->added + result->changed)));
+            tr("%Ln record(s) restored.", nullptr, static_cast<int>(result->added + result->changed)));
         setState(State::Idle);
     } else if (result) {
         m_summary->setText(restoreSummaryText(*result));

@@ -156,7 +156,7 @@ QString ChartData::caption() const
         return m_statistics.buckets[item.source].isPartial && item.values.first().value_or(0) != 0;
     };
     if (hasBars() && std::ranges::any_of(m_items, isPartialBar))
-        parts += tr("Outlined: partial");
+        parts += tr("Outlined bars: incomplete periods");
     return parts.join(u"  ·  "_s);
 }
 

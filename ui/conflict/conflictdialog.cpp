@@ -14,8 +14,9 @@ using Side = ConflictGrid::Side;
 
 namespace {
 
-/// A taller grid scrolls, so that the dialog fits a small screen.
-constexpr int maxVisibleGridLines = 11;
+/// The grid scrolls if the dialog would not fit into its parent window. Both heights are in lines of text.
+constexpr int gridLinesInSmallWindow = 11;
+constexpr int linesAroundGrid = 24;
 
 } // namespace
 
@@ -170,9 +171,14 @@ void ConflictDialog::submit()
 
 void ConflictDialog::updateGridHeight()
 {
-    const int requiredHeight = ui->grid->layout()->totalHeightForWidth(ui->scrollArea->viewport()->width());
-    ui->scrollArea->setMinimumHeight(
-        std::clamp(requiredHeight, 0, fontMetrics().height() * maxVisibleGridLines));
+    // The scroll area has no valid width before the dialog is shown.
+    const int gridWidth = rect().marginsRemoved(layout()->contentsMargins()).width();
+    const int requiredHeight = ui->grid->layout()->totalHeightForWidth(gridWidth);
+    const int lineHeight = fontMetrics().height();
+    const int windowHeight = parentWidget() ? parentWidget()->window()->height() : 0;
+    const int maxHeight =
+        std::max(gridLinesInSmallWindow * lineHeight, windowHeight - linesAroundGrid * lineHeight);
+    ui->scrollArea->setMinimumHeight(std::clamp(requiredHeight, 0, maxHeight));
     growToFit(*this);
 }
 

@@ -24,6 +24,25 @@ QLabel *createColumnHeader(const QString &text)
     return label;
 }
 
+/// Returns the lines that occur in both texts, or no lines if the texts differ only in their order.
+QStringList commonLines(const QString &first, const QString &second)
+{
+    QStringList lines = first.split(u'\n');
+    const QStringList others = second.split(u'\n');
+    const qsizetype removedCount =
+        lines.removeIf([&others](const QString &line) { return !others.contains(line); });
+    return removedCount == 0 && lines.size() == others.size() ? QStringList() : lines;
+}
+
+QString withoutLines(const QString &text, const QStringList &omitted)
+{
+    if (omitted.isEmpty())
+        return text;
+    QStringList lines = text.split(u'\n');
+    lines.removeIf([&omitted](const QString &line) { return omitted.contains(line); });
+    return lines.isEmpty() ? QStringLiteral("–") : lines.join(u'\n');
+}
+
 } // namespace
 
 ConflictGrid::ConflictGrid(QWidget *parent)
@@ -119,11 +138,17 @@ void ConflictGrid::showFieldRows()
         QStringList titles;
         for (const QString &field : std::as_const(titledFields))
             titles += recordFieldTitle(m_conflict.collection, field);
+        // The definition of a tracker has a line per field, and the equal lines would hide the differences.
+        const QStringList omitted = holdsEntries(m_conflict.collection)
+                                        ? QStringList()
+                                        : commonLines(describe(local), describe(server));
+        if (!omitted.isEmpty())
+            titles += tr("(differences only)");
         const QString name = titles.join(u'\n');
-        const QString localText = describe(local);
-        const QString serverText = describe(server);
+        const QString localText = withoutLines(describe(local), omitted);
+        const QString serverText = withoutLines(describe(server), omitted);
         row.name->setText(name);
-        row.base->setText(base ? describe(*base) : QString());
+        row.base->setText(base ? withoutLines(describe(*base), omitted) : QString());
         row.local->setPlainText(localText, tr("%1 on this device: %2").arg(name, localText));
         row.server->setPlainText(serverText, tr("%1 on the server: %2").arg(name, serverText));
         std::optional<Side> changedSide;

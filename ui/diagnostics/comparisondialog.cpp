@@ -33,16 +33,17 @@ QString comparisonSummary(const ServerComparison &comparison)
     const auto mismatches = static_cast<int>(comparison.mismatchCount());
     const auto notDownloaded = static_cast<int>(comparison.count(RecordDifference::Kind::NotDownloaded));
     const auto unsynced = static_cast<int>(comparison.unsyncedCount);
-    QStringList sentences{ComparisonDialog::tr("%Ln synced entry(s) compared with the server.", nullptr,
+    QStringList sentences{ComparisonDialog::tr("%Ln synced record(s) compared with the server.", nullptr,
                                                static_cast<int>(comparison.comparedCount))};
-    sentences << (mismatches > 0 ? ComparisonDialog::tr("%Ln entry(s) must be repaired.", nullptr, mismatches)
-                                 : ComparisonDialog::tr("No repair is needed."));
+    sentences << (mismatches > 0
+                      ? ComparisonDialog::tr("%Ln record(s) must be repaired.", nullptr, mismatches)
+                      : ComparisonDialog::tr("No repair is needed."));
     if (notDownloaded > 0)
         sentences << ComparisonDialog::tr("The next sync will download %Ln change(s).", nullptr,
                                           notDownloaded);
     if (unsynced > 0)
         sentences << ComparisonDialog::tr(
-            "%Ln entry(s) with a pending change, an error or a conflict skipped.", nullptr, unsynced);
+            "%Ln record(s) with a pending change, an error or a conflict skipped.", nullptr, unsynced);
     if (comparison.differences.size() > maxDifferenceRows)
         sentences
             << ComparisonDialog::tr("Only the first %L1 differences are listed.").arg(maxDifferenceRows);
@@ -74,7 +75,7 @@ ComparisonDialog::~ComparisonDialog() = default;
 void ComparisonDialog::showProgress(qint64 receivedCount)
 {
     setState(State::Running,
-             tr("Comparing… %Ln entry(s) read from the server.", nullptr, static_cast<int>(receivedCount)),
+             tr("Comparing… %Ln record(s) read from the server.", nullptr, static_cast<int>(receivedCount)),
              themedIcon(QLatin1StringView("verify"), Severity::Muted));
 }
 

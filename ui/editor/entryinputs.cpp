@@ -173,11 +173,18 @@ void EntryInputs::setEntry(const Entry &entry)
         for (ValueInput &input : *inputs)
             input.initialText = input.edit->text();
     }
+    int nameWidth = fontMetrics().horizontalAdvance(tracker.name);
+    for (const QString &name : activeTrackerNames(m_trackers))
+        nameWidth = std::max(nameWidth, fontMetrics().horizontalAdvance(name));
+    // Leave room for the margins and the drop-down button.
+    m_chooser->setMinimumWidth(std::min(nameWidth, fontMetrics().averageCharWidth() * 32) +
+                               fontMetrics().height() * 3 + 4);
     m_chooser->setCursorPosition(0);
     m_valueInputs.first().edit->selectAll();
 }
 
-/// Shows the fields of the fixed or chosen tracker. If it is another tracker, the texts keep their positions.
+/// Shows the fields of the fixed or chosen tracker. If the user has chosen a different tracker, the first
+/// typed value stays in the first input, and so on.
 void EntryInputs::updateTracker()
 {
     const QMap<QString, QString> typed = texts();
@@ -298,7 +305,8 @@ bool EntryInputs::handleSeparator(qsizetype position, const QString &typed)
     return true;
 }
 
-/// Spreads several values in the input at \p position over the following inputs, if there are enough.
+/// Splits a text such as `120/80` in the input at \p position across that input and the following inputs.
+/// Does nothing if the text has more values than there are inputs left.
 void EntryInputs::distributeText(qsizetype position)
 {
     const QStringList parts =
@@ -404,10 +412,12 @@ bool EntryInputs::confirmValues(const EntryFields &entry)
                                          [](const BoundInput &input) { return input.field.key; });
     ValueEdit *edit = bound->input.edit;
     const QString saveText = tr("Save Anyway");
-    m_questionedTexts = texts();
-    m_handleChoice = [this, edit, saveText](const QString &choice) {
+    if (!question->mayBeReplacement) // Submitting the same input again confirms it.
+        m_questionedTexts = texts();
+    m_handleChoice = [this, edit, saveText, questioned = texts()](const QString &choice) {
         edit->setFocus();
         if (choice == saveText) {
+            m_questionedTexts = questioned;
             Q_EMIT submitRequested();
             return;
         }
@@ -417,9 +427,10 @@ bool EntryInputs::confirmValues(const EntryFields &entry)
     };
     QStringList choices{saveText};
     if (question->mayBeReplacement)
-        choices.prepend(tr("Enter Replacement"));
+        choices.prepend(tr("Yes, It Was Replaced"));
     m_message->showQuestion(question->text, choices, edit);
-    edit->setFocus();
+    // Enter must mean "yes", so focus the first button if the question is about a replacement.
+    (question->mayBeReplacement ? edit->nextInFocusChain() : edit)->setFocus();
     return false;
 }
 

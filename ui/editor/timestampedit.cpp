@@ -33,6 +33,19 @@ protected:
     }
 };
 
+/// A QComboBox that opens its list on Down, instead of activating the next item.
+class PopupComboBox final : public QComboBox
+{
+protected:
+    void keyPressEvent(QKeyEvent *event) override
+    {
+        if (event->key() == Qt::Key_Down)
+            showPopup();
+        else
+            QComboBox::keyPressEvent(event);
+    }
+};
+
 /// Returns the wall-clock time as a UTC value, so that daylight saving time does not affect the editor.
 QDateTime toEditorDateTime(const OffsetDateTime &recordedAt)
 {
@@ -46,7 +59,7 @@ QDateTime toEditorDateTime(const OffsetDateTime &recordedAt)
 TimestampEdit::TimestampEdit(const Clock &clock, QWidget *parent)
     : QWidget(parent),
       m_clock(clock),
-      m_presets(new QComboBox),
+      m_presets(new PopupComboBox),
       m_edit(new SingleTabStopDateTimeEdit),
       m_offset(new QLabel),
       m_occurrence(new QComboBox),

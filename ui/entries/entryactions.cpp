@@ -17,6 +17,7 @@
 #include <QGuiApplication>
 #include <QLabel>
 #include <QLocale>
+#include <QSet>
 
 namespace daybook {
 
@@ -38,6 +39,18 @@ QString textProblem(const QString &name, const QString &text)
     const auto result = validateTexts({}, {{name, text}}, QLocale());
     const auto *error = std::get_if<FieldError>(&result);
     return error ? error->text : QString();
+}
+
+/// Returns the names of the visible fields of \p sources that have no field at their position in \p target.
+QStringList unmatchedFieldNames(const QList<Tracker> &sources, const Tracker &target)
+{
+    QStringList names;
+    for (const Tracker &source : sources) {
+        for (const TrackerField &field : source.visibleFields().mid(target.visibleFields().size()))
+            names += field.name;
+    }
+    names.removeDuplicates();
+    return names;
 }
 
 } // namespace
@@ -121,17 +134,40 @@ void EntryActions::moveToTracker()
     const QList<RecordId> ids = m_browser.table().selectedIds();
     if (ids.isEmpty())
         return;
+    // The trackers of a very large selection are unknown without reading it, so assume all that it can have.
+    QList<Tracker> sources;
+    if (const auto shown = m_browser.table().entryModel()->columns().tracker()) {
+        sources = {*shown};
+    } else if (ids.size() > maxEntriesPerAction) {
+        sources = trackers().listed();
+    } else {
+        QSet<QString> categories;
+        for (const Entry &entry : m_browser.selectedEntries())
+            categories += entry.fields.category;
+        for (const QString &category : std::as_const(categories))
+            sources += trackers().forCategory(category);
+    }
+    const auto submit = [this, ids, sources, warnedName = QString()](const QString &name) mutable {
+        QString problem =
+            name.isEmpty() ? tr("Choose a tracker.") : textProblem(QStringLiteral("category"), name);
+        if (!problem.isEmpty())
+            return problem;
+        const Tracker target = trackers().resolve(name);
+        const bool exists = target.latestEntryAt || (target.record && !target.isHidden);
+        const QStringList hidden = exists ? unmatchedFieldNames(sources, target) : QStringList();
+        if (!hidden.isEmpty() && std::exchange(warnedName, name) != name)
+            return tr("“%1” has no fields for these values: %2. They will be kept, but will not appear in "
+                      "columns, charts or statistics. Choose another tracker, or click Move again.")
+                .arg(target.title(), hidden.join(QLatin1StringView(", ")));
+        Q_EMIT moveRequested(ids, exists ? target : Tracker::forCategory(name));
+        return QString();
+    };
     askForText({tr("Move to Tracker"), tr("&Move"),
                 tr("Move %Ln entry(s) &to:", nullptr, static_cast<int>(ids.size())),
-                tr("Choose a tracker or type a new name. The values keep their order and are not converted."),
+                tr("Choose a tracker, or type a name to create one with the same fields. The values keep "
+                   "their order and are not converted."),
                 activeTrackerNames(trackers())},
-               [this, ids](const QString &name) {
-                   QString problem = name.isEmpty() ? tr("Choose a tracker.")
-                                                    : textProblem(QStringLiteral("category"), name);
-                   if (problem.isEmpty())
-                       Q_EMIT moveRequested(ids, trackers().resolve(name));
-                   return problem;
-               });
+               submit);
 }
 
 void EntryActions::changeLabel()

@@ -380,6 +380,9 @@ void EntryBrowser::applyFilter()
     if (!m_table->isSelectedRowVisible())
         m_table->scrollToTop();
     if (m_model && m_model->filter() != filter()) {
+        // Each page starts with the newest entry.
+        if (m_model->filter().category != filter().category || m_model->filter().sync != filter().sync)
+            m_table->sortByColumn(EntryTableModel::Day, Qt::DescendingOrder);
         m_model->setFilter(filter());
         startBusyState();
     }

@@ -22,6 +22,18 @@ using namespace std::chrono_literals;
 
 namespace {
 
+/// Returns the rectangle of the badge's section in \p header, moved into the viewport. Returns a null
+/// rectangle if the section is hidden or is completely visible at its own position.
+QRect pinnedBadgeSection(const QHeaderView &header)
+{
+    if (header.count() <= EntryTableModel::Badge || header.isSectionHidden(EntryTableModel::Badge))
+        return {};
+    const int width = header.sectionSize(EntryTableModel::Badge);
+    const int position = header.sectionViewportPosition(EntryTableModel::Badge);
+    const int pinned = std::max(std::min(position, header.viewport()->width() - width), 0);
+    return pinned == position ? QRect() : QRect(pinned, 0, width, header.height());
+}
+
 /// Aligns the titles with the cells below them, and shows the sort order as an arrow next to the title.
 class EntryHeaderView final : public QHeaderView
 {
@@ -29,6 +41,25 @@ public:
     using QHeaderView::QHeaderView;
 
 protected:
+    void paintEvent(QPaintEvent *event) override
+    {
+        QHeaderView::paintEvent(event);
+        if (const QRect pinned = pinnedBadgeSection(*this); !pinned.isNull()) {
+            QPainter painter(viewport());
+            paintSection(&painter, pinned, EntryTableModel::Badge);
+        }
+    }
+
+    void mousePressEvent(QMouseEvent *event) override
+    {
+        const bool isAscending =
+            sortIndicatorSection() == EntryTableModel::Badge && sortIndicatorOrder() == Qt::AscendingOrder;
+        if (event->button() == Qt::LeftButton && pinnedBadgeSection(*this).contains(event->pos()))
+            setSortIndicator(EntryTableModel::Badge, isAscending ? Qt::DescendingOrder : Qt::AscendingOrder);
+        else
+            QHeaderView::mousePressEvent(event);
+    }
+
     void paintSection(QPainter *painter, const QRect &rect, int column) const override
     {
         painter->fillRect(rect, palette().base());
@@ -95,8 +126,8 @@ EntryTableView::EntryTableView(QWidget *parent)
     m_countdownTimer->setSingleShot(true);
     m_countdownTimer->setInterval(1s);
     connect(m_countdownTimer, &QTimer::timeout, this, [this] {
-        viewport()->update(columnViewportPosition(EntryTableModel::Badge), 0,
-                           columnWidth(EntryTableModel::Badge), viewport()->height());
+        const QRect cell = visualRect(model()->index(0, EntryTableModel::Badge));
+        viewport()->update(cell.x(), 0, cell.width(), viewport()->height());
     });
     m_fitColumnsTimer->setSingleShot(true);
     m_fitColumnsTimer->setInterval(0);
@@ -329,9 +360,55 @@ void EntryTableView::finishLayoutChange()
     Q_EMIT selectionChangedOrUpdated();
 }
 
+QRect EntryTableView::visualRect(const QModelIndex &index) const
+{
+    QRect rect = QTableView::visualRect(index);
+    if (index.column() == EntryTableModel::Badge) {
+        if (const QRect pinned = pinnedBadgeSection(*horizontalHeader()); !pinned.isNull())
+            rect.moveLeft(pinned.left());
+    }
+    return rect;
+}
+
+QModelIndex EntryTableView::indexAt(const QPoint &position) const
+{
+    const QModelIndex index = QTableView::indexAt(position);
+    return pinnedBadgeSection(*horizontalHeader()).contains(position.x(), 0)
+               ? index.siblingAtColumn(EntryTableModel::Badge)
+               : index;
+}
+
+void EntryTableView::scrollTo(const QModelIndex &index, ScrollHint hint)
+{
+    const int offset = horizontalScrollBar()->value();
+    QTableView::scrollTo(index, hint);
+    if (index.column() == EntryTableModel::Badge) // The badge is visible at any offset.
+        horizontalScrollBar()->setValue(offset);
+}
+
+void EntryTableView::paintPinnedBadges()
+{
+    const QRect pinned = pinnedBadgeSection(*horizontalHeader());
+    if (pinned.isNull())
+        return;
+    QPainter painter(viewport());
+    QStyleOptionViewItem option;
+    initViewItemOption(&option);
+    const int end = rowAfterLastVisible();
+    for (int row = std::max(rowAt(0), 0); row < end; ++row) {
+        const QModelIndex index = model()->index(row, EntryTableModel::Badge);
+        option.rect = visualRect(index);
+        option.state.setFlag(QStyle::State_Selected, selectionModel()->isSelected(index));
+        itemDelegate()->paint(&painter, option, index);
+        painter.fillRect(pinned.left() > 0 ? pinned.left() : pinned.right(), option.rect.top(), 1,
+                         option.rect.height(), palette().mid());
+    }
+}
+
 void EntryTableView::paintEvent(QPaintEvent *event)
 {
     QTableView::paintEvent(event);
+    paintPinnedBadges();
     if (m_countdownTimer->isActive() || !model())
         return;
     const int end = rowAfterLastVisible();
@@ -349,6 +426,10 @@ void EntryTableView::paintEvent(QPaintEvent *event)
 void EntryTableView::scrollContentsBy(int dx, int dy)
 {
     QTableView::scrollContentsBy(dx, dy);
+    if (dx != 0) { // Scrolling has moved the pixels of the pinned column.
+        viewport()->update();
+        horizontalHeader()->viewport()->update();
+    }
     m_fitColumnsTimer->start();
 }
 

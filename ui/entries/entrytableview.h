@@ -15,7 +15,8 @@ class ColumnLayout;
 /// Shows entries in sortable columns.
 ///
 /// The visible rows keep their position when rows are inserted or removed above them, unless the view is
-/// scrolled to the top. Badges with a countdown are repainted every second while they are visible.
+/// scrolled to the top. Badges with a countdown are repainted every second while they are visible. If the
+/// columns do not fit, the badge column is pinned to the edge of the viewport and covers the other columns.
 class EntryTableView final : public QTableView
 {
     Q_OBJECT
@@ -41,6 +42,10 @@ public:
     QList<RecordId> selectedIds() const; ///< From top to bottom. Does not access the database.
     /// Returns the selected entries from top to bottom. Reads uncached entries from the database.
     QList<Entry> selectedEntries() const;
+
+    QRect visualRect(const QModelIndex &index) const override;
+    QModelIndex indexAt(const QPoint &position) const override;
+    void scrollTo(const QModelIndex &index, ScrollHint hint = EnsureVisible) override;
 
     /// Disables keyboard search, which would load every row.
     void keyboardSearch(const QString &) override {}
@@ -82,6 +87,7 @@ private:
     void updatePlaceholder();
     void updateFontMetrics();
     void fitColumns();
+    void paintPinnedBadges();
     int rowAfterLastVisible() const;
 
     ColumnLayout *m_columnLayout;

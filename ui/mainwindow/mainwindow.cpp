@@ -467,6 +467,15 @@ void MainWindow::closeEvent(QCloseEvent *event)
 /// Lets the window's Undo and Redo shortcuts through if the focused line edit has nothing to undo or redo.
 bool MainWindow::eventFilter(QObject *watched, QEvent *event)
 {
+    // Edit and Rename have the same shortcut. Edit takes precedence in the table.
+    const bool isKeyEvent = event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
+    if (isKeyEvent && watched == &m_browser->table() &&
+        m_actions.edit->shortcut() == static_cast<QKeyEvent *>(event)->keyCombination()) {
+        if (event->type() == QEvent::KeyPress)
+            m_actions.edit->trigger();
+        event->accept();
+        return true;
+    }
     const auto *lineEdit = qobject_cast<QLineEdit *>(watched);
     return (lineEdit && releaseUndoShortcut(*lineEdit, *event)) || QMainWindow::eventFilter(watched, event);
 }
@@ -518,6 +527,7 @@ void MainWindow::setupUi()
     m_actions.columnsMenu->addActions(m_browser->table().columnLayout().actions());
     for (QLineEdit *lineEdit : m_browser->findChildren<QLineEdit *>())
         lineEdit->installEventFilter(this);
+    m_browser->table().installEventFilter(this);
 }
 
 void MainWindow::connectActions()
@@ -809,9 +819,12 @@ void MainWindow::signIn(const Account &account)
                                     return tracker.latestEntryAt.has_value();
                                 });
         openSignInDialog(account, isLocalOnly && hasEntries);
+        if (SignInDialog *dialog = m_dialogs->signInDialog(); dialog && !isLocalOnly && account.isLocalOnly())
+            dialog->showSwitchHint(m_viewState.account.username);
     };
     // The user may sign in to another account, which discards the input.
-    confirmLeave(tr("Sign in now?"), tr("Sign &In"), openDialog, !isLocalOnly);
+    confirmLeave(tr("Sign in now? Switching to another account discards unsaved input."), tr("Sign &In"),
+                 openDialog, !isLocalOnly);
 }
 
 void MainWindow::signOut()

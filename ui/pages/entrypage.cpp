@@ -191,6 +191,7 @@ void EntryPage::setStatistics(const TrackerStatistics &statistics)
         return;
     m_tiles->setFigures(summaryFigures(statistics));
     m_chart->setStatistics(statistics);
+    updateSections(); // The figures determine the height of the tiles.
 }
 
 void EntryPage::setUnsyncedRecords(const QList<Record> &records)

@@ -65,7 +65,7 @@ void addFieldColumns(PageTable &table, const ChartData &chart,
 /// Returns the number of fraction digits that aligns all values of \p field in \p section.
 int commonDecimals(const ReportSection &section, const TrackerField &field)
 {
-    int decimals = field.decimals.value_or(0);
+    int decimals = 0;
     for (const EntryFields &entry : section.entries) {
         const qint64 value =
             section.statistics.tracker.valueOf(entry, field.key).value_or(Decimal()).thousandths();
@@ -207,8 +207,10 @@ PageTable reportEntryTable(const ReportSection &section, bool includesNotes, con
         table.rows.append({{locale.toString(entry.recordedAt.wallClock().date(), dayFormat)},
                            {timeOfDayText(entry.recordedAt, locale)}});
     QList<TrackerField> fields = tracker.visibleFields();
-    for (TrackerField &field : fields)
-        field.decimals = commonDecimals(section, field);
+    for (TrackerField &field : fields) {
+        if (!field.decimals)
+            field.decimals = commonDecimals(section, field);
+    }
     addFieldColumns(table, chart, [&](qsizetype row, qsizetype index) -> PageTable::Cell {
         const TrackerField &field = fields.at(index);
         const auto value = tracker.valueOf(section.entries[row], field.key);

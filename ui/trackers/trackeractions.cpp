@@ -61,7 +61,6 @@ TrackerActions::TrackerActions(QWidget *window)
     m_newAction->setShortcut(Qt::CTRL | Qt::Key_T);
     m_editAction->setIcon(themedIcon("edit"_L1));
     m_renameAction->setShortcut(Qt::Key_F2);
-    m_renameAction->setShortcutContext(Qt::WidgetWithChildrenShortcut);
     m_deleteAction->setIcon(themedIcon("delete"_L1));
     m_separator->setSeparator(true);
     updateActions();

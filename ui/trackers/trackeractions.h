@@ -24,8 +24,6 @@ public:
 
     QAction *newAction() const { return m_newAction; }
     QAction *editAction() const { return m_editAction; }
-    /// The shortcut F2 applies only in the widgets to which the action is added, because the table also uses
-    /// it.
     QAction *renameAction() const { return m_renameAction; }
     QAction *mergeAction() const { return m_mergeAction; }
     QAction *archiveAction() const { return m_archiveAction; } ///< also unarchives

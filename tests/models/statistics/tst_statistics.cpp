@@ -319,6 +319,27 @@ private Q_SLOTS:
         QCOMPARE(habit.summary().hasEntryToday, now.startsWith(u"03-30"));
     }
 
+    void travelersEntryCountsForToday_data()
+    {
+        QTest::addColumn<QString>("entry");
+        QTest::addColumn<QString>("now");
+        QTest::addColumn<bool>("isDone");
+        QTest::newRow("east") << u"03-10T06:00+09:00 1"_s << u"03-10T06:01+09:00"_s << true;
+        QTest::newRow("west") << u"03-10T20:00-08:00 1"_s << u"03-10T20:01-08:00"_s << true;
+        QTest::newRow("next day") << u"03-10T20:00-08:00 1"_s << u"03-11T00:01-08:00"_s << false;
+    }
+
+    void travelersEntryCountsForToday()
+    {
+        QFETCH(QString, entry);
+        QFETCH(QString, now);
+        Scenario habit(u"habit"_s, entry);
+        habit.now = now;
+        QTEST(habit.summary().hasEntryToday, "isDone");
+        QCOMPARE(habit.summary().streak, 1);
+        QCOMPARE(habit.month(3).today, habit.summary().today);
+    }
+
     void summaryFindsLongStreak()
     {
         Scenario habit(u"habit"_s, u"2025-01-01 1"_s);
@@ -390,6 +411,8 @@ private Q_SLOTS:
         add("weight", "02-10 70, 03-01T07:00 73, 03-09T21:00 72", "70",
             "average=72.5 lb, trend=72.0 lb, range=72.0 lb, inTarget=0%, change=+2.5 lb",
             "72.0 lb · yesterday");
+        add("weight", "03-03T07:00 74, 03-09T21:00 72", "",
+            "average=73.0 lb, trend=73.0 lb, range=72.0 lb, change=–", "72.0 lb · yesterday");
         add("sleep", "03-08 6:55, 03-09 7:20", "", "average=7:08, trend=7:08, range=6:55, change=–",
             "7:20 · yesterday");
         add("expenses", "02-10 20, 02-11 1000, 03-01 12.5", "10",
@@ -415,6 +438,14 @@ private Q_SLOTS:
             scenario.tracker.fields[0].maximum = decimal(maximum.constData());
         QTEST(figures(scenario.month(3)), "expectedFigures");
         QTEST(summaryText(scenario.tracker, scenario.summary(), english).line, "expectedLine");
+    }
+
+    void meterChangeNamesPartlyCoveredPeriod()
+    {
+        const Scenario meter(u"gas"_s, u"01-29 0, 04-01 620"_s);
+        QCOMPARE(summaryFigures(meter.month(2), english).last().detail,
+                 u"compared with part of January 2026"_s);
+        QCOMPARE(summaryFigures(meter.month(3), english).last().detail, u"compared with February 2026"_s);
     }
 
     void formatsNumbersAndPeriods()

@@ -94,6 +94,10 @@ private Q_SLOTS:
         QCOMPARE(duplicate.error().code, duplicateTrackerName);
 
         unwrap(f.store->undo());
+        unwrap(f.store->addEntry(
+            fieldsWith(9, {}, u"dog"_s))); // An older client does not know the tracker's name.
+        QCOMPARE(f.summary(), u"dog[9] Dog (2)[70]"_s);
+        unwrap(f.store->undo());
         unwrap(f.store->undo());
         QCOMPARE(f.summary(), u"Weight[70]"_s);
         QCOMPARE(f.integrityViolations(), QString());
@@ -149,6 +153,26 @@ private Q_SLOTS:
         unwrap(f.store->undo());
         unwrap(f.store->undo());
         QCOMPARE(unwrap(f.store->entryIds({.category = u"Pressure"_s})).size(), ids.size());
+    }
+
+    void moveCreatesNewTargetWithDefinitionOfSource()
+    {
+        Fixture f;
+        f.create(definition(u"blood-pressure"_s, u"Pressure"_s));
+        const RecordId weight = f.addValues(f.create(definition(u"weight"_s, u"Weight"_s)).key, u"70"_s);
+        const RecordId pressure = f.addValues(u"Pressure"_s, u"120/80 64"_s);
+        const QString before = f.summary();
+        unwrap(f.store->moveEntries({weight, pressure}, Tracker::forCategory(u"Old"_s)));
+        QCOMPARE(f.summary(), u"Old[70 mmHg; 120/80 mmHg, 64 bpm] Pressure[] Weight[]"_s);
+        unwrap(f.store->undo());
+        QCOMPARE(f.summary(), before);
+
+        // The hidden record that the undo has left must not determine the fields.
+        unwrap(f.store->moveEntries({weight}, Tracker::forCategory(u"Old"_s)));
+        QCOMPARE(f.tracker(u"Old"_s).fields, f.tracker(u"Weight"_s).fields);
+        unwrap(f.store->moveEntries({pressure}, f.tracker(u"Old"_s)));
+        QCOMPARE(f.tracker(u"Old"_s).fields, f.tracker(u"Weight"_s).fields);
+        QCOMPARE(unwrap(f.store->entry(pressure)).fields.values.size(), 2);
     }
 
     void sortsByFurtherValueAndFiltersByDayStart()

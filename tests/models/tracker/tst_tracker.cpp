@@ -75,6 +75,17 @@ private Q_SLOTS:
         QCOMPARE(tracker.fields.last().key, u"pulse_2"_s);
     }
 
+    void concurrentCreatesKeepFieldsOfBothDevices()
+    {
+        const Tracker remote = fromTemplate(u"blood-pressure"_s);
+        Tracker local = remote;
+        local.fields[0].key = u"upper"_s;
+        local.fields[1].key = u"lower"_s;
+        const auto merged = trackerCollection().mergeCreates(local.toFields(), remote.toFields());
+        QVERIFY(merged);
+        QVERIFY(Tracker::from(*merged)->fields == remote.fields + QList{local.fields[1]});
+    }
+
     void valuesOfEntryMergeAsUnit()
     {
         const Decimal one = *Decimal::fromThousandths(1000);

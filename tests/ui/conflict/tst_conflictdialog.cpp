@@ -114,6 +114,7 @@ private Q_SLOTS:
         QCOMPARE(optionTexts().size(), 2);
         VERIFY_CONTAINS(optionTexts().first(), "Systolic", "kPa", "135");
         QVERIFY(!optionTexts().first().contains(u'{'));
+        QVERIFY(!optionTexts().join(u' ').contains(u"Diastolic")); // It is equal on both sides.
         QVERIFY(button("keepBothButton")->isHidden());
         QTest::mouseClick(visibleOptions().first(), Qt::LeftButton);
         QCOMPARE(save().fields, std::optional(local.toFields()));

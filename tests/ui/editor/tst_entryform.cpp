@@ -336,6 +336,8 @@ private Q_SLOTS:
         if (!asks)
             return;
         VERIFY_CONTAINS(error()->text(), typed, QString::fromLatin1(preceding));
+        if (suggestions().size() > 1) // Skip the button for a replacement, which has the focus.
+            press(Qt::Key_Tab);
         press(Qt::Key_Return);
         QCOMPARE(m_saved->size(), 1);
     }
@@ -344,7 +346,7 @@ private Q_SLOTS:
     {
         m_lookup.values = {"5400"};
         m_form->setTracker(simple("Gas", TrackerKind::Meter));
-        type("3\r\t\r"); // Chooses the first answer to the question.
+        type("3\r\r"); // Chooses the first answer to the question.
         QVERIFY(childNamed<QCheckBox>(*m_form, "quickEntryReplaced")->isChecked());
         press(Qt::Key_Return);
         QCOMPARE(m_saved->size(), 0); // The old meter's reading is required.
@@ -353,6 +355,14 @@ private Q_SLOTS:
         QCOMPARE(saved().values, (EntryValues{{u"value:replaced"_s, number("5550")}}));
         m_form->clear();
         QVERIFY(!lineEdit("ReplacedValue")->isVisible());
+    }
+
+    void downOpensTimePresets()
+    {
+        QTest::keyClick(timePresets(), Qt::Key_Down);
+        QVERIFY(timePresets()->isVisible());
+        QVERIFY(timePresets()->view()->isVisible());
+        timePresets()->hidePopup();
     }
 
     void keepsInputWhenTrackerChanges()

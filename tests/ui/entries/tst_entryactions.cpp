@@ -133,6 +133,24 @@ private Q_SLOTS:
         QCOMPARE(labelSpy[0][1].toString(), QStringLiteral("left"));
     }
 
+    void warnsBeforeMoveHidesValues()
+    {
+        Entry entry = SyntheticEntrySource::entry(1);
+        entry.fields.category = QStringLiteral("bp");
+        put(entry);
+        window().setTrackers(
+            testtrackers::listOf({testtrackers::bloodPressure(), testtrackers::simple("Weight")}));
+        QSignalSpy moveSpy(&window(), &MainWindow::moveEntriesRequested);
+        m_fixture->action("moveToTrackerAction").trigger();
+        auto *dialog = childNamed<QDialog>(window(), "bulkEditDialog");
+        childNamed<QLineEdit>(*dialog, "textEdit")->setText(QStringLiteral("Weight"));
+        childNamed<QAbstractButton>(*dialog, "acceptButton")->click();
+        QCOMPARE(moveSpy.size(), 0);
+        QVERIFY(dialog->findChild<InlineMessage *>()->text().contains(u"Diastolic, Pulse"));
+        childNamed<QAbstractButton>(*dialog, "acceptButton")->click();
+        QCOMPARE(moveSpy.size(), 1);
+    }
+
     void copiesAllValuesWithTrackerName()
     {
         Entry entry = SyntheticEntrySource::entry(1);

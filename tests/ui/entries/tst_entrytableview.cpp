@@ -259,6 +259,21 @@ private Q_SLOTS:
         QVERIFY(!m_table->isColumnHidden(Columns::Note));
     }
 
+    void pinsBadgeIfColumnsDoNotFit()
+    {
+        m_table->horizontalHeader()->resizeSection(Columns::Day, 1000);
+        WAIT_VERIFY(m_table->horizontalScrollBar()->maximum() > 100);
+        for (const int offset : {0, 100}) {
+            m_table->horizontalScrollBar()->setValue(offset);
+            const QRect badge = cell(4, Columns::Badge);
+            QVERIFY(m_table->viewport()->rect().contains(badge));
+            QVERIFY(!isBlank(badge));
+            QSignalSpy badgeSpy(m_table.get(), &EntryTableView::badgeClicked);
+            QTest::mouseClick(m_table->viewport(), Qt::LeftButton, {}, badge.center());
+            QCOMPARE(badgeSpy.size(), 1);
+        }
+    }
+
     void emitsBadgeClicked()
     {
         QSignalSpy badgeSpy(m_table.get(), &EntryTableView::badgeClicked);

@@ -297,6 +297,14 @@ private Q_SLOTS:
         QVERIFY(!dialog->isVisible());
     }
 
+    void switchAccountWarnsThatDataRemains()
+    {
+        m_fixture->action("switchAccountAction").trigger();
+        const auto *hint = childNamed<QLabel>(window(), "localEntriesHintLabel");
+        QVERIFY(hint->isVisible());
+        QVERIFY(hint->text().contains(WindowFixture::signedInState().account.username));
+    }
+
     void accountSwitchResetsWindow()
     {
         m_fixture->select(4);

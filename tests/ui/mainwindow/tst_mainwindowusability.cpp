@@ -6,6 +6,7 @@
 #include <QMenu>
 #include <QMenuBar>
 #include <QSet>
+#include <QSignalSpy>
 #include <QToolButton>
 
 namespace daybook::tst_mainwindowusability {
@@ -71,13 +72,36 @@ private Q_SLOTS:
         QSet<QString> shortcuts;
         for (const QAction *action : window().findChildren<QAction *>()) {
             const QString shortcut = action->shortcut().toString();
-            // Rename has the shortcut of Edit, but only in the sidebar.
+            // Rename has the shortcut of Edit, which takes precedence in the table.
             if (shortcut.isEmpty() || action == window().trackerActions().renameAction())
                 continue;
             QVERIFY2(!shortcuts.contains(shortcut), qPrintable(shortcut));
             shortcuts.insert(shortcut);
         }
         QVERIFY(shortcuts.size() > 15);
+    }
+
+    void f2RenamesTrackerUnlessTableHasFocus()
+    {
+        showTracker();
+        QSignalSpy renameSpy(window().trackerActions().renameAction(), &QAction::triggered);
+        QSignalSpy editSpy(&m_fixture->action("editAction"), &QAction::triggered);
+        m_fixture->valueEdit().setFocus();
+        QTest::keyClick(&m_fixture->valueEdit(), Qt::Key_F2);
+        QCOMPARE(renameSpy.size(), 1);
+        window().trackerActions().closeDialogs();
+        m_fixture->activate();
+        m_fixture->select(0);
+        QTest::keyClick(&m_fixture->table(), Qt::Key_F2);
+        QCOMPARE(editSpy.size(), 1);
+        QCOMPARE(renameSpy.size(), 1);
+    }
+
+    void sortOrderDoesNotApplyToNextPage()
+    {
+        m_fixture->table().sortByColumn(EntryTableModel::Value, Qt::AscendingOrder);
+        showTracker();
+        QCOMPARE(m_fixture->model.order(), EntryOrder());
     }
 
     void contextMenuHasEntryActions()
