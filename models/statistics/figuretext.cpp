@@ -77,8 +77,9 @@ QString formatWithDecimals(const TrackerField &field, const Rational &value, int
 int roundedDecimals(const TrackerField &field, const Rational &value)
 {
     const Rational threshold(field.decimals ? 10 : 1000); // Two or four significant digits.
+    const int maxDecimals = value.abs() < Rational(1) ? maxFigureDecimals : 2; // 7.578 looks like thousands.
     int decimals = 0;
-    for (Rational scaled = value.abs(); decimals < maxFigureDecimals && scaled < threshold; ++decimals)
+    for (Rational scaled = value.abs(); decimals < maxDecimals && scaled < threshold; ++decimals)
         scaled = scaled * Rational(10);
     return std::max(decimals, field.decimals.value_or(0));
 }

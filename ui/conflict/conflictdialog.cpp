@@ -8,6 +8,8 @@
 
 #include <utility>
 
+#include <QScrollBar>
+
 namespace daybook {
 
 using Side = ConflictGrid::Side;
@@ -171,8 +173,10 @@ void ConflictDialog::submit()
 
 void ConflictDialog::updateGridHeight()
 {
-    // The scroll area has no valid width before the dialog is shown.
-    const int gridWidth = rect().marginsRemoved(layout()->contentsMargins()).width();
+    // The scroll area has no valid width before the dialog is shown. Allow for the scroll bar, which would
+    // otherwise stay if it makes the text wrap.
+    const int gridWidth = rect().marginsRemoved(layout()->contentsMargins()).width() -
+                          ui->scrollArea->verticalScrollBar()->sizeHint().width();
     const int requiredHeight = ui->grid->layout()->totalHeightForWidth(gridWidth);
     const int lineHeight = fontMetrics().height();
     const int windowHeight = parentWidget() ? parentWidget()->window()->height() : 0;
