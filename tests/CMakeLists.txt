@@ -9,10 +9,10 @@ daybook_test_group(protocol FOLDERS sync/protocol LINK daybook_entry daybook_pro
 daybook_test_group(store
   FOLDERS sync/sql sync/queue sync/store models/store
   LINK daybook_entrystore daybook_protocol rapidcheck
-  LABELS asan)
+  LABELS asan_long)
 # QAbstractItemModelTester needs Qt GUI types.
 daybook_test_group(items WIDGETS FOLDERS models/items LINK daybook_items LABELS asan)
-daybook_test_group(client FOLDERS sync/client LINK daybook_client daybook_entrystore daybook_protocol LABELS asan)
+daybook_test_group(client FOLDERS sync/client LINK daybook_client daybook_entrystore daybook_protocol LABELS asan_long)
 daybook_test_group(ui WIDGETS LINK daybook_ui daybook_client daybook_protocol)
 daybook_test_group(bench SOURCES bench/durations.cpp)
 
@@ -69,7 +69,7 @@ daybook_test_group(server
   SOURCES sync/server/api/openapidocument.cpp
   LINK daybook_service_fixture daybook_server_options rapidcheck
   PROGRAMS daybook-server
-  LABELS asan tsan)
+  LABELS asan_long tsan)
 daybook_test_group(blackbox
   LINK daybook_blackbox
   PROGRAMS daybook-server daybook-servers
@@ -113,14 +113,6 @@ foreach(name blackboxcollections blackboxidempotency blackboxvalidation)
   set(subject "DAYBOOK_SUBJECT=exec $<TARGET_FILE:daybook-servers>")
   daybook_add_test(blackbox tst_${name} SUFFIX _postgresql_2 ENVIRONMENT "${subject} 2")
   daybook_add_test(blackbox tst_${name} SUFFIX _postgresql_1 ENVIRONMENT "${subject} 1" CONFIGURATIONS Full)
-endforeach()
-
-# These tests repeat code that shorter tests also cover, so only tests/run --full runs them under AddressSanitizer.
-foreach(name changefeed_postgresql blackboxcollections_postgresql_2 blackboxidempotency_postgresql_2
-    blackboxvalidation_postgresql_2 legacyschema protocolproperties retention sessions storecrash syncbatches undoproperties)
-  get_test_property(tst_${name} LABELS labels)
-  list(TRANSFORM labels REPLACE ^asan$ asan_long)
-  set_tests_properties(tst_${name} PROPERTIES LABELS "${labels}")
 endforeach()
 
 # These tests depend on the cost of password hashing, which the test presets lower.

@@ -7,12 +7,14 @@ set(headers <QJsonArray> <QJsonDocument> <QJsonObject> <QProcess> <QSignalSpy> <
 daybook_add_pch(test_core LINK ${test_core_modules} HEADERS ${headers})
 daybook_add_pch(test_widgets LINK ${test_widgets_modules} HEADERS ${headers} <QLabel> <QMainWindow> <QTreeView>)
 
-# Each of these targets builds the tests that have the corresponding label.
+# Each of these targets builds the tests that have the corresponding label. CI runs only the label asan, and
+# tests/run --full the others.
 add_custom_target(asan_tests)
+add_custom_target(asan_long_tests)
 add_custom_target(tsan_tests)
 
 # daybook_test_group(<group> [WIDGETS] [FOLDERS <folder>...] [SOURCES <file>...] [LINK <target>...]
-#                    [PROGRAMS <target>...] [LABELS <asan|tsan>...] [EXCLUDE <regex>...])
+#                    [PROGRAMS <target>...] [LABELS <asan|asan_long|tsan>...] [EXCLUDE <regex>...])
 #
 # Builds SOURCES and the tst_*.cpp files below FOLDERS into the executable test_<group>, with one CTest entry for each
 # tst_ file. FOLDERS defaults to <group>. EXCLUDE is matched against the path of each file, relative to its FOLDERS item.
