@@ -15,8 +15,7 @@ namespace daybook {
 
 namespace {
 
-/// These limits keep categories() cheap, because it runs after every save.
-constexpr int maxSampledCategories = 500;
+/// Keeps labels() fast enough for the GUI thread.
 constexpr int maxRecentEntries = 2000;
 
 /// Defines the table `used`, which has each category of `@account` and a final NULL. The recursion emulates a
@@ -225,41 +224,6 @@ Result<QStringList> EntryQuery::labels(const QString &key, int limit) const
         u"SELECT label FROM (SELECT label FROM entries WHERE account_id = ? AND deleted = 0 AND category = ? "
         "ORDER BY recorded_at DESC LIMIT ?) WHERE label <> '' GROUP BY label ORDER BY count(*) DESC, label LIMIT ?"_s,
         readText, m_account, key, maxRecentEntries, limit);
-}
-
-/// Considers only the first maxSampledCategories categories in alphabetical order. Imported bank data can
-/// have tens of thousands.
-Result<QStringList> EntryQuery::sampleCategories(int limit, Instant now) const
-{
-    // The recursive query emulates a loose index scan, which SQLite lacks.
-    return selectAll(m_connection,
-                     u"WITH RECURSIVE used (category) AS ("
-                     "SELECT min(category) FROM entries WHERE account_id = @account AND deleted = 0 "
-                     "UNION ALL SELECT (SELECT min(entries.category) FROM entries "
-                     "WHERE account_id = @account AND deleted = 0 AND entries.category > used.category) "
-                     "FROM used WHERE used.category IS NOT NULL LIMIT @sampleSize) "
-                     "SELECT category FROM used WHERE category <> '' ORDER BY "
-                     "(SELECT max(recorded_at) FROM entries WHERE account_id = @account AND deleted = 0 "
-                     "AND entries.category = used.category AND recorded_at <= @now) DESC, "
-                     "category LIMIT @limit"_s,
-                     readText, m_account, maxSampledCategories, now, limit);
-}
-
-Result<QStringList> EntryQuery::categories(int limit, Instant now) const
-{
-    TRY_ASSIGN(const auto sample, sampleCategories(limit, now));
-    if (sample.size() < limit)
-        return sample;
-    TRY_ASSIGN(
-        const auto recent,
-        selectAll(m_connection,
-                  u"SELECT category FROM (SELECT category, recorded_at FROM entries WHERE account_id = ? "
-                  "AND deleted = 0 AND recorded_at <= ? ORDER BY recorded_at DESC LIMIT ?) "
-                  "WHERE category <> '' GROUP BY category ORDER BY max(recorded_at) DESC, category LIMIT ?"_s,
-                  readText, m_account, now, maxRecentEntries, limit));
-    QStringList merged = recent + sample;
-    merged.removeDuplicates();
-    return merged.first(limit);
 }
 
 } // namespace daybook

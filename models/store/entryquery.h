@@ -28,15 +28,7 @@ public:
     /// Implements EntryStore::labels().
     Result<QStringList> labels(const QString &key, int limit) const;
 
-    /// Returns up to \p limit categories, ordered by their newest entry that is not later than \p now.
-    ///
-    /// The cost does not depend on the number of entries. If there are very many categories, the result has
-    /// the recently used categories and a sample of the others.
-    Result<QStringList> categories(int limit, Instant now) const;
-
 private:
-    Result<QStringList> sampleCategories(int limit, Instant now) const;
-
     Connection &m_connection;
     AccountId m_account;
 };

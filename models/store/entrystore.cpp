@@ -52,12 +52,7 @@ EntryStore::EntryStore(std::unique_ptr<StoreContext> context, QString databasePa
 
 Result<RecordId> EntryStore::addEntry(const EntryFields &fields)
 {
-    // Set the category first, because create() emits a signal whose receivers call categories().
-    const QString previous = std::exchange(m_lastUsedCategory, fields.category);
-    auto id = create(entryCollection().name, fields);
-    if (!id)
-        m_lastUsedCategory = previous;
-    return id;
+    return create(entryCollection().name, fields);
 }
 
 Result<Entry> EntryStore::entry(const RecordId &id) const
@@ -193,15 +188,6 @@ Result<void> EntryStore::saveSettings(const AccountSettings &settings)
 {
     TRY_ASSIGN(const auto stored, records(settingCollection().name));
     return apply(MutationKind::Edit, settings.changesTo(stored));
-}
-
-Result<QStringList> EntryStore::categories(int limit) const
-{
-    auto categories =
-        EntryQuery(*context().connection, account().id).categories(limit, context().clock.now());
-    if (const auto index = categories ? categories->indexOf(m_lastUsedCategory) : -1; index > 0)
-        categories->move(index, 0);
-    return categories;
 }
 
 Result<QList<RecordId>> EntryStore::idsMatching(const QString &digits, int limit) const

@@ -58,8 +58,6 @@ public:
     /// Writes a record for each member in which \p settings differs from the stored settings.
     Result<void> saveSettings(const AccountSettings &settings);
 
-    /// Returns up to \p limit categories that are in use, most recently used first.
-    Result<QStringList> categories(int limit) const;
     /// Returns up to \p limit ids that start or end with the hexadecimal \p digits, in ascending order.
     /// Includes deleted entries that still have revisions. Scans all ids of the account.
     Result<QList<RecordId>> idsMatching(const QString &digits, int limit) const;
@@ -71,7 +69,6 @@ private:
                                         const std::function<void(EntryFields &)> &edit) const;
 
     QString m_databasePath;
-    QString m_lastUsedCategory; ///< the category of the entry that was added last, whatever its timestamp
 };
 
 } // namespace daybook

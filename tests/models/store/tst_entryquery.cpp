@@ -3,7 +3,6 @@
 #include "tests/support/storefixture.h"
 
 #include "models/store/entryquery.h"
-#include "models/store/importwriter.h"
 #include "tests/support/testing.h"
 
 #include <QThread>
@@ -35,8 +34,6 @@ private Q_SLOTS:
     void scanCanBeCanceled();
     void readsById();
     void listsUsedCategories();
-    void listsRecentOfManyCategories();
-    void listsLastUsedCategoryFirst();
     void idLookupUsesIndex();
     void listingUsesIndex_data();
     void listingUsesIndex();
@@ -342,49 +339,18 @@ void TestEntryQuery::readsById()
 
 void TestEntryQuery::listsUsedCategories()
 {
-    const Instant now = fieldsWith(0, {}, {}, std::chrono::minutes(6)).recordedAt.instant;
-    QVERIFY(unwrap(m_query->categories(10, now)).isEmpty());
-    add(1, "Weight", "", 1);
+    QVERIFY(unwrap(m_query->categoriesInUse()).isEmpty());
+    add(1, "Weight", "", 3);
     add(2, "Glucose", "", 2);
-    add(3, "Weight", "", 3);
+    add(3, "Weight", "", 1);
     add(4, "", "", 4);
-    add(5, "Meter", "", 0);
-    unwrap(m_fixture->store->remove({add(6, "Gone", "", 6)}));
-    add(7, "Planned", "", 7);
-    add(8, "Glucose", "", 8);
-    const QStringList expectedCategories{QStringLiteral("Weight"), QStringLiteral("Glucose"),
-                                         QStringLiteral("Meter"), QStringLiteral("Planned")};
-    QCOMPARE(unwrap(m_query->categories(10, now)), expectedCategories);
-    QCOMPARE(unwrap(m_query->categories(1, now)), expectedCategories.first(1));
-}
-
-/// Simulates an import of bank transactions with one category per payee.
-void TestEntryQuery::listsRecentOfManyCategories()
-{
-    const AccountId account = m_fixture->account.id;
-    const auto writer =
-        unwrap(ImportWriter::open(m_fixture->path, account, false, m_fixture->clock, m_fixture->random));
-    QList<ImportedEntry> payments;
-    for (int i = 0; i < 3000; ++i)
-        payments.append({fieldsWith(i, {}, QStringLiteral("Payee %1").arg(i), std::chrono::minutes(i))});
-    unwrap(writer->add(payments));
-    add(1, "Weight", "", 3001);
-    add(2, "Zinc", "", 3002);
-    const Instant now = fieldsWith(0, {}, {}, std::chrono::minutes(3003)).recordedAt.instant;
-    const QStringList categories = unwrap(m_query->categories(200, now));
-    QCOMPARE(categories.size(), 200);
-    QCOMPARE(categories.first(3),
-             (QStringList{QStringLiteral("Zinc"), QStringLiteral("Weight"), QStringLiteral("Payee 2999")}));
-}
-
-void TestEntryQuery::listsLastUsedCategoryFirst()
-{
-    const auto first = [this] { return unwrap(m_fixture->store->categories(10)).value(0); };
-    add(1, "Weight", "", -1);
-    add(2, "Glucose", "", -2); // backdated
-    QCOMPARE(first(), QStringLiteral("Glucose"));
-    unwrap(m_fixture->store->undo());
-    QCOMPARE(first(), QStringLiteral("Weight"));
+    unwrap(m_fixture->store->remove({add(5, "Gone", "", 5)}));
+    const auto at = [](int minutes) {
+        return fieldsWith(0, {}, {}, std::chrono::minutes(minutes)).recordedAt.instant;
+    };
+    const QMap<QString, Instant> expected{
+        {QString(), at(4)}, {QStringLiteral("Glucose"), at(2)}, {QStringLiteral("Weight"), at(3)}};
+    QCOMPARE(unwrap(m_query->categoriesInUse()), expected);
 }
 
 void TestEntryQuery::idLookupUsesIndex()
