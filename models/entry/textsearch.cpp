@@ -1,7 +1,7 @@
 #include "models/entry/textsearch.h"
 
 #include <algorithm>
-#include <utility>
+#include <array>
 
 namespace daybook {
 
@@ -42,38 +42,66 @@ void appendFolded(QString &folded, char16_t original)
     }
 }
 
-} // namespace
-
-QString foldText(const QString &text)
+QString normalizeAndFold(const QString &text)
 {
-    // A search calls this function for every entry, so runs of ASCII characters are copied as a whole.
-    const QString normalized = text.normalized(QString::NormalizationForm_KC).toLower();
-    const char16_t *run = QStringView(normalized).utf16();
-    const char16_t *const end = run + normalized.size();
     QString folded;
-    for (const char16_t *position = run; position != end; ++position) {
-        if (*position < 0x80)
-            continue;
-        folded.reserve(normalized.size());
-        folded += QStringView(std::exchange(run, position + 1), position);
-        appendFolded(folded, *position);
+    folded.reserve(text.size());
+    for (const QChar character : text.normalized(QString::NormalizationForm_KC).toLower()) {
+        if (character.unicode() < 0x80)
+            folded += character;
+        else
+            appendFolded(folded, character.unicode());
     }
-    if (end - run == normalized.size())
-        return normalized;
-    folded += QStringView(run, end);
     return folded;
 }
 
-TextSearch::TextSearch(const QString &search)
-    : m_words(foldText(search).simplified().split(u' ', Qt::SkipEmptyParts))
+/// Maps each Latin, Greek and Cyrillic character to its folded form. The entry is 0 if that form is not a
+/// single character, or if the character combines with its neighbors.
+using FoldTable = std::array<char16_t, 0x530>;
+
+FoldTable createFoldTable()
 {
+    FoldTable table{};
+    for (char16_t c = 0; c < table.size(); ++c) {
+        const QString folded = normalizeAndFold(QChar(c));
+        if (folded.size() == 1 && !QChar::isMark(c))
+            table[c] = folded.front().unicode();
+    }
+    return table;
 }
 
-bool TextSearch::matches(const QString &text) const
+bool isHangulSyllableOrIdeograph(char16_t c)
 {
-    const QString folded = foldText(text);
+    return (c >= 0xac00 && c <= 0xd7a3) || (c >= 0x4e00 && c <= 0x9fff);
+}
+
+} // namespace
+
+/// A search calls this function for every entry, so the most common characters bypass the normalization.
+QString foldText(QString text)
+{
+    static const FoldTable table = createFoldTable();
+    for (QChar &character : text) {
+        const char16_t c = character.unicode();
+        if (c < table.size() && table[c] != 0)
+            character = table[c];
+        else if (!isHangulSyllableOrIdeograph(c))
+            return normalizeAndFold(text);
+    }
+    return text;
+}
+
+TextSearch::TextSearch(const QString &search)
+{
+    for (const QString &word : foldText(search).simplified().split(u' ', Qt::SkipEmptyParts))
+        m_words.emplaceBack(word);
+}
+
+bool TextSearch::matches(QString text) const
+{
+    const QString folded = foldText(std::move(text));
     return std::all_of(m_words.begin(), m_words.end(),
-                       [&folded](const QString &word) { return folded.contains(word); });
+                       [&folded](const QStringMatcher &word) { return word.indexIn(folded) >= 0; });
 }
 
 } // namespace daybook

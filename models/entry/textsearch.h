@@ -1,6 +1,7 @@
 #pragma once
 
-#include <QStringList>
+#include <QList>
+#include <QStringMatcher>
 
 namespace daybook {
 
@@ -8,7 +9,7 @@ namespace daybook {
 ///
 /// Hangul syllables stay whole. Marks that form a different letter, such as kana voicing marks and Indic
 /// vowel signs, are kept.
-QString foldText(const QString &text);
+QString foldText(QString text);
 
 /// Finds the words of a search anywhere in a text, ignoring case and accents.
 class TextSearch
@@ -19,10 +20,10 @@ public:
 
     bool isEmpty() const { return m_words.isEmpty(); }
     /// Returns true if every word is a substring of \p text.
-    bool matches(const QString &text) const;
+    bool matches(QString text) const;
 
 private:
-    QStringList m_words;
+    QList<QStringMatcher> m_words;
 };
 
 } // namespace daybook

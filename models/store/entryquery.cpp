@@ -92,15 +92,16 @@ QString quotedColumnOf(const FieldSpec &field)
     return u'"' + CollectionTable::columnsOf(field).first().name + u'"';
 }
 
-/// Returns an expression that joins all text fields with spaces, which a search word cannot contain.
-QString searchedTextSql()
+/// Returns the text fields as UTF-8 BLOBs, because SQLite is slow at joining text and converting it to
+/// UTF-16.
+QStringList searchedColumns()
 {
     QStringList columns;
     for (const FieldSpec &field : entryCollection().fields) {
         if (field.type == FieldType::Text)
-            columns += quotedColumnOf(field);
+            columns += u"CAST(%1 AS BLOB)"_s.arg(quotedColumnOf(field));
     }
-    return columns.join(u" || ' ' || "_s);
+    return columns;
 }
 
 /// Returns the ids of the first \p limit rows after sorting them by their values. Ties keep their order.
@@ -137,9 +138,9 @@ Result<QList<RecordId>> EntryQuery::entryIds(const EntryFilter &filter, const En
     QStringList columns{u"local_id"_s};
     if (!isByTime)
         columns += sortField ? quotedColumnOf(*sortField) : u"sync_state"_s;
+    const int firstSearchedColumn = static_cast<int>(columns.size());
     if (!search.isEmpty())
-        columns += searchedTextSql();
-    const int searchColumn = static_cast<int>(columns.size()) - 1;
+        columns += searchedColumns();
     TRY_ASSIGN(const QStringList spellings, filter.category ? spellingsOf(*filter.category) : QStringList());
     const SqlFragment condition = filterCondition(filter, spellings, m_account);
     Statement row(m_connection,
@@ -147,6 +148,13 @@ Result<QList<RecordId>> EntryQuery::entryIds(const EntryFilter &filter, const En
                       columns.join(u", "_s), condition.sql,
                       isByTime && order.direction == Qt::AscendingOrder ? u"ASC"_s : u"DESC"_s));
     row.bind(condition.values);
+    QByteArray searchedText; // Keeps its capacity between rows.
+    const auto matchesSearch = [&] {
+        searchedText.resize(0);
+        for (int column = firstSearchedColumn; column < columns.size(); ++column)
+            searchedText.append(row.bytes(column)).append(' '); // A search word cannot contain a space.
+        return search.matches(QString::fromUtf8(searchedText));
+    };
 
     QList<RecordId> ids;
     QStringList texts;
@@ -157,7 +165,7 @@ Result<QList<RecordId>> EntryQuery::entryIds(const EntryFilter &filter, const En
         TRY_ASSIGN(const bool hasRow, row.next());
         if (!hasRow)
             break;
-        if (!search.isEmpty() && !search.matches(row.text(searchColumn)))
+        if (!search.isEmpty() && !matchesSearch())
             continue;
         ids += row.id<RecordId>(0);
         if (isByText) {

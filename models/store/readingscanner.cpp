@@ -13,7 +13,7 @@ namespace daybook {
 namespace {
 
 /// The columns with which both queries start. Qt SQL converts every column of every row, so a scan selects
-/// only the necessary ones. Reading `values` as a BLOB avoids the conversion to UTF-16.
+/// only the necessary ones. Reading text as a BLOB avoids SQLite's slow conversion to UTF-16.
 enum ReadingColumn { KeyColumn, TimeColumn, ValueColumn, FirstOptionalColumn };
 constexpr auto readingColumns = "record_key, recorded_at * 4096 + recorded_at_offset + 2048, value"_L1;
 constexpr auto membersColumn = R"(, CAST("values" AS BLOB))"_L1;
@@ -76,7 +76,8 @@ Result<void> ReadingScanner::scan(Instant from, Instant until, Qt::SortOrder ord
     const QString sql =
         u"SELECT %1%2%3 FROM entries WHERE account_id = ? AND deleted = 0 AND category = ? "
         "AND recorded_at >= ? AND recorded_at < ? ORDER BY recorded_at %4, record_key %4"_s.arg(
-            readingColumns, m_members.empty() ? ""_L1 : membersColumn, hasLabel ? ", label"_L1 : ""_L1,
+            readingColumns, m_members.empty() ? ""_L1 : membersColumn,
+            hasLabel ? ", CAST(label AS BLOB)"_L1 : ""_L1,
             order == Qt::AscendingOrder ? "ASC"_L1 : "DESC"_L1);
     std::vector<std::unique_ptr<Statement>> cursors; // Each is positioned on a row.
     for (const QString &spelling : m_spellings) {
@@ -101,7 +102,7 @@ Result<void> ReadingScanner::scan(Instant from, Instant until, Qt::SortOrder ord
         Statement &row = **cursor;
         TRY(readValues(row, reading));
         if (hasLabel)
-            reading.label = row.text(labelColumn);
+            reading.label = QString::fromUtf8(row.bytes(labelColumn));
         if (!visit(reading))
             break;
         TRY_ASSIGN(const bool hasRow, row.next());

@@ -165,11 +165,14 @@ QList<OffsetDateTime> resolveLocalTime(const QDateTime &wallClock)
 {
     const QDateTime utc(wallClock.date(), wallClock.time(), utcZone);
     const Instant wallClockAsUtc = fromEpochMilliseconds(utc.toMSecsSinceEpoch());
+    const minutes before = withLocalOffset(wallClockAsUtc - 24h).utcOffset;
+    const minutes after = withLocalOffset(wallClockAsUtc + 24h).utcOffset;
+    if (before == after) // No transition is near.
+        return {{wallClockAsUtc - before, before}};
     QList<OffsetDateTime> candidates;
-    for (const hours shift : {-24h, 24h}) { // Try the offsets before and after a nearby transition.
-        const minutes offset = withLocalOffset(wallClockAsUtc + shift).utcOffset;
+    for (const minutes offset : {before, after}) {
         const OffsetDateTime candidate{wallClockAsUtc - offset, offset};
-        if (withLocalOffset(candidate.instant) == candidate && !candidates.contains(candidate))
+        if (withLocalOffset(candidate.instant) == candidate)
             candidates.append(candidate);
     }
     return candidates;

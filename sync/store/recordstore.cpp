@@ -24,13 +24,6 @@ Result<const Collection *> findCollection(const Schema &schema, const QString &n
     return Error{ErrorKind::InvalidArgument, QStringLiteral("the schema has no collection \"%1\"").arg(name)};
 }
 
-/// Returns a `FROM … WHERE` clause for the unsynced records of the account that is bound to its parameter.
-QString fromUnsyncedSql(const Schema &schema, const QString &columns)
-{
-    return QStringLiteral("FROM %1 WHERE account_id = ? AND sync_state BETWEEN 1 AND 6")
-        .arg(allRecordsSql(schema, QStringLiteral("account_id, ") + columns));
-}
-
 /// Runs \p work and emits undoStateChanged() if it changed the undo state.
 template<typename Work>
 void modifyUndoHistory(RecordStore &store, const Work &work)
@@ -363,17 +356,27 @@ Result<QList<Revision>> RecordStore::revisions(const RecordId &id) const
     return d->context->revisions.revisionsOf(id, std::numeric_limits<int>::max());
 }
 
+/// Counts each table separately, because a union of the tables takes three times as long for a large backlog.
 Result<RecordCounts> RecordStore::recordCounts() const
 {
-    return selectOne(
-        *d->context->connection,
-        QStringLiteral("SELECT count(*), count(*) FILTER (WHERE sync_state = ?), "
-                       "count(*) FILTER (WHERE sync_state = ?) %1")
-            .arg(fromUnsyncedSql(schema(), QStringLiteral("sync_state"))),
-        [](const Statement &row) -> Result<RecordCounts> {
-            return RecordCounts{row.number(0), row.number(1), row.number(2)};
-        },
-        SyncState::NeedsAttention, SyncState::Conflict, account().id);
+    // Without unlikely(), SQLite scans all unsynced records to find those in one state.
+    static const QString sql =
+        QStringLiteral("SELECT (%1), (%1 AND unlikely(sync_state = %2)), (%1 AND unlikely(sync_state = %3))")
+            .arg(QStringLiteral("SELECT count(*) FROM \"%1\" WHERE account_id = @account "
+                                "AND sync_state BETWEEN 1 AND 6"),
+                 QString::number(int(SyncState::NeedsAttention)), QString::number(int(SyncState::Conflict)));
+    const auto readCounts = [](const Statement &row) -> Result<RecordCounts> {
+        return RecordCounts{row.number(0), row.number(1), row.number(2)};
+    };
+    RecordCounts total;
+    for (const Collection &collection : schema().collections) {
+        TRY_ASSIGN(const auto counts,
+                   selectOne(*d->context->connection, sql.arg(collection.name), readCounts, account().id));
+        total.notSynced += counts.notSynced;
+        total.needAttention += counts.needAttention;
+        total.conflicts += counts.conflicts;
+    }
+    return total;
 }
 
 Result<bool> RecordStore::hasPulled() const
@@ -390,9 +393,10 @@ Result<QList<FailureGroup>> RecordStore::failureGroups() const
     // indexes.
     return selectAll(
         *d->context->connection,
-        QStringLiteral("SELECT sync_error, count(*) %1 AND +sync_state = ? GROUP BY sync_error "
-                       "ORDER BY count(*) DESC, sync_error")
-            .arg(fromUnsyncedSql(schema(), QStringLiteral("sync_state, sync_error"))),
+        QStringLiteral(
+            "SELECT sync_error, count(*) FROM %1 WHERE account_id = ? AND sync_state BETWEEN 1 AND 6 "
+            "AND +sync_state = ? GROUP BY sync_error ORDER BY count(*) DESC, sync_error")
+            .arg(allRecordsSql(schema(), QStringLiteral("account_id, sync_state, sync_error"))),
         [](const Statement &row) -> Result<FailureGroup> {
             return FailureGroup{row.text(0), row.number(1)};
         },

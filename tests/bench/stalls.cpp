@@ -222,7 +222,8 @@ int runImport(WindowFixture &fixture, const QStringList &arguments)
         fixture.session().reload();
         fixture.loader().scheduleReload();
     });
-    QObject::connect(&job, &ImportExportJob::imported, &fixture, [](const ImportReport &report) {
+    QObject::connect(&job, &ImportExportJob::imported, &fixture, [&store](const ImportReport &report) {
+        store.recordUndo(MutationKind::Import, report.changes);
         QApplication::exit(report.error ? fail(*report.error) : EXIT_SUCCESS);
     });
     QTimer saves;

@@ -268,6 +268,9 @@ void TestEntryQuery::matchesSearchText_data()
     row("an \U0001f34e a day", "\U0001f34f", false);
     row("pasted", "\ufeffpasted", true);
     row("\u20ba20", "\u20ba20", true);
+    // The euro sign makes only one side take the full normalization.
+    row("Crème brûlée, ЙОГУРТ, ΟΔΌΣ, 혈당 €", "CRÈME BRÛLÉE, йогурт, οδός, 혈당", true);
+    row("하\u11ab", "한", true);
 }
 void TestEntryQuery::matchesSearchText()
 {
