@@ -131,7 +131,7 @@ QString fieldTable(const TrackerStatistics &statistics, const QList<Bucket> &buc
         {toSingleLine(field.unit.isEmpty() ? field.name : u"%1 (%2)"_s.arg(field.name, field.unit)),
          u"count"_s}};
     for (const StatsColumn &column : columns)
-        rows.first().append(column.name);
+        rows.first().append(tracker.kind == TrackerKind::Meter ? "consumption"_L1 : column.name);
     const auto addRow = [&](const QString &title, const Bucket &bucket) {
         QStringList row{bucket.isPartial ? title + " (partial)"_L1 : title,
                         QString::number(bucket.fields[index].count)};

@@ -16,7 +16,7 @@ constexpr int checkedTintAlpha = 28;
 
 WrappingRadioButton::WrappingRadioButton(QWidget *parent) : QRadioButton(parent)
 {
-    QSizePolicy policy(QSizePolicy::Preferred, QSizePolicy::Minimum, QSizePolicy::RadioButton);
+    QSizePolicy policy(QSizePolicy::Preferred, QSizePolicy::Preferred, QSizePolicy::RadioButton);
     policy.setHeightForWidth(true);
     setSizePolicy(policy);
 }

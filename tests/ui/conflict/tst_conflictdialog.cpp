@@ -13,6 +13,8 @@
 #include <QAccessible>
 #include <QLabel>
 #include <QPushButton>
+#include <QScrollArea>
+#include <QScrollBar>
 #include <QSignalSpy>
 
 namespace daybook::tst_conflictdialog {
@@ -271,6 +273,20 @@ private Q_SLOTS:
             QCOMPARE(accessible->role(), QAccessible::RadioButton);
             QVERIFY(accessible->text(QAccessible::Name).contains(option->plainText()));
             QVERIFY(accessible->text(QAccessible::Name).size() > option->plainText().size());
+        }
+    }
+
+    void showsShortConflictWithoutScrolling()
+    {
+        RecordConflict conflict = editConflict();
+        conflict.local = fields(72'000, "After the run, left arm");
+        conflict.remote = fields(72'000, "After the run, seated");
+        open(conflict);
+        const QScrollBar *scrollBar = m_dialog->findChild<QScrollArea *>()->verticalScrollBar();
+        for (const int width : {600, 900}) {
+            m_dialog->resize(width, 0);
+            QTRY_COMPARE(m_dialog->width(), width);
+            QTRY_COMPARE(scrollBar->maximum(), 0);
         }
     }
 
