@@ -294,14 +294,17 @@ private Q_SLOTS:
         static const QRegularExpression scan(
             uR"(SCAN (entries|tasks|record_history|offline_operations)|:id \(account_id=\?\)|TEMP B-TREE FOR RIGHT)"_s);
         int unionCount = 0;
+        bool countsFailuresByIndex = false;
         for (const QString &sql : context.connection->preparedStatements()) {
             if (setupStatements.contains(sql) || !sql.contains(u"WHERE"))
                 continue;
             unionCount += sql.contains(u"AS collection") ? 1 : 0;
             const QString plan = queryPlan(*context.connection, sql).join(u'\n');
             QVERIFY2(!plan.contains(scan), qPrintable(sql + u'\n' + plan));
+            countsFailuresByIndex |= plan.contains(u"tasks:unsynced (account_id=? AND sync_state=?)");
         }
-        QVERIFY(unionCount >= 5);
+        QVERIFY(unionCount >= 4);
+        QVERIFY(countsFailuresByIndex);
     }
 
 private:
