@@ -50,6 +50,8 @@ void failOnQtWarning(QtMsgType type, const QMessageLogContext &context, const QS
 }
 
 /// Replaces the vowels in each of Daybook's UI strings, so that a test that depends on wording fails.
+///
+/// The tracker templates stay unchanged, because their texts become stored data: names, keys and record ids.
 class PseudoTranslator final : public QTranslator
 {
 public:
@@ -57,11 +59,11 @@ public:
 
     QString translate(const char *context, const char *sourceText, const char *, int) const override
     {
-        static const QRegularExpression qtContext(QStringLiteral("^Q[A-Z]"));
+        static const QRegularExpression unchangedContext(QStringLiteral("^(Q[A-Z]|TrackerTemplates$)"));
         // The pattern skips file name filters, markup and mnemonics.
         static const QRegularExpression vowel(
             QStringLiteral("(\\*\\.\\w+|<[^>]*>|&\\w)(*SKIP)(*FAIL)|[aeou]"));
-        if (QString::fromUtf8(context).contains(qtContext))
+        if (QString::fromUtf8(context).contains(unchangedContext))
             return {};
         return QString::fromUtf8(sourceText).replace(vowel, QStringLiteral("é"));
     }
