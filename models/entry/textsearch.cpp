@@ -62,10 +62,11 @@ using FoldTable = std::array<char16_t, 0x530>;
 FoldTable createFoldTable()
 {
     FoldTable table{};
-    for (char16_t c = 0; c < table.size(); ++c) {
-        const QString folded = normalizeAndFold(QChar(c));
-        if (folded.size() == 1 && !QChar::isMark(c))
-            table[c] = folded.front().unicode();
+    for (size_t code = 0; code < table.size(); ++code) {
+        const QChar character(static_cast<char16_t>(code));
+        const QString folded = normalizeAndFold(character);
+        if (folded.size() == 1 && !character.isMark())
+            table[code] = folded.front().unicode();
     }
     return table;
 }
