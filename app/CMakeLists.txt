@@ -3,6 +3,7 @@ add_library(daybook_profile STATIC
   io/exporter.cpp io/exporter.h
   io/exportformatter.cpp io/exportformatter.h
   io/importer.cpp io/importer.h
+  io/savedimportoptions.cpp io/savedimportoptions.h
   platform/passwordprompt.cpp platform/passwordprompt.h
   platform/platform.cpp platform/platform.h
   platform/singleinstance.cpp platform/singleinstance.h
@@ -13,7 +14,7 @@ add_library(daybook_profile STATIC
   profile/signoutjob.cpp profile/signoutjob.h
   profile/supportreport.cpp profile/supportreport.h)
 target_link_libraries(daybook_profile
-  PUBLIC daybook_entrystore daybook_client Qt6::Network
+  PUBLIC daybook_entrystore daybook_io daybook_client Qt6::Network
   PRIVATE daybook_protocol)
 
 add_subdirectory(cli)

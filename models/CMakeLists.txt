@@ -1,19 +1,11 @@
-# The entry type and its file formats. Depends only on Qt Core.
+# The entry type. Depends only on Qt Core.
 add_library(daybook_entry STATIC
   entry/entry.cpp entry/entry.h
   entry/entryfilter.cpp entry/entryfilter.h
   entry/entryorder.cpp entry/entryorder.h
   entry/entrysource.h
   entry/textsearch.cpp entry/textsearch.h
-  entry/fieldtext.cpp entry/fieldtext.h
-  io/csvformat.cpp io/csvformat.h
-  io/csvreader.cpp io/csvreader.h
-  io/csvsniffer.cpp io/csvsniffer.h
-  io/datetimeparser.cpp io/datetimeparser.h
-  io/exportscope.h
-  io/importtypes.h
-  io/jsonarraysplitter.cpp io/jsonarraysplitter.h
-  io/textencoding.cpp io/textencoding.h)
+  entry/fieldtext.cpp entry/fieldtext.h)
 target_link_libraries(daybook_entry PUBLIC daybook_core PRIVATE daybook_protocol)
 
 # Trackers, account settings and statistics. Depends only on Qt Core.
@@ -38,12 +30,41 @@ target_link_libraries(daybook_tracker PUBLIC daybook_entry PRIVATE daybook_proto
 # Boost.Multiprecision is slow to compile, so changes to other files should not rebuild it.
 set_source_files_properties(statistics/rational.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
+# File formats and the analysis of CSV files. Does not access the database.
+find_package(PkgConfig REQUIRED)
+pkg_check_modules(uchardet REQUIRED IMPORTED_TARGET uchardet)
+add_library(daybook_io STATIC
+  io/columnprofile.cpp io/columnprofile.h
+  io/csvformat.cpp io/csvformat.h
+  io/csvimport.cpp io/csvimport.h
+  io/csvreader.cpp io/csvreader.h
+  io/datetimeparser.cpp io/datetimeparser.h
+  io/exportscope.h
+  io/importedentry.h
+  io/importoptions.cpp io/importoptions.h
+  io/importtypes.cpp io/importtypes.h
+  io/jsonarraysplitter.cpp io/jsonarraysplitter.h
+  io/numberparser.cpp io/numberparser.h
+  io/roledetector.cpp io/roledetector.h
+  io/runningbalance.cpp io/runningbalance.h
+  io/seriesbuilder.cpp io/seriesbuilder.h
+  io/sourcetable.h
+  io/tablefinder.cpp io/tablefinder.h
+  io/tablereader.cpp io/tablereader.h
+  io/textencoding.cpp io/textencoding.h
+  io/timecolumnreader.cpp io/timecolumnreader.h
+  io/timeresolver.cpp io/timeresolver.h
+  io/trackerplanner.cpp io/trackerplanner.h
+  io/vocabulary.cpp io/vocabulary.h)
+target_link_libraries(daybook_io PUBLIC daybook_tracker PRIVATE PkgConfig::uchardet)
+
 # Entry queries and commands on the SQLite database.
 add_library(daybook_entrystore STATIC
   store/daybookschema.cpp store/daybookschema.h
   store/entrycursor.cpp store/entrycursor.h
   store/entryquery.cpp store/entryquery.h
   store/entrystore.cpp store/entrystore.h
+  store/importedrowindex.cpp store/importedrowindex.h
   store/importwriter.cpp store/importwriter.h
   store/legacyschema.cpp store/legacyschema.h
   store/readingquery.cpp store/readingquery.h
@@ -61,4 +82,4 @@ add_library(daybook_items STATIC
 target_link_libraries(daybook_items PRIVATE Qt6::Concurrent PUBLIC daybook_tracker)
 
 set_target_properties(daybook_entrystore daybook_items PROPERTIES AUTOMOC ON)
-daybook_use_pch(core daybook_entry daybook_tracker daybook_entrystore daybook_items)
+daybook_use_pch(core daybook_entry daybook_tracker daybook_io daybook_entrystore daybook_items)

@@ -4,7 +4,7 @@ find_package(SQLite3 REQUIRED)
 include(support/TestGroup.cmake)
 
 daybook_test_group(core FOLDERS sync/core sync/record models/entry models/io models/statistics models/tracker
-  LINK daybook_tracker LABELS asan)
+  LINK daybook_io LABELS asan)
 daybook_test_group(protocol FOLDERS sync/protocol LINK daybook_entry daybook_protocol rapidcheck LABELS asan)
 daybook_test_group(store
   FOLDERS sync/sql sync/queue sync/store models/store

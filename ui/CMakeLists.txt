@@ -44,10 +44,12 @@ add_library(daybook_ui STATIC
   entries/unsyncedrecordlist.cpp entries/unsyncedrecordlist.h
   help/aboutdialog.cpp help/aboutdialog.h
   help/userguidewindow.cpp help/userguidewindow.h
-  importexport/csvoptionsform.cpp importexport/csvoptionsform.h
+  importexport/columnroleheader.cpp importexport/columnroleheader.h
+  importexport/csvmappingview.cpp importexport/csvmappingview.h
   importexport/exportscopedialog.cpp importexport/exportscopedialog.h
   importexport/importdialog.cpp importexport/importdialog.h
   importexport/importexportcontroller.cpp importexport/importexportcontroller.h
+  importexport/importresultview.cpp importexport/importresultview.h
   mainwindow/bannerarea.cpp mainwindow/bannerarea.h
   mainwindow/dialogcontroller.cpp mainwindow/dialogcontroller.h
   mainwindow/mainwindow.cpp mainwindow/mainwindow.h
@@ -112,7 +114,7 @@ add_library(daybook_ui STATIC
   widgets/widgetutils.cpp widgets/widgetutils.h
   widgets/wrappingtreeview.cpp widgets/wrappingtreeview.h
   ${CMAKE_SOURCE_DIR}/resources/daybook.qrc)
-target_link_libraries(daybook_ui PUBLIC daybook_items Qt6::Widgets PRIVATE Qt6::PrintSupport)
+target_link_libraries(daybook_ui PUBLIC daybook_io daybook_items Qt6::Widgets PRIVATE Qt6::PrintSupport)
 set_target_properties(daybook_ui PROPERTIES AUTOMOC ON AUTORCC ON AUTOUIC ON)
 daybook_use_pch(widgets daybook_ui)
 

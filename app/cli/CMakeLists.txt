@@ -11,6 +11,7 @@ add_executable(daybook-cli
   entrycommands.cpp
   filecommands.cpp
   formatting.cpp formatting.h
+  importcommand.cpp
   main.cpp
   pdfexport.cpp
   sampledata.cpp sampledata.h

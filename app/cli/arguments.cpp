@@ -5,7 +5,8 @@
 #include "app/cli/formatting.h"
 #include "app/platform/compacthelpformatter.h"
 #include "models/entry/fieldtext.h"
-#include "models/io/datetimeparser.h"
+#include "models/io/textencoding.h"
+#include "models/io/timeresolver.h"
 #include "models/tracker/trackertemplates.h"
 #include "models/tracker/valuetext.h"
 #include "sync/core/serveraddress.h"
@@ -117,11 +118,23 @@ Result<OffsetDateTime> parseTime(const QString &text)
     // ParsedDateTime also accepts ambiguous forms such as 03/04/05, so restrict it to ISO 8601.
     static const QRegularExpression isoPattern(
         uR"(^\d{4}-\d\d-\d\d([ T]\d\d:\d\d(:\d\d)?(Z|[+-]\d\d:\d\d)?)?$)"_s);
-    const auto parsed = isoPattern.match(text).hasMatch() ? ParsedDateTime::parse(text) : std::nullopt;
+    const auto parsed = isoPattern.match(text).hasMatch()
+                            ? ParsedDateTime::parse(QString(text).replace(u' ', u'T'))
+                            : std::nullopt;
     if (!parsed)
         return expectedError(u"2026-05-01, '2026-05-01 09:00' or an RFC 3339 time"_s, text);
-    if (const auto time = parsed->toOffsetDateTime(DateOrder::YearFirst))
-        return time;
+    const QDate date = parsed->date(DateOrder::YearFirst);
+    const QTime time = parsed->timeOfDay ? QTime::fromMSecsSinceStartOfDay(int(parsed->timeOfDay->count()))
+                                         : date.startOfDay().time();
+    if (date.isValid() && time.isValid()) {
+        const Instant clockTime = clockTimeOf(date, Milliseconds(time.msecsSinceStartOfDay()));
+        const QList<OffsetDateTime> times =
+            parsed->utcOffset ? QList<OffsetDateTime>{{clockTime - *parsed->utcOffset, *parsed->utcOffset}}
+                              : TimeResolver().resolve(clockTime);
+        // The conversion checks the range of years.
+        if (!times.isEmpty() && OffsetDateTime::fromRfc3339(times.first().toRfc3339().toStdString()))
+            return times.first();
+    }
     return invalidArgument(u"'%1' does not exist in the calendar or the local time zone"_s.arg(text));
 }
 
@@ -161,12 +174,11 @@ Result<QByteArray> parseFingerprint(const QString &text) { return QByteArray::fr
 
 /// Returns the names in \p choices, followed by \p furtherNames, as "a, b or c".
 template<typename T>
-QString joinChoices(const Choices<T> &choices, const QStringList &furtherNames = {})
+QString joinChoices(const Choices<T> &choices)
 {
     QStringList names;
     for (const auto &[name, value] : choices)
         names += QLatin1StringView(name);
-    names += furtherNames;
     const QString last = names.takeLast();
     return names.join(", "_L1) + " or "_L1 + last;
 }
@@ -283,32 +295,56 @@ Result<QByteArray> parseTimeZone(const QString &text)
     return expectedError(u"system, or a time zone such as Europe/Berlin"_s, text);
 }
 
-QStringList additionalFieldNames()
+QString columnRoleNames()
 {
     QStringList names;
-    for (const FieldSpec &field : additionalEntryFields())
-        names += field.name;
-    return names;
+    for (const ColumnRole role : allColumnRoles())
+        names += columnRoleName(role);
+    return names.join(", "_L1);
 }
 
-QString columnRoleNames() { return joinChoices(columnRoleChoices, additionalFieldNames()); }
-
-/// Applies an assignment such as `value=2` to \p format. The first column is 1, and 0 means no column.
-Result<void> assignColumn(const QString &text, CsvFormat &format)
+/// Applies an assignment such as `value=2` to \p options. `value=3.2` is column 2 of table 3, and 0 means no
+/// column.
+Result<void> assignColumn(const QString &text, ImportOptions &options)
 {
-    bool isNumber = false;
-    const int number = text.section(u'=', 1).toInt(&isNumber);
-    const QString name = text.section(u'=', 0, 0);
-    const auto role = parseChoice(columnRoleChoices, name);
-    if (!role && !additionalFieldNames().contains(name))
-        return expectedError(columnRoleNames(), name);
-    if (!isNumber || number < 0)
+    static const QRegularExpression pattern(uR"(^([^=]*)=(?:([1-9]\d{0,3})\.)?(\d{1,4})$)"_s);
+    const QRegularExpressionMatch match = pattern.match(text);
+    if (!match.hasMatch())
         return expectedError(u"a role and a column number, such as value=2"_s, text);
-    if (role)
-        format.column(*role) = number - 1;
-    else
-        format.additionalColumns[name] = number - 1;
+    const auto role = columnRoleFromName(match.captured(1));
+    if (!role)
+        return expectedError(u"one of "_s + columnRoleNames(), match.captured(1));
+    const ColumnIndex index{std::max(match.captured(2).toInt(), 1) - 1, match.captured(3).toInt() - 1};
+    if (!isRepeatableRole(*role))
+        options.roles.removeIf(
+            [&](const auto &other) { return other.key().table == index.table && *other == *role; });
+    if (index.column >= 0)
+        options.roles[index] = *role;
+    options.undetectedRoles += *role;
     return {};
+}
+
+/// Splits \p text of the form `SERIES=VALUE`.
+Result<std::pair<QString, QString>> parseSeriesChoice(const QString &text)
+{
+    const qsizetype equals = text.lastIndexOf(u'=');
+    if (equals < 1 || equals + 1 == text.size())
+        return expectedError(u"the name of a series, '=' and a value"_s, text);
+    return std::pair(text.first(equals), text.sliced(equals + 1));
+}
+
+Result<QByteArray> parseEncoding(const QString &text)
+{
+    if (isSupportedEncoding(text.toLatin1()))
+        return text.toLatin1().toLower();
+    return expectedError(u"an encoding such as utf-8, windows-1250 or shift_jis"_s, text);
+}
+
+Result<QString> parseImportZone(const QString &text)
+{
+    if (parseTimeZoneName(text).isValid())
+        return text;
+    return expectedError(u"a time zone such as UTC, +09:00 or Europe/Berlin"_s, text);
 }
 
 /// Adds an option or positional argument that calls \p apply for each occurrence.
@@ -653,22 +689,55 @@ void ArgumentParser::addFileCommands()
     m_group = "File commands";
     CLI::App *command =
         addCommand("import", runImport, "Import entries from a CSV or JSON file",
-                   {"scale.csv --dry-run", "scale.csv --dates day-first --column value=2"},
-                   "The format of a CSV file is detected, and the options override it. ROLE is\n" +
-                       columnRoleNames().toStdString() + ". Column 0 means none.");
-    CsvFormat &format = m_arguments.csvFormat;
+                   {"scale.csv --dry-run", "bank.csv --dates day-first --column value=4",
+                    "scale.csv --map Weight=Scale"},
+                   "The format of a CSV file is detected, and the options override it. They are\n"
+                   "saved for the next file with the same header.\n"
+                   "ROLE is time, time-of-day, zone, value, debit, credit, direction, balance, unit,\n"
+                   "tracker, label, note or ignore. N is a column, TABLE.COLUMN, or 0 for none.");
+    ImportRequest &request = m_arguments.importRequest;
+    ImportOptions &options = request.options;
     addOption(command, "FILE", "", "The file, or - for standard input", m_arguments.path, parseNonEmpty)
         ->required();
     command->add_flag("--dry-run", m_arguments.dryRun, "Report the result without importing");
-    command->add_flag("--add-known", m_arguments.addDuplicates, "Also add entries that already exist");
-    addTrackerOption(command, "Assign the entries to this tracker");
-    addChoiceOption(command, "--encoding", "NAME", "Encoding", format.encoding, encodingChoices);
+    command->add_flag("--add-known", m_arguments.addDuplicates, "Also add existing and deleted entries");
+    command->add_flag("--restore-deleted", request.restoresDeleted, "Also add entries that you have deleted");
+    command->add_flag("--undo", request.undoesImport, "Delete the file's entries, unless edited");
+    command->add_flag_callback(
+        "--detect", [&request] { request.usesSavedOptions = false; }, "Discard the saved options");
+    addTrackerOption(command, "Assign all entries to this tracker");
+    addHandledOption(command, "--map", "SERIES=NAME", "Assign one series to a tracker",
+                     [&options](const QString &text) -> Result<void> {
+                         TRY_ASSIGN(const auto choice, parseSeriesChoice(text));
+                         options.trackers[choice.first] = choice.second;
+                         return {};
+                     });
+    addHandledOption(command, "--kind", "SERIES=KIND", "Set the kind of a new tracker",
+                     [&options](const QString &text) -> Result<void> {
+                         TRY_ASSIGN(const auto choice, parseSeriesChoice(text));
+                         const auto kind = trackerKindFromName(choice.second);
+                         if (!kind)
+                             return expectedError(u"measurement, amount or meter"_s, choice.second);
+                         options.kinds[choice.first] = *kind;
+                         return {};
+                     });
+    CsvFormat &format = options.format;
+    addOption(command, "--encoding", "NAME", "Encoding, such as utf-8 or windows-1250", format.encoding,
+              parseEncoding);
     addChoiceOption(command, "--separator", "NAME", "Field separator", format.separator, separatorChoices);
     addChoiceOption(command, "--decimal", "NAME", "Decimal separator", format.decimalPoint,
                     decimalPointChoices);
     addChoiceOption(command, "--dates", "ORDER", "Order", format.dateOrder, dateOrderChoices);
-    addHandledOption(command, "--column", "ROLE=N", "Read a field from column N; can be repeated",
-                     [&format](const QString &text) { return assignColumn(text, format); });
+    addOption(command, "--zone", "ZONE", "Time zone of times without an offset", format.timeZone,
+              parseImportZone);
+    addHandledOption(command, "--column", "ROLE=N", "Give column N a role; can be repeated",
+                     [&options](const QString &text) { return assignColumn(text, options); });
+    for (const auto &[name, sign] : {std::pair("outgoing"s, -1), {"incoming"s, 1}})
+        addHandledOption(command, "--" + name, "TEXT", "A direction that means " + name + " money",
+                         [&options, sign = sign](const QString &text) -> Result<void> {
+                             options.directions[text] = sign;
+                             return {};
+                         });
 
     command = addCommand("export", runExport, "Export entries to a CSV, JSON or PDF file",
                          {"entries.json", "march.pdf --tracker Weight --from 2026-03-01 --to 2026-03-31",

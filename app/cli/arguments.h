@@ -83,7 +83,7 @@ struct Arguments
     bool omitsNotes = false;
 
     // Options for: import
-    CsvFormat csvFormat;
+    ImportRequest importRequest; ///< lacks the members that other commands share, such as `path`
     bool dryRun = false;
     bool addDuplicates = false;
 

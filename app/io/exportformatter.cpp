@@ -2,7 +2,6 @@
 
 #include "models/entry/fieldtext.h"
 #include "models/io/csvformat.h"
-#include "models/io/csvreader.h"
 #include "models/io/jsonarraysplitter.h"
 #include "sync/protocol/fieldcodec.h"
 #include "sync/protocol/json/jsonwriter.h"

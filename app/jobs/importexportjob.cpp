@@ -3,6 +3,7 @@
 #include "app/io/exporter.h"
 #include "app/io/importer.h"
 #include "app/jobs/reloadthrottle.h"
+#include "sync/store/mutations/undohistory.h"
 
 namespace daybook {
 
@@ -17,11 +18,15 @@ void ImportExportJob::startImport(AccountId account, const ImportRequest &reques
     cancel();
     m_queue.run(
         [paths = m_paths, account, request](JobPromise &promise) -> Result<ImportReport> {
-            return importFile(paths, account, request, [&](const ImportReport &partial, double fraction) {
-                if (request.writeEntries)
-                    promise.addResult(JobProgress{partial.added, fraction});
-                return !promise.isCanceled();
-            });
+            ImportReport report =
+                importFile(paths, account, request, [&](const ImportReport &partial, double fraction) {
+                    promise.addResult(JobProgress{request.writeEntries ? partial.added : 0, fraction});
+                    return !promise.isCanceled();
+                });
+            if (report.importedCount() + report.series.size() > UndoHistory::maxChanges)
+                report.notices +=
+                    tr("An import of more than %L1 entries cannot be undone.").arg(UndoHistory::maxChanges);
+            return report;
         },
         [this, isPreview = !request.writeEntries](const Result<ImportReport> &report, bool isCanceled) {
             if (isPreview && isCanceled)
@@ -29,12 +34,12 @@ void ImportExportJob::startImport(AccountId account, const ImportRequest &reques
             if (!isPreview)
                 Q_EMIT recordsChanged();
             ImportReport notStarted;
-            notStarted.isWriteRequested = true;
+            notStarted.isWriteRequested = notStarted.isCanceled = true;
             Q_EMIT imported(report ? *report : notStarted);
         },
         [this, throttle = ReloadThrottle()](const JobProgress &progress) mutable {
             Q_EMIT importProgressed(progress.count, progress.fraction);
-            if (throttle.tryAcquire())
+            if (progress.count > 0 && throttle.tryAcquire())
                 Q_EMIT recordsChanged();
         });
 }

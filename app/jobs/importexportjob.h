@@ -31,7 +31,7 @@ public:
     void abandon() { m_queue.abandonAll(); }
 
 Q_SIGNALS:
-    /// \p fraction is the part of the file that has been read, from 0 to 1.
+    /// \p fraction is the completed part of the import or the preview, from 0 to 1.
     void importProgressed(qint64 added, double fraction);
     /// Emitted at most twice a second during an import, and once at its end.
     void recordsChanged();

@@ -1,6 +1,7 @@
 #include "app/profile/accountregistry.h"
 
 #include "app/io/exporter.h"
+#include "app/io/savedimportoptions.h"
 #include "app/profile/accountselector.h"
 #include "app/profile/profilepaths.h"
 #include "models/store/daybookschema.h"
@@ -125,6 +126,12 @@ Result<void> scheduleRemoval(const ProfilePaths &paths, AccountId id, bool isLos
 
 Result<void> finishRemovals(const ProfilePaths &paths)
 {
+    // If the database cannot be opened, finishPendingRemovals() reports the error.
+    if (const auto connection = openDatabase(paths.databasePath(), daybookSchema())) {
+        TRY_ASSIGN(const auto pending, AccountRepository(**connection).pendingRemovals());
+        for (const Account &account : pending)
+            TRY(SavedImportOptions(paths, account.id).removeAll());
+    }
     return finishPendingRemovals(paths.databasePath(), daybookSchema());
 }
 

@@ -1,116 +1,122 @@
 #include "models/io/csvreader.h"
 
+#include "models/io/datetimeparser.h"
+
 #include <algorithm>
-#include <utility>
 
 namespace daybook {
 
 namespace {
 
-/// The maximum row length in characters, far more than any valid entry needs.
-constexpr qsizetype maxCsvRowLength = 1'000'000;
-
-bool isLineBreak(QChar c) { return c == QLatin1Char('\n') || c == QLatin1Char('\r'); }
-
-/// Returns true if a cell that contains \p c must be quoted. Covers all common separators, so that other
-/// applications do not split the cell.
-bool needsQuotes(QChar c) { return QStringView(u",;\t|\"\r\n").contains(c); }
-
-/// Returns true if \p text starts like a formula after any leading apostrophes.
-bool looksLikeFormula(QStringView text)
-{
-    const auto *first =
-        std::find_if(text.begin(), text.end(), [](QChar c) { return c != QLatin1Char('\''); });
-    return first != text.end() && QStringView(u"=+-@\t\r").contains(*first);
-}
+bool isLineBreak(QChar c) { return c == u'\n' || c == u'\r'; }
 
 } // namespace
 
-QList<CsvRow> CsvReader::read(QStringView text)
+qsizetype CsvRow::filledCount() const
 {
-    for (const QChar c : text)
-        consume(c);
-    return std::exchange(m_rows, {});
+    return std::ranges::count_if(cells, [](QStringView text) { return !text.trimmed().isEmpty(); });
 }
 
-QList<CsvRow> CsvReader::finish()
+QString CsvRow::excerpt(QChar separator) const
 {
-    m_row.isMalformed |= m_state == State::Quoted;
-    endRow();
-    return std::exchange(m_rows, {});
+    constexpr qsizetype maxLength = 200;
+    QString text;
+    for (qsizetype i = 0; i < cells.size() && text.size() < maxLength; ++i)
+        text.append(separator).append(cells[i].left(maxLength));
+    return text.mid(1);
 }
 
-void CsvReader::consume(QChar c)
+CsvDocument::CsvDocument(QString text, QChar separator, Quoting quoting)
+    : m_text(std::move(text)),
+      m_separator(separator),
+      m_quoting(quoting)
 {
-    const bool completesCrLf = m_previous == QLatin1Char('\r') && c == QLatin1Char('\n');
-    m_previous = c;
-    if (isLineBreak(c) && !completesCrLf)
+    bool followsEmptyRow = false;
+    while (m_position < m_text.size()) {
+        CsvRow row{m_line, {}, followsEmptyRow};
+        row.cells.reserve(m_rows.isEmpty() ? 0 : m_rows.last().cells.size());
+        do
+            row.cells.append(readCell(row));
+        while (m_position < m_text.size() && m_text[m_position++] == m_separator);
+        if (QStringView(m_text).mid(m_position - 1, 2) == u"\r\n")
+            ++m_position;
         ++m_line;
-    if (m_state == State::Quoted) {
-        if (c == QLatin1Char('"'))
-            m_state = State::AfterQuote;
-        else
-            append(c);
-    } else if (c == QLatin1Char('"') && m_state != State::Unquoted) {
-        if (m_state == State::AfterQuote)
-            append(c);
-        m_state = State::Quoted;
-    } else if (c == m_separator) {
-        endCell();
-    } else if (!isLineBreak(c)) {
-        append(c);
-        m_state = State::Unquoted;
-    } else if (!completesCrLf) {
-        endRow();
+        followsEmptyRow = row.filledCount() == 0;
+        if (!followsEmptyRow)
+            m_rows.append(std::move(row));
     }
 }
 
-void CsvReader::append(QChar c)
+/// Reads the next cell of \p row, and stops at the separator or line break that follows it.
+QStringView CsvDocument::readCell(CsvRow &row)
 {
-    if (++m_rowLength <= maxCsvRowLength)
-        m_cell += c;
-}
-
-void CsvReader::endCell()
-{
-    if (++m_rowLength <= maxCsvRowLength)
-        m_row.cells.append(m_cell);
-    m_cell.clear();
-    m_state = State::Start;
-}
-
-void CsvReader::endRow()
-{
-    const bool isEmpty = m_row.cells.isEmpty() && m_state == State::Start;
-    endCell();
-    m_row.isMalformed |= m_rowLength > maxCsvRowLength;
-    if (!isEmpty)
-        m_rows.append(m_row);
-    m_row = {m_line, {}, false};
-    m_rowLength = 0;
-}
-
-QString toCsvRow(const QStringList &cells, QLatin1Char separator)
-{
-    QStringList encoded;
-    for (const QString &cell : cells) {
-        const bool isPlain = std::none_of(cell.begin(), cell.end(), [](QChar c) { return needsQuotes(c); });
-        encoded += isPlain ? cell
-                           : QLatin1Char('"') +
-                                 QString(cell).replace(QLatin1Char('"'), QLatin1StringView("\"\"")) +
-                                 QLatin1Char('"');
+    const QStringView text = m_text;
+    const qsizetype start = m_position;
+    const bool isLastColumn = row.cells.size() + 1 == maxColumns;
+    qsizetype opening = skipSpaces(start);
+    if (text.mid(opening, 2) == u"=\"") // Spreadsheets keep leading zeros in a cell of the form ="007".
+        ++opening;
+    if (!isLastColumn && opening < text.size() && text[opening] == u'"') {
+        if (const qsizetype closing = findClosingQuote(opening, row); closing >= 0) {
+            const QStringView cell = text.sliced(opening + 1, closing - opening - 1);
+            m_position = skipSpaces(closing + 1);
+            m_line += cell.count(u'\n') + cell.count(u'\r') - cell.count(u"\r\n");
+            return cell.contains(u'"') ? m_unescapedCells.emplace_back(cell.toString().replace(
+                                             QLatin1StringView("\"\""), QLatin1StringView("\"")))
+                                       : cell;
+        }
+        row.hasUnmatchedQuote = true;
     }
-    return encoded.join(separator) + QLatin1StringView("\r\n");
+    while (!endsCell(m_position) || (isLastColumn && text.mid(m_position, 1) == m_separator))
+        ++m_position;
+    return text.sliced(start, m_position - start);
 }
 
-QString escapeFormula(const QString &text)
+/// Returns the position of the quotation mark that closes the next cell of \p row, or -1.
+qsizetype CsvDocument::findClosingQuote(qsizetype opening, const CsvRow &row) const
 {
-    return looksLikeFormula(text) ? QLatin1Char('\'') + text : text;
+    const QStringView text = m_text;
+    qsizetype quote = text.indexOf(u'"', opening + 1);
+    while (quote >= 0 && text.mid(quote, 2) == u"\"\"")
+        quote = text.indexOf(u'"', quote + 2);
+    if (quote >= 0 && endsCell(skipSpaces(quote + 1)) &&
+        !containsRow(text.sliced(opening, quote - opening), row.cells.size()))
+        return quote;
+    // Some applications do not double the quotation marks within a cell.
+    for (quote = opening + 1; quote < text.size() && !isLineBreak(text[quote]); ++quote) {
+        if (text[quote] == u'"' && endsCell(skipSpaces(quote + 1)))
+            return quote;
+        if (text[quote] == u'"' && text[quote - 1] == m_separator)
+            break;
+    }
+    return -1;
 }
 
-QString unescapeFormula(const QString &text)
+qsizetype CsvDocument::skipSpaces(qsizetype position) const
 {
-    return text.startsWith(QLatin1Char('\'')) && looksLikeFormula(text) ? text.mid(1) : text;
+    while (position < m_text.size() && m_text[position] == u' ')
+        ++position;
+    return position;
+}
+
+bool CsvDocument::endsCell(qsizetype position) const
+{
+    return position == m_text.size() || m_text[position] == m_separator || isLineBreak(m_text[position]);
+}
+
+/// Returns true if a later line of the quoted \p cell has a date and enough cells to reach \p column. Two
+/// unrelated quotation marks then enclose several rows.
+bool CsvDocument::containsRow(QStringView cell, qsizetype column) const
+{
+    const auto *lineEnd = std::find_if(cell.begin(), cell.end(), isLineBreak);
+    while (m_quoting == Quoting::Untrusted && lineEnd != cell.end()) {
+        const auto *lineStart = lineEnd + 1;
+        lineEnd = std::find_if(lineStart, cell.end(), isLineBreak);
+        const QList<QStringView> cells = QStringView(lineStart, lineEnd).split(m_separator);
+        if (cells.size() > std::max<qsizetype>(column, 1) && std::ranges::any_of(cells, isDateText))
+            return true;
+    }
+    return false;
 }
 
 } // namespace daybook

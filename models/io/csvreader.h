@@ -4,54 +4,54 @@
 
 namespace daybook {
 
-/// One row of a CSV file.
+/// One row of a CsvDocument. The cells are valid as long as the document exists.
 struct CsvRow
 {
     qint64 line = 1; ///< the line on which the row starts
-    QStringList cells;
-    bool isMalformed = false; ///< a quoted cell is unterminated, or the row is too long
+    QList<QStringView> cells;
+    bool followsEmptyRow = false;
+    bool hasUnmatchedQuote = false; ///< an opening quotation mark was read as text
 
-    bool operator==(const CsvRow &) const = default;
+    /// Returns the cell in \p column without surrounding white space, or an empty view if there is none.
+    QStringView cell(qsizetype column) const { return cells.value(column).trimmed(); }
+    /// Returns the number of cells that contain more than white space.
+    qsizetype filledCount() const;
+    /// Returns the beginning of the row, with its cells joined by \p separator.
+    QString excerpt(QChar separator) const;
 };
 
-/// Parses CSV text incrementally (RFC 4180).
+/// Splits CSV text into rows and cells (RFC 4180).
 ///
-/// Quoted cells may contain separators, line breaks and doubled quotation marks. Lines may end in CR LF, LF
-/// or CR. Empty lines are skipped.
-class CsvReader
+/// Lines may end in CR LF, LF or CR. Rows without any text are omitted. A quotation mark that has no proper
+/// closing mark is read as text, so that it cannot merge the following rows into one cell.
+class CsvDocument
 {
 public:
-    explicit CsvReader(QChar separator) : m_separator(separator) {}
+    /// Further separators in a row are read as text.
+    static constexpr qsizetype maxColumns = 1000;
 
-    /// Parses the next chunk, \p text, and returns the rows that it completes.
-    QList<CsvRow> read(QStringView text);
-    /// Ends the input and returns the last row if no line break follows it.
-    QList<CsvRow> finish();
+    /// Decides whether a quoted cell may span lines that look like rows of their own.
+    enum class Quoting { Untrusted, Trusted };
+
+    CsvDocument(QString text, QChar separator, Quoting quoting = Quoting::Untrusted);
+    Q_DISABLE_COPY_MOVE(CsvDocument)
+
+    const QList<CsvRow> &rows() const { return m_rows; }
 
 private:
-    enum class State { Start, Unquoted, Quoted, AfterQuote };
+    QStringView readCell(CsvRow &row);
+    qsizetype findClosingQuote(qsizetype opening, const CsvRow &row) const;
+    qsizetype skipSpaces(qsizetype position) const;
+    bool endsCell(qsizetype position) const;
+    bool containsRow(QStringView cell, qsizetype column) const;
 
-    void consume(QChar c);
-    void append(QChar c);
-    void endCell();
-    void endRow();
-
+    const QString m_text;
     QChar m_separator;
-    State m_state = State::Start;
-    QChar m_previous;
+    Quoting m_quoting;
+    qsizetype m_position = 0;
     qint64 m_line = 1;
-    qsizetype m_rowLength = 0; ///< in characters
-    QString m_cell;
-    CsvRow m_row;
+    QStringList m_unescapedCells; ///< owns the text of the cells that had doubled quotation marks
     QList<CsvRow> m_rows;
 };
-
-/// Encodes \p cells as one CSV row that ends in CR LF.
-QString toCsvRow(const QStringList &cells, QLatin1Char separator = QLatin1Char(','));
-
-/// Prefixes \p text with an apostrophe if a spreadsheet would evaluate it as a formula.
-QString escapeFormula(const QString &text);
-/// Reverses escapeFormula().
-QString unescapeFormula(const QString &text);
 
 } // namespace daybook

@@ -1,6 +1,8 @@
 #pragma once
 
-#include "sync/core/offsetdatetime.h"
+#include "sync/core/clock.h"
+
+#include <QDate>
 
 #include <array>
 #include <optional>
@@ -9,45 +11,48 @@ namespace daybook {
 
 /// The order of the components of a numeric date. A leading four-digit number is always the year.
 enum class DateOrder { DayFirst, MonthFirst, YearFirst };
+inline constexpr std::array allDateOrders = {DateOrder::DayFirst, DateOrder::MonthFirst,
+                                             DateOrder::YearFirst};
 
-/// A date from an imported file, with an optional time of day and UTC offset.
+/// A date, a time of day or both, as written in an imported file.
 ///
-/// The month may be a number or a name in English or the user's language. The order of the components is
-/// applied only on conversion, so one parse result can be tested against each DateOrder.
-class ParsedDateTime
+/// The order of the date's components is applied only by date(), so one result can be tested against each
+/// DateOrder.
+struct ParsedDateTime
 {
-public:
-    static std::optional<ParsedDateTime> parse(const QString &cell);
-    /// Returns true if \p cell is a date without separators, such as `20260403`, which is also a valid
-    /// number.
-    static bool isCompactDate(const QString &cell);
-    /// Parses a cell that contains only a time of day and an optional UTC offset.
-    static std::optional<ParsedDateTime> parseTimeOfDay(const QString &cell);
-
-    bool hasTimeOfDay() const { return m_timeOfDay.isValid(); }
-    /// Returns true if the time of day is 00:00 or absent.
-    bool isMidnight() const { return m_timeOfDay.isNull() || m_timeOfDay == QTime(0, 0); }
-    /// Copies the time of day and the UTC offset from \p other.
-    void setTimeOfDay(const ParsedDateTime &other);
-
-    /// Returns the date, or no value if the components are not a valid date in \p order.
-    std::optional<QDate> date(DateOrder order) const;
-    /// Converts to a point in time. The defaults are the start of the day and the system time zone.
-    ///
-    /// In a daylight saving time overlap, returns the later time if only that time follows \p previous. Fails
-    /// with InvalidTime if the time does not exist.
-    Result<OffsetDateTime> toOffsetDateTime(DateOrder order, std::optional<Instant> previous = {}) const;
-
-private:
+    /// A component of the date.
     struct Part
     {
         int number = 0;
         qsizetype digits = 0; ///< 0 for a month name
     };
-    std::array<Part, 3> m_parts;
-    bool m_isDotSeparated = false; ///< as in 03.04.2026
-    QTime m_timeOfDay;
-    std::optional<std::chrono::minutes> m_offset;
+
+    std::array<Part, 3> parts = {};
+    bool hasDate = false;
+    bool isDotSeparated = false;                ///< as in 03.04.2026
+    std::optional<Milliseconds> timeOfDay = {}; ///< from 0 to 24 hours
+    std::optional<std::chrono::minutes> utcOffset = {};
+
+    /// Parses \p text. Months can have names in most languages, and names of weekdays are ignored.
+    ///
+    /// A month without a day means its first day, and a range of times means its start.
+    static std::optional<ParsedDateTime> parse(QStringView text);
+    /// Parses seconds, milliseconds, microseconds or nanoseconds since 1970. Only the years 2001 to 2099 are
+    /// accepted, so the number of digits determines the unit.
+    static std::optional<ParsedDateTime> parseEpoch(QStringView text);
+    /// Parses a time of day that is also a number: `7.45`, `0745`, `074500`, or the hour alone.
+    static std::optional<ParsedDateTime> parseNumericTime(QStringView text);
+
+    /// Returns the date, or a null date if the components are invalid in \p order.
+    QDate date(DateOrder order) const;
+    /// Returns true if the date is valid in any order.
+    bool hasValidDate() const;
 };
+
+/// Returns true if \p text is a valid date in any order, with or without a time of day.
+bool isDateText(QStringView text);
+
+/// Parses a UTC offset or the abbreviation of one, such as `+01:00`, `GMT-5`, `Z` or `CEST`.
+std::optional<std::chrono::minutes> parseUtcOffset(QStringView text);
 
 } // namespace daybook

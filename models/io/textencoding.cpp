@@ -1,90 +1,173 @@
 #include "models/io/textencoding.h"
 
+#include "models/io/vocabulary.h"
+
+#include <QRegularExpression>
+#include <QStringDecoder>
+
+#include <uchardet.h>
+
+#include <algorithm>
+#include <memory>
+
+using namespace Qt::StringLiterals;
+
 namespace daybook {
 
 namespace {
 
-/// The number of leading bytes to examine for UTF-16. Files typically start with ASCII characters.
-constexpr qsizetype encodingPrefixLength = 64;
+constexpr qsizetype encodingSampleSize = 32'768;
+/// With fewer non-ASCII bytes, uchardet often confuses encodings.
+constexpr qsizetype minReliableByteCount = 200;
+constexpr char westernEncoding[] = "windows-1252";
 
-/// The code points of 0x80 to 0x9F in Windows-1252. The five undefined bytes remain control characters.
-constexpr char16_t windows1252CodePoints[] = {0x20AC, 0x0081, 0x201A, 0x0192, 0x201E, 0x2026, 0x2020, 0x2021,
-                                              0x02C6, 0x2030, 0x0160, 0x2039, 0x0152, 0x008D, 0x017D, 0x008F,
-                                              0x0090, 0x2018, 0x2019, 0x201C, 0x201D, 0x2022, 0x2013, 0x2014,
-                                              0x02DC, 0x2122, 0x0161, 0x203A, 0x0153, 0x009D, 0x017E, 0x0178};
+bool isNonAscii(QChar c) { return c.unicode() >= 0x80; }
 
-QStringDecoder createDecoder(TextEncoding encoding)
+bool isNonAsciiByte(char byte) { return static_cast<uchar>(byte) >= 0x80; }
+
+/// Returns the name of the Unicode encoding of \p bytes, or an empty name if they have another encoding.
+QByteArray detectUnicode(const QByteArray &bytes)
 {
-    switch (encoding) {
-    case TextEncoding::Utf8: return QStringDecoder(QStringDecoder::Utf8);
-    case TextEncoding::Utf16LittleEndian: return QStringDecoder(QStringDecoder::Utf16LE);
-    case TextEncoding::Utf16BigEndian: return QStringDecoder(QStringDecoder::Utf16BE);
-    case TextEncoding::Windows949: return QStringDecoder("windows-949");
-    case TextEncoding::Windows1252: break;
+    if (const auto marked = QStringConverter::encodingForData(bytes))
+        return QByteArray(QStringConverter::nameForEncoding(*marked)).toLower();
+    const QByteArray prefix = bytes.left(64);
+    qsizetype zeros[2] = {0, 0}; // Zero bytes at even and odd offsets.
+    for (qsizetype i = 0; i < prefix.size(); ++i)
+        zeros[i % 2] += prefix[i] == '\0' ? 1 : 0;
+    if (std::max(zeros[0], zeros[1]) * 4 > prefix.size())
+        return zeros[1] > zeros[0] ? "utf-16le" : "utf-16be";
+    // Tolerate a few errors, because some applications truncate text in the middle of a character.
+    const QString text = QString::fromUtf8(bytes);
+    const qsizetype errors = text.count(QChar::ReplacementCharacter) - bytes.count("\xEF\xBF\xBD");
+    return errors * 20 <= std::ranges::count_if(text, isNonAscii) ? "utf-8" : "";
+}
+
+/// Returns the lines of \p bytes that are not ASCII, because only they reveal the encoding.
+QByteArray nonAsciiLines(const QByteArray &bytes)
+{
+    QByteArray lines;
+    for (qsizetype start = 0; start < bytes.size() && lines.size() < encodingSampleSize;) {
+        const qsizetype end = bytes.indexOf('\n', start);
+        const QByteArray line = bytes.mid(start, end < 0 ? -1 : end + 1 - start);
+        if (std::ranges::any_of(line, isNonAsciiByte))
+            lines += line;
+        start += line.size();
     }
-    return QStringDecoder(QStringDecoder::Latin1);
+    return lines;
+}
+
+QByteArray suggestEncoding(const QByteArray &sample)
+{
+    const std::unique_ptr<uchardet, decltype(&uchardet_delete)> detector(uchardet_new(), uchardet_delete);
+    uchardet_handle_data(detector.get(), sample.constData(), static_cast<size_t>(sample.size()));
+    uchardet_data_end(detector.get());
+    const QByteArray name = QByteArray(uchardet_get_charset(detector.get())).toLower();
+    if (name == "uhc" || name == "euc-kr")
+        return "windows-949";
+    return name == "iso-8859-1" || name == "iso-8859-15" ? westernEncoding : name;
+}
+
+QStringList nonAsciiWords(const QString &text, qsizetype limit)
+{
+    static const QRegularExpression separators(uR"([\x00-\x40\x5B-\x60\x7B-\x7F]+)"_s);
+    QStringList words = text.left(2 * encodingSampleSize).split(separators, Qt::SkipEmptyParts);
+    words.removeIf([](const QString &word) { return std::ranges::none_of(word, isNonAscii); });
+    words.removeDuplicates();
+    return words.mid(0, limit);
+}
+
+bool hasDecodingErrors(const QString &text)
+{
+    return text.isNull() || std::ranges::any_of(text, [](QChar c) {
+               return c == QChar::ReplacementCharacter ||
+                      (isNonAscii(c) && c.category() == QChar::Other_Control);
+           });
+}
+
+/// Returns true if \p text was decoded without errors and has a known word that is not ASCII.
+bool hasKnownWord(const QString &text)
+{
+    return !hasDecodingErrors(text) && std::ranges::any_of(nonAsciiWords(text, 40), [](const QString &word) {
+        // A known prefix or suffix in ASCII is the same in all encodings.
+        QString masked = word;
+        std::ranges::replace_if(masked, isNonAscii, u'q');
+        return Phrase(word).isKnown() && !Phrase(masked).isKnown();
+    });
+}
+
+/// Returns true if \p text, which was decoded as Windows-1252, has no symbols within words and no long runs
+/// of accented letters. Unless \p mayMixLanguages is true, all letters must also belong to one language.
+bool isPlausibleWesternText(const QString &text, bool mayMixLanguages)
+{
+    static const QRegularExpression implausible(
+        uR"([\x80-\x9F¤¦¨¬¯¶¸¹¼¾Þþ÷ƒˆ˜‡‰]|[À-ÿ]{3}|(?<!\b[mM]|\b[ck]m|CO|ft)[²³]|[\p{L}][£¥±¿¡©«](?=\p{L}))"
+        uR"(|[^\x00-\x7F\xA0]{4}|\p{Ll}[À-Ý])"_s);
+    static constexpr QStringView alphabets[] = {u"äöüßé",        u"àâçèéêëîïôùûüœ", u"áéíñóúü", u"àèéìòù",
+                                                u"àáâãçéêíóôõú", u"åäöæøé",         u"éèëïöüó"};
+    if (text.contains(implausible))
+        return false;
+    const QString lower = text.toLower();
+    return mayMixLanguages || std::ranges::any_of(alphabets, [&lower](QStringView alphabet) {
+               return std::ranges::all_of(
+                   lower, [alphabet](QChar c) { return c < u'ß' || !c.isLetter() || alphabet.contains(c); });
+           });
 }
 
 } // namespace
 
-void EncodingDetector::add(QByteArrayView bytes)
+DetectedEncoding detectEncoding(const QByteArray &bytes)
 {
-    if (m_prefix.size() < encodingPrefixLength)
-        m_prefix += bytes.first(qMin(bytes.size(), encodingPrefixLength)).toByteArray();
-    for (const char byte : bytes) {
-        if (static_cast<uchar>(byte) >= 0x80) {
-            m_nonAsciiRun += byte;
-            continue;
-        }
-        if (!m_nonAsciiRun.isEmpty())
-            endRun();
-        m_followsLetter = QChar::isLetter(static_cast<uchar>(byte));
+    if (const QByteArray unicode = detectUnicode(bytes); !unicode.isEmpty())
+        return {unicode};
+    const QByteArray sample = nonAsciiLines(bytes);
+    const QByteArray suggested = suggestEncoding(sample);
+    const QString western = decodeText(sample, westernEncoding);
+    const bool isWestern = isPlausibleWesternText(western, suggested == westernEncoding);
+    if (isWestern && hasKnownWord(western))
+        return {westernEncoding};
+    for (const QByteArray &name : QByteArrayList{suggested, "windows-949", "windows-1250", "windows-1251",
+                                                 "shift_jis", "gb18030", "big5"}) {
+        if (const QString text = decodeText(sample, name); hasKnownWord(text))
+            return {name, name != westernEncoding || isWestern};
     }
+    if (isWestern || hasDecodingErrors(decodeText(sample, suggested)))
+        return {westernEncoding, isWestern};
+    const qsizetype requiredBytes = suggested == "windows-949" ? 8 : minReliableByteCount;
+    return {suggested,
+            suggested != westernEncoding && std::ranges::count_if(sample, isNonAsciiByte) >= requiredBytes};
 }
 
-void EncodingDetector::endRun()
+bool isSupportedEncoding(const QByteArray &name)
 {
-    QStringDecoder utf8(QStringDecoder::Utf8, QStringDecoder::Flag::Stateless);
-    [[maybe_unused]] const QString text = utf8.decode(m_nonAsciiRun);
-    ++(utf8.hasError() ? m_invalidUtf8Runs : m_validUtf8Runs);
-    // Two accented letters within a Latin word, as in "Educação", are no evidence of Korean.
-    if (m_nonAsciiRun.size() != 2 || !m_followsLetter) {
-        m_bytePairs += m_nonAsciiRun.size() / 2;
-        m_singleBytes += m_nonAsciiRun.size() % 2;
-    }
-    m_nonAsciiRun.clear();
+    return !name.isEmpty() && QStringDecoder(name.constData()).isValid();
 }
 
-TextEncoding EncodingDetector::finish()
+const QByteArrayList &commonEncodings()
 {
-    qsizetype zeros[2] = {0, 0}; // Zero bytes at even and odd offsets.
-    for (qsizetype i = 0; i < m_prefix.size(); ++i)
-        zeros[i % 2] += m_prefix[i] == '\0' ? 1 : 0;
-    if (m_prefix.startsWith("\xFF\xFE") || zeros[1] * 4 > m_prefix.size())
-        return TextEncoding::Utf16LittleEndian;
-    if (m_prefix.startsWith("\xFE\xFF") || zeros[0] * 4 > m_prefix.size())
-        return TextEncoding::Utf16BigEndian;
-    add("\n"); // Flush the last run.
-    // Tolerate a few errors, because some applications truncate text in the middle of a character.
-    if (m_invalidUtf8Runs * 20 <= m_validUtf8Runs)
-        return TextEncoding::Utf8;
-    return m_bytePairs > m_singleBytes ? TextEncoding::Windows949 : TextEncoding::Windows1252;
+    static const QByteArrayList names = [] {
+        QByteArrayList all =
+            QByteArray("utf-8 utf-16le utf-16be windows-1250 windows-1251 windows-1252 windows-1253 "
+                       "windows-1254 windows-1255 windows-1256 windows-1257 windows-1258 windows-874 "
+                       "windows-949 iso-8859-2 iso-8859-15 koi8-r ibm850 macintosh shift_jis euc-jp "
+                       "gb18030 big5")
+                .split(' ');
+        all.removeIf([](const QByteArray &name) { return !isSupportedEncoding(name); });
+        return all;
+    }();
+    return names;
 }
 
-TextDecoder::TextDecoder(TextEncoding encoding)
-    : m_decoder(createDecoder(encoding)),
-      m_isWindows1252(encoding == TextEncoding::Windows1252)
+QString decodeText(QByteArrayView bytes, const QByteArray &encoding)
 {
+    if (!isSupportedEncoding(encoding))
+        return {};
+    return QStringDecoder(encoding.constData()).decode(bytes);
 }
 
-QString TextDecoder::decode(QByteArrayView bytes)
+QString nonAsciiSample(const QString &text)
 {
-    QString text = m_decoder.decode(bytes);
-    if (m_isWindows1252)
-        for (QChar &c : text)
-            if (c.unicode() >= 0x80 && c.unicode() < 0xA0)
-                c = QChar(windows1252CodePoints[c.unicode() - 0x80]);
-    return text;
+    const auto start = std::ranges::find_if(text, isNonAscii) - text.begin();
+    return nonAsciiWords(text.mid(std::max<qsizetype>(0, start - 40), 2000), 4).join(u", "_s).left(80);
 }
 
 } // namespace daybook

@@ -1,48 +1,34 @@
 #pragma once
 
-#include <QByteArrayView>
-#include <QStringDecoder>
+#include <QByteArrayList>
+#include <QString>
 
 namespace daybook {
 
-/// The character encodings that the CSV import supports.
-enum class TextEncoding { Utf8, Utf16LittleEndian, Utf16BigEndian, Windows1252, Windows949 };
+/// The result of detectEncoding().
+struct DetectedEncoding
+{
+    QByteArray name;       ///< in lowercase; see isSupportedEncoding()
+    bool isCertain = true; ///< if false, the user must confirm the encoding
+};
 
-/// Detects the encoding of a file from all of its bytes, which may be added in chunks.
+/// Detects the encoding of \p bytes.
 ///
-/// UTF-16 is recognized by its byte order mark or by zero bytes at the start. Otherwise, the file is UTF-8 if
-/// nearly all non-ASCII sequences are valid UTF-8, Windows-949 (a superset of EUC-KR) if most non-ASCII bytes
-/// occur in pairs, and Windows-1252 in all other cases.
-class EncodingDetector
-{
-public:
-    void add(QByteArrayView bytes);
-    TextEncoding finish();
+/// Unicode encodings are recognized by their structure. uchardet suggests any other encoding, but is
+/// unreliable for short text. Its suggestion is therefore certain only if the text is long or contains a
+/// known word. Text that is plausible in Windows-1252 is certain too.
+DetectedEncoding detectEncoding(const QByteArray &bytes);
 
-private:
-    void endRun();
+/// Returns true if QStringDecoder knows the encoding \p name. With ICU, this includes all common encodings.
+bool isSupportedEncoding(const QByteArray &name);
+/// Returns the names of the encodings that the import wizard offers.
+const QByteArrayList &commonEncodings();
 
-    QByteArray m_prefix;
-    QByteArray m_nonAsciiRun; ///< the current run of consecutive non-ASCII bytes
-    bool m_followsLetter = false;
-    qint64 m_validUtf8Runs = 0;
-    qint64 m_invalidUtf8Runs = 0;
-    qint64 m_bytePairs = 0;
-    qint64 m_singleBytes = 0;
-};
+/// Decodes \p bytes and removes the byte order mark. Invalid bytes become U+FFFD. Returns a null string if
+/// \p encoding is not supported.
+QString decodeText(QByteArrayView bytes, const QByteArray &encoding);
 
-/// Decodes text incrementally and removes the byte order mark.
-class TextDecoder
-{
-public:
-    explicit TextDecoder(TextEncoding encoding);
-    /// Returns false if this Qt build lacks the encoding. Windows-949 requires Qt with ICU.
-    bool isValid() const { return m_decoder.isValid(); }
-    QString decode(QByteArrayView bytes);
-
-private:
-    QStringDecoder m_decoder;
-    bool m_isWindows1252;
-};
+/// Returns the first few words in \p text that are not ASCII. They show whether the encoding is correct.
+QString nonAsciiSample(const QString &text);
 
 } // namespace daybook

@@ -9,6 +9,7 @@
 #include "sync/sql/transaction.h"
 #include "sync/store/mutations/mutationwriter.h"
 #include "sync/store/mutations/undohistory.h"
+#include "sync/store/mutations/undowriter.h"
 #include "sync/store/storecontext.h"
 
 #include <algorithm>
@@ -53,7 +54,8 @@ Result<std::unique_ptr<ImportWriter>> ImportWriter::open(const QString &database
 ImportWriter::ImportWriter(std::unique_ptr<StoreContext> context, bool skipDuplicates)
     : m_context(std::move(context)),
       m_skipDuplicates(skipDuplicates),
-      m_comparedFields(entryCollection().fields)
+      m_comparedFields(entryCollection().fields),
+      m_rowIndex(*m_context)
 {
 }
 
@@ -67,45 +69,17 @@ void ImportWriter::ignoreField(const QString &name)
 Result<qint64> ImportWriter::add(const QList<ImportedEntry> &entries)
 {
     TRY(loadRevisions());
-    MutationWriter writer(*m_context);
-    QList<RecordChange> changes;
-    qint64 editCount = 0;
-    TRY_ASSIGN(const auto added,
-               runInTransaction(*m_context->connection, [&](Transaction &transaction) -> Result<qint64> {
-                   qint64 notUndoable = 0;
-                   for (const ImportedEntry &entry : entries) {
-                       TRY_ASSIGN(const auto existing, entryToEdit(entry));
-                       if (existing) {
-                           TRY_ASSIGN(const auto change, applyEdit(transaction, *existing, entry));
-                           if (change)
-                               changes.append(*change);
-                           else
-                               ++notUndoable;
-                           ++editCount;
-                           continue;
-                       }
-                       TRY_ASSIGN(const auto id, idToAdd(entry));
-                       if (!id)
-                           continue;
-                       const bool isNewId = id->isNull();
-                       const RecordId target =
-                           isNewId ? RecordId::timeOrdered(m_context->random, m_context->clock.now()) : *id;
-                       TRY_ASSIGN(const auto restored,
-                                  isNewId ? Result<bool>(false) : restore(transaction, target, entry));
-                       if (!restored)
-                           TRY(writer.add(transaction, entryCollection(), target, entry.fields, !isNewId));
-                       // If the server already has this id, undoing the import would delete an entry that
-                       // predates it.
-                       if (isNewId || restored || m_context->account.isLocalOnly())
-                           changes.append({target, std::nullopt, entry.fields, entryCollection().name});
-                       else
-                           ++notUndoable;
-                   }
-                   return changes.size() + notUndoable;
+    m_batchChanges.clear();
+    TRY_ASSIGN(const qint64 added, runInTransaction(*m_context->connection, [&](Transaction &transaction) {
+                   return process(&transaction, entries);
                }));
-    m_editCount += editCount;
-    if (m_undoableChanges.size() <= UndoHistory::maxChanges)
-        m_undoableChanges += changes;
+    // The undo step is named after its first change, which should be an entry.
+    for (const RecordChange &change : std::as_const(m_batchChanges)) {
+        if (change.collection != entryCollection().name)
+            m_undoableTrackerChanges += change;
+        else if (m_undoableChanges.size() <= UndoHistory::maxChanges)
+            m_undoableChanges += change;
+    }
     return added;
 }
 
@@ -122,18 +96,104 @@ Result<void> ImportWriter::flush()
 Result<qint64> ImportWriter::count(const QList<ImportedEntry> &entries)
 {
     TRY(loadRevisions());
-    qint64 added = 0;
-    for (const ImportedEntry &entry : entries) {
-        TRY_ASSIGN(const auto existing, entryToEdit(entry));
-        if (existing) {
-            ++m_editCount;
-            ++added;
-            continue;
+    return process(nullptr, entries);
+}
+
+Result<qint64> ImportWriter::undo(const QList<ImportedEntry> &entries, bool isDryRun)
+{
+    return runInTransaction(*m_context->connection, [&](Transaction &transaction) -> Result<qint64> {
+        QList<RecordChange> changes;
+        for (const ImportedEntry &entry : entries) {
+            TRY_ASSIGN(const auto stored, m_context->records.find(entry.source ? *entry.id : RecordId()));
+            if (!stored || stored->deleted)
+                continue;
+            // Other options can give an unedited entry other fields.
+            TRY_ASSIGN(const auto revisions, m_context->revisions.revisionsOf(stored->id, 1));
+            if (stored->fields == entry.fields || (revisions.isEmpty() && serverVersion(*stored) <= 1))
+                changes.append({stored->id, std::nullopt, stored->fields, entryCollection().name});
         }
-        TRY_ASSIGN(const auto id, idToAdd(entry));
-        added += id ? 1 : 0;
+        if (isDryRun)
+            return changes.size();
+        MutationWriter writer(*m_context);
+        TRY_ASSIGN(const UndoResult undone,
+                   UndoWriter(*m_context, writer).revert(transaction, MutationKind::Import, changes));
+        return undone.changes.size();
+    });
+}
+
+Result<qint64> ImportWriter::process(Transaction *transaction, const QList<ImportedEntry> &entries)
+{
+    m_outcomes.clear();
+    TRY(m_rowIndex.lookUp(entries));
+    qint64 accepted = 0;
+    for (const ImportedEntry &entry : entries) {
+        TRY_ASSIGN(const Decision decision, entry.source ? decideForDerivedId(entry) : decide(entry));
+        m_outcomes += decision.outcome;
+        if (decision.outcome != ImportOutcome::Added && decision.outcome != ImportOutcome::Changed)
+            continue;
+        ++accepted;
+        if (transaction)
+            TRY(write(*transaction, entry, decision));
     }
-    return added;
+    return accepted;
+}
+
+Result<ImportWriter::Decision> ImportWriter::decide(const ImportedEntry &entry)
+{
+    TRY_ASSIGN(const auto existing, entryToEdit(entry));
+    if (existing)
+        return Decision{.outcome = ImportOutcome::Changed, .edited = existing};
+    TRY_ASSIGN(const auto id, idToAdd(entry));
+    return id ? Decision{ImportOutcome::Added, *id, !id->isNull()} : Decision{ImportOutcome::Existing};
+}
+
+Result<ImportWriter::Decision> ImportWriter::decideForDerivedId(const ImportedEntry &entry)
+{
+    using State = ImportedRowIndex::State;
+    TRY_ASSIGN(const State state, m_rowIndex.stateOf(*entry.id));
+    const Decision addition{ImportOutcome::Added, state == State::Present ? RecordId() : *entry.id,
+                            state != State::Unknown && state != State::Present};
+    if (!m_skipDuplicates)
+        return addition;
+    // Daybook's own format has all fields, so only equal content is a duplicate.
+    TRY_ASSIGN(const bool hasContent, entry.source->isDaybookFormat ? isDuplicate(entry)
+                                      : state == State::Unknown     ? m_rowIndex.takeSimilarEntry(entry)
+                                                                    : Result<bool>(false));
+    if (hasContent || state == State::Present)
+        return Decision{ImportOutcome::Existing};
+    return state == State::Deleted && !m_restoresDeleted ? Decision{ImportOutcome::Deleted} : addition;
+}
+
+Result<void> ImportWriter::write(Transaction &transaction, const ImportedEntry &entry,
+                                 const Decision &decision)
+{
+    if (decision.edited) {
+        TRY_ASSIGN(const auto change, applyEdit(transaction, *decision.edited, entry));
+        if (change)
+            m_batchChanges += *change;
+        return {};
+    }
+    MutationWriter writer(*m_context);
+    if (const auto tracker =
+            m_trackerChanges.constFind(entry.fields.get<QString>(QStringLiteral("category")));
+        tracker != m_trackerChanges.cend()) {
+        TRY_ASSIGN(const auto change, writer.apply(transaction, *tracker));
+        if (change)
+            m_batchChanges += *change;
+        m_trackerChanges.erase(tracker);
+    }
+    const RecordOrigin origin = decision.id.isNull() ? RecordOrigin::New
+                                : entry.source       ? RecordOrigin::Derived
+                                                     : RecordOrigin::Copied;
+    const RecordId id = origin == RecordOrigin::New ? m_context->newRecordId() : decision.id;
+    TRY_ASSIGN(const bool isRestored,
+               decision.mayBeDeleted ? restore(transaction, id, entry) : Result<bool>(false));
+    if (!isRestored)
+        TRY(writer.add(transaction, entryCollection(), id, entry.fields, origin));
+    // If the server already has an exported id, undoing the import would delete an entry that predates it.
+    if (origin != RecordOrigin::Copied || isRestored || m_context->account.isLocalOnly())
+        m_batchChanges.append({id, std::nullopt, entry.fields, entryCollection().name});
+    return {};
 }
 
 /// Returns the stored entry to which the exported edit \p entry applies. Returns an empty value if the row is
@@ -216,7 +276,8 @@ Result<std::optional<RecordId>> ImportWriter::idToAdd(const ImportedEntry &entry
     return m_skippedIds.contains(hash) ? std::optional(m_skippedIds.take(hash)) : skipped;
 }
 
-/// Restores an entry that was deleted on this device. Returns false if no such deletion is recorded.
+/// Restores a deleted entry. Returns false if no deletion is recorded. An exported entry is restored only if
+/// this device has deleted it.
 Result<bool> ImportWriter::restore(Transaction &transaction, const RecordId &id, const ImportedEntry &entry)
 {
     TRY_ASSIGN(const auto stored, m_context->records.find(id));
@@ -227,16 +288,18 @@ Result<bool> ImportWriter::restore(Transaction &transaction, const RecordId &id,
             return operation.type == OperationType::Delete && operation.state == OperationState::Done;
         };
         const auto deletion = std::find_if(operations.rbegin(), operations.rend(), isOwnDeletion);
-        if (deletion == operations.rend())
+        if (deletion == operations.rend() && !entry.source)
             return false;
-        TRY_ASSIGN(deleted, m_context->records.insertFromTombstone(transaction, entryCollection(), id,
-                                                                   deletion->base.value_or(entry.fields)));
+        TRY_ASSIGN(deleted, m_context->records.insertFromTombstone(
+                                transaction, entryCollection(), id,
+                                entry.source ? entry.fields : deletion->base.value_or(entry.fields)));
         if (!deleted)
             return false;
     }
     MutationWriter writer(*m_context);
     TRY_ASSIGN(const auto pending, writer.pendingOperations(id));
-    Mutation mutation{withStoredParts(entry, deleted->fields), deleted->fields, serverVersion(*deleted)};
+    Mutation mutation{entry.source ? entry.fields : withStoredParts(entry, deleted->fields), deleted->fields,
+                      serverVersion(*deleted)};
     mutation.isUndo = true;
     TRY(writer.write(transaction, *deleted, mutation, pending));
     return true;
@@ -292,6 +355,7 @@ Result<void> ImportWriter::loadRevisions()
         TRY_ASSIGN(const Record current, table.readRecord(row));
         const int column = table.recordColumnCount();
         TRY_ASSIGN(const Fields revision, decodeFields(entryCollection(), row.text(column + 1).toUtf8()));
+        m_rowIndex.addRevision(current.id, revision);
         addRevision(current.id, revision, current.fields, static_cast<RevisionReason>(row.number(column)));
     }
     m_isHistoryLoaded = true;

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "models/io/importedentry.h"
+#include "models/store/importedrowindex.h"
 #include "sync/core/clock.h"
 #include "sync/core/random.h"
 #include "sync/record/recorddetails.h"
@@ -15,16 +17,12 @@ namespace daybook {
 struct StoreContext;
 class Transaction;
 
-/// An entry read from an import file.
-struct ImportedEntry
-{
-    Fields fields;                ///< valid for entryCollection()
-    std::optional<RecordId> id{}; ///< the exported id, if the file has one
-    /// For an exported unsynced edit, the server version that it is based on, or 0 if that is unknown.
-    std::optional<qint64> baseVersion{};
-    /// If set, the file can express only these keys of EntryFields::values, and an existing entry keeps its
-    /// other values.
-    std::optional<QStringList> valueKeys{};
+/// The effect of one ImportedEntry.
+enum class ImportOutcome {
+    Added,
+    Changed,  ///< an exported unsynced edit was applied
+    Existing, ///< skipped because the account has the entry
+    Deleted,  ///< skipped because the user has deleted the entry
 };
 
 /// Adds imported entries to an account and queues an operation for each. Use it only in the thread that
@@ -44,6 +42,12 @@ public:
     /// Excludes the field \p name from duplicate detection, because the file has no column for it. Call this
     /// before add() and count().
     void ignoreField(const QString &name);
+    /// Adds entries with a derived id even if the user has deleted them.
+    void restoreDeletedEntries() { m_restoresDeleted = true; }
+    /// Sets the changes, by category, that add() applies together with the first entry of that category.
+    void setTrackerChanges(const QHash<QString, RecordChange> &changes) { m_trackerChanges = changes; }
+    /// Sets the derived ids of all entries that will be passed to add() or count(). Call it before them.
+    void setDerivedIds(const QSet<RecordId> &ids) { m_rowIndex.setFileIds(ids); }
     /// Imports \p entries and returns the number that were not skipped. Uses one transaction, so the list
     /// should be short.
     ///
@@ -57,11 +61,14 @@ public:
     /// UndoHistory::maxChanges.
     ///
     /// Excludes entries that the server may already have had before the import.
-    const QList<RecordChange> &undoableChanges() const { return m_undoableChanges; }
+    QList<RecordChange> undoableChanges() const { return m_undoableChanges + m_undoableTrackerChanges; }
     /// Returns the number that add() would return, without writing.
     Result<qint64> count(const QList<ImportedEntry> &entries);
-    /// Returns how many of the imported rows were applied as edits of existing entries.
-    qint64 editCount() const { return m_editCount; }
+    /// Returns the outcome for each entry of the last call to add() or count().
+    const QList<ImportOutcome> &outcomes() const { return m_outcomes; }
+    /// Deletes those of \p entries that have a derived id and are unchanged since their import, and returns
+    /// their number. Only counts them if \p isDryRun is true.
+    Result<qint64> undo(const QList<ImportedEntry> &entries, bool isDryRun);
 
 private:
     /// The ids of the entries that had some content in an earlier revision, but have other content now.
@@ -71,7 +78,21 @@ private:
         QSet<RecordId> notDiscarded; ///< excludes entries that had the content only in a discarded change
     };
 
+    /// Describes how one entry is imported.
+    struct Decision
+    {
+        ImportOutcome outcome = ImportOutcome::Added;
+        RecordId id = {};                  ///< null if the entry needs a new id
+        bool mayBeDeleted = false;         ///< the id may belong to a deleted entry, which is then restored
+        std::optional<Record> edited = {}; ///< set for ImportOutcome::Changed
+    };
+
     ImportWriter(std::unique_ptr<StoreContext> context, bool skipDuplicates);
+    /// Decides on each of \p entries, and applies the decision unless \p transaction is null.
+    Result<qint64> process(Transaction *transaction, const QList<ImportedEntry> &entries);
+    Result<Decision> decide(const ImportedEntry &entry);
+    Result<Decision> decideForDerivedId(const ImportedEntry &entry);
+    Result<void> write(Transaction &transaction, const ImportedEntry &entry, const Decision &decision);
     Result<std::optional<RecordId>> idToAdd(const ImportedEntry &entry);
     Result<bool> restore(Transaction &transaction, const RecordId &id, const ImportedEntry &entry);
     Result<bool> isDuplicate(const ImportedEntry &entry);
@@ -95,8 +116,13 @@ private:
     QHash<size_t, qint64> m_occurrences; ///< number of rows read, by content hash
     /// Unused ids of rows that were skipped because of their content, by content hash.
     QMultiHash<size_t, RecordId> m_skippedIds;
-    qint64 m_editCount = 0;
+    ImportedRowIndex m_rowIndex;
+    bool m_restoresDeleted = false;
+    QHash<QString, RecordChange> m_trackerChanges; ///< those that are not applied yet
+    QList<ImportOutcome> m_outcomes;
+    QList<RecordChange> m_batchChanges; ///< undoable, but not committed yet
     QList<RecordChange> m_undoableChanges;
+    QList<RecordChange> m_undoableTrackerChanges;
 };
 
 } // namespace daybook

@@ -8,13 +8,6 @@ namespace daybook {
 
 namespace {
 
-/// Returns \p text followed by \p suffix, shortened to the length of a key or a name.
-QString withSuffix(const QString &text, const QString &suffix)
-{
-    const auto maxLength = static_cast<size_t>(maximumCategoryCodePoints - suffix.size());
-    return QString::fromStdU32String(text.toStdU32String().substr(0, maxLength)) + suffix;
-}
-
 /// Makes the names of the listed \p trackers unique, because offline devices can give two trackers the same
 /// name. A tracker that is named after its key keeps the name.
 void numberDuplicateNames(QMap<QString, Tracker> &trackers)
@@ -32,12 +25,18 @@ void numberDuplicateNames(QMap<QString, Tracker> &trackers)
     for (Tracker *tracker : std::as_const(renamed)) {
         const QString name = tracker->name;
         for (int counter = 2; names.contains(foldCategory(tracker->name)); ++counter)
-            tracker->name = withSuffix(name, QStringLiteral(" (%1)").arg(counter));
+            tracker->name = fitTrackerName(name, QStringLiteral(" (%1)").arg(counter));
         names.insert(foldCategory(tracker->name));
     }
 }
 
 } // namespace
+
+QString fitTrackerName(const QString &text, const QString &suffix)
+{
+    const auto maxLength = static_cast<size_t>(maximumTrackerNameCodePoints - suffix.size());
+    return QString::fromStdU32String(text.toStdU32String().substr(0, maxLength)) + suffix;
+}
 
 TrackerList::TrackerList(const QList<Record> &records, const QMap<QString, Instant> &categories)
 {
@@ -99,7 +98,7 @@ Tracker TrackerList::prepareNew(Tracker definition) const
 {
     for (int counter = 1;; ++counter) {
         const QString suffix = counter == 1 ? QString() : u' ' + QString::number(counter);
-        const Tracker holder = forCategory(withSuffix(definition.name, suffix));
+        const Tracker holder = forCategory(fitTrackerName(definition.name, suffix));
         // A category without a record gets the definition if the user has entered its name.
         const bool isAvailable = holder.record ? !holder.isListed() && holder.hasSameStructure(definition)
                                                : counter == 1 || !holder.latestEntryAt;

@@ -4,6 +4,10 @@
 
 namespace daybook {
 
+/// Returns \p text followed by the short \p suffix. Shortens \p text so that the result is a valid key or
+/// name.
+QString fitTrackerName(const QString &text, const QString &suffix = {});
+
 /// A snapshot of the trackers of one account. Implicitly shared.
 class TrackerList
 {

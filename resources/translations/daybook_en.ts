@@ -345,6 +345,13 @@
             <numerusform>%Ln trackers can be restored.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) that you have deleted are skipped.</source>
+        <translation>
+            <numerusform>%Ln entry that you have deleted is skipped.</numerusform>
+            <numerusform>%Ln entries that you have deleted are skipped.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>daybook::ImportExportController</name>

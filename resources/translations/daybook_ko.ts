@@ -270,6 +270,49 @@
     </message>
 </context>
 <context>
+    <name>CsvImport</name>
+    <message>
+        <source>The file is a workbook, a document or an archive. Save or extract the data as a CSV file, and import that file.</source>
+        <translation>통합 문서, 문서 또는 압축 파일입니다. 데이터를 CSV 파일로 저장하거나 압축을 푼 후 그 파일을 가져오세요.</translation>
+    </message>
+    <message>
+        <source>Table %1 has no column %2. Choose an existing column.</source>
+        <translation>표 %1에는 %2번 열이 없습니다. 파일에 있는 열을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>The file has no series named “%1”. Preview the import to see the names.</source>
+        <translation>파일에 “%1” 계열이 없습니다. 미리 보기에서 이름을 확인하세요.</translation>
+    </message>
+    <message>
+        <source>The encoding of the file is not supported. Save the file as UTF-8 and try again.</source>
+        <translation>파일의 인코딩이 지원되지 않습니다. 파일을 UTF-8로 저장한 후 다시 시도하세요.</translation>
+    </message>
+    <message>
+        <source>The encoding of the file is uncertain. With %1, the text reads “%2”.</source>
+        <translation>파일의 인코딩이 확실하지 않습니다. %1 인코딩으로 읽은 텍스트: “%2”.</translation>
+    </message>
+    <message>
+        <source>Some characters are invalid in the encoding %1 and are replaced.</source>
+        <translation>%1 인코딩에서 유효하지 않은 일부 문자가 대체됩니다.</translation>
+    </message>
+    <message>
+        <source>The file contains no rows.</source>
+        <translation>파일에 행이 없습니다.</translation>
+    </message>
+    <message>
+        <source>The table in line %1 is not imported. %2</source>
+        <translation>%1번째 줄의 표는 가져오지 않습니다. %2</translation>
+    </message>
+    <message>
+        <source>The number “%1” is ambiguous.</source>
+        <translation>숫자 “%1”의 형식이 모호합니다.</translation>
+    </message>
+    <message>
+        <source>The date “%1” is ambiguous.</source>
+        <translation>날짜 “%1”의 형식이 모호합니다.</translation>
+    </message>
+</context>
+<context>
     <name>DateTimeFormat</name>
     <message>
         <source>Today</source>
@@ -1148,12 +1191,20 @@
         <translation>일반 파일이 아닙니다</translation>
     </message>
     <message>
-        <source>The encoding of the file is not supported. Save the file as UTF-8 and try again.</source>
-        <translation>파일의 인코딩이 지원되지 않습니다. 파일을 UTF-8로 저장한 후 다시 시도하세요.</translation>
-    </message>
-    <message>
         <source>Cannot read %1 (%2). Check the file and its permissions, or choose another file.</source>
         <translation>%1 파일을 읽을 수 없습니다(%2). 파일과 권한을 확인하거나 다른 파일을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>The file is larger than %1 MB. Split it into smaller files.</source>
+        <translation>파일이 %1MB보다 큽니다. 더 작은 파일로 나누세요.</translation>
+    </message>
+    <message>
+        <source>The choices cannot be saved for the next file. Check the permissions of the data folder.</source>
+        <translation>다음 파일을 위해 선택 사항을 저장할 수 없습니다. 데이터 폴더의 권한을 확인하세요.</translation>
+    </message>
+    <message>
+        <source>Only the import of a CSV file from another application can be undone.</source>
+        <translation>다른 앱의 CSV 파일을 가져온 경우에만 실행 취소할 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -2035,6 +2086,29 @@
     </message>
 </context>
 <context>
+    <name>RoleDetector</name>
+    <message>
+        <source>No column with dates was found.</source>
+        <translation>날짜가 있는 열을 찾지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>No column with values was found.</source>
+        <translation>값이 있는 열을 찾지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>The column “%1” can contain times of day or durations.</source>
+        <translation>“%1” 열의 내용은 시각일 수도 있고 지속 시간일 수도 있습니다.</translation>
+    </message>
+    <message>
+        <source>The numbers in the column “%1” cannot be read.</source>
+        <translation>“%1” 열의 숫자를 읽을 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>The file has no header, so the meaning of column %1 is unknown.</source>
+        <translation>파일에 머리글이 없어 %1번 열의 의미를 알 수 없습니다.</translation>
+    </message>
+</context>
+<context>
     <name>SaveFile</name>
     <message>
         <source>&amp;Replace</source>
@@ -2043,6 +2117,13 @@
     <message>
         <source>“%1” already exists. Replace it?</source>
         <translation>“%1” 파일이 이미 있습니다. 바꾸시겠습니까?</translation>
+    </message>
+</context>
+<context>
+    <name>SeriesBuilder</name>
+    <message>
+        <source>Blood Pressure</source>
+        <translation>혈압</translation>
     </message>
 </context>
 <context>
@@ -2177,6 +2258,61 @@
     </message>
 </context>
 <context>
+    <name>TableReader</name>
+    <message>
+        <source>Systolic</source>
+        <translation>수축기</translation>
+    </message>
+    <message>
+        <source>Diastolic</source>
+        <translation>이완기</translation>
+    </message>
+    <message>
+        <source>Pulse</source>
+        <translation>맥박</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>금액</translation>
+    </message>
+    <message>
+        <source>It is unknown whether “%1” in the column “%2” means outgoing or incoming money.</source>
+        <translation>“%2” 열의 “%1” 값이 출금인지 입금인지 알 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>These columns are not imported: %1.</source>
+        <translation>다음 열은 가져오지 않습니다: %1.</translation>
+    </message>
+    <message>
+        <source>These columns contain only zeros and are not imported: %1.</source>
+        <translation>다음 열은 값이 모두 0이므로 가져오지 않습니다: %1.</translation>
+    </message>
+    <message>
+        <source>A body measurement of 0 means “not measured”. Values left out: %L1.</source>
+        <translation>신체 측정값 0은 “측정하지 않음”을 뜻합니다. 제외된 값: %L1개.</translation>
+    </message>
+    <message>
+        <source>Values are rounded to three decimal places, first in line %1. Rows affected: %L2.</source>
+        <translation>값을 소수점 셋째 자리까지 반올림합니다(첫 위치: %1번째 줄). 해당 행: %L2개.</translation>
+    </message>
+    <message>
+        <source>An unmatched quotation mark is read as text, first in line %1. Rows affected: %L2.</source>
+        <translation>짝이 없는 따옴표는 텍스트로 읽습니다(첫 위치: %1번째 줄). 해당 행: %L2개.</translation>
+    </message>
+    <message>
+        <source>Durations such as 7:30 are read as hours and minutes.</source>
+        <translation>7:30과 같은 지속 시간은 시간과 분으로 읽습니다.</translation>
+    </message>
+    <message>
+        <source>The times are read as clock times in the zone of the column “%1”. If the application writes UTC, set the time zone to UTC.</source>
+        <translation>시간은 “%1” 열에 있는 시간대의 현지 시간으로 읽습니다. 앱이 UTC로 기록한다면 시간대를 UTC로 설정하세요.</translation>
+    </message>
+    <message>
+        <source>Times in UTC are converted to local time.</source>
+        <translation>UTC 시간은 현지 시간으로 변환됩니다.</translation>
+    </message>
+</context>
+<context>
     <name>TimeText</name>
     <message>
         <source>%1 s</source>
@@ -2216,6 +2352,17 @@
     <message>
         <source>No Tracker</source>
         <translation>트래커 없음</translation>
+    </message>
+</context>
+<context>
+    <name>TrackerPlanner</name>
+    <message>
+        <source>The fields or units of “%1” do not match the tracker “%2”.</source>
+        <translation>“%1”의 필드 또는 단위가 “%2” 트래커와 맞지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The file has several series, which cannot share one tracker: %1.</source>
+        <translation>파일에 여러 계열이 있어 하나의 트래커에 함께 넣을 수 없습니다: %1.</translation>
     </message>
 </context>
 <context>
@@ -2443,6 +2590,10 @@
         <source>The version information was copied.</source>
         <translation>버전 정보를 복사했습니다.</translation>
     </message>
+    <message>
+        <source>Encoding detection</source>
+        <translation>인코딩 감지</translation>
+    </message>
 </context>
 <context>
     <name>daybook::AttemptProxyModel</name>
@@ -2573,6 +2724,61 @@ Last error: %2</source>
     <message>
         <source>&amp;Descending</source>
         <translation>내림차순(&amp;D)</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::ColumnRoleHeader</name>
+    <message>
+        <source>Do not import</source>
+        <translation>가져오지 않음</translation>
+    </message>
+    <message>
+        <source>Date</source>
+        <translation>날짜</translation>
+    </message>
+    <message>
+        <source>Time of day</source>
+        <translation>시각</translation>
+    </message>
+    <message>
+        <source>Time zone</source>
+        <translation>시간대</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>값</translation>
+    </message>
+    <message>
+        <source>Money out</source>
+        <translation>출금</translation>
+    </message>
+    <message>
+        <source>Money in</source>
+        <translation>입금</translation>
+    </message>
+    <message>
+        <source>Out or in</source>
+        <translation>입출금 구분</translation>
+    </message>
+    <message>
+        <source>Balance</source>
+        <translation>잔액</translation>
+    </message>
+    <message>
+        <source>Unit</source>
+        <translation>단위</translation>
+    </message>
+    <message>
+        <source>Tracker</source>
+        <translation>트래커</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>메모</translation>
+    </message>
+    <message>
+        <source>Role of column %1</source>
+        <translation>%1번 열의 역할</translation>
     </message>
 </context>
 <context>
@@ -2795,7 +3001,11 @@ Last error: %2</source>
     </message>
 </context>
 <context>
-    <name>daybook::CsvOptionsForm</name>
+    <name>daybook::CsvMappingView</name>
+    <message>
+        <source>Automatic</source>
+        <translation>자동</translation>
+    </message>
     <message>
         <source>En&amp;coding:</source>
         <translation>인코딩(&amp;C):</translation>
@@ -2849,44 +3059,56 @@ Last error: %2</source>
         <translation>연, 월, 일</translation>
     </message>
     <message>
-        <source>&amp;Value:</source>
-        <translation>값(&amp;V):</translation>
+        <source>Time &amp;zone:</source>
+        <translation>시간대(&amp;Z):</translation>
     </message>
     <message>
-        <source>&amp;Time:</source>
-        <translation>시간(&amp;T):</translation>
+        <source>&amp;Table:</source>
+        <translation>표(&amp;T):</translation>
     </message>
     <message>
-        <source>Time o&amp;f day:</source>
-        <translation>시각(&amp;F):</translation>
+        <source>Rows of the file</source>
+        <translation>파일의 행</translation>
     </message>
     <message>
-        <source>&amp;Note:</source>
-        <translation>메모(&amp;N):</translation>
+        <source>%1 of %2</source>
+        <translation>%2개 중 %1번째</translation>
     </message>
     <message>
-        <source>Choose…</source>
-        <translation>선택…</translation>
+        <source>Confirm the encoding, or choose another one above.</source>
+        <translation>이 인코딩을 사용하거나 위에서 다른 인코딩을 선택하세요.</translation>
     </message>
     <message>
-        <source>None</source>
-        <translation>없음</translation>
+        <source>Choose the number format.</source>
+        <translation>숫자 형식을 선택하세요.</translation>
     </message>
     <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
+        <source>Choose the date format.</source>
+        <translation>날짜 형식을 선택하세요.</translation>
     </message>
     <message>
-        <source>%1:</source>
-        <translation>%1:</translation>
+        <source>Choose “%1” above the column with the dates.</source>
+        <translation>날짜가 있는 열 위에서 “%1” 항목을 선택하세요.</translation>
     </message>
     <message>
-        <source>Trac&amp;ker:</source>
-        <translation>트래커(&amp;K):</translation>
+        <source>Choose “%1” above the column with the values.</source>
+        <translation>값이 있는 열 위에서 “%1” 항목을 선택하세요.</translation>
     </message>
     <message>
-        <source>&amp;Assign to tracker:</source>
-        <translation>트래커 지정(&amp;A):</translation>
+        <source>Choose the role of the column.</source>
+        <translation>열의 역할을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Choose its meaning.</source>
+        <translation>의미를 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Choose another tracker, or enter a new name.</source>
+        <translation>다른 트래커를 선택하거나 새 이름을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Use This Encoding</source>
+        <translation>이 인코딩 사용</translation>
     </message>
 </context>
 <context>
@@ -3811,6 +4033,10 @@ Sign in to sync your entries with other devices.</source>
         <source>Restore the selected version</source>
         <translation>선택한 버전을 복원합니다</translation>
     </message>
+    <message>
+        <source>Removed by undoing an import</source>
+        <translation>가져오기 실행 취소로 제거됨</translation>
+    </message>
 </context>
 <context>
     <name>daybook::ImportDialog</name>
@@ -3821,10 +4047,6 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>Import %1</source>
         <translation>%1 가져오기</translation>
-    </message>
-    <message>
-        <source>Line</source>
-        <translation>줄</translation>
     </message>
     <message>
         <source>Cl&amp;ose</source>
@@ -3839,30 +4061,6 @@ Sign in to sync your entries with other devices.</source>
         <translation>중지</translation>
     </message>
     <message>
-        <source>Missing value</source>
-        <translation>값 없음</translation>
-    </message>
-    <message>
-        <source>Invalid number</source>
-        <translation>잘못된 숫자</translation>
-    </message>
-    <message>
-        <source>Missing time</source>
-        <translation>시간 없음</translation>
-    </message>
-    <message>
-        <source>Invalid date or time</source>
-        <translation>잘못된 날짜 또는 시간</translation>
-    </message>
-    <message>
-        <source>Deleted before the export</source>
-        <translation>내보내기 전에 삭제됨</translation>
-    </message>
-    <message>
-        <source>Malformed row</source>
-        <translation>잘못된 행 형식</translation>
-    </message>
-    <message>
         <source>&amp;Skip existing entries</source>
         <translation>이미 있는 기록 건너뛰기(&amp;S)</translation>
     </message>
@@ -3871,32 +4069,8 @@ Sign in to sync your entries with other devices.</source>
         <translation>목록 복사(&amp;L)</translation>
     </message>
     <message>
-        <source>File contents</source>
-        <translation>파일 내용</translation>
-    </message>
-    <message>
         <source>Import progress</source>
         <translation>가져오기 진행률</translation>
-    </message>
-    <message>
-        <source>Preview</source>
-        <translation>미리 보기</translation>
-    </message>
-    <message>
-        <source>No valid entries</source>
-        <translation>유효한 기록 없음</translation>
-    </message>
-    <message>
-        <source>Invalid Rows</source>
-        <translation>잘못된 행</translation>
-    </message>
-    <message>
-        <source>Problem</source>
-        <translation>문제</translation>
-    </message>
-    <message>
-        <source>Content</source>
-        <translation>내용</translation>
     </message>
     <message>
         <source>Paste Entries</source>
@@ -3907,14 +4081,6 @@ Sign in to sync your entries with other devices.</source>
         <translation>
             <numerusform>지금까지 기록 %Ln개 추가됨…</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>All rows are valid</source>
-        <translation>잘못된 행 없음</translation>
-    </message>
-    <message>
-        <source>Invalid Rows (%1)</source>
-        <translation>잘못된 행(%1)</translation>
     </message>
     <message numerus="yes">
         <source>%Ln entry(s) added.</source>
@@ -3956,30 +4122,6 @@ Sign in to sync your entries with other devices.</source>
         <source>The disk is full. Free up space, then import the file again to add the remaining entries.</source>
         <translation>디스크가 가득 찼습니다. 공간을 확보한 후 파일을 다시 가져오면 나머지 기록이 추가됩니다.</translation>
     </message>
-    <message>
-        <source>The file contains no rows.</source>
-        <translation>파일에 행이 없습니다.</translation>
-    </message>
-    <message>
-        <source>Choose the column that contains the values.</source>
-        <translation>값이 들어 있는 열을 선택하세요.</translation>
-    </message>
-    <message>
-        <source>Choose the column that contains the times.</source>
-        <translation>시간이 들어 있는 열을 선택하세요.</translation>
-    </message>
-    <message>
-        <source>The number “%1” is ambiguous. Choose the number format.</source>
-        <translation>숫자 “%1”의 형식이 명확하지 않습니다. 숫자 형식을 선택하세요.</translation>
-    </message>
-    <message>
-        <source>The date “%1” is ambiguous. Choose the date format.</source>
-        <translation>날짜 “%1”의 형식이 명확하지 않습니다. 날짜 형식을 선택하세요.</translation>
-    </message>
-    <message>
-        <source>Text too long</source>
-        <translation>텍스트가 너무 김</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln tracker(s) restored.</source>
         <translation>
@@ -3991,6 +4133,32 @@ Sign in to sync your entries with other devices.</source>
         <translation>
             <numerusform>트래커 %Ln개를 복원할 수 있습니다.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>&amp;Restore deleted entries</source>
+        <translation>삭제한 기록 복원(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Use sa&amp;ved choices</source>
+        <translation>저장된 선택 사항 사용(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Apply the choices that you made for the last file with these columns</source>
+        <translation>같은 열이 있는 이전 파일에서 선택한 사항을 적용합니다</translation>
+    </message>
+    <message>
+        <source>Copy the list of skipped rows</source>
+        <translation>건너뛴 행의 목록을 복사합니다</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) that you have deleted are skipped.</source>
+        <translation>
+            <numerusform>이전에 삭제한 기록 %Ln개는 건너뜁니다.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Import the file again to add the rest.</source>
+        <translation>나머지를 추가하려면 파일을 다시 가져오세요.</translation>
     </message>
 </context>
 <context>
@@ -4050,6 +4218,164 @@ Sign in to sync your entries with other devices.</source>
         <translation>
             <numerusform>기록 %Ln개를 %1 파일로 내보냈습니다.</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::ImportExportJob</name>
+    <message>
+        <source>An import of more than %L1 entries cannot be undone.</source>
+        <translation>기록이 %L1개를 넘는 가져오기는 실행 취소할 수 없습니다.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::ImportResultView</name>
+    <message>
+        <source>Result of the import</source>
+        <translation>가져오기 결과</translation>
+    </message>
+    <message>
+        <source>Entries</source>
+        <translation>기록</translation>
+    </message>
+    <message>
+        <source>Trackers</source>
+        <translation>트래커</translation>
+    </message>
+    <message>
+        <source>Series</source>
+        <translation>계열</translation>
+    </message>
+    <message>
+        <source>Import into</source>
+        <translation>가져올 트래커</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>종류</translation>
+    </message>
+    <message>
+        <source>Fields</source>
+        <translation>필드</translation>
+    </message>
+    <message>
+        <source>Skipped</source>
+        <translation>건너뜀</translation>
+    </message>
+    <message>
+        <source>Line</source>
+        <translation>줄</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>이유</translation>
+    </message>
+    <message>
+        <source>Content</source>
+        <translation>내용</translation>
+    </message>
+    <message>
+        <source>No new entries</source>
+        <translation>새 기록 없음</translation>
+    </message>
+    <message>
+        <source>Nothing is skipped</source>
+        <translation>건너뛰는 항목 없음</translation>
+    </message>
+    <message>
+        <source>Entries (%L1)</source>
+        <translation>기록(%L1)</translation>
+    </message>
+    <message>
+        <source>Trackers (%L1)</source>
+        <translation>트래커(%L1)</translation>
+    </message>
+    <message>
+        <source>New tracker: %1</source>
+        <translation>새 트래커: %1</translation>
+    </message>
+    <message>
+        <source>Tracker for %1</source>
+        <translation>%1의 트래커</translation>
+    </message>
+    <message>
+        <source>Kind of %1</source>
+        <translation>%1의 종류</translation>
+    </message>
+    <message>
+        <source>Measurement</source>
+        <translation>측정값</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>합산</translation>
+    </message>
+    <message>
+        <source>Meter</source>
+        <translation>계량기</translation>
+    </message>
+    <message>
+        <source>Skipped (%L1)</source>
+        <translation>건너뜀(%L1)</translation>
+    </message>
+    <message>
+        <source>%1 in “%2”</source>
+        <translation>“%2” 열: %1</translation>
+    </message>
+    <message>
+        <source>Missing value</source>
+        <translation>값 없음</translation>
+    </message>
+    <message>
+        <source>Invalid number</source>
+        <translation>잘못된 숫자</translation>
+    </message>
+    <message>
+        <source>Missing time</source>
+        <translation>시간 없음</translation>
+    </message>
+    <message>
+        <source>Invalid date or time</source>
+        <translation>잘못된 날짜 또는 시간</translation>
+    </message>
+    <message>
+        <source>Text too long</source>
+        <translation>텍스트가 너무 김</translation>
+    </message>
+    <message>
+        <source>Malformed row</source>
+        <translation>잘못된 행 형식</translation>
+    </message>
+    <message>
+        <source>Unknown whether money goes out or in</source>
+        <translation>출금인지 입금인지 알 수 없음</translation>
+    </message>
+    <message>
+        <source>Deleted before the export</source>
+        <translation>내보내기 전에 삭제됨</translation>
+    </message>
+    <message>
+        <source>Not an entry</source>
+        <translation>기록이 아님</translation>
+    </message>
+    <message>
+        <source>Total or balance</source>
+        <translation>합계 또는 잔액</translation>
+    </message>
+    <message>
+        <source>No values</source>
+        <translation>값 없음</translation>
+    </message>
+    <message>
+        <source>Failed or canceled payment</source>
+        <translation>실패했거나 취소된 결제</translation>
+    </message>
+    <message>
+        <source>Already exists</source>
+        <translation>이미 있음</translation>
+    </message>
+    <message>
+        <source>Deleted after an earlier import</source>
+        <translation>이전에 가져온 후 삭제됨</translation>
     </message>
 </context>
 <context>

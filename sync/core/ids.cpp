@@ -2,6 +2,7 @@
 
 #include "sync/core/random.h"
 
+#include <QCryptographicHash>
 #include <QtEndian>
 
 #include <array>
@@ -38,6 +39,15 @@ UuidId<Tag> UuidId<Tag>::timeOrdered(Random &random, Instant now)
     const quint64 high =
         (static_cast<quint64>(toEpochMilliseconds(now)) << 16U) | (random.next64() & 0xFFFFU);
     return UuidId(makeUuid(7, high, random.next64()));
+}
+
+template<typename Tag>
+UuidId<Tag> UuidId<Tag>::derived(Instant time, const QByteArray &content)
+{
+    const QByteArray hash = QCryptographicHash::hash(content, QCryptographicHash::Sha256);
+    const quint64 high =
+        (static_cast<quint64>(toEpochMilliseconds(time)) << 16U) | qFromBigEndian<quint16>(hash.constData());
+    return UuidId(makeUuid(8, high, qFromBigEndian<quint64>(hash.constData() + 2)));
 }
 
 template<typename Tag>

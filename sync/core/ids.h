@@ -28,11 +28,15 @@ public:
     /// Generates a version 7 UUID (RFC 9562), which starts with the time \p now. Such ids are adjacent in a
     /// database index, so a batch of them changes few pages.
     static UuidId timeOrdered(Random &random, Instant now);
+    /// Returns a version 8 UUID (RFC 9562) that consists of \p time and 74 bits of the SHA-256 hash of
+    /// \p content. Devices that import the same data therefore choose the same id.
+    static UuidId derived(Instant time, const QByteArray &content);
     /// Parses the canonical 36-character form, ignoring case. Returns no value for other forms and for the
     /// nil UUID.
     static std::optional<UuidId> fromString(QStringView text);
 
     bool isNull() const { return m_uuid.isNull(); }
+    bool isDerived() const { return m_uuid.data3 >> 12U == 8; } ///< see derived()
     const QUuid &uuid() const { return m_uuid; }
     QString toString() const { return m_uuid.toString(QUuid::WithoutBraces); }
 

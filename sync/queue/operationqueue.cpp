@@ -11,6 +11,8 @@ namespace {
 
 /// Stores Operation::mayExistOnServer at the start of base_json. The merge base, if any, follows it.
 constexpr char mayExistMarker[] = R"({"mayExistOnServer":true})";
+/// Stores Operation::yieldsToServer as the whole of base_json. A create has no merge base.
+constexpr char yieldsMarker[] = R"({"yields":true})";
 
 QString selectOperationsSql(QLatin1StringView condition)
 {
@@ -82,7 +84,8 @@ Result<Operation> readOperation(const Schema &schema, const Statement &row)
         return operation;
     operation.fields = decodePayload(operation);
     QByteArray base = row.isNull(8) ? QByteArray() : row.bytes(8);
-    operation.mayExistOnServer = base.startsWith(mayExistMarker);
+    operation.yieldsToServer = base == yieldsMarker;
+    operation.mayExistOnServer = operation.yieldsToServer || base.startsWith(mayExistMarker);
     if (operation.mayExistOnServer)
         base.remove(0, qsizetype(qstrlen(mayExistMarker)));
     if (operation.type != OperationType::Create && !base.isEmpty())
@@ -150,7 +153,9 @@ Result<void> OperationQueue::append(Transaction &, const Operation &operation)
     std::optional<QByteArray> base;
     if (operation.base)
         base = encodeBase(operation.collection, *operation.base);
-    if (operation.mayExistOnServer)
+    if (operation.yieldsToServer)
+        base = yieldsMarker;
+    else if (operation.mayExistOnServer)
         base = mayExistMarker + base.value_or(QByteArray());
     return execute(
         m_connection,

@@ -84,6 +84,9 @@ struct Operation
     /// operation, so that any difference is a conflict. This applies to an import, a transfer, an upload
     /// after a server rollback, and the resolution of a conflict with a deletion.
     bool mayExistOnServer = false;
+    /// True for the create of a record with a derived id, which also sets `mayExistOnServer`. If the create
+    /// conflicts and the user has not changed the record, the record adopts the server state.
+    bool yieldsToServer = false;
 
     bool operator==(const Operation &) const = default;
 };

@@ -25,6 +25,7 @@ enum class RevisionReason {
     ChangedRemotely = 3,  ///< another device changed the record
     Discarded = 4,        ///< the user discarded the change
     ConflictResolved = 5, ///< the revision is the losing side of a conflict
+    ImportUndone = 6,     ///< the user undid the import that added the record
 };
 
 /// An earlier state of a record.

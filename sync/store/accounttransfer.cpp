@@ -121,6 +121,10 @@ Result<void> AccountTransfer::transferRecord(Transaction &transaction, AccountId
         makeOperation(record.collection, OperationType::Create, id, record.fields, std::nullopt, std::nullopt,
                       m_context->random, m_context->clock.now());
     operation.mayExistOnServer = id == record.id;
+    if (id.isDerived()) { // A record without revisions is unchanged since its import.
+        TRY_ASSIGN(const auto revisions, m_context->revisions.revisionsOf(id, 1));
+        operation.yieldsToServer = !record.server && revisions.isEmpty();
+    }
     TRY(m_context->queue.append(transaction, operation));
     return m_context->records.setStatus(transaction, id, deriveSyncStatus(std::span(&operation, 1), false));
 }
@@ -153,6 +157,14 @@ Result<void> AccountTransfer::transferDeletions(Transaction &transaction, Accoun
                                "AND local_entity_id NOT IN (SELECT local_id FROM %1 WHERE account_id = ?)")
                     .arg(allRecordsSql(m_context->schema, QStringLiteral("account_id, local_id"))),
                 source, source));
+    // The user has deleted these imported records, whose ids have version 8. Another import must skip them.
+    TRY(execute(connection,
+                QStringLiteral("UPDATE OR IGNORE record_tombstones SET account_id = ? WHERE account_id = ? "
+                               "AND version = 0 AND substr(hex(local_id), 13, 1) = '8' AND (SELECT reason "
+                               "FROM record_history AS revision "
+                               "WHERE revision.account_id = ? AND revision.local_id = "
+                               "record_tombstones.local_id ORDER BY history_id DESC) IS NOT ?"),
+                m_context->account.id, source, source, RevisionReason::ImportUndone));
     return execute(connection, QStringLiteral("DELETE FROM record_tombstones WHERE account_id = ?"), source);
 }
 

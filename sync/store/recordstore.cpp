@@ -272,12 +272,14 @@ Result<void> RecordStore::revert(UndoHistory::Direction direction)
     const QList<RecordChange> changes = d->history.next(direction);
     if (changes.isEmpty())
         return Error{ErrorKind::Stale, QStringLiteral("there is nothing to undo or redo")};
+    const MutationKind kind =
+        *(direction == UndoHistory::Direction::Undo ? undoState().undo : undoState().redo);
     UndoResult total;
     qsizetype processed = 0;
     const auto result = inBatches(
         *d->context->connection, changes,
-        [this](Transaction &transaction, const QList<RecordChange> &batch) {
-            return d->undoWriter.revert(transaction, batch);
+        [this, kind](Transaction &transaction, const QList<RecordChange> &batch) {
+            return d->undoWriter.revert(transaction, kind, batch);
         },
         [&](const QList<RecordChange> &batch, const UndoResult &batchResult) {
             total += batchResult;

@@ -1,3 +1,4 @@
+#include "sync/core/ids.h"
 #include "tests/integration/systemfixture.h"
 #include "tests/support/testing.h"
 
@@ -5,7 +6,7 @@ namespace daybook::tst_exportimport {
 
 using namespace Qt::StringLiterals;
 
-/// Tests importing an account's own export on a new device.
+/// Tests importing the same data on several devices of one account.
 class TestExportImport : public QObject
 {
     Q_OBJECT
@@ -59,6 +60,51 @@ private Q_SLOTS:
         QCOMPARE(after.value(edited).thousandths, 20'000);
         QVERIFY(!after.value(deleted).deleted);
         QCOMPARE(device.runCli({u"verify"_s}).exitCode, 0);
+    }
+
+    void sameFileOnTwoDevicesCreatesNoDuplicates()
+    {
+        const SystemFixture setup;
+        QVERIFY(setup.isReady());
+        const QByteArray file =
+            "Date,Payee,Amount\n2026-02-14,Bakery,-4.20\n2026-02-14,Bakery,-4.20\n2026-02-16,Cinema,-11\n";
+        const auto import = [&file](const Installation &device, const QStringList &options = {}) {
+            return device.runCli(QStringList{u"import"_s, u"-"_s, u"--json"_s} + options, file)
+                .json()["added"_L1]
+                .toInt(-1);
+        };
+        // One device imports in another time zone, and another before it signs in.
+        Installation traveling(setup.path(u"traveling"_s));
+        traveling.setEnvironment(u"TZ"_s, u"Asia/Seoul"_s);
+        const Installation local(setup.path(u"local"_s));
+        QVERIFY(setup.signInOn(traveling));
+        for (const Installation *device : {&setup.client, &std::as_const(traveling), &local})
+            QCOMPARE(import(*device), 3);
+        QCOMPARE(setup.sync().exitCode, 0);
+        QStringList ids = setup.serverEntries().keys();
+        ids.removeIf(
+            [](const QString &id) { return !RecordId::fromString(id)->isDerived(); }); // The tracker.
+        QCOMPARE(ids.size(), 3);
+        QCOMPARE(setup.client.runCli({u"edit"_s, ids[0], u"--tracker"_s, u"Food"_s}).exitCode, 0);
+        QCOMPARE(setup.client.runCli({u"delete"_s, ids[1]}).exitCode, 0);
+        QCOMPARE(setup.sync().exitCode, 0);
+        const auto onServer = setup.serverEntries();
+
+        const Installation fresh(setup.path(u"fresh"_s));
+        QVERIFY(setup.signInOn(local) && setup.signInOn(fresh));
+        QCOMPARE(local.runCli({u"adopt"_s}).exitCode, 0);
+        for (const Installation *device : {&std::as_const(traveling), &local, &fresh}) {
+            const ProcessResult synced = device->runCli({u"sync"_s});
+            QVERIFY2(synced.exitCode == 0, synced.description());
+            QCOMPARE(import(*device), 0);
+            QCOMPARE(device->runCli({u"export"_s, u"-"_s}).output,
+                     setup.client.runCli({u"export"_s, u"-"_s}).output);
+        }
+        QVERIFY(setup.serverEntries() == onServer);
+        QCOMPARE(import(fresh, {u"--restore-deleted"_s}), 1);
+        QCOMPARE(fresh.runCli({u"sync"_s}).exitCode, 0);
+        QVERIFY(setup.serverEntries().size() == onServer.size() &&
+                !setup.serverEntries().value(ids[1]).deleted);
     }
 };
 

@@ -191,9 +191,11 @@ private Q_SLOTS:
         });
         add("import", ImportDialog::staticMetaObject, [](WindowFixture &f) {
             ImportReport report;
-            report.columns = {QStringLiteral("Date"), QStringLiteral("Amount")};
-            report.ambiguousNumber = QStringLiteral("1.234");
-            report.invalidRows = {{5, ErrorKind::InvalidTime, QStringLiteral("31/02/2026")}};
+            report.tables = {
+                {{QStringLiteral("Date"), QStringLiteral("Amount")}, {ColumnRole::Time, ColumnRole::Value}}};
+            report.series = {{QStringLiteral("Amount"), Tracker::forCategory(QStringLiteral("Amount"))}};
+            report.question = {ImportQuestion::Topic::DecimalPoint, QStringLiteral("1.234")};
+            report.invalidRows = {{5, SkippedRow::Reason::InvalidTime, QStringLiteral("31/02/2026")}};
             f.window.importExport().importFile(QStringLiteral("bank.csv"));
             f.window.importExport().setImportReport(report);
         });

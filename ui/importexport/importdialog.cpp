@@ -1,12 +1,10 @@
 #include "ui/importexport/importdialog.h"
 
-#include "models/entry/fieldtext.h"
-#include "ui/importexport/csvoptionsform.h"
-#include "ui/presentation/entrytext.h"
+#include "ui/importexport/csvmappingview.h"
+#include "ui/importexport/importresultview.h"
 #include "ui/presentation/errortext.h"
 #include "ui/presentation/themedicon.h"
 #include "ui/widgets/inlinemessage.h"
-#include "ui/widgets/placeholderlabel.h"
 #include "ui/widgets/widgetutils.h"
 
 #include <QCheckBox>
@@ -14,13 +12,11 @@
 #include <QFileInfo>
 #include <QGuiApplication>
 #include <QHBoxLayout>
-#include <QHeaderView>
 #include <QLabel>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QScreen>
-#include <QTabWidget>
-#include <QTreeWidget>
+#include <QSplitter>
 #include <QVBoxLayout>
 
 namespace daybook {
@@ -30,29 +26,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int progressSteps = 1000;
-
-/// Returns the names of the fields in the columns of the preview.
-QStringList previewFields()
-{
-    QStringList names = {u"recordedAt"_s, u"category"_s, u"value"_s};
-    for (const FieldSpec &field : additionalEntryFields())
-        names += field.name;
-    return names << u"note"_s;
-}
-
-QString invalidRowReason(const InvalidRow &row)
-{
-    switch (row.reason) {
-    case ErrorKind::InvalidValue:
-        return row.text.isEmpty() ? ImportDialog::tr("Missing value") : ImportDialog::tr("Invalid number");
-    case ErrorKind::InvalidTime:
-        return row.text.isEmpty() ? ImportDialog::tr("Missing time")
-                                  : ImportDialog::tr("Invalid date or time");
-    case ErrorKind::InvalidText: return ImportDialog::tr("Text too long");
-    case ErrorKind::NotFound: return ImportDialog::tr("Deleted before the export");
-    default: return ImportDialog::tr("Malformed row");
-    }
-}
 
 /// Returns the size and modification time, which reveal changes to the file.
 std::pair<qint64, QDateTime> fileStamp(const QString &path)
@@ -66,84 +39,81 @@ std::pair<qint64, QDateTime> fileStamp(const QString &path)
 ImportDialog::ImportDialog(const QString &path, const TrackerList &trackers, QWidget *parent)
     : QDialog(parent),
       m_path(path),
-      m_trackers(trackers),
-      m_optionsForm(new CsvOptionsForm(trackers)),
-      m_tabs(new QTabWidget),
+      m_mapping(new CsvMappingView),
+      m_result(new ImportResultView(trackers)),
       m_skipDuplicates(new QCheckBox(tr("&Skip existing entries"))),
+      m_restoreDeleted(new QCheckBox(tr("&Restore deleted entries"))),
+      m_useSavedOptions(new QCheckBox(tr("Use sa&ved choices"))),
       m_summary(createWrappingLabel()),
       m_progress(new QProgressBar),
-      m_error(new InlineMessage),
+      m_message(new InlineMessage),
       m_copyButton(new QPushButton(themedIcon(QLatin1StringView("copy")), tr("Copy &List"))),
       m_importButton(new QPushButton(tr("&Import"))),
       m_closeButton(new QPushButton)
 {
     setWindowTitle(tr("Import %1").arg(QFileInfo(path).fileName()));
     setupUi();
-    resize(QSize(fontMetrics().averageCharWidth() * 110, fontMetrics().lineSpacing() * 32)
+    resize(QSize(fontMetrics().averageCharWidth() * 150, fontMetrics().lineSpacing() * 44)
                .boundedTo(screen()->availableSize() * 9 / 10));
-    connect(m_optionsForm, &CsvOptionsForm::overridesChanged, this, &ImportDialog::requestPreview);
-    connect(m_skipDuplicates, &QCheckBox::clicked, this, &ImportDialog::requestPreview);
-    connect(m_copyButton, &QPushButton::clicked, this, &ImportDialog::copyInvalidRows);
+    connect(m_mapping, &CsvMappingView::optionsChanged, this, [this] {
+        m_result->clearChoices(); // The series may have other names now.
+        requestPreview();
+    });
+    connect(m_result, &ImportResultView::choicesChanged, this, &ImportDialog::requestPreview);
+    for (QCheckBox *checkBox : {m_skipDuplicates, m_restoreDeleted, m_useSavedOptions})
+        connect(checkBox, &QCheckBox::clicked, this, &ImportDialog::requestPreview);
+    connect(m_message, &InlineMessage::suggestionChosen, m_mapping, &CsvMappingView::answer);
+    connect(m_copyButton, &QPushButton::clicked, this,
+            [this] { QGuiApplication::clipboard()->setText(m_result->skippedText()); });
     connect(m_importButton, &QPushButton::clicked, this, &ImportDialog::startImport);
     connect(m_closeButton, &QPushButton::clicked, this, &ImportDialog::reject);
-    updatePreview();
     setState(State::Scanning);
+    m_result->setFocus(); // In a combo box, a stray key would change the format.
 }
 
 void ImportDialog::setupUi()
 {
-    m_optionsForm->setVisible(!m_path.endsWith(QLatin1StringView(".json"), Qt::CaseInsensitive));
-    m_tabs->setAccessibleName(tr("File contents"));
+    m_mapping->setVisible(!m_path.endsWith(QLatin1StringView(".json"), Qt::CaseInsensitive));
     m_skipDuplicates->setChecked(true);
+    m_useSavedOptions->setChecked(true);
+    m_useSavedOptions->setToolTip(tr("Apply the choices that you made for the last file with these columns"));
     m_progress->setTextVisible(false);
     m_progress->setAccessibleName(tr("Import progress"));
     QSizePolicy policy = m_progress->sizePolicy();
     policy.setRetainSizeWhenHidden(true); // Keep the layout stable.
     m_progress->setSizePolicy(policy);
-    QStringList titles;
-    for (const QString &name : previewFields())
-        titles += fieldTitle(name);
-    m_previewTree = addTreeTab(tr("Preview"), titles);
-    m_previewTree->headerItem()->setTextAlignment(2, Qt::AlignRight | Qt::AlignVCenter);
-    new PlaceholderLabel(tr("No valid entries"), m_previewTree);
-    m_invalidRowsTree = addTreeTab(tr("Invalid Rows"), {tr("Line"), tr("Problem"), tr("Content")});
-    m_invalidRowsPlaceholder = new PlaceholderLabel({}, m_invalidRowsTree);
     m_importButton->setDefault(true);
-    m_importButton->setObjectName(QStringLiteral("importButton"));
-    m_closeButton->setObjectName(QStringLiteral("closeButton"));
-    m_copyButton->setObjectName(QStringLiteral("copyButton"));
-    m_skipDuplicates->setObjectName(QStringLiteral("skipDuplicatesCheckBox"));
-    m_summary->setObjectName(QStringLiteral("summaryLabel"));
+    m_importButton->setObjectName(u"importButton"_s);
+    m_closeButton->setObjectName(u"closeButton"_s);
+    m_copyButton->setObjectName(u"copyButton"_s);
+    m_copyButton->setToolTip(tr("Copy the list of skipped rows"));
+    m_skipDuplicates->setObjectName(u"skipDuplicatesCheckBox"_s);
+    m_restoreDeleted->setObjectName(u"restoreDeletedCheckBox"_s);
+    m_useSavedOptions->setObjectName(u"useSavedOptionsCheckBox"_s);
+    m_summary->setObjectName(u"summaryLabel"_s);
     m_closeButton->setAutoDefault(false);
     m_copyButton->setAutoDefault(false);
 
+    auto *splitter = new QSplitter(Qt::Vertical);
+    splitter->setChildrenCollapsible(false);
+    splitter->addWidget(m_mapping);
+    splitter->addWidget(m_result);
+    auto *checkBoxes = new QHBoxLayout;
+    for (QCheckBox *checkBox : {m_skipDuplicates, m_restoreDeleted, m_useSavedOptions})
+        checkBoxes->addWidget(checkBox);
+    checkBoxes->addStretch();
     auto *buttons = new QHBoxLayout;
     buttons->addWidget(m_copyButton);
     buttons->addWidget(m_progress, 1);
     buttons->addWidget(m_importButton);
     buttons->addWidget(m_closeButton);
     auto *column = new QVBoxLayout(this);
-    column->addWidget(m_optionsForm);
-    column->addWidget(m_tabs, 1);
-    column->addWidget(m_skipDuplicates);
+    column->addWidget(splitter, 1);
+    column->addLayout(checkBoxes);
     column->addWidget(m_summary);
-    column->addWidget(m_error);
+    column->addWidget(m_message);
     column->addLayout(buttons);
     assignMissingMnemonics(*this);
-}
-
-QTreeWidget *ImportDialog::addTreeTab(const QString &name, const QStringList &columns)
-{
-    auto *list = new QTreeWidget;
-    list->setHeaderLabels(columns);
-    list->setAccessibleName(name);
-    list->setRootIsDecorated(false);
-    list->setUniformRowHeights(true);
-    list->setAllColumnsShowFocus(true);
-    list->header()->setSectionsMovable(false);
-    list->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
-    m_tabs->addTab(list, name);
-    return list;
 }
 
 void ImportDialog::setText(const QString &text)
@@ -152,63 +122,74 @@ void ImportDialog::setText(const QString &text)
     setWindowTitle(tr("Paste Entries"));
 }
 
+ImportRequest ImportDialog::makeRequest(bool writeEntries) const
+{
+    return {m_path,
+            m_result->withChoices(m_mapping->options()),
+            m_skipDuplicates->isChecked(),
+            writeEntries,
+            m_text,
+            m_restoreDeleted->isChecked(),
+            m_useSavedOptions->isChecked()};
+}
+
 void ImportDialog::requestPreview()
 {
     setState(State::Scanning);
     m_fileStamp = fileStamp(m_path);
-    Q_EMIT importRequested(
-        {m_path, m_optionsForm->overrides(), m_skipDuplicates->isChecked(), false, m_text});
+    Q_EMIT importRequested(makeRequest(false));
 }
 
 void ImportDialog::startImport()
 {
-    if (fileStamp(m_path) != m_fileStamp) { // The file changed, so the previewed format may be wrong.
+    if (fileStamp(m_path) != m_fileStamp) { // The file changed, so the preview may be wrong.
         requestPreview();
         return;
     }
-    // While a preview is pending, the last report does not include the latest overrides.
-    const CsvFormat format = m_state == State::Ready ? m_report.format : m_optionsForm->overrides();
     setState(State::Importing);
     setProgress(0, 0);
-    Q_EMIT importRequested({m_path, format, m_skipDuplicates->isChecked(), true, m_text});
+    Q_EMIT importRequested(makeRequest(true));
 }
 
 void ImportDialog::setProgress(qint64 added, double fraction)
 {
     m_progress->setRange(0, progressSteps);
     m_progress->setValue(static_cast<int>(fraction * progressSteps));
-    m_summary->setText(tr("%Ln entry(s) added so far…", nullptr, static_cast<int>(added)));
+    if (m_state == State::Importing)
+        m_summary->setText(tr("%Ln entry(s) added so far…", nullptr, static_cast<int>(added)));
 }
 
 void ImportDialog::setReport(const ImportReport &report)
 {
-    if (m_state == State::Importing && !report.isWriteRequested)
+    const bool wasImporting = m_state == State::Importing;
+    if (wasImporting && !report.isWriteRequested)
         return; // A late result of an earlier preview.
-    const bool isFormatComplete = !report.isCsv || report.format.isComplete();
-    if (m_state == State::Importing && !isFormatComplete && report.columns.isEmpty() && !report.error) {
-        requestPreview(); // The import was stopped before the format was detected.
+    if (wasImporting && report.isCanceled && report.importedCount() == 0) {
+        requestPreview();
         return;
     }
-    if (m_state == State::Importing && report.error && report.columns.isEmpty() &&
-        report.importedCount() == 0) {
-        m_report.error = report.error; // The import did not start, so the preview is still valid.
+    if (wasImporting && report.error && report.importedCount() == 0) {
+        m_report.error = report.error; // Nothing has changed, so the preview is still valid.
         setState(State::Ready);
         return;
     }
     m_report = report;
-    if (m_state != State::Importing || !isFormatComplete)
-        m_optionsForm->setReport(report);
-    m_optionsForm->setVisible(report.isCsv);
-    updatePreview();
-    setState(m_state == State::Importing && isFormatComplete ? State::Finished : State::Ready);
+    m_mapping->setReport(report);
+    m_mapping->setVisible(report.isCsv);
+    m_result->setReport(report);
+    setState(wasImporting && !report.question ? State::Finished : State::Ready);
 }
 
 void ImportDialog::setState(State state)
 {
     m_state = state;
     const bool isEditable = state == State::Scanning || state == State::Ready;
-    m_optionsForm->setEnabled(isEditable);
-    m_skipDuplicates->setEnabled(isEditable);
+    m_mapping->setEditable(isEditable);
+    m_result->setEditable(isEditable);
+    for (QCheckBox *checkBox : {m_skipDuplicates, m_restoreDeleted, m_useSavedOptions})
+        checkBox->setEnabled(isEditable);
+    m_restoreDeleted->setVisible(m_report.deleted > 0 || m_restoreDeleted->isChecked());
+    m_useSavedOptions->setVisible(m_report.usedSavedOptions || !m_useSavedOptions->isChecked());
     m_progress->setVisible(state == State::Scanning || state == State::Importing);
     m_progress->setRange(0, 0);
     m_importButton->setEnabled(isEditable && m_report.importedCount() > 0);
@@ -218,61 +199,17 @@ void ImportDialog::setState(State state)
     m_closeButton->setText(state == State::Importing  ? tr("Stop")
                            : state == State::Finished ? tr("Cl&ose")
                                                       : tr("Cancel"));
-    m_copyButton->setVisible(m_report.invalid > 0);
+    m_copyButton->setVisible(!m_result->skippedText().isEmpty());
     if (state != State::Ready && state != State::Finished)
         return;
     m_summary->setText(summaryText());
-    if (const QString text = errorMessage(); text.isEmpty())
-        m_error->clear();
-    else
-        m_error->showError(text);
-}
-
-/// Shows the values as plain numbers, because the file may define a tracker that the account does not have
-/// yet.
-QString ImportDialog::previewText(const EntryFields &entry, const QString &fieldName) const
-{
-    const Tracker tracker = m_trackers.forCategory(entry.category);
-    if (fieldName == "category"_L1)
-        return tracker.name;
-    QString text = fieldText(Fields(entry).value(fieldName), locale());
-    if (fieldName == "value"_L1) {
-        EntryValues remaining = entry.values;
-        for (const TrackerField &field : tracker.fields) {
-            if (remaining.contains(field.key))
-                text += " / "_L1 + fieldText(remaining.take(field.key), locale());
-        }
-        for (const Decimal value : std::as_const(remaining))
-            text += " / "_L1 + fieldText(value, locale());
-    }
-    return text;
-}
-
-void ImportDialog::updatePreview()
-{
-    m_previewTree->clear();
-    for (const EntryFields &fields : std::as_const(m_report.preview)) {
-        QStringList cells;
-        for (const QString &name : previewFields())
-            cells += previewText(fields, name).simplified();
-        auto *item = new QTreeWidgetItem(m_previewTree, cells);
-        item->setTextAlignment(2, Qt::AlignRight | Qt::AlignVCenter);
-        item->setToolTip(item->columnCount() - 1, plainToolTip(fields.note));
-    }
-    m_invalidRowsPlaceholder->setText(m_report.importedCount() + m_report.duplicates > 0
-                                          ? tr("All rows are valid")
-                                          : tr("No valid entries"));
-    m_invalidRowsTree->clear();
-    for (const InvalidRow &row : std::as_const(m_report.invalidRows))
-        new QTreeWidgetItem(m_invalidRowsTree,
-                            {locale().toString(row.line), invalidRowReason(row), row.text.simplified()});
-    m_tabs->setTabText(1, tr("Invalid Rows (%1)").arg(locale().toString(m_report.invalid)));
+    showMessage();
 }
 
 QString ImportDialog::summaryText() const
 {
     const ImportReport &report = m_report;
-    if (report.isCsv && !report.format.isComplete())
+    if (report.question || (report.error && report.importedCount() == 0))
         return {};
     const bool isFinished = m_state == State::Finished;
     const auto added = static_cast<int>(report.added);
@@ -286,40 +223,28 @@ QString ImportDialog::summaryText() const
                                  : tr("%Ln tracker(s) can be restored.", nullptr, trackers));
     if (report.duplicates > 0)
         sentences << tr("%Ln entry(s) already exist.", nullptr, static_cast<int>(report.duplicates));
+    if (report.deleted > 0)
+        sentences << tr("%Ln entry(s) that you have deleted are skipped.", nullptr,
+                        static_cast<int>(report.deleted));
+    if (report.isCanceled)
+        sentences << tr("Import the file again to add the rest.");
     if (report.invalid > 0)
         sentences << tr("%Ln row(s) cannot be read.", nullptr, static_cast<int>(report.invalid));
     return sentences.join(QLatin1Char(' '));
 }
 
-/// Returns the error, or asks for a format option that could not be detected. Empty if there is no problem.
-QString ImportDialog::errorMessage() const
+void ImportDialog::showMessage()
 {
-    const CsvFormat &format = m_report.format;
-    if (m_report.error)
-        return m_report.error->kind == ErrorKind::DiskFull
-                   ? tr("The disk is full. Free up space, then import the file again to add the remaining "
-                        "entries.")
-                   : errorText(*m_report.error);
-    if (!m_report.isCsv || format.isComplete())
-        return {};
-    if (m_report.columns.isEmpty())
-        return tr("The file contains no rows.");
-    if (format.columnIndex(ColumnRole::Value) == noColumn)
-        return tr("Choose the column that contains the values.");
-    if (format.columnIndex(ColumnRole::Time) == noColumn)
-        return tr("Choose the column that contains the times.");
-    if (!format.decimalPoint)
-        return tr("The number “%1” is ambiguous. Choose the number format.").arg(m_report.ambiguousNumber);
-    return tr("The date “%1” is ambiguous. Choose the date format.").arg(m_report.ambiguousDate);
-}
-
-void ImportDialog::copyInvalidRows() const
-{
-    QString text;
-    for (const InvalidRow &row : m_report.invalidRows)
-        text += QStringLiteral("%1\t%2\t%3\n")
-                    .arg(QString::number(row.line), invalidRowReason(row), row.text.simplified());
-    QGuiApplication::clipboard()->setText(text);
+    if (m_report.error && m_report.error->kind == ErrorKind::DiskFull)
+        m_message->showError(
+            tr("The disk is full. Free up space, then import the file again to add the remaining "
+               "entries."));
+    else if (m_report.error)
+        m_message->showError(errorText(*m_report.error));
+    else if (m_report.question)
+        m_message->showQuestion(m_mapping->questionText(), m_mapping->answers(), m_skipDuplicates);
+    else
+        m_message->clear();
 }
 
 /// During an import, stops the import and keeps the dialog open to show the result.

@@ -10,16 +10,15 @@ class QCheckBox;
 class QLabel;
 class QProgressBar;
 class QPushButton;
-class QTabWidget;
-class QTreeWidget;
 
 namespace daybook {
 
-class CsvOptionsForm;
-class PlaceholderLabel;
+class CsvMappingView;
+class ImportResultView;
 class InlineMessage;
 
-/// Previews a file, lets the user adjust its format, and shows the progress and result of the import.
+/// The import wizard. Previews a file, lets the user adjust how it is read, and shows the progress and the
+/// result of the import.
 ///
 /// The dialog is modeless, so the main window remains usable during the import.
 class ImportDialog final : public QDialog
@@ -50,31 +49,26 @@ private:
     enum class State { Scanning, Ready, Importing, Finished };
 
     void setupUi();
-    QTreeWidget *addTreeTab(const QString &name, const QStringList &columns);
+    ImportRequest makeRequest(bool writeEntries) const;
     void startImport();
     void setState(State state);
-    QString previewText(const EntryFields &entry, const QString &fieldName) const;
-    void updatePreview();
     QString summaryText() const;
-    QString errorMessage() const;
-    void copyInvalidRows() const;
+    void showMessage();
 
     QString m_path;
     QByteArray m_text;
-    TrackerList m_trackers;
     /// The file's size and modification time at the last preview.
     std::pair<qint64, QDateTime> m_fileStamp;
     State m_state = State::Scanning;
     ImportReport m_report;
-    CsvOptionsForm *m_optionsForm;
-    QTabWidget *m_tabs;
-    QTreeWidget *m_previewTree;
-    QTreeWidget *m_invalidRowsTree;
-    PlaceholderLabel *m_invalidRowsPlaceholder;
+    CsvMappingView *m_mapping;
+    ImportResultView *m_result;
     QCheckBox *m_skipDuplicates;
+    QCheckBox *m_restoreDeleted;
+    QCheckBox *m_useSavedOptions;
     QLabel *m_summary;
     QProgressBar *m_progress;
-    InlineMessage *m_error;
+    InlineMessage *m_message;
     QPushButton *m_copyButton;
     QPushButton *m_importButton;
     QPushButton *m_closeButton;

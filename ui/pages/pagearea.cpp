@@ -10,6 +10,7 @@
 
 #include <QAction>
 #include <QApplication>
+#include <QShowEvent>
 #include <QStackedWidget>
 #include <QVBoxLayout>
 

@@ -2,7 +2,6 @@
 
 #include "models/entry/fieldtext.h"
 #include "models/io/csvformat.h"
-#include "models/io/csvreader.h"
 #include "models/items/datetimeformat.h"
 #include "models/items/entrycolumns.h"
 #include "models/statistics/figuretext.h"

@@ -291,7 +291,7 @@ private:
                                                                      record.id, record.fields));
         }
         if (!deleted) // The server may have the record, if this device has not pulled it yet.
-            return writer.add(transaction, record.collection, record.id, record.fields, true);
+            return writer.add(transaction, record.collection, record.id, record.fields, RecordOrigin::Copied);
         TRY_ASSIGN(const auto pending, writer.pendingOperations(record.id));
         Mutation mutation{record.fields, deleted->fields, serverVersion(*deleted)};
         mutation.isUndo = true;

@@ -118,8 +118,11 @@ Result<bool> ChangeApplier::applyRecord(Transaction &transaction, const RemoteRe
         if (tombstone)
             return applyToRemoved(transaction, *tombstone, remote, page.history);
     }
-    if (remote.server.deleted)
+    if (remote.server.deleted) {
+        if (remote.id.isDerived()) // The tombstone prevents an import from adding the record again.
+            TRY(m_context.records.updateTombstone(transaction, remote.id, remote.server.version));
         return false;
+    }
     TRY(m_context.records.insert(transaction, toSyncedRecord(remote)));
     return true;
 }
@@ -191,7 +194,8 @@ Result<void> ChangeApplier::checkCanceledCreate(Transaction &transaction, const 
 {
     TRY_ASSIGN(auto creates, m_context.queue.operationsOf(record.id));
     creates.removeIf([](const Operation &operation) {
-        return operation.type != OperationType::Create || operation.attemptCount > 0;
+        return operation.type != OperationType::Create || operation.attemptCount > 0 ||
+               operation.yieldsToServer;
     });
     if (creates.isEmpty())
         return {};

@@ -206,6 +206,10 @@ CoalescingPlan coalesce(const Mutation &mutation, const std::optional<ServerStat
             return createPlan(mutation, Supersedes::Nothing);
         return changePlan(mutation, Supersedes::Nothing, baseVersionOf(mutation, *server), mutation.base);
     }
+    // If the server has the record, another device has imported it, so the undo must not delete it.
+    if (mutation.revertsImport && operations.last().yieldsToServer && !pending.mayHaveArrived &&
+        operations.last().state != OperationState::Sending)
+        return noOperationPlan(Supersedes::AllOperations);
     const bool mayKeepHead = mutation.isUndo || !(pending.isRejected() || pending.hasConflict());
     if (mayKeepHead && cancelsLastOperation(mutation, server, pending))
         return noOperationPlan(Supersedes::LastOperation);

@@ -49,12 +49,13 @@ QStringList remotelyWrittenFields(const QStringList &fields, const Record &recor
 // --- Mutations -------------------------------------------------------------------------------------------
 
 Result<void> MutationWriter::add(Transaction &transaction, const Collection &collection, const RecordId &id,
-                                 const Fields &fields, bool mayExistOnServer)
+                                 const Fields &fields, RecordOrigin origin)
 {
     const bool localOnly = m_context.account.isLocalOnly();
     Operation operation = makeOperation(collection, OperationType::Create, id, fields, std::nullopt,
                                         std::nullopt, m_context.random, m_context.clock.now());
-    operation.mayExistOnServer = mayExistOnServer;
+    operation.mayExistOnServer = origin != RecordOrigin::New;
+    operation.yieldsToServer = origin == RecordOrigin::Derived;
     const auto operations = localOnly ? std::span<const Operation>() : std::span(&operation, 1);
     const Record record{collection, id, fields, false, {}, deriveSyncStatus(operations, localOnly)};
     TRY(m_context.records.insert(transaction, record));
@@ -135,7 +136,7 @@ Result<MutationWriter::UndoableChange> MutationWriter::apply(Transaction &transa
         TRY_ASSIGN(const auto pending, pendingOperations(change.id));
         TRY(write(transaction, *stored, {fields, stored->fields, serverVersion(*stored), true}, pending));
     } else {
-        TRY(add(transaction, *collection, change.id, fields, true));
+        TRY(add(transaction, *collection, change.id, fields, RecordOrigin::Copied));
     }
     return UndoableChange({change.id, change.before, fields, collection->name});
 }
@@ -184,8 +185,10 @@ Result<void> MutationWriter::write(Transaction &transaction, const Record &befor
 
     TRY(saveRevisions(transaction, before, mutation, pending));
     const bool localOnly = m_context.account.isLocalOnly();
+    // The tombstone prevents another import from adding the record again.
     if (localOnly && mutation.isDeletion())
-        return m_context.records.remove(transaction, before.id);
+        return before.id.isDerived() ? m_context.records.replaceWithTombstone(transaction, before.id)
+                                     : m_context.records.remove(transaction, before.id);
     const Fields &fields = mutation.fields ? *mutation.fields : before.fields;
     TRY(m_context.records.updateLocalState(transaction, before.id, fields, mutation.isDeletion()));
     if (localOnly)
@@ -209,9 +212,10 @@ Result<void> MutationWriter::saveRevisions(Transaction &transaction, const Recor
     }
     if (before.deleted || mutation.fields == before.fields)
         return {};
-    const RevisionReason reason = mutation.isDeletion() ? RevisionReason::Deleted
-                                  : isResolution        ? RevisionReason::ConflictResolved
-                                                        : RevisionReason::Edited;
+    const RevisionReason reason = mutation.revertsImport  ? RevisionReason::ImportUndone
+                                  : mutation.isDeletion() ? RevisionReason::Deleted
+                                  : isResolution          ? RevisionReason::ConflictResolved
+                                                          : RevisionReason::Edited;
     return m_context.revisions.append(transaction, before, reason, now);
 }
 

@@ -14,6 +14,13 @@ std::optional<qint64> serverVersion(const Record &record);
 /// from \p source.
 Result<void> checkDescribed(const Collection &collection, const Fields &fields, const Fields &source = {});
 
+/// Describes whether another device can have a record with the same id.
+enum class RecordOrigin {
+    New,     ///< the id was generated for this record
+    Copied,  ///< see Operation::mayExistOnServer
+    Derived, ///< see Operation::yieldsToServer
+};
+
 /// Writes a mutation to the record, its revisions and its operation queue. The local-only account has no
 /// operations.
 ///
@@ -26,9 +33,9 @@ public:
     /// The change to record for undo. It is empty if nothing changed, or if the record was in conflict,
     /// because undo could then overwrite the server's side.
     using UndoableChange = std::optional<RecordChange>;
-    /// Inserts a new record and queues its create. See Operation::mayExistOnServer for \p mayExistOnServer.
+    /// Inserts a new record and queues its create.
     Result<void> add(Transaction &transaction, const Collection &collection, const RecordId &id,
-                     const Fields &fields, bool mayExistOnServer = false);
+                     const Fields &fields, RecordOrigin origin = RecordOrigin::New);
     Result<UndoableChange> edit(Transaction &transaction, const RecordEdit &edit);
     Result<UndoableChange> remove(Transaction &transaction, const RecordId &id);
     /// Writes one \p change of RecordStore::apply().

@@ -212,7 +212,9 @@ Result<void> Reconciler::handleConflict(Transaction &transaction, const Operatio
     if (!record)
         return corruptRowError(QStringLiteral("an operation refers to a missing record"));
     const std::optional<ServerState> &remote = record->server;
-    if (isSatisfiedBy(operation, remote)) {
+    TRY_ASSIGN(const auto unfinished, m_context.queue.unfinishedOperations(operation.recordId));
+    const bool adoptsRemote = operation.yieldsToServer && remote && unfinished.size() == 1;
+    if (adoptsRemote || isSatisfiedBy(operation, remote)) {
         const qint64 version = remote ? remote->version : 0;
         TRY(markDone(transaction, operation, version));
         return m_context.updateSyncStatus(transaction, operation.recordId, RevisionReason::ChangedRemotely);

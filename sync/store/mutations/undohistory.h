@@ -16,7 +16,7 @@ public:
 
     // The oldest mutations are dropped beyond these limits.
     static constexpr qsizetype maxMutations = 100;
-    static constexpr qsizetype maxChanges = 100'000; ///< total over all mutations
+    static constexpr qsizetype maxChanges = 200'000; ///< total over all mutations
 
     const UndoState &state() const { return m_state; }
 

@@ -58,11 +58,12 @@ Result<void> UndoResult::toResult(qsizetype requestedCount) const
     return {};
 }
 
-Result<UndoResult> UndoWriter::revert(Transaction &transaction, const QList<RecordChange> &changes)
+Result<UndoResult> UndoWriter::revert(Transaction &transaction, MutationKind kind,
+                                      const QList<RecordChange> &changes)
 {
     UndoResult result;
     for (const RecordChange &change : changes)
-        TRY(revert(transaction, change, result));
+        TRY(revert(transaction, kind, change, result));
     return result;
 }
 
@@ -72,10 +73,12 @@ Result<UndoResult> UndoWriter::undoDeletion(Transaction &transaction, const Reco
     TRY_ASSIGN(const auto operations, m_context.queue.unfinishedOperations(id));
     if (!record || operations.isEmpty() || !isPendingDeletion(operations.last()))
         return staleError(QStringLiteral("the record has no pending deletion"));
-    return revert(transaction, {RecordChange{id, record->fields, std::nullopt, record->collection.name}});
+    return revert(transaction, MutationKind::Delete,
+                  {RecordChange{id, record->fields, std::nullopt, record->collection.name}});
 }
 
-Result<void> UndoWriter::revert(Transaction &transaction, const RecordChange &change, UndoResult &result)
+Result<void> UndoWriter::revert(Transaction &transaction, MutationKind kind, const RecordChange &change,
+                                UndoResult &result)
 {
     TRY_ASSIGN(const auto stored, m_context.records.find(change.id));
     if (!change.after)
@@ -94,8 +97,9 @@ Result<void> UndoWriter::revert(Transaction &transaction, const RecordChange &ch
     if (restored == record.fields || (restored && !record.collection.check(*restored)) ||
         (isChangedSince && !isSynced))
         return {};
-    const Mutation mutation =
+    Mutation mutation =
         isChangedSince ? conflictingUndoMutation(restored, change, record) : undoMutation(restored, record);
+    mutation.revertsImport = kind == MutationKind::Import && !restored && !isChangedSince;
     if (pending.hasConflict() && !cancelsLastOperation(mutation, record.server, pending))
         return acceptServerState(transaction, change, record, pending, result);
     TRY(m_writer.write(transaction, record, mutation, pending));
@@ -151,8 +155,10 @@ Result<void> UndoWriter::recreate(Transaction &transaction, const RecordChange &
         return m_writer.write(transaction, *deleted, undoMutation(deletion.before, *deleted), {});
     // If the server has lost the deletion, another device may have uploaded the record again.
     TRY_ASSIGN(const auto tombstone, m_context.records.tombstone(deletion.id));
-    return m_writer.add(transaction, *collection, deletion.id, *deletion.before,
-                        tombstone && tombstone->version != 0);
+    const RecordOrigin origin = tombstone && tombstone->version != 0 ? RecordOrigin::Copied
+                                : deletion.id.isDerived()            ? RecordOrigin::Derived
+                                                                     : RecordOrigin::New;
+    return m_writer.add(transaction, *collection, deletion.id, *deletion.before, origin);
 }
 
 } // namespace daybook

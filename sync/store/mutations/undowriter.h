@@ -26,13 +26,16 @@ class UndoWriter
 public:
     UndoWriter(StoreContext &context, MutationWriter &writer) : m_context(context), m_writer(writer) {}
 
-    /// Reverts each of the \p changes that can still be reverted, and skips the others.
-    Result<UndoResult> revert(Transaction &transaction, const QList<RecordChange> &changes);
+    /// Reverts each of the \p changes that can still be reverted, and skips the others. They belong to one
+    /// mutation of \p kind.
+    Result<UndoResult> revert(Transaction &transaction, MutationKind kind,
+                              const QList<RecordChange> &changes);
     /// Undoes the pending deletion of record \p id. Fails with Stale if there is none.
     Result<UndoResult> undoDeletion(Transaction &transaction, const RecordId &id);
 
 private:
-    Result<void> revert(Transaction &transaction, const RecordChange &change, UndoResult &result);
+    Result<void> revert(Transaction &transaction, MutationKind kind, const RecordChange &change,
+                        UndoResult &result);
     Result<void> acceptServerState(Transaction &transaction, const RecordChange &change, const Record &record,
                                    const PendingOperations &pending, UndoResult &result);
     Result<void> restoreDeleted(Transaction &transaction, const RecordChange &deletion, const Record &record,

@@ -79,6 +79,11 @@ private Q_SLOTS:
     void signOutExportLosesNoChanges_data() { restoresChangesExportedAtSignOut_data(); }
     void signOutExportLosesNoChanges();
     void keepsServerStateOfExportedConflict();
+    void matchesEntriesWithoutDerivedId_data();
+    void matchesEntriesWithoutDerivedId();
+    void matchesEntriesAfterColumnsAreRenamed();
+    void undoesEntriesAndTrackerInOneStep();
+    void remembersOptionsPerHeaderAndAccount();
     void reportsBadRows_data();
     void reportsBadRows();
     void reportsUnavailableDatabase();
@@ -156,7 +161,7 @@ void TestImporter::r30_usesOneDateAndDecimalFormatPerFile()
     QCOMPARE(preview.format.dateOrder, DateOrder::DayFirst);
     QCOMPARE(preview.format.decimalPoint, QLatin1Char(','));
     QCOMPARE(preview.invalidRows,
-             QList<InvalidRow>({{5, ErrorKind::InvalidTime, QStringLiteral("31/02/2026")}}));
+             QList<SkippedRow>({{5, SkippedRow::Reason::InvalidTime, u"31/02/2026"_s, u"Date"_s}}));
     QVERIFY(storedFields(paths()).isEmpty());
 
     const ImportReport report = runImport(paths(), file);
@@ -177,9 +182,8 @@ void TestImporter::reportsAmbiguousDateOrder()
 {
     const ImportReport report = runImport(paths(), write("03/04/2026,1.5\n05/06/2026,2\n"));
     QVERIFY(!report.error);
-    QVERIFY(!report.format.isComplete());
-    QCOMPARE(report.ambiguousDate, QStringLiteral("03/04/2026"));
-    QCOMPARE(report.columns.size(), 2);
+    QVERIFY(report.question && report.question->text.contains(u"03/04/2026"));
+    QCOMPARE(report.tables.first().header.size(), 2);
     QVERIFY(storedFields(paths()).isEmpty());
 }
 
@@ -284,7 +288,7 @@ void TestImporter::importsLabel_data()
     const QByteArray json = R"([{"value":1,"recordedAt":"2026-04-03T10:00:00Z",)";
     row("named column", "Date,Amount,Label\n2026-04-03,1, a \n", "", "a");
     row("numeric label", "Date,Weight,Label\n2026-04-03,1,2\n", "", "2");
-    row("unnamed column", "2026-04-03,1,a,b,c\n", "b", "");
+    row("unnamed column", "2026-04-03,1,a,b,c\n", "b · c", "");
     row("long text becomes the note", "Date,Amount,Label\n2026-04-03,1," + longText, longText.constData(),
         "");
     row("nested JSON member", json + R"("fields":{"label":"a"}}])", "", "a");
@@ -393,7 +397,7 @@ void TestImporter::resolvesTrackerNames()
     QCOMPARE(runImport(paths(), write("Date,Value,Tracker,values.low\n2026-04-03,1,renamed,2\n")).added, 1);
     QCOMPARE(storedFields(paths()).first().category, u"a"_s);
     ImportRequest request{write("Date,Value\n2026-04-03,1\n"), {}, true, true};
-    request.format.category = u"Renamed"_s;
+    request.options.tracker = u"Renamed"_s;
     QCOMPARE(importFile(paths(), accountOf(paths()), request, alwaysContinue).duplicates, 1);
 }
 
@@ -497,6 +501,82 @@ void TestImporter::keepsServerStateOfExportedConflict()
     QCOMPARE(fixture.integrityViolations(), QString());
 }
 
+void TestImporter::matchesEntriesWithoutDerivedId_data()
+{
+    QTest::addColumn<QString>("category");
+    QTest::addColumn<QString>("note");
+    QTest::addColumn<qint64>("added");
+    const auto row = [](const char *category, const char *note, qint64 added) {
+        QTest::addRow("%s/%s", category, note)
+            << QString::fromLatin1(category) << QString::fromLatin1(note) << added;
+    };
+    row("", "", 1);
+    row("Bakery", "", 1);
+    row("amount", "", 1);
+    row("Food", "Bakery", 1);
+    row("Coffees", "", 2);
+    row("", "Kiosk", 2);
+}
+
+/// Version 0.1 imported the first of two equal rows, in another time zone.
+void TestImporter::matchesEntriesWithoutDerivedId()
+{
+    QFETCH(QString, category);
+    QFETCH(QString, note);
+    unwrap(openStore()->addEntry(
+        {whole(-4), *OffsetDateTime::fromRfc3339("2026-02-14T00:00:00+09:00"), category, note}));
+    const QString file = write("Date,Payee,Amount\n2026-02-14,Bakery,-4\n2026-02-14,Bakery,-4\n");
+    QTEST(runImport(paths(), file).added, "added");
+    QCOMPARE(runImport(paths(), file).added, 0);
+}
+
+void TestImporter::matchesEntriesAfterColumnsAreRenamed()
+{
+    QCOMPARE(runImport(paths(), write("Date,Sys,Dia\n2026-02-14,120,80\n")).added, 1);
+    const ImportReport report =
+        runImport(paths(), write("Date,Systolic,Diastolic\n2026-02-14,120,75\n2026-02-14,120,80\n"));
+    QCOMPARE(report.added, 1);
+    QCOMPARE(report.skippedRows.value(0).line, 3);
+}
+
+void TestImporter::undoesEntriesAndTrackerInOneStep()
+{
+    const auto store = openStore();
+    const QString file = write("Date,Sys,Dia,Steps\n2026-02-14,120,80,900\n");
+    for (int round = 0; round < 2; ++round) {
+        const ImportReport report = runImport(paths(), file);
+        QCOMPARE(report.added, 2);
+        QCOMPARE(unwrap(store->trackers()).forCategory(u"Blood Pressure"_s).fields.size(), 2);
+        store->recordUndo(MutationKind::Import, report.changes);
+        unwrap(store->undo());
+        QVERIFY(storedFields(paths()).isEmpty() && unwrap(store->trackers()).listed().isEmpty());
+    }
+}
+
+void TestImporter::remembersOptionsPerHeaderAndAccount()
+{
+    const QByteArray header = "Date,Mood,Pain\n";
+    ImportRequest request{write(header + "03/02/2026,1,2\n"),
+                          {.format = {.dateOrder = DateOrder::MonthFirst},
+                           .roles = {{{0, 2}, ColumnRole::Ignored}},
+                           .trackers = {{u"Mood"_s, u"Spirit"_s}}},
+                          true,
+                          true};
+    QCOMPARE(importFile(paths(), accountOf(paths()), request, alwaysContinue).added, 1);
+    // The saved date order applies only if the file is ambiguous.
+    for (const char *row : {"03/03/2026,1,2", "03/04/2026,1,2", "15/03/2026,1,2"}) {
+        const EntryFields entry = runImport(paths(), write(header + row)).preview.value(0);
+        QVERIFY2(entry.category == u"Spirit" && entry.values.isEmpty() &&
+                     entry.recordedAt.wallClock().date().month() == 3,
+                 row);
+    }
+    QVERIFY(runImport(paths(), write("Date,Mood\n03/05/2026,1")).question);
+    QVERIFY(runImport(paths("other"), write(header + "03/05/2026,1,2")).question);
+    request.options = {};
+    request.usesSavedOptions = false;
+    QVERIFY(importFile(paths(), accountOf(paths()), request, alwaysContinue).question);
+}
+
 void TestImporter::reportsBadRows_data()
 {
     QTest::addColumn<QByteArray>("text");
@@ -510,14 +590,13 @@ void TestImporter::reportsBadRows_data()
     row("invalid entry", "[" + validRow + ",\n{\"value\":\"x\"},\n" + validRow + "]", 2, {2});
     row("truncated JSON", "[" + validRow + ",\n" + validRow.left(20), 1, {2});
     row("JSON without entries", "{}", 0, {1});
-    row("unterminated quote", "2026-04-03,1,a\n2026-04-04,2,\"b\n2026-04-05,3,c\n", 1, {2});
+    row("unterminated quote", "2026-04-03,1,a\n2026-04-04,\"2,b\n2026-04-05,3,c\n", 2, {2});
     row("deleted entry", "[{\"change\":\"deleted\"," + validRow.mid(1) + "]", 0, {1});
     row("note too long", "2026-04-03,1,a\n2026-04-04,2," + QByteArray(2001, 'x') + "\n", 1, {2});
     row("label too long", "recordedAt,value,label\n2026-04-03,1,a\n2026-04-04,2," + QByteArray(65, 'x'), 1,
         {3});
     row("label of another type", R"([{"fields":{"label":1},)" + validRow.mid(1) + "]", 0, {1});
     row("fields is not an object", R"([{"fields":[],)" + validRow.mid(1) + "]", 0, {1});
-    row("empty", "", 0, {});
 }
 
 void TestImporter::reportsBadRows()
@@ -527,13 +606,14 @@ void TestImporter::reportsBadRows()
     QVERIFY(!report.error);
     QTEST(report.added, "added");
     QList<qint64> lines;
-    for (const InvalidRow &row : report.invalidRows)
+    for (const SkippedRow &row : report.invalidRows)
         lines.append(row.line);
     QTEST(lines, "badLines");
 
     const ImportReport missing = runImport(paths(), path("no such file.csv"));
     QVERIFY(missing.error && missing.error->detail.contains(path("no such file.csv")));
     QVERIFY(runImport(paths(), m_folder->path()).error);
+    QVERIFY(runImport(paths(), write("")).error);
 }
 
 /// The caller must receive a final report even if the import cannot start.
@@ -602,6 +682,15 @@ void TestImporter::cliImportsAndExports()
     QCOMPARE(run("import nowhere.csv").exitCode, 2);
     QCOMPARE(run("import x --column size=2").exitCode, 2);
     QCOMPARE(run("import x --separator dot").exitCode, 2);
+
+    // The printed options reproduce the result, and --undo removes it.
+    write("Date,Weight,No\n2026-02-14,80,7\n\nDate,Steps\n2026-02-14,900\n");
+    const QJsonObject detected = import({u"--dry-run"_s}).json();
+    result = import(detected["rules"_L1].toString().split(u' '));
+    QVERIFY2(result.exitCode == 0 && result.json()["series"_L1] == detected["series"_L1],
+             result.description());
+    QCOMPARE(import({u"--undo"_s}).json()["removed"_L1].toInt(), 2);
+    QCOMPARE(storedFields(paths()).size(), 1);
 }
 
 DAYBOOK_TEST(TestImporter)

@@ -1,117 +1,125 @@
+#include "models/io/csvformat.h"
 #include "models/io/csvreader.h"
-#include "models/io/csvsniffer.h"
+#include "models/io/datetimeparser.h"
+#include "models/io/numberparser.h"
+#include "models/io/textencoding.h"
 #include "tests/support/testing.h"
 
-#include <QScopeGuard>
-#include <QTimeZone>
+#include <QStringEncoder>
 
 namespace daybook::tst_csv {
 
-/// Tests encoding detection, CSV parsing and format detection.
+using namespace Qt::StringLiterals;
+
+/// Tests the parsers for encodings, rows and cells.
 class TestCsv : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { qputenv("TZ", "Europe/Berlin"); }
-
     void detectsEncoding_data();
     void detectsEncoding();
+    void asksForUncertainEncoding_data();
+    void asksForUncertainEncoding();
     void truncatedCharacterIsStillUtf8();
     void splitsRows_data();
     void splitsRows();
     void parsesNumbers_data();
     void parsesNumbers();
+    void parsesDurations_data();
+    void parsesDurations();
     void parsesTimes_data();
     void parsesTimes();
-    void detectsOneFormatPerFile_data();
-    void detectsOneFormatPerFile();
-    void handlesDstGapAtMidnight();
-    void prefersExactMonthName();
-    void keepsExplicitFormatSettings();
-    void resolvesAmbiguousDstTimeFromPreviousRow();
     void formulaEscapingRoundTrips();
 };
 
 void TestCsv::detectsEncoding_data()
 {
-    QTest::addColumn<QByteArray>("bytes");
-    QTest::addColumn<TextEncoding>("encoding");
+    QTest::addColumn<QByteArray>("encoding");
     QTest::addColumn<QString>("text");
-    const auto row = [](const char *label, const QByteArray &bytes, TextEncoding encoding,
-                        const QString &text) { QTest::newRow(label) << bytes << encoding << text; };
-    using enum TextEncoding;
-    row("empty", {}, Utf8, {});
-    row("UTF-8", "Caf\xC3\xA9 \xE2\x82\xAC", Utf8, QStringLiteral("Café €"));
-    row("UTF-8 with BOM", "\xEF\xBB\xBFvalue", Utf8, QStringLiteral("value"));
-    row("Windows-1252", "Caf\xE9 \x80 \x96 \xFC", Windows1252, QStringLiteral("Café € – ü"));
-    row("Windows-1252 at the very end", "Caf\xE9", Windows1252, QStringLiteral("Café"));
-    row("Windows-1252 with adjacent accents", "Alimenta\xE7\xE3o;Educa\xE7\xE3o", Windows1252,
-        QStringLiteral("Alimentação;Educação"));
-    row("Windows-949", "\xC7\xD1\xB1\xDB, \x8C\x63 \xB0\xAA", Windows949, QStringLiteral("한글, 똠 값"));
-    row("UTF-16 LE with BOM", QByteArray("\xFF\xFE\x12\xAC", 4), Utf16LittleEndian, QStringLiteral("값"));
-    row("UTF-16 BE with BOM", QByteArray("\xFE\xFF\xAC\x12", 4), Utf16BigEndian, QStringLiteral("값"));
-    row("UTF-16 LE", QByteArray("1\0;\0", 4), Utf16LittleEndian, QStringLiteral("1;"));
-    row("UTF-16 BE", QByteArray("\0001\0;", 4), Utf16BigEndian, QStringLiteral("1;"));
+    const auto row = [](const char *encoding, const char *text) {
+        QTest::addRow("%s: %s", encoding, text)
+            << QByteArray(encoding) << QString::fromUtf8(text).replace(u"BOM"_s, u"\uFEFF"_s);
+    };
+    row("utf-8", "");
+    row("utf-8", "Café €");
+    row("utf-8", "BOMvalue");
+    row("utf-16le", "BOM값");
+    row("utf-16be", "BOM값");
+    row("utf-16le", "1;");
+    row("utf-16be", "1;");
+    row("windows-1252", "Café € – ü");
+    row("windows-1252", "Café");
+    row("windows-1252", "Alimentação;Educação");
+    row("windows-1252", "Crème brûlée;20 °C;5 m³");
+    row("windows-949", "날짜,한글, 똠 값");
+    row("windows-1250", "Datum;Částka;Pečivo");
+    row("windows-1251", "Дата;Сумма");
+    row("shift_jis", "日付,金額");
+    row("gb18030", "日期,金额");
 }
 
 void TestCsv::detectsEncoding()
 {
+    QFETCH(QByteArray, encoding);
+    QFETCH(QString, text);
+    const QByteArray bytes = QStringEncoder(encoding.constData()).encode(text);
+    QCOMPARE(detectEncoding(bytes).name, encoding);
+    QVERIFY(detectEncoding(bytes).isCertain);
+    QCOMPARE(decodeText(bytes, encoding), text.remove(QChar(0xFEFF)));
+}
+
+void TestCsv::asksForUncertainEncoding_data()
+{
+    QTest::addColumn<QByteArray>("bytes");
+    for (const auto &[encoding, text] :
+         {std::pair("windows-1250", u"Chleb, masło"), {"windows-1251", u"хлеб"}, {"windows-1253", u"ψωμί"}})
+        QTest::newRow(encoding) << QByteArray(QStringEncoder(encoding).encode(QStringView(text)));
+}
+
+void TestCsv::asksForUncertainEncoding()
+{
     QFETCH(QByteArray, bytes);
-    QFETCH(TextEncoding, encoding);
-    EncodingDetector detector;
-    for (const char byte : bytes) // Chunk boundaries must not matter.
-        detector.add(QByteArrayView(&byte, 1));
-    QCOMPARE(detector.finish(), encoding);
-    TextDecoder decoder(encoding);
-    QString text;
-    for (const char byte : bytes)
-        text += decoder.decode(QByteArrayView(&byte, 1));
-    QTEST(text, "text");
+    QVERIFY(!detectEncoding(bytes).isCertain);
 }
 
 /// Some applications truncate text in the middle of a character.
 void TestCsv::truncatedCharacterIsStillUtf8()
 {
-    EncodingDetector detector;
-    detector.add("M\xC3;" + QByteArray("\xC3\xBC ").repeated(30));
-    QCOMPARE(detector.finish(), TextEncoding::Utf8);
+    QCOMPARE(detectEncoding("M\xC3;" + QByteArray("\xC3\xBC ").repeated(30)).name, "utf-8");
 }
 
 void TestCsv::splitsRows_data()
 {
     QTest::addColumn<QString>("text");
-    QTest::addColumn<QList<CsvRow>>("rows");
-    const auto row = [](const char *label, const char *text, const QList<CsvRow> &rows) {
-        QTest::newRow(label) << QString::fromUtf8(text) << rows;
+    QTest::addColumn<QStringList>("rows");
+    const auto row = [](const char *label, const char *text, const char *rows) {
+        QTest::newRow(label) << QString::fromUtf8(text)
+                             << QString::fromUtf8(rows).split(u'|', Qt::SkipEmptyParts);
     };
-    const auto cells = [](const char *text) { return QString::fromUtf8(text).split(QLatin1Char('/')); };
-    row("empty", "", {});
-    row("CR LF", "a,b\r\nc,d\r\n", {{1, cells("a/b"), false}, {2, cells("c/d"), false}});
-    row("LF, no final line break", "a,b\nc,d", {{1, cells("a/b"), false}, {2, cells("c/d"), false}});
-    row("CR", "a\rb", {{1, cells("a"), false}, {2, cells("b"), false}});
-    row("empty lines", "\n\na\n\nb\n", {{3, cells("a"), false}, {5, cells("b"), false}});
-    row("empty cells", ",a,\n,,\n", {{1, cells("/a/"), false}, {2, cells("//"), false}});
-    row("quotation marks", R"("a ""b"", c",d)", {{1, cells(R"(a "b", c/d)"), false}});
-    row("line breaks in a cell", "\"a\r\nb\nc\",d\ne",
-        {{1, cells("a\r\nb\nc/d"), false}, {4, cells("e"), false}});
-    row("quotation mark in an unquoted cell", "6\" pipe,b", {{1, cells("6\" pipe/b"), false}});
-    row("unterminated quotation mark", "a\n\"b,c\nd", {{1, cells("a"), false}, {2, cells("b,c\nd"), true}});
-    row("spaces are preserved", " a , b", {{1, cells(" a / b"), false}});
+    row("empty", "", "");
+    row("CR LF", "a,b\r\nc,d\r\n", "1:a/b|2:c/d");
+    row("LF, no final line break", "a,b\nc,d", "1:a/b|2:c/d");
+    row("CR", "a\rb", "1:a|2:b");
+    row("empty lines", "\n\na\n\nb\n", "3:a|5:b");
+    row("empty cells", ",a,\n,,\nb,", "1:/a/|3:b/");
+    row("quotation marks", R"("a ""b"", c",d)", R"(1:a "b", c/d)");
+    row("line breaks in a cell", "\"a\r\nb\nc\",d\ne", "1:a\r\nb\nc/d|4:e");
+    row("quotation mark in an unquoted cell", "6\" pipe,b", "1:6\" pipe/b");
+    row("undoubled quotation marks", R"("a "b" c",d)", R"(1:a "b" c/d)");
+    row("unterminated quotation mark", "a\n\"b,c\nd", "1:a|2:\"b/c|3:d");
+    row("quotation marks around rows", "2026-04-03,\"a\n2026-04-04,6\"", "1:2026-04-03/\"a|2:2026-04-04/6\"");
+    row("spaces are preserved", " a , b", "1: a / b");
+    row("spaces around quotation marks", "a, \"b,c\" ,=\"007\"", "1:a/b,c/007");
 }
 
 void TestCsv::splitsRows()
 {
     QFETCH(QString, text);
-    CsvReader singleChunk(QLatin1Char(','));
-    QList<CsvRow> rows = singleChunk.read(text);
-    rows += singleChunk.finish();
-    QTEST(rows, "rows");
-    CsvReader chunkedReader(QLatin1Char(','));
-    rows.clear();
-    for (const QChar c : text)
-        rows += chunkedReader.read(QStringView(&c, 1));
-    rows += chunkedReader.finish();
+    const CsvDocument document(text, u',');
+    QStringList rows;
+    for (const CsvRow &row : document.rows())
+        rows += u"%1:%2"_s.arg(row.line).arg(row.excerpt(u'/'));
     QTEST(rows, "rows");
 }
 
@@ -121,8 +129,8 @@ void TestCsv::parsesNumbers_data()
     QTest::addColumn<QString>("withPoint");
     QTest::addColumn<QString>("withComma");
     const auto row = [](const char *text, const char *withPoint, const char *withComma) {
-        QTest::newRow(text) << QString::fromUtf8(text) << QString::fromLatin1(withPoint)
-                            << QString::fromLatin1(withComma);
+        QTest::newRow(text) << QString::fromUtf8(text) << QString::fromUtf8(withPoint)
+                            << QString::fromUtf8(withComma);
     };
     row("72", "72", "72");
     row("72.4", "72.4", "");
@@ -132,33 +140,73 @@ void TestCsv::parsesNumbers_data()
     row("1,234,567.8", "1234567.8", "");
     row("1 234,5", "", "1234.5");
     row("1\u00A0234", "1234", "1234");
-    row("1'234.50", "1234.50", "");
+    row("1'234.50", "1234.5", "");
     row("0.123", "0.123", "");
     row("12.34.56", "", "");
-    row("1,2345", "", "1.2345");
+    row("1,2345", "", "1.235");
     row("1234,567", "", "1234.567");
     row("-5", "-5", "-5");
     row("\u2212 5,5", "", "-5.5");
     row("+5", "5", "5");
-    row("$1,234.56", "1234.56", "");
-    row("-\u20AC 3", "-3", "-3");
-    row("45,85 \u20AC", "", "45.85");
-    row("8,500원", "8500", "");
+    row("$1,234.56", "1234.56 $", "");
+    row("-\u20AC 3", "-3 €", "-3 €");
+    row("45,85 \u20AC", "", "45.85 €");
+    row("8,500원", "8500 원", "8.5 원");
     row("\u0664\u0665", "45", "45");
     row("", "", "");
     row("-", "", "");
-    row("5 kg", "", "");
-    row("1,00,000.50", "100000.50", "");
-    row("1,00", "", "1.00");
-    row("1e3", "", "");
+    row("5 kg", "5 kg", "5 kg");
+    row("5.4 mmol/L", "5.4 mmol/L", "");
+    row("($31.40)", "-31.4 $", "");
+    row("$-31.40", "-31.4 $", "");
+    row("31.40-", "-31.4", "");
+    row("31.40 DR", "-31.4", "");
+    row("31,40 S", "", "-31.4");
+    row("CHF 12.-", "12 CHF", "");
+    row("-.5", "-0.5", "");
+    row("-0.0004", "0", "");
+    row("(-5)", "", "");
+    row("<5", "", "");
+    row("1.5k", "", "");
+    row("5-6", "", "");
+    row("1e30", "", "");
+    row("1,00,000.50", "100000.5", "");
+    row("1,00", "", "1");
+    row("1e3", "1000", "1000");
     row("03.04.2026", "", "");
 }
 
 void TestCsv::parsesNumbers()
 {
     QFETCH(QString, text);
-    QTEST(normalizeNumber(text, QLatin1Char('.')).value_or(QString()), "withPoint");
-    QTEST(normalizeNumber(text, QLatin1Char(',')).value_or(QString()), "withComma");
+    for (const auto &[decimalPoint, column] : {std::pair(u'.', "withPoint"), {u',', "withComma"}}) {
+        const auto quantity = parseQuantity(text, decimalPoint);
+        QTEST(quantity ? u"%1 %2"_s.arg(quantity->value.toString(), quantity->unit).trimmed() : QString(),
+              column);
+    }
+}
+
+void TestCsv::parsesDurations_data()
+{
+    QTest::addColumn<qint64>("seconds");
+    for (const auto &[text, seconds] : {std::pair("7:30", 27'000),
+                                        {"7:30:15", 27'015},
+                                        {"26:00 h", 93'600},
+                                        {"7h 30min", 27'000},
+                                        {"7h30", 27'000},
+                                        {"45 min", 2700},
+                                        {"PT1H5S", 3605},
+                                        {"7시간 30분", 27'000},
+                                        {"7:75", -1},
+                                        {"7", -1},
+                                        {"7 kg", -1}})
+        QTest::newRow(text) << qint64(seconds);
+}
+
+void TestCsv::parsesDurations()
+{
+    const auto duration = parseDuration(QString::fromUtf8(QTest::currentDataTag()));
+    QTEST(qint64(duration ? duration->count() / 1000 : -1), "seconds");
 }
 
 void TestCsv::parsesTimes_data()
@@ -171,228 +219,62 @@ void TestCsv::parsesTimes_data()
             << QString::fromUtf8(text) << order << QString::fromLatin1(time);
     };
     using enum DateOrder;
-    row("03/04/2026", DayFirst, "2026-04-03T00:00:00+02:00");
-    row("03/04/2026", MonthFirst, "2026-03-04T00:00:00+01:00");
+    row("03/04/2026", DayFirst, "2026-04-03");
+    row("03/04/2026", MonthFirst, "2026-03-04");
     row("03/04/2026", YearFirst, "");
     row("13/04/2026", MonthFirst, "");
     row("03.04.2026", MonthFirst, "");
-    row("3.4.26 9:05", DayFirst, "2026-04-03T09:05:00+02:00");
-    row("26-04-03", YearFirst, "2026-04-03T00:00:00+02:00");
-    row("1.12.69", DayFirst, "1969-12-01T00:00:00+01:00");
-    for (const DateOrder order : {DayFirst, MonthFirst, YearFirst}) {
-        row("2026-04-03", order, "2026-04-03T00:00:00+02:00");
-        row("29-Jun-2022", order, "2022-06-29T00:00:00+02:00");
-        row("June 29, 2022, 3:05 PM", order, "2022-06-29T15:05:00+02:00");
-        row("29. sept. 2022", order, "2022-09-29T00:00:00+02:00");
-        row("2026-Apr-03", order, "2026-04-03T00:00:00+02:00");
-        row("June 29, 2022,\u00A03:05\u202FPM", order, "2022-06-29T15:05:00+02:00");
-        row("2026년 4월 3일 오후 3:05", order, "2026-04-03T15:05:00+02:00");
-        row("2026. 4. 3. 오전 12:05", order, "2026-04-03T00:05:00+02:00");
+    row("3.4.26 9:05", DayFirst, "2026-04-03 09:05:00.000");
+    row("26-04-03", YearFirst, "2026-04-03");
+    row("1.12.69", DayFirst, "1969-12-01");
+    for (const DateOrder order : allDateOrders) {
+        row("2026-04-03", order, "2026-04-03");
+        row("29-Jun-2022", order, "2022-06-29");
+        row("June 29, 2022, 3:05 PM", order, "2022-06-29 15:05:00.000");
+        row("29. sept. 2022", order, "2022-09-29");
+        row("2026-Apr-03", order, "2026-04-03");
+        row("June 29, 2022,\u00A03:05\u202FPM", order, "2022-06-29 15:05:00.000");
+        row("2026년 4월 3일 오후 3:05", order, "2026-04-03 15:05:00.000");
+        row("2026. 4. 3. 오전 12:05", order, "2026-04-03 00:05:00.000");
     }
-    row("2026-01-13T09:10:00.123+09:00", DayFirst, "2026-01-13T09:10:00.123+09:00");
-    row("2026-01-13T09:10:00Z", DayFirst, "2026-01-13T09:10:00Z");
-    row("2026-01-13 09:10:00 -0330", DayFirst, "2026-01-13T09:10:00-03:30");
-    row("0001-01-01T00:30:00Z", DayFirst, "0001-01-01T00:30:00Z");
-    row("0001-01-01T00:30:00+01:00", DayFirst, "");
-    row("31/02/2026", DayFirst, "");
-    row("2026-04-03 25:00", DayFirst, "");
-    row("2026-04-03 noon", DayFirst, "");
-    row("29-Foo-2022", DayFirst, "");
-    row("3/4/202", DayFirst, "");
-    row("2026-03-29 02:30", DayFirst, ""); // In the daylight saving time gap.
-    row("2026-03-29 02:30+01:00", DayFirst, "2026-03-29T02:30:00+01:00");
-    row("12.5", DayFirst, "");
+    row("5. červen 2026", DayFirst, "2026-06-05");
+    row("5. července 2026", DayFirst, "2026-07-05");
+    row("Di., 3. März 2026 um 07:45 Uhr", DayFirst, "2026-03-03 07:45:00.000");
+    row("mar, 17 de febrero de 2026 7:45 p. m.", DayFirst, "2026-02-17 19:45:00.000");
+    row("Sat Feb 14 07:45:00 CET 2026", DayFirst, "2026-02-14 07:45:00.000 60");
+    row("07:45 14-02-2026", DayFirst, "2026-02-14 07:45:00.000");
+    row("14.02.2026 - 07.45", DayFirst, "2026-02-14 07:45:00.000");
+    row("14/02/2026 7h45", DayFirst, "2026-02-14 07:45:00.000");
+    row("2026年2月14日", DayFirst, "2026-02-14");
+    row("20260214T074500Z", DayFirst, "2026-02-14 07:45:00.000 0");
+    row("Feb 2026", DayFirst, "2026-02-01");
+    row("2026-02-14 07:00-07:15", DayFirst, "2026-02-14 07:00:00.000");
+    row("2026-02-14 07:00 - 08:00", DayFirst, "2026-02-14 07:00:00.000");
+    row("2026-02-14T07:00-08:00", DayFirst, "2026-02-14 07:00:00.000 -480");
+    row("2026-02-14T07:00:00+01:00[Europe/Berlin]", DayFirst, "2026-02-14 07:00:00.000 60");
+    row("2026-02-14 07:00 GMT+2", DayFirst, "2026-02-14 07:00:00.000 120");
+    row("2026-01-13T09:10:00.123+09:00", DayFirst, "2026-01-13 09:10:00.123 540");
+    row("2026-01-13 09:10:00 -0330", DayFirst, "2026-01-13 09:10:00.000 -210");
+    row("1771052520", DayFirst, "2026-02-14 07:02:00.000 0");
+    row("1771052520.25", DayFirst, "2026-02-14 07:02:00.250 0");
+    row("1771052520000123", DayFirst, "2026-02-14 07:02:00.000 0");
+    for (const char *text : {"31/02/2026", "2026-04-03 25:00", "2026-04-03 noon", "29-Foo-2022", "3/4/202",
+                             "12.5", "2026.02", "1,234.56", "20260214.5", "120/80/64"})
+        row(text, DayFirst, "");
 }
 
 void TestCsv::parsesTimes()
 {
     QFETCH(QString, text);
     QFETCH(DateOrder, order);
-    const auto parsedTime = ParsedDateTime::parse(text);
-    const auto dateTime =
-        parsedTime ? parsedTime->toOffsetDateTime(order) : Error{ErrorKind::InvalidTime, {}};
-    QTEST(dateTime ? dateTime->toRfc3339() : QString(), "time");
-}
-
-namespace {
-
-/// Returns the separator, decimal point, date order and column indexes as one string. `?` means ambiguous.
-QString summarize(const CsvFormat &format)
-{
-    QString text =
-        QString(*format.separator) + format.decimalPoint.value_or(QLatin1Char('?')) +
-        (format.dateOrder ? QLatin1Char("DMY"[static_cast<int>(*format.dateOrder)]) : QLatin1Char('?'));
-    for (const std::optional<int> &column : format.columns)
-        text += *column == noColumn ? QStringLiteral("-") : QString::number(*column);
-    return text;
-}
-
-QString summarize(const std::variant<EntryFields, InvalidRow> &result)
-{
-    if (const auto *invalid = std::get_if<InvalidRow>(&result))
-        return QStringLiteral("line %1: %2 %3")
-            .arg(invalid->line)
-            .arg(invalid->reason == ErrorKind::InvalidValue  ? QStringLiteral("value")
-                 : invalid->reason == ErrorKind::InvalidTime ? QStringLiteral("time")
-                                                             : QStringLiteral("other"))
-            .arg(invalid->text);
-    const auto &fields = std::get<EntryFields>(result);
-    return QStringList{fields.value.toString(), fields.recordedAt.toRfc3339().left(16), fields.category,
-                       fields.note}
-        .join(QLatin1Char('|'));
-}
-
-QStringList readAll(const QString &text, CsvFormat &format)
-{
-    if (!format.separator)
-        format.separator = detectSeparator(text);
-    CsvReader reader(*format.separator);
-    const QList<CsvRow> rows = reader.read(text) + reader.finish();
-    CsvSniffer sniffer;
-    for (const CsvRow &row : rows)
-        sniffer.addRow(row);
-    format = sniffer.completeFormat(format);
-    QStringList entries;
-    std::optional<Instant> previous;
-    for (const CsvRow &row : rows) {
-        if (!format.isComplete() || row.line <= format.headerLine)
-            continue;
-        const auto result = readCsvEntry(row, format, previous);
-        if (const auto *fields = std::get_if<EntryFields>(&result))
-            previous = fields->recordedAt.instant;
-        entries += summarize(result);
-    }
-    return entries;
-}
-
-} // namespace
-
-void TestCsv::detectsOneFormatPerFile_data()
-{
-    QTest::addColumn<QString>("text");
-    QTest::addColumn<QString>("rules");
-    QTest::addColumn<QStringList>("entries");
-    const auto row = [](const char *label, const char *text, const char *format, const char *entries = "") {
-        QTest::newRow(label) << QString::fromUtf8(text) << QString::fromUtf8(format)
-                             << QString::fromUtf8(entries).split(QLatin1Char('\n'), Qt::SkipEmptyParts);
-    };
-    row("R-30", "Date;Amount\n03/04/2026;45,85\n13/04/2026;1.234,56\n29-Jun-2022;7\n31/02/2026;8\n",
-        ";,D10----",
-        "45.85|2026-04-03T00:00||\n1234.56|2026-04-13T00:00||\n7|2022-06-29T00:00||\nline 5: time "
-        "31/02/2026");
-    row("month first", "1.5,04/03/2026\n2,04/13/2026\n", ",.M01----",
-        "1.5|2026-04-03T00:00||\n2|2026-04-13T00:00||");
-    row("ambiguous dates", "1.5,03/04/2026\n2,05/06/2026\n", ",.?01----");
-    row("dates with dots are day first", "1.5,03.04.2026\n", ",.D01----", "1.5|2026-04-03T00:00||");
-    row("same date in both orders", "1.5,03/03/2026\n", ",.D01----", "1.5|2026-03-03T00:00||");
-    row("ambiguous numbers", "1.234;2026-04-03\n5.678;2026-04-04\n", ";?D01----");
-    row("one unambiguous number", "1.234;2026-04-03\n45,85;2026-04-04\n", ";,D01----",
-        "1234|2026-04-03T00:00||\n45.85|2026-04-04T00:00||");
-    row("tabs, separate time column", "day\tTime\tvalue\n2026-04-03\t09:15\t1\n2026-04-04\tlate\t2\n",
-        "\t.D201---", "1|2026-04-03T09:15||\nline 3: time 2026-04-04 late");
-    row("separate time column, dates with midnight",
-        "day,Time,value\n2026-04-03 00:00:00,09:15,1\n2026-04-04 00:00:00,10:15,2\n", ",.D201---",
-        "1|2026-04-03T09:15||\n2|2026-04-04T10:15||");
-    row("two unnamed numeric columns", "No;Date;Price\n1;2026-04-03;5\n", ";.D-1----");
-    row("spaces after separators", "2026-04-03, 5, Lunch, with Ana\n2026-04-04, 6, Lunch,\n", ",.D10-23-",
-        "5|2026-04-03T00:00|Lunch| with Ana\n6|2026-04-04T00:00|Lunch|");
-    row("spaces in a Daybook export", "recordedAt,value,category,note\n2026-04-03T00:00:00+02:00,5, a,\n",
-        ",.D10-23-", "5|2026-04-03T00:00| a|");
-    row("unnamed text columns", "2026-04-03|5|Lunch|with Ana, outside\n2026-04-04|x|Lunch|\n", "|.D10-23-",
-        "5|2026-04-03T00:00|Lunch|with Ana, outside\nline 2: value x");
-    row("single note column", "time,value,note\n2026-04-03,1,a\n", ",.D10--2-", "1|2026-04-03T00:00||a");
-    row("Korean names",
-        "번호,날짜,금액,분류,메모\n1,2026. 4. 3.,\"12,500\",점심,김밥\n2,2026. 4. 4.,\"1,234,000\",집,\n",
-        ",.D21-34-", "12500|2026-04-03T00:00|점심|김밥\n1234000|2026-04-04T00:00|집|");
-    row("export of unsynced changes",
-        "recordedAt,value,category,note,change,problem,clientEntryId\r\n"
-        "2026-01-13T09:10:00+01:00,5,\"a\",\"b\",added,,0190a4f2-7f2e-4c3a-9d1e-0123456789ab\r\n"
-        "2026-01-13T09:10:00+01:00,6,\"a\",\"b\",deleted,,0190a4f2-7f2e-4c3a-9d1e-0123456789ac\r\n",
-        ",.D10-234", "5|2026-01-13T09:10|a|b\nline 3: other 6");
-    row("an export saved by a German spreadsheet",
-        "recordedAt;value;category;note\n2026-01-13T09:10:00+01:00;72,5;;\n2026-01-13T09:11:00+01:00;1,234;;"
-        "\n",
-        ";,D10-23-", "72.5|2026-01-13T09:10||\n1.234|2026-01-13T09:11||");
-    row("an export with three decimals everywhere",
-        "recordedAt,value,category,note\r\n2026-01-13T09:10:00Z,1.234,,\r\n", ",.D10-23-",
-        "1.234|2026-01-13T09:10||");
-    row("too many decimal places", "1.2345,2026-04-03\n1.5,2026-04-03\n", ",.D01----",
-        "line 1: value 1.2345\n1.5|2026-04-03T00:00||");
-    row("bank statement with preamble",
-        "Account;DE12 3456 / Current\nUntil;17.12.2026;\nBalance;2.345,67;\n\n"
-        "Booked;Valued;Kind;Payee;Amount;\n17.12.2026;17.12.2026;Debit;Baker;-4,80;\n"
-        "16.13.2026;16.12.2026;Debit;Broken;x;\n",
-        ";,D40-23-", "-4.8|2026-12-17T00:00|Debit|Baker\nline 7: value x");
-    row("text row after the first entry", "1;2026-04-13\nall;of;them;words\n", ";.D01-23-",
-        "1|2026-04-13T00:00||\nline 2: value all");
-    row("no value column", "2026-04-03,a\n2026-04-04,b\n", ",.D-0--1-");
-    row("dates without separators", "Datum;Omschrijving;Bedrag (EUR)\n20260113;AH;12,30\n", ";,D20--1-",
-        "12.3|2026-01-13T00:00||AH");
-    row("two dates without separators", "20260113;20260114;5\n", ";.D20----", "5|2026-01-13T00:00||");
-    row("empty", "", ",.D------");
-}
-
-void TestCsv::detectsOneFormatPerFile()
-{
-    QFETCH(QString, text);
-    CsvFormat format;
-    const QStringList entries = readAll(text, format);
-    QTEST(summarize(format), "rules");
-    QTEST(entries, "entries");
-}
-
-/// In Chile, daylight saving time starts at midnight.
-void TestCsv::handlesDstGapAtMidnight()
-{
-    qputenv("TZ", "America/Santiago");
-    const auto zone = qScopeGuard([] { qputenv("TZ", "Europe/Berlin"); });
-    for (const auto *text : {"2026-09-06", "2026-09-06 00:00:00"}) {
-        const auto dateTime =
-            ParsedDateTime::parse(QString::fromLatin1(text))->toOffsetDateTime(DateOrder::DayFirst);
-        QVERIFY(dateTime);
-        QCOMPARE(dateTime->toRfc3339(), QStringLiteral("2026-09-06T01:00:00-03:00"));
-    }
-}
-
-void TestCsv::prefersExactMonthName()
-{
-    const auto locale = qScopeGuard([previous = QLocale()] { QLocale::setDefault(previous); });
-    QLocale::setDefault(QLocale(QLocale::Czech));
-    for (const auto &[text, month] : {std::pair(u"5. červen 2026", 6),
-                                      {u"5. června 2026", 6},
-                                      {u"5. červenec 2026", 7},
-                                      {u"5. července 2026", 7}})
-        QCOMPARE(ParsedDateTime::parse(QString::fromUtf16(text))->date(DateOrder::DayFirst),
-                 std::optional(QDate(2026, month, 5)));
-}
-
-void TestCsv::keepsExplicitFormatSettings()
-{
-    CsvFormat format;
-    format.dateOrder = DateOrder::MonthFirst;
-    format.column(ColumnRole::Value) = 1;
-    format.column(ColumnRole::Category) = noColumn;
-    format.category = QStringLiteral("Weight");
-    QCOMPARE(readAll(QStringLiteral("7,1.5,03/04/2026,Lunch\n"), format),
-             QStringList(QStringLiteral("1.5|2026-03-04T00:00|Weight|Lunch")));
-}
-
-void TestCsv::resolvesAmbiguousDstTimeFromPreviousRow()
-{
-    const auto utcOffsets = [](const char *text) {
-        QStringList offsets;
-        std::optional<Instant> previous;
-        for (const QString &time : QString::fromLatin1(text).split(QLatin1Char(' '))) {
-            const auto dateTime = ParsedDateTime::parse(QStringLiteral("2026-10-25 ") + time)
-                                      ->toOffsetDateTime(DateOrder::DayFirst, previous);
-            previous = dateTime->instant;
-            offsets += dateTime->toRfc3339().right(5).left(2);
-        }
-        return offsets.join(QLatin1Char(' '));
-    };
-    QCOMPARE(utcOffsets("01:00 02:00 02:00 03:00"), QStringLiteral("02 02 01 01"));
-    QCOMPARE(utcOffsets("02:15 02:45 02:15 02:45"), QStringLiteral("02 02 01 01"));
-    QCOMPARE(utcOffsets("03:00 02:30 01:00"), QStringLiteral("01 02 02")); // Descending order gives no hint.
+    const auto time =
+        ParsedDateTime::parse(text).value_or(ParsedDateTime::parseEpoch(text).value_or(ParsedDateTime()));
+    QStringList parts = {time.date(order).toString(Qt::ISODate)};
+    if (time.timeOfDay)
+        parts += QTime::fromMSecsSinceStartOfDay(int(time.timeOfDay->count())).toString(Qt::ISODateWithMs);
+    if (time.utcOffset)
+        parts += QString::number(time.utcOffset->count());
+    QTEST(parts.join(u' '), "time");
 }
 
 void TestCsv::formulaEscapingRoundTrips()

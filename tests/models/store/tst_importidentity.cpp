@@ -1,4 +1,5 @@
 #include "models/store/importwriter.h"
+#include "sync/store/accounttransfer.h"
 #include "tests/support/storescenario.h"
 #include "tests/support/testing.h"
 
@@ -6,7 +7,7 @@ namespace daybook::tst_importidentity {
 
 using namespace Qt::StringLiterals;
 
-/// Tests that imported entries keep the ids of the export.
+/// Tests that imported entries keep the ids of the export, or get derived ids.
 class TestImportIdentity : public QObject
 {
     Q_OBJECT
@@ -113,7 +114,77 @@ private Q_SLOTS:
         QVERIFY(importer->undoableChanges().first().after == fieldsWith(2));
     }
 
+    void derivedEntryAdoptsServerState_data()
+    {
+        addScenarioColumns();
+        addScenarioRow("lease conflict", "C:done", "7 synced");
+        addScenarioRow("lease remote-delete", "C:done", "gone");
+        addScenarioRow("edit lease conflict", "C:conflict U:pending", "101 conflict");
+        addScenarioRow("delete lease ack", "C:done D:pending", "deleted waiting");
+        addScenarioRow("undo", "C:superseded", "gone");
+        addScenarioRow("undo redo lease conflict", "C:superseded C:done", "7 synced");
+        addScenarioRow("lease timeout undo", "C:retry_waiting D:pending", "deleted awaiting-reply");
+    }
+    void derivedEntryAdoptsServerState()
+    {
+        QFETCH(QString, steps);
+        const RecordId id = importDerivedEntry(fixture().account, *fixture().store);
+        play(fixture(), id, steps);
+        QTEST(fixture().operations(id), "operations");
+        QTEST(describeEntry(fixture(), id), "localState");
+    }
+
+    void repeatsImportOnlyIfUndone_data()
+    {
+        QTest::addColumn<ImportOutcome>("outcome");
+        for (const char *steps : {"undo", "lease ack undo", "lease ack undo lease ack"})
+            QTest::newRow(steps) << ImportOutcome::Added;
+        for (const char *steps :
+             {"delete", "lease ack delete lease ack", "lease ack delete undo redo", "lease remote-delete"})
+            QTest::newRow(steps) << ImportOutcome::Deleted;
+        for (const char *steps : {"edit", "lease conflict", "undo redo"})
+            QTest::newRow(steps) << ImportOutcome::Existing;
+    }
+    void repeatsImportOnlyIfUndone()
+    {
+        const RecordId id = importDerivedEntry(fixture().account, *fixture().store);
+        play(fixture(), id, QString::fromLatin1(QTest::currentDataTag()));
+        const auto importer = writer(fixture().account);
+        unwrap(importer->add({derivedEntry()}));
+        QTEST(importer->outcomes().first(), "outcome");
+        importer->restoreDeletedEntries();
+        unwrap(importer->add({derivedEntry()}));
+        QCOMPARE(unwrap(fixture().store->entryIds()), QList{id});
+    }
+
+    void remembersDeletionWithoutAccount()
+    {
+        const Account local = unwrap(AccountRepository(*fixture().connection).localOnly());
+        const auto store =
+            unwrap(EntryStore::open(fixture().path, local.id, fixture().clock, fixture().random));
+        importDerivedEntry(local, *store);
+        unwrap(store->undo());
+        unwrap(store->remove({importDerivedEntry(local, *store)}));
+        QCOMPARE(unwrap(writer(local)->add({derivedEntry()})), 0);
+        const auto transfer = unwrap(AccountTransfer::open(
+            fixture().path, daybookSchema(), fixture().account.id, fixture().clock, fixture().random));
+        unwrap(transfer->transferBatch(local.id));
+        QCOMPARE(unwrap(writer(fixture().account)->add({derivedEntry()})), 0);
+    }
+
 private:
+    static ImportedEntry derivedEntry()
+    {
+        return {
+            .fields = fieldsWith(100), .id = RecordId::derived({}, "row"), .source = ImportedEntry::Source()};
+    }
+    RecordId importDerivedEntry(const Account &account, EntryStore &store)
+    {
+        const auto importer = writer(account);
+        unwrap(importer->add({derivedEntry()}));
+        store.recordUndo(MutationKind::Import, importer->undoableChanges());
+        return importer->undoableChanges().value(0).id;
+    }
     RecordId importEntry()
     {
         const auto id = RecordId::random(fixture().random);

@@ -91,10 +91,10 @@ private Q_SLOTS:
         const QList<ImportedEntry> file = {{fieldsWith(7), same, 1}, {fieldsWith(8), changed, 1}};
         const auto preview = writer();
         QCOMPARE(unwrap(preview->count(file)), 2);
-        QCOMPARE(preview->editCount(), 2);
+        QCOMPARE(preview->outcomes().count(ImportOutcome::Changed), 2);
         const auto importer = writer();
         QCOMPARE(unwrap(importer->add(file)), 2);
-        QCOMPARE(importer->editCount(), 2);
+        QCOMPARE(importer->outcomes().count(ImportOutcome::Changed), 2);
         QCOMPARE(importer->undoableChanges().size(), 1);
         QCOMPARE(describeEntry(*m_fixture, same), QStringLiteral("7 waiting"));
         QCOMPARE(describeEntry(*m_fixture, changed), QStringLiteral("8 waiting"));

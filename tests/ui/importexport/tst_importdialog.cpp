@@ -24,6 +24,7 @@
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTabWidget>
+#include <QTableWidget>
 #include <QTemporaryDir>
 #include <QTreeWidget>
 
@@ -50,19 +51,38 @@ private Q_SLOTS:
     }
     void cleanup() { m_dialog.reset(); }
 
-    void assignsLabelColumn()
+    void assignsRoles()
     {
         m_dialog->setReport(report(1, 0));
-        const auto choose = [this](const char *name, int column) {
-            comboBox(name)->setCurrentIndex(comboBox(name)->findData(column));
-            Q_EMIT comboBox(name)->activated(comboBox(name)->currentIndex());
-            return m_requests.last().format;
+        const auto choose = [this](const char *name, ColumnRole role) {
+            Q_EMIT comboBox(name)->activated(int(allColumnRoles().indexOf(role)));
+            return m_requests.last().options.roles;
         };
-        choose("noteColumnCombo", 0);
-        const CsvFormat format = choose("labelColumnCombo", 0);
-        QCOMPARE(format.additionalColumns.value(QStringLiteral("label"), noColumn), 0);
-        QCOMPARE(format.columnIndex(ColumnRole::Note), noColumn);
-        QVERIFY(choose("noteColumnCombo", 0).additionalColumns.isEmpty());
+        using Roles = QMap<ColumnIndex, ColumnRole>;
+        const ColumnRole label = *columnRoleFromName(QStringLiteral("label"));
+        QCOMPARE(comboBox("roleCombo1")->currentIndex(), allColumnRoles().indexOf(ColumnRole::Value));
+        QVERIFY(choose("roleCombo0", label) == (Roles{{{0, 0}, label}}));
+        QVERIFY(choose("roleCombo1", label) ==
+                (Roles{{{0, 1}, label}})); // Only one column can have this role.
+        QVERIFY(choose("roleCombo0", ColumnRole::Note) ==
+                (Roles{{{0, 0}, ColumnRole::Note}, {{0, 1}, label}}));
+    }
+
+    void offersDeletedEntriesAndSavedOptions()
+    {
+        m_dialog->setReport(report(1, 0));
+        QVERIFY(!button("restoreDeletedCheckBox")->isVisible() &&
+                !button("useSavedOptionsCheckBox")->isVisible());
+        ImportReport repeated = report(0, 0);
+        repeated.deleted = 1;
+        repeated.usedSavedOptions = true;
+        m_dialog->setReport(repeated);
+        QVERIFY(!m_requests.last().restoresDeleted && m_requests.last().usesSavedOptions);
+        for (const char *name : {"restoreDeletedCheckBox", "useSavedOptionsCheckBox"}) {
+            QVERIFY(button(name)->isVisible());
+            button(name)->click();
+        }
+        QVERIFY(m_requests.last().restoresDeleted && !m_requests.last().usesSavedOptions);
     }
 
     void previewsBeforeImporting()
@@ -74,11 +94,12 @@ private Q_SLOTS:
         const QString preview = summary();
         QCOMPARE(numbersIn(preview), QStringLiteral("812 3"));
         QCOMPARE(comboBox("dateOrderCombo")->currentData().toInt(), int(DateOrder::DayFirst));
-        VERIFY_CONTAINS(comboBox("valueColumnCombo")->currentText(), "2", "Amount");
+        QCOMPARE(childNamed<QTableWidget>(*m_dialog, "fileTable")->item(0, 1)->text(),
+                 QStringLiteral("45,85"));
         QCOMPARE(list(0)->topLevelItem(0)->text(2), QStringLiteral("45.85"));
         QTest::mouseClick(button("importButton"), Qt::LeftButton);
         QVERIFY(m_requests.last().writeEntries);
-        QCOMPARE(m_requests.last().format, report(0, 0).format); // The previewed format.
+        QVERIFY(m_requests.last().options == m_requests.first().options);
         QCOMPARE(numbersIn(summary()), QStringLiteral("0"));
         m_dialog->setReport(report(7, 0)); // A late preview result is ignored.
         QCOMPARE(numbersIn(summary()), QStringLiteral("0"));
@@ -98,24 +119,29 @@ private Q_SLOTS:
 
     void keepsFormatOverrides()
     {
+        const auto options = [this] { return m_requests.last().options; };
         m_dialog->setReport(report(2, 0));
         selectItem("dateOrderCombo", int(DateOrder::MonthFirst));
-        QCOMPARE(m_requests.last().format.dateOrder, DateOrder::MonthFirst);
-        QVERIFY(!m_requests.last().format.decimalPoint); // The decimal point is still auto-detected.
-        selectItem("noteColumnCombo", 0);
-        QCOMPARE(m_requests.last().format.columnIndex(ColumnRole::Note), 0);
-        QCOMPARE(m_requests.last().format.dateOrder, DateOrder::MonthFirst);
-        QTest::keyClicks(m_dialog->findChild<QLineEdit *>(), QStringLiteral("Rent"));
-        QCOMPARE(m_requests.last().format.category, QStringLiteral("Rent"));
+        QCOMPARE(options().format.dateOrder, DateOrder::MonthFirst);
+        QVERIFY(!options().format.decimalPoint); // The decimal point is still auto-detected.
+        QTest::keyClick(comboBox("roleCombo0"), Qt::Key_Down);
+        QCOMPARE(options().roles.value({0, 0}), ColumnRole::TimeOfDay);
+        QCOMPARE(options().format.dateOrder, DateOrder::MonthFirst);
+        auto *tracker = childNamed<QLineEdit>(*m_dialog, "trackerEdit");
+        tracker->selectAll();
+        QTest::keyClicks(tracker, QStringLiteral("Rent"));
+        m_dialog->setReport(report(2, 0)); // The preview must not overwrite the typed name.
+        QCOMPARE(tracker->text(), QStringLiteral("Rent"));
+        QCOMPARE(options().trackers.value(QStringLiteral("Amount")), QStringLiteral("Rent"));
         button("skipDuplicatesCheckBox")->click();
         QVERIFY(!m_requests.last().skipDuplicates);
-        selectItem("separatorCombo", QChar(u'\t')); // A new separator resets the column overrides.
-        QCOMPARE(m_requests.last().format.separator, QLatin1Char('\t'));
-        QVERIFY(!m_requests.last().format.column(ColumnRole::Note));
+        selectItem("separatorCombo", QChar(u'\t')); // A new separator resets the roles.
+        QCOMPARE(options().format.separator, QLatin1Char('\t'));
+        QVERIFY(options().roles.isEmpty());
         m_dialog->setReport(report(2, 0));
         selectItem("dateOrderCombo", int(DateOrder::MonthFirst));
         QTest::mouseClick(button("importButton"), Qt::LeftButton); // The preview is still pending.
-        QCOMPARE(m_requests.last().format.dateOrder, DateOrder::MonthFirst);
+        QCOMPARE(options().format.dateOrder, DateOrder::MonthFirst);
         QVERIFY(m_requests.last().writeEntries);
     }
 
@@ -123,28 +149,31 @@ private Q_SLOTS:
     {
         ImportReport ambiguous = report(0, 0);
         ambiguous.format.dateOrder.reset();
-        ambiguous.ambiguousDate = QStringLiteral("03/04/2026");
+        ambiguous.question = {ImportQuestion::Topic::DateOrder, QStringLiteral("03/04/2026")};
         m_dialog->setReport(ambiguous);
-        VERIFY_CONTAINS(m_dialog->findChild<InlineMessage *>()->text(), ambiguous.ambiguousDate);
+        auto *message = m_dialog->findChild<InlineMessage *>();
+        VERIFY_CONTAINS(message->text(), ambiguous.question->text);
         QCOMPARE(comboBox("dateOrderCombo")->currentIndex(), -1);
         QVERIFY(!button("importButton")->isEnabled());
+        message->findChildren<QAbstractButton *>().at(1)->click();
+        QCOMPARE(m_requests.last().options.format.dateOrder, DateOrder::MonthFirst);
         m_dialog->setReport(report(2, 0));
         QVERIFY(button("importButton")->isEnabled());
-        QVERIFY(!m_dialog->findChild<InlineMessage *>()->isVisible());
+        QVERIFY(!message->isVisible());
     }
 
     void copiesInvalidRows()
     {
         m_dialog->setReport(report(0, 1));
-        QCOMPARE(numbersIn(m_dialog->findChild<QTabWidget *>()->tabText(1)), QStringLiteral("1"));
-        QCOMPARE(list(1)->topLevelItem(0)->text(0), QStringLiteral("5"));
+        QCOMPARE(numbersIn(m_dialog->findChild<QTabWidget *>()->tabText(2)), QStringLiteral("1"));
+        QCOMPARE(list(2)->topLevelItem(0)->text(0), QStringLiteral("5"));
         button("copyButton")->click();
-        const QString reason = list(1)->topLevelItem(0)->text(1);
+        const QString reason = list(2)->topLevelItem(0)->text(1);
         QCOMPARE(QGuiApplication::clipboard()->text(), QStringLiteral("5\t%1\t31/02/2026\n").arg(reason));
         ImportReport invalidValue = report(0, 1);
-        invalidValue.invalidRows.first().reason = ErrorKind::InvalidValue;
+        invalidValue.invalidRows.first().reason = SkippedRow::Reason::InvalidValue;
         m_dialog->setReport(invalidValue);
-        QVERIFY(areDistinct({reason, list(1)->topLevelItem(0)->text(1)}));
+        QVERIFY(areDistinct({reason, list(2)->topLevelItem(0)->text(1)}));
     }
 
     void stopReportsPartialImport()
@@ -285,14 +314,16 @@ private:
     static ImportReport report(qint64 added, qint64 invalid)
     {
         ImportReport result;
-        result.format = {
-            TextEncoding::Utf8, QChar(u';'),         {1, 0, noColumn, noColumn, noColumn, noColumn},
-            QChar(u','),        DateOrder::DayFirst, {}};
-        result.columns = {QStringLiteral("Date"), QStringLiteral("Amount")};
+        result.format = {"utf-8", QChar(u';'), QChar(u','), DateOrder::DayFirst};
+        const QString amount = QStringLiteral("Amount");
+        result.tables = {{{QStringLiteral("Date"), amount},
+                          {ColumnRole::Time, ColumnRole::Value},
+                          {{2, {QStringLiteral("01/01/1970"), QStringLiteral("45,85")}}}}};
+        result.series = {{amount, Tracker::forCategory(amount), true, added}};
         result.added = added;
         result.invalid = invalid;
         if (invalid > 0)
-            result.invalidRows = {{5, ErrorKind::InvalidTime, QStringLiteral("31/02/2026")}};
+            result.invalidRows = {{5, SkippedRow::Reason::InvalidTime, QStringLiteral("31/02/2026")}};
         if (added > 0)
             result.preview = {
                 {*Decimal::fromThousandths(45'850), withLocalOffset(fromEpochMilliseconds(0)), {}, {}}};

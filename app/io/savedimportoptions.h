@@ -1,0 +1,28 @@
+#pragma once
+
+#include "models/io/importoptions.h"
+
+namespace daybook {
+
+class ProfilePaths;
+
+/// Stores the user's choices for each header of a CSV file, in one INI file per account. They are not synced.
+/// Usable in any thread.
+class SavedImportOptions
+{
+public:
+    SavedImportOptions(const ProfilePaths &paths, AccountId account);
+
+    /// Returns the options for files with the given CsvImport::signature(). Omits invalid members.
+    std::optional<ImportOptions> find(const QByteArray &signature) const;
+    /// Replaces the options for \p signature, except for ImportOptions::tracker and ImportOptions::kinds,
+    /// which apply only once. Returns false if the file cannot be written.
+    bool save(const QByteArray &signature, const ImportOptions &options) const;
+    /// Removes all options of the account. Fails with StoreReadOnly.
+    Result<void> removeAll() const;
+
+private:
+    QString m_path;
+};
+
+} // namespace daybook

@@ -1,0 +1,181 @@
+#include "models/io/trackerplanner.h"
+
+using namespace Qt::StringLiterals;
+
+namespace daybook {
+
+namespace {
+
+/// Appends \p field to \p tracker. Keeps the key of \p field if it has one that is unused.
+void appendField(Tracker &tracker, const TrackerField &field)
+{
+    if (field.key.isEmpty() || std::ranges::count(tracker.fields, field.key, &TrackerField::key) > 0)
+        tracker.addField(field);
+    else
+        tracker.fields += field;
+}
+
+bool isInUse(const Tracker &tracker)
+{
+    return tracker.latestEntryAt || (tracker.record && !tracker.isHidden);
+}
+
+} // namespace
+
+QList<SeriesTarget> TrackerPlanner::plan(const QList<SourceSeries> &series, ImportReport &report)
+{
+    QStringList undirected;
+    QList<SeriesTarget> targets;
+    for (const SourceSeries &source : series) {
+        const QString chosen =
+            fitTrackerName(m_options.trackers.value(source.name, m_options.tracker).trimmed());
+        if (source.table->isDaybookFormat) {
+            targets += targetForDaybookFormat(source, chosen);
+            continue;
+        }
+        if (!m_options.trackers.contains(source.name))
+            undirected += source.name;
+        const auto target = chosen.isEmpty() ? std::nullopt : assign(source, chosen);
+        if (!target && !chosen.isEmpty() && !report.question)
+            report.question = {
+                ImportQuestion::Topic::Tracker,
+                tr("The fields or units of “%1” do not match the tracker “%2”.").arg(source.name, chosen),
+                {},
+                {source.name}};
+        targets += target ? *target : suggest(source);
+    }
+    if (!m_options.tracker.isEmpty() && undirected.size() > 1)
+        report.question = {ImportQuestion::Topic::Tracker,
+                           tr("The file has several series, which cannot share one tracker: %1.")
+                               .arg(undirected.mid(0, 20).join(", "_L1)),
+                           {},
+                           undirected};
+
+    QHash<QString, Tracker> byKey;
+    for (const Tracker &tracker : std::as_const(m_planned))
+        byKey.insert(tracker.key, tracker);
+    for (qsizetype i = 0; i < series.size(); ++i) {
+        const Tracker current = m_trackers.forCategory(targets[i].category);
+        report.series += {series[i].name, byKey.value(targets[i].category, current),
+                          !isInUse(current) && !current.key.isEmpty(), series[i].entryCount};
+    }
+    return targets;
+}
+
+QHash<QString, RecordChange> TrackerPlanner::changes() const
+{
+    QHash<QString, RecordChange> result;
+    for (const Tracker &tracker : m_planned) {
+        if (tracker.toFields() != m_trackers.forCategory(tracker.key).toFields())
+            result.insert(tracker.key, tracker.toChange());
+    }
+    return result;
+}
+
+SeriesTarget TrackerPlanner::suggest(const SourceSeries &series)
+{
+    const QString &name = series.trackerName;
+    if (name.isEmpty())
+        return {{}, {QString()}};
+    const SeriesField &primary = series.fields.first();
+    QStringList candidates = {name};
+    if (const auto similar = series.isNamedByFile ? std::nullopt : findTrackerForField(m_trackers, primary))
+        candidates.insert(isInUse(m_trackers.resolve(name)) ? 1 : 0, similar->name);
+    if (!primary.definition.unit.isEmpty())
+        candidates += fitTrackerName(name, u" (%1)"_s.arg(primary.definition.unit));
+    for (int counter = 2;; ++counter) {
+        if (candidates.isEmpty())
+            candidates += fitTrackerName(name, u" (%1)"_s.arg(counter));
+        if (const auto target = assign(series, candidates.takeFirst()))
+            return *target;
+    }
+}
+
+/// Daybook's format has the keys of the values but no definitions, so no tracker is changed.
+SeriesTarget TrackerPlanner::targetForDaybookFormat(const SourceSeries &series,
+                                                    const QString &chosenName) const
+{
+    const QString name = chosenName.isEmpty() ? series.trackerName : chosenName;
+    const bool isKey = name.isEmpty() || (chosenName.isEmpty() && series.table->hasTrackerKeys);
+    const QString key = isKey ? name : m_trackers.resolve(name).key;
+    // The spelling of the file is kept if it selects the same tracker, so that the content stays comparable.
+    SeriesTarget target{foldCategory(key) == foldCategory(name) ? name : key, {}};
+    for (const SeriesField &field : series.fields)
+        target.keys += field.definition.key;
+    return target;
+}
+
+/// Returns no value if the tracker exists and does not suit \p series.
+std::optional<SeriesTarget> TrackerPlanner::assign(const SourceSeries &series, const QString &trackerName)
+{
+    const Tracker current = m_trackers.resolve(trackerName);
+    const QString name = isInUse(current) ? current.name : trackerName;
+    if (const auto planned = m_planned.constFind(foldCategory(name)); planned != m_planned.cend())
+        return extend(series, *planned);
+    return current.record && isInUse(current) ? extend(series, current) : define(series, current, name);
+}
+
+/// Plans the definition of a new tracker, or of a category that has entries but no definition yet.
+SeriesTarget TrackerPlanner::define(const SourceSeries &series, const Tracker &current, const QString &name)
+{
+    Tracker tracker{.name = name,
+                    .kind =
+                        m_options.kinds.value(series.name, isInUse(current) ? current.kind : series.kind)};
+    for (const SeriesField &field : series.fields)
+        appendField(tracker, field.definition);
+    // A column named "Value" adds nothing to the default definition.
+    TrackerField &primary = tracker.fields.first();
+    if (tracker.fields.size() == 1 && primary.unit.isEmpty() &&
+        series.table->measurements[series.fields.first().measurement].phrase.has(Term::Value)) {
+        const TrackerField standard = Tracker::forCategory(name).fields.first();
+        primary.key = standard.key;
+        primary.name = standard.name;
+    }
+    if (tracker.kind != TrackerKind::Measurement &&
+        (series.kind == TrackerKind::Meter || series.fields.first().definition.decimals))
+        tracker.targetPeriod = PeriodUnit::Month;
+    tracker = m_trackers.prepareNew(tracker);
+    m_planned.insert(foldCategory(name), tracker);
+    SeriesTarget target{tracker.key, {QString()}};
+    for (const TrackerField &field : tracker.fields.sliced(1))
+        target.keys += field.key;
+    return target;
+}
+
+/// Matches the fields of \p series with those of \p tracker by name, and plans to add the others.
+std::optional<SeriesTarget> TrackerPlanner::extend(const SourceSeries &series, Tracker tracker)
+{
+    QList<qsizetype> positions(series.fields.size(), -1);
+    for (const bool requiresSameName : {true, false}) {
+        for (qsizetype i = 0; i < positions.size(); ++i) {
+            const SeriesField &field = series.fields[i];
+            for (qsizetype position = 0; position < tracker.fields.size() && positions[i] < 0; ++position) {
+                const TrackerField &other = tracker.fields[position];
+                if (!positions.contains(position) &&
+                    (requiresSameName ? other.name == field.definition.name : field.hasNameOf(other)))
+                    positions[i] = position;
+            }
+        }
+    }
+    if (!positions.contains(0) && positions.first() < 0)
+        positions.first() = 0;
+    if (!positions.contains(0) || series.fields[positions.indexOf(0)].valueCount < series.entryCount)
+        return std::nullopt;
+
+    SeriesTarget target{tracker.key, {}};
+    for (qsizetype i = 0; i < positions.size(); ++i) {
+        if (positions[i] < 0) {
+            positions[i] = tracker.fields.size();
+            appendField(tracker, series.fields[i].definition);
+        }
+        if (!series.fields[i].hasUnitOf(tracker.fields[positions[i]]))
+            return std::nullopt;
+        target.keys += positions[i] == 0 ? QString() : tracker.fields[positions[i]].key;
+    }
+    if (tracker.visibleFields().size() > maximumTrackerFields)
+        return std::nullopt;
+    m_planned.insert(foldCategory(tracker.name), tracker);
+    return target;
+}
+
+} // namespace daybook

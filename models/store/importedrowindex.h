@@ -1,0 +1,65 @@
+#pragma once
+
+#include "models/entry/entry.h"
+#include "models/io/importedentry.h"
+
+#include <QHash>
+#include <QSet>
+
+namespace daybook {
+
+struct StoreContext;
+
+/// Finds out whether the rows of a CSV file have been imported before. Use it only in the thread that owns
+/// its StoreContext.
+class ImportedRowIndex
+{
+public:
+    /// The state of the entry with a derived id.
+    enum class State {
+        Unknown,
+        Present, ///< the entry exists, and may have been edited
+        Deleted,
+        Undone, ///< the import was undone on this device
+    };
+
+    explicit ImportedRowIndex(StoreContext &context) : m_context(context) {}
+
+    /// Looks up the derived ids of \p entries in bulk. Call it before stateOf(), in the same transaction.
+    Result<void> lookUp(const QList<ImportedEntry> &entries);
+    Result<State> stateOf(const RecordId &id) const;
+
+    /// Sets the derived ids of all rows in the file. Their entries are never similar to another row.
+    void setFileIds(const QSet<RecordId> &ids) { m_matchedIds = ids; }
+    /// Makes an edited entry match by its earlier \p fields.
+    void addRevision(const RecordId &id, const Fields &fields);
+    /// Returns true if an entry with another id was probably made from the same row as \p entry: by hand, by
+    /// version 0.1, or from a file with other column names. Each stored entry matches only once.
+    ///
+    /// The time and the primary value must be equal, and the other fields must not contradict the row.
+    Result<bool> takeSimilarEntry(const ImportedEntry &entry);
+
+private:
+    struct Candidate
+    {
+        RecordId id;
+        QString category;
+        QString note;
+        EntryValues values;
+
+        bool fits(const EntryFields &entry, const QString &rowText) const;
+    };
+
+    Result<void> loadCandidates();
+
+    StoreContext &m_context;
+    QSet<RecordId> m_usedIds; ///< those of the last lookUp() that have a record or a tombstone
+    bool m_hasCandidates = false;
+    /// By value in thousandths, and by instant or clock time in milliseconds.
+    using Candidates = QMultiHash<std::pair<qint64, qint64>, Candidate>;
+    Candidates m_byInstant;
+    Candidates m_byClockTime; ///< finds entries that were imported in another time zone
+    QSet<RecordId> m_matchedIds;
+};
+
+} // namespace daybook
