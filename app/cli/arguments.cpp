@@ -704,7 +704,7 @@ void ArgumentParser::addFileCommands()
     command->add_flag("--restore-deleted", request.restoresDeleted, "Also add entries that you have deleted");
     command->add_flag("--undo", request.undoesImport, "Delete the file's entries, unless edited");
     command->add_flag_callback(
-        "--detect", [&request] { request.usesSavedOptions = false; }, "Discard the saved options");
+        "--detect", [&request] { request.usesSavedOptions = false; }, "Ignore and replace the saved options");
     addTrackerOption(command, "Assign all entries to this tracker");
     addHandledOption(command, "--map", "SERIES=NAME", "Assign one series to a tracker",
                      [&options](const QString &text) -> Result<void> {
@@ -721,6 +721,10 @@ void ArgumentParser::addFileCommands()
                          options.kinds[choice.first] = *kind;
                          return {};
                      });
+    command->add_flag_callback(
+        "--invert", [&options] { options.invertsSigns = true; }, "Reverse the sign of all values");
+    command->add_flag_callback(
+        "--keep-signs", [&options] { options.invertsSigns = false; }, "Keep the sign of all values");
     CsvFormat &format = options.format;
     addOption(command, "--encoding", "NAME", "Encoding, such as utf-8 or windows-1250", format.encoding,
               parseEncoding);

@@ -86,7 +86,9 @@ QString describeAnswer(const ImportQuestion &question, const CsvFormat &format)
             QLatin1StringView(format.encoding));
     case DecimalPoint: return u"Add --decimal point or --decimal comma."_s;
     case DateOrder: return u"Add --dates day-first, --dates month-first or --dates year-first."_s;
-    case TimeColumn: return u"Add --column time=%1N."_s.arg(table);
+    case TimeColumn:
+        return u"Save the dates in one column in a form such as 2026-02-14, or add --column time=%1N."_s.arg(
+            table);
     case ValueColumn: return u"Add --column value=%1N."_s.arg(table);
     case Role:
         for (const QString &role : question.choices)
@@ -95,6 +97,7 @@ QString describeAnswer(const ImportQuestion &question, const CsvFormat &format)
     case Direction:
         return u"Add --outgoing %1 or --incoming %1, or add --column note=%2 if the column has another meaning."_s
             .arg(quotedArgument(question.choices.first()), columnNumber(question.column));
+    case Sign: return u"Add --invert to import payments as positive amounts, or add --keep-signs."_s;
     case Tracker: break;
     }
     return u"Add --map %1 for each series, or select one with --column value=N."_s.arg(
@@ -136,7 +139,9 @@ QJsonArray describeSeries(const ImportReport &report, QString &text)
         QStringList titles;
         for (const TrackerField &field : series.tracker.visibleFields()) {
             fields += QJsonObject{{u"name"_s, field.name}, {u"unit"_s, field.unit}};
-            titles += field.unit.isEmpty() ? field.name : u"%1 in %2"_s.arg(field.name, field.unit);
+            titles += field.unit.isEmpty() || field.unit == field.name
+                          ? field.name
+                          : u"%1 in %2"_s.arg(field.name, field.unit);
         }
         const QString kind = trackerKindName(series.tracker.kind);
         list += QJsonObject{{u"name"_s, series.name},        {u"tracker"_s, series.tracker.name},
@@ -166,8 +171,9 @@ QJsonArray describeRows(const QList<SkippedRow> &rows, qsizetype limit, QString 
         const QString column =
             row.column.isEmpty() ? QString() : u" (column '%1')"_s.arg(toSingleLine(row.column));
         if (const qsizetype count = ++counts[row.reason]; count <= limit)
-            text += u"line %1: %2: %3%4\n"_s.arg(QString::number(row.line), reason, row.text.simplified(),
-                                                 column);
+            text +=
+                u"line %1: %2: %3%4\n"_s.arg(QString::number(row.line), reason,
+                                             row.text.isEmpty() ? u"empty"_s : row.text.simplified(), column);
         else if (count == limit + 1)
             text += u"further lines: %1\n"_s.arg(reason);
     }
@@ -182,13 +188,13 @@ void printImportReport(Console &console, const ImportRequest &request, const Imp
         console.printDiagnostic(invalidText);
     QStringList notices = report.notices;
     if (report.usedSavedOptions)
-        notices +=
-            u"The options of an earlier import with this header apply. Add --detect to discard them."_s;
+        notices += u"The options of an earlier import with this header apply. Add --detect to ignore them."_s;
     if (report.duplicates > 0 && report.isCsv)
         notices += u"To import the existing entries as new entries, add --add-known."_s;
     if (report.deleted > 0)
-        notices += u"Skipped %1 that you have deleted. To import them again, add --restore-deleted."_s.arg(
-            formatEntryCount(report.deleted));
+        notices +=
+            u"Skipped %1 that you have deleted. To import deleted entries again, add --restore-deleted."_s
+                .arg(formatEntryCount(report.deleted));
 
     QString text = u"added: %1, changed: %2, duplicates: %3, invalid: %4\n"_s.arg(report.added)
                        .arg(report.changed)
@@ -196,7 +202,10 @@ void printImportReport(Console &console, const ImportRequest &request, const Imp
                        .arg(report.invalid);
     if (report.restoredTrackers > 0)
         text += u"restored trackers: %1\n"_s.arg(report.restoredTrackers);
-    const QJsonArray series = describeSeries(report, text);
+    QString seriesText;
+    const QJsonArray series = describeSeries(report, seriesText);
+    if (report.importedCount() > 0)
+        text += seriesText;
     const QJsonArray skippedRows = describeRows(report.skippedRows, maxPrintedSkippedRows, text);
     for (const QString &notice : std::as_const(notices))
         text += u"notice: %1\n"_s.arg(toSingleLine(notice));

@@ -150,6 +150,13 @@ private:
             m_context.savedOptions = [this](const QByteArray &signature) {
                 return m_savedOptions.find(signature);
             };
+        m_context.hasNegativeValues = [this](const QString &category) {
+            const auto ids = m_store.entryIds({.category = category}, {}, maxPreviewEntries);
+            const auto entries = m_store.entriesById(ids ? *ids : QList<RecordId>());
+            return entries && std::ranges::any_of(*entries, [](const Entry &entry) {
+                       return entry.fields.value < Decimal();
+                   });
+        };
         const double share = m_request.writeEntries ? analysisShare : 1 - analysisShare;
         CsvImport csv(m_request.options, m_context, m_report);
         if (!csv.parse(bytes, [&](double fraction) { return shouldContinue(fraction * share); }))
@@ -173,6 +180,12 @@ private:
                 return;
         }
         flush();
+        if (const qint64 count = m_writer.possibleDuplicateCount(); count > 0)
+            m_report.notices +=
+                Importer::tr(
+                    "Some new entries have the same time as an existing entry. If the file was edited after "
+                    "an earlier import, check them for duplicates. Entries affected: %L1.")
+                    .arg(count);
         if (shouldContinue(1) && m_request.writeEntries && !m_request.undoesImport &&
             !m_savedOptions.save(csv.signature(), csv.options()))
             m_report.notices += Importer::tr(

@@ -31,6 +31,8 @@ std::optional<ImportOptions> SavedImportOptions::find(const QByteArray &signatur
         options.format.decimalPoint = text("decimalPoint").front();
     if (const uint order = settings.value("dateOrder", -1).toUInt(); order < allDateOrders.size())
         options.format.dateOrder = allDateOrders[order];
+    if (!text("invert").isEmpty())
+        options.invertsSigns = text("invert") == u'1';
     for (const QString &assignment : list("roles")) {
         const QStringList parts = assignment.split(u' ');
         if (const auto role = columnRoleFromName(parts.first()); role && parts.size() == 3)
@@ -71,6 +73,7 @@ bool SavedImportOptions::save(const QByteArray &signature, const ImportOptions &
     store("decimalPoint", format.decimalPoint ? QString(*format.decimalPoint) : QString());
     store("dateOrder", format.dateOrder ? QString::number(int(*format.dateOrder)) : QString());
     store("zone", format.timeZone);
+    store("invert", options.invertsSigns ? QString::number(int(*options.invertsSigns)) : QString());
     store("roles", roles);
     store("outgoing", options.directions.keys(-1));
     store("incoming", options.directions.keys(1));

@@ -135,6 +135,8 @@ private:
         m_profile.numberFormats.add(cell, {valueOf(quantities[0]), valueOf(quantities[1])});
         const qint64 thousandths = quantity->value.thousandths();
         m_profile.zeros += thousandths == 0 && !quantity->isRounded ? 1 : 0;
+        if (!quantities[0] || !quantities[1] || quantities[0]->value == quantities[1]->value)
+            m_profile.largestPlainNumber = std::max(m_profile.largestPlainNumber, std::abs(thousandths));
         m_profile.negatives += thousandths < 0 ? 1 : 0;
         m_profile.fractions += quantity->fractionDigits > 0 ? 1 : 0;
         m_profile.creditMarks += quantity->isMarkedAsCredit ? 1 : 0;

@@ -83,9 +83,10 @@ struct ColumnProfile
     qint64 zeros = 0;
     qint64 negatives = 0;
     qint64 fractions = 0;
-    qint64 creditMarks = 0;       ///< see Quantity::isMarkedAsCredit
-    qint64 codes = 0;             ///< cells that look like an account number or another identifier
-    qint64 unreadableNumbers = 0; ///< cells that contain a decimal number, but cannot be parsed
+    qint64 creditMarks = 0;        ///< see Quantity::isMarkedAsCredit
+    qint64 codes = 0;              ///< cells that look like an account number or another identifier
+    qint64 unreadableNumbers = 0;  ///< cells that contain a decimal number, but cannot be parsed
+    qint64 largestPlainNumber = 0; ///< in thousandths; excludes numbers with an ambiguous separator
     qsizetype numbersPerCell = 1;
     qsizetype maxLength = 0;
     bool isSequence = true;          ///< each cell is the previous integer plus or minus one

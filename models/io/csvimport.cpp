@@ -87,6 +87,7 @@ bool CsvImport::parse(const QByteArray &bytes, const ProgressCallback &progress)
     }
     m_report.notices.removeDuplicates();
     m_targets = m_planner.plan(m_builder.series(), m_report);
+    checkSigns();
     for (const QString &name : chosen.trackers.keys() + chosen.kinds.keys()) {
         if (std::ranges::count(m_report.series, name, &ImportSeries::name) == 0)
             return fail(
@@ -142,6 +143,8 @@ bool CsvImport::applySavedOptions(const QByteArray &bytes)
         m_options.roles.insert(index, role);
     }
     m_options.undetectedRoles += saved->undetectedRoles;
+    if (!m_options.invertsSigns)
+        m_options.invertsSigns = saved->invertsSigns;
     saved->directions.insert(m_options.directions);
     m_options.directions = saved->directions;
     saved->trackers.insert(m_options.trackers);
@@ -233,6 +236,24 @@ void CsvImport::completeFormat()
         m_options.format.encoding = m_savedFormat.encoding;
 }
 
+/// Expenses are positive if the user enters them, but negative in a bank statement.
+void CsvImport::checkSigns()
+{
+    m_report.invertsSigns = m_options.invertsSigns.value_or(false);
+    for (qsizetype i = 0; i < m_report.series.size() && !m_options.invertsSigns && !m_report.question; ++i) {
+        const SourceSeries &source = m_builder.series()[i];
+        const ImportSeries &series = m_report.series[i];
+        const bool isChosen = !m_options.trackers.value(source.name, m_options.tracker).isEmpty();
+        if (isChosen && !series.isNewTracker && series.tracker.kind == TrackerKind::Amount &&
+            source.negativeCount * 2 > source.entryCount &&
+            !(m_context.hasNegativeValues && m_context.hasNegativeValues(series.tracker.key)))
+            m_report.question = {ImportQuestion::Topic::Sign,
+                                 tr("Most amounts in the file are negative, so they would lower the totals "
+                                    "of the tracker “%1”.")
+                                     .arg(series.tracker.name)};
+    }
+}
+
 ImportedEntry CsvImport::entry(qsizetype index) const
 {
     const auto &[row, seriesIndex, derivedId] = m_builder.entries().at(index);
@@ -241,7 +262,8 @@ ImportedEntry CsvImport::entry(qsizetype index) const
     EntryFields fields{.value = {}, .recordedAt = row->recordedAt, .category = target.category, .note = {}};
     for (qsizetype i = 0; i < target.keys.size(); ++i) {
         if (const auto &value = row->values[series.fields[i].measurement])
-            (target.keys[i].isEmpty() ? fields.value : fields.values[target.keys[i]]) = value->number;
+            (target.keys[i].isEmpty() ? fields.value : fields.values[target.keys[i]]) =
+                *Decimal::fromThousandths(value->number.thousandths() * (m_report.invertsSigns ? -1 : 1));
     }
     ImportedEntry entry{fields,   row->exportedId.value_or(derivedId), row->baseVersion, target.keys, {},
                         row->line};
@@ -249,7 +271,8 @@ ImportedEntry CsvImport::entry(qsizetype index) const
     for (const auto &[name, value] : row->textFields)
         entry.fields.set(name, value);
     if (!row->exportedId)
-        entry.source = {row->clockTime, row->text, series.table->isDaybookFormat};
+        entry.source = {row->clockTime, row->text, series.table->isDaybookFormat,
+                        series.table->measurements[series.fields.first().measurement].isMoney};
     return entry;
 }
 

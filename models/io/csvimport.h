@@ -15,6 +15,8 @@ struct ImportContext
     TrackerList trackers = {};
     int dayStartHour = 0;
     QDate today = QDate::currentDate();
+    /// Returns true if a recent entry of the given category has a negative value. Can be null.
+    std::function<bool(const QString &)> hasNegativeValues = {};
     /// Returns the options that were saved for files with the given CsvImport::signature(). Can be null.
     std::function<std::optional<ImportOptions>(const QByteArray &)> savedOptions = {};
 };
@@ -54,13 +56,16 @@ private:
     bool applySavedOptions(const QByteArray &bytes);
     void mapTables();
     void completeFormat();
+    void checkSigns();
     bool fail(const QString &message);
 
     ImportOptions m_options;
     const ImportContext m_context;
     ImportReport &m_report;
-    CsvFormat m_savedFormat;              ///< applies only if the file is ambiguous
-    QMap<QString, QString> m_allTrackers; ///< includes the saved choices that ImportOptions::tracker suspends
+    CsvFormat m_savedFormat; ///< applies only if the file is ambiguous
+    /// The saved and the new choices of trackers. They are saved again even if ImportOptions::tracker
+    /// overrides them.
+    QMap<QString, QString> m_allTrackers;
     QByteArray m_signature;
     std::unique_ptr<CsvDocument> m_document;
     CsvLayout m_layout;

@@ -33,8 +33,8 @@ const CalendarWords &calendarWords()
     static const CalendarWords words = [] {
         CalendarWords result;
         const QStringList fillers =
-            u"at um am de del of a as alle om kl klo uhr u h st nd rd th er г r cst cdt ist 년 월 일 年 月 日"_s
-                .split(u' ');
+            u"at um am de del of a as alle om kl klo uhr u h st nd rd th er г r 년 월 일 年 月 日"_s.split(
+                u' ');
         result.ignored = {fillers.begin(), fillers.end()};
         const auto fold = [](QString name) { return foldText(name.remove(u'.').remove(u"de "_s)); };
         const auto addMonth = [&result](const QString &name, int month) {
@@ -60,7 +60,6 @@ const CalendarWords &calendarWords()
     return words;
 }
 
-/// Omits CST, CDT and IST, which name several zones. Times with these abbreviations are read as local times.
 std::optional<std::chrono::minutes> offsetOfAbbreviation(QStringView word)
 {
     static constexpr std::pair<QStringView, int> offsets[] = {
@@ -250,6 +249,8 @@ private:
             m_result.utcOffset = m_result.utcOffset.value_or(*offset);
             return true;
         }
+        if (m_hasClock && isOneOf({u"CST", u"CDT", u"IST"}))
+            return m_result.hasAmbiguousZone = true;
         const QString folded = foldText(word.toString());
         if (const int month = calendarWords().months.value(folded)) {
             if (m_startsWithWeekday && !m_parts.isEmpty() && m_parts[0].digits == 0)

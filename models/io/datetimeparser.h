@@ -32,6 +32,7 @@ struct ParsedDateTime
     bool isDotSeparated = false;                ///< as in 03.04.2026
     std::optional<Milliseconds> timeOfDay = {}; ///< from 0 to 24 hours
     std::optional<std::chrono::minutes> utcOffset = {};
+    bool hasAmbiguousZone = false; ///< the text names a zone such as CST, which has several meanings
 
     /// Parses \p text. Months can have names in most languages, and names of weekdays are ignored.
     ///

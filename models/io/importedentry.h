@@ -13,6 +13,7 @@ struct ImportedEntry
         Instant clockTime; ///< the date and time as written; see TimeResolver
         QString text;      ///< all text in the row
         bool isDaybookFormat = false;
+        bool isMoney = false;
     };
 
     Fields fields;                   ///< valid for entryCollection()

@@ -58,11 +58,14 @@ struct ImportOptions
 {
     CsvFormat format = {};
     QMap<ColumnIndex, ColumnRole> roles = {};
-    /// Roles that only the columns in `roles` get. A role that is assigned in some tables is still detected
-    /// in the others.
+    /// Roles that are not detected for further columns. If `roles` assigns such a role in one table, it is
+    /// still detected in the other tables.
     QList<ColumnRole> undetectedRoles = {};
     /// For texts in the Direction column, -1 for outgoing and 1 for incoming money.
     QMap<QString, int> directions = {};
+    /// If true, all values get the opposite sign. If unset, the import asks before it adds negative amounts
+    /// to a tracker of positive amounts.
+    std::optional<bool> invertsSigns = {};
     /// The name of the tracker for all entries. The file must then have a single series.
     QString tracker = {};
     QMap<QString, QString> trackers = {};  ///< names of trackers, by ImportSeries::name

@@ -70,7 +70,17 @@ struct ImportSeries
 /// A decision that the user must make before anything is imported.
 struct ImportQuestion
 {
-    enum class Topic { Encoding, DecimalPoint, DateOrder, TimeColumn, ValueColumn, Role, Direction, Tracker };
+    enum class Topic {
+        Encoding,
+        DecimalPoint,
+        DateOrder,
+        TimeColumn,
+        ValueColumn,
+        Role,
+        Direction,
+        Sign,
+        Tracker
+    };
 
     Topic topic = Topic::Encoding;
     QString text;            ///< translated sentences that describe the problem
@@ -93,6 +103,7 @@ struct ImportReport
     std::optional<ImportQuestion> question; ///< if set, nothing was imported
     QStringList notices; ///< translated sentences about everything that was changed or left out
     bool usedSavedOptions = false;
+    bool invertsSigns = false; ///< as chosen or saved
     bool isCanceled = false;
 
     qint64 added = 0;

@@ -100,6 +100,7 @@ void RoleDetector::detect()
         detectDebitAndCredit();
         detectValues();
         detectBalance();
+        detectAmountPair();
         detectDirection();
         detectTracker();
         detectText();
@@ -108,7 +109,8 @@ void RoleDetector::detect()
         m_mapped.roles += role.value_or(Ignored);
     const ColumnIndex table{m_mapped.index};
     if (!m_roles.contains(Time))
-        m_mapped.question = {ImportQuestion::Topic::TimeColumn, tr("No column with dates was found."), table};
+        m_mapped.question = {ImportQuestion::Topic::TimeColumn,
+                             tr("No column has dates in a supported format."), table};
     else if (!m_mapped.question && !m_roles.contains(Value) && !m_roles.contains(Debit) &&
              !m_roles.contains(Credit))
         m_mapped.question = {ImportQuestion::Topic::ValueColumn, tr("No column with values was found."),
@@ -129,10 +131,18 @@ void RoleDetector::detectDaybookColumns()
                                         fieldTitle(u"category"_s), fieldTitle(u"note"_s)};
     m_mapped.isDaybookFormat = find(u"value"_s) >= 0 && (isCopied || header.contains(exportTimeColumnName) ||
                                                          std::ranges::any_of(header, isFurtherValue));
+    // The format has exactly one column for the primary value.
+    const int valueColumn = find(u"value"_s);
+    for (int i = 0; i < header.size(); ++i) {
+        const bool holdsValue = m_roles[i] >= ColumnRole::Value && m_roles[i] <= ColumnRole::Balance;
+        if (m_roles[i] && !isFurtherValue(header[i]) &&
+            (i == valueColumn ? m_roles[i] != ColumnRole::Value : holdsValue))
+            m_mapped.isDaybookFormat = false;
+    }
     if (!m_mapped.isDaybookFormat)
         return;
     assign(find(exportTimeColumnName), ColumnRole::Time);
-    assign(find(u"value"_s), ColumnRole::Value);
+    assign(valueColumn, ColumnRole::Value);
     assign(find(u"note"_s), ColumnRole::Note);
     if (m_options.tracker.isEmpty() && !assign(find(u"category"_s), ColumnRole::Tracker))
         assign(find(trackerColumnName), ColumnRole::Tracker);
@@ -170,6 +180,16 @@ void RoleDetector::detectTime()
         }
     }
     assign(best, ColumnRole::Time);
+    // If the name of the time column repeats, the file has several lists side by side. Only one is imported.
+    const QStringList &header = m_mapped.table.header;
+    const qsizetype time = m_roles.indexOf(ColumnRole::Time);
+    if (time < 0 || header[time].isEmpty() || header.count(header[time]) == 1)
+        return;
+    const qsizetype end = header.indexOf(header[time], time + 1);
+    for (int i = 0; i < header.size(); ++i) {
+        if ((i < time && header.indexOf(header[time]) < time) || (end >= 0 && i >= end))
+            assign(i, ColumnRole::Ignored);
+    }
 }
 
 void RoleDetector::detectTimeOfDay()
@@ -198,6 +218,10 @@ void RoleDetector::detectTimeOfDay()
                (column.isMostly(column.timesOfDay) ||
                 (!column.name.phrase.namesMeasurement() && allTextsMatch(column, isNumericTime)));
     });
+    if (named > timeColumn + 1 && canBeActivityTime(named) &&
+        !m_undetectedRoles.contains(ColumnRole::TimeOfDay))
+        return askForRole(named, tr("The column “%1” can contain times of day or durations."),
+                          {ColumnRole::TimeOfDay, ColumnRole::Value});
     if (assign(named, ColumnRole::TimeOfDay))
         return;
     const int unnamed = findFree([](const ColumnProfile &column) {
@@ -215,6 +239,18 @@ void RoleDetector::detectTimeOfDay()
                    {ColumnRole::TimeOfDay, ColumnRole::Value});
 }
 
+/// Returns true for a column named "Time" beside a distance or another sum.
+bool RoleDetector::canBeActivityTime(int column) const
+{
+    const ColumnProfile &time = m_columns[column];
+    return time.durations == time.filled &&
+           std::ranges::any_of(
+               m_columns,
+               [](const ColumnProfile &other) { return hasTerm(other, Term::Sum) && !other.isMoney(); }) &&
+           QStringList{u" time "_s, u" zeit "_s, u" temps "_s, u" tiempo "_s, u" tijd "_s, u" tid "_s}
+               .contains(time.name.phrase.words());
+}
+
 void RoleDetector::detectDebitAndCredit()
 {
     const auto find = [this](Term term, Term opposite) {
@@ -227,6 +263,8 @@ void RoleDetector::detectDebitAndCredit()
     };
     const int debit = find(Term::Debit, Term::Credit);
     const int credit = find(Term::Credit, Term::Debit);
+    if (debit >= 0 && credit >= 0 && m_columns[debit].filled + m_columns[credit].filled == 0)
+        return;
     if ((debit >= 0 || m_roles.contains(ColumnRole::Debit)) &&
         (credit >= 0 || m_roles.contains(ColumnRole::Credit))) {
         assign(debit, ColumnRole::Debit);
@@ -250,7 +288,8 @@ void RoleDetector::detectValues()
     if (hasBalance)
         assign(balance, Balance);
     for (int i = 0; i < m_columns.size(); ++i) {
-        const bool isRedundant = (hasAmount && hasTerm(m_columns[i], Term::Money)) ||
+        const bool isConverted = hasTerm(m_columns[i], Term::Converted) && m_roles.contains(Value);
+        const bool isRedundant = ((hasAmount || isConverted) && hasTerm(m_columns[i], Term::Money)) ||
                                  (hasBalance && hasTerm(m_columns[i], Term::Balance));
         if (!m_roles[i] && !isRedundant && isMeasurement(i))
             assign(i, Value);
@@ -314,9 +353,10 @@ bool RoleDetector::isMeasurement(int index) const
         return !column.isMostly(column.epochs) || phrase.has(Term::Meter);
     // The start or the end of an activity is not a duration.
     if (column.isMostly(column.timesOfDay))
-        return !phrase.hasAny({Term::Date, Term::SecondaryDate, Term::TimeOfDay});
-    const bool isAccountNumber =
-        column.texts.size() == 1 && column.fractions == 0 && column.maxLength >= 6 && column.rowCount > 1;
+        return !phrase.hasAny({Term::Date, Term::SecondaryDate, Term::TimeOfDay}) ||
+               (canBeActivityTime(index) && index > m_roles.indexOf(ColumnRole::Time) + 1);
+    const bool isAccountNumber = column.texts.size() == 1 && column.filled == column.rowCount &&
+                                 column.fractions == 0 && column.maxLength >= 6 && column.rowCount > 1;
     const bool isRowNumber = index == 0 && column.isSequence && m_columns.size() > 2;
     const bool isClock = phrase.has(Term::TimeOfDay) && column.fractions == 0 && column.maxLength > 4;
     return !phrase.has(Term::Date) && !isClock && !column.isMostly(column.codes) && !isAccountNumber &&
@@ -373,6 +413,39 @@ void RoleDetector::detectBalance()
             }
         }
     }
+}
+
+/// Asks about two columns that look like money, and of which each row uses exactly one.
+void RoleDetector::detectAmountPair()
+{
+    using enum ColumnRole;
+    QList<int> pair = columnsWith(Value) + columnsWith(Debit) + columnsWith(Credit);
+    std::ranges::sort(pair);
+    if (pair.size() != 2 || (m_roles.contains(Debit) && m_roles.contains(Credit)))
+        return;
+    const std::array samples = {sampleOf(pair[0]), sampleOf(pair[1])};
+    bool looksLikeMoney = m_roles.contains(Balance);
+    for (qsizetype i = 0; i < samples[0].size(); ++i) {
+        const std::array values = {samples[0][i].value_or(Decimal()).thousandths(),
+                                   samples[1][i].value_or(Decimal()).thousandths()};
+        if ((values[0] == 0) == (values[1] == 0))
+            return;
+        looksLikeMoney |= values[0] + values[1] >= 1'000'000 || (values[0] + values[1]) % 100 != 0;
+    }
+    for (const int column : std::as_const(pair)) {
+        const ColumnProfile &profile = m_columns[column];
+        looksLikeMoney |= profile.isMoney();
+        if ((m_isChosen[column] && m_roles[column] == Value) ||
+            (!profile.isMoney() && (!profile.unit.isEmpty() || profile.name.phrase.namesMeasurement())))
+            return;
+    }
+    if (m_roles.contains(Debit) || m_roles.contains(Credit))
+        m_roles[m_roles.indexOf(Value)] = m_roles.contains(Debit) ? Credit : Debit;
+    else if (looksLikeMoney)
+        askForRole(
+            pair[0],
+            tr("Each row has a value in only one of two columns, so “%1” may be outgoing or incoming money."),
+            {Debit, Credit, Value});
 }
 
 void RoleDetector::detectDirection()
@@ -463,6 +536,16 @@ void RoleDetector::detectTracker()
             separatesEqualTimes(i))
             source = i;
     }
+    // Health data of a single user needs no name, but a file per sensor does.
+    const bool isHealthData = std::ranges::any_of(values, [this](int i) {
+        return m_columns[i].name.phrase.hasAny({Term::Weight, Term::Systolic, Term::Pressure, Term::Glucose});
+    });
+    if (source < 0)
+        source = findFree([&](const ColumnProfile &column) {
+            return isNameColumn(column) &&
+                   (isHealthData ? column.name.phrase.words() == " name "_L1 && column.texts.size() > 1
+                                 : hasTerm(column, Term::Source) && m_options.tracker.isEmpty());
+        });
     const bool hasMoney = m_roles.contains(Debit) ||
                           std::ranges::any_of(values, [this](int i) { return m_columns[i].isMoney(); });
     m_mapped.hasTrackerNames = hasMoney || !assign(source, Tracker);

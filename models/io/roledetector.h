@@ -39,9 +39,9 @@ class RoleDetector
     Q_DECLARE_TR_FUNCTIONS(RoleDetector)
 
 public:
-    /// Prepares to fill in the members of \p mapped from `roles` on.
     RoleDetector(MappedTable &mapped, const ImportOptions &options, const TrackerList &trackers);
 
+    /// Sets the roles, the format flags and any question of the MappedTable.
     void detect();
 
 private:
@@ -50,10 +50,12 @@ private:
     void detectDaybookColumns();
     void detectTime();
     void detectTimeOfDay();
+    bool canBeActivityTime(int column) const;
     void detectDebitAndCredit();
     void detectValues();
     bool isMeasurement(int column) const;
     void detectBalance();
+    void detectAmountPair();
     void detectDirection();
     void detectTracker();
     bool separatesEqualTimes(int column) const;

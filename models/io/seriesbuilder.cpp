@@ -59,6 +59,10 @@ public:
                (m_rises >= 8 || (m_minimum >= 100'000 && m_maximum < m_minimum * 2));
     }
 
+    /// Also accepts a single large value.
+    bool canBeMeter() const { return looksLikeMeter() || (m_falls == 0 && m_minimum >= 100'000); }
+    qint64 maximum() const { return m_maximum; } ///< in thousandths
+
 private:
     std::optional<std::pair<Instant, qint64>> m_previous;
     qint64 m_rises = 0;
@@ -154,6 +158,7 @@ void SeriesBuilder::add(const SourceTable &table)
                                                                           first == groups.first().begin()));
             SourceSeries &series = m_series[index];
             ++series.entryCount;
+            series.negativeCount += row.values[*first]->number < Decimal() ? 1 : 0;
             for (SeriesField &field : series.fields) {
                 if (const auto &value = row.values[field.measurement]) {
                     ++field.valueCount;
@@ -170,6 +175,9 @@ void SeriesBuilder::add(const SourceTable &table)
         series.fields.removeIf(
             [&table](const SeriesField &field) { return field.valueCount == 0 && !table.isDaybookFormat; });
         const SeriesField &primary = series.fields.first();
+        series.canBeMeter = rises[i - firstSeries].canBeMeter();
+        series.canBeHours = primary.definition.isDuration || !primary.definition.unit.isEmpty() ||
+                            rises[i - firstSeries].maximum() <= 24'000;
         const SourceMeasurement &measurement = table.measurements[primary.measurement];
         const Phrase phrase =
             measurement.phrase.has(Term::Value) ? Phrase(series.trackerName) : measurement.phrase;
@@ -203,6 +211,14 @@ QList<QList<qsizetype>> SeriesBuilder::groupMeasurements(const SourceTable &tabl
     std::ranges::stable_sort(remaining, {}, [&ranks](qsizetype i) { return ranks[i]; });
 
     const auto belongsTo = [&](qsizetype primary, qsizetype other) {
+        // Each unit needs a series of its own, which must not split the primary measurement.
+        if (std::ranges::any_of(table.rows,
+                                [&](const SourceRow &row) {
+                                    return row.values[other] &&
+                                           row.values[other]->unit != table.measurements[other].unit;
+                                }) &&
+            table.measurements[other].isMoney)
+            return false;
         if (trackers[primary] &&
             std::ranges::any_of(trackers[primary]->fields.sliced(1),
                                 [&](const TrackerField &field) { return fields[other].hasNameOf(field); }))
@@ -267,19 +283,21 @@ qsizetype SeriesBuilder::addSeries(const SourceTable &table, const SourceRow &ro
 /// Changing this function makes every earlier import unrecognizable. See "Derived ids" in import.md.
 RecordId SeriesBuilder::deriveId(const SourceRow &row, const SourceSeries &series)
 {
-    // A zero can be the value of a column that a shorter export omits as not measured. The values are sorted
-    // so that the order of the columns does not matter.
+    // A zero can be the value of a column that a shorter export omits as not measured. Values and texts are
+    // sorted so that the order of the columns does not matter.
     QStringList values;
     for (const SeriesField &field : series.fields) {
         const auto &value = row.values[field.measurement];
         if (value && (value->number != Decimal() || values.isEmpty()))
             values += series.table->measurements[field.measurement].sourceName +
-                      QString::number(value->number.thousandths());
+                      QString::number(value->number.thousandths() * (value->isNegated ? -1 : 1));
     }
+    QStringList texts = row.text.split(u'\n', Qt::SkipEmptyParts);
     values.sort();
-    const QByteArray content =
-        (QString::number(toEpochMilliseconds(row.clockTime)) + values.join(u'\n') + u'\t' + row.text)
-            .toUtf8();
+    texts.sort();
+    const QByteArray content = (QString::number(toEpochMilliseconds(row.clockTime)) + values.join(u'\n') +
+                                u'\t' + texts.join(u'\n') + u'\n')
+                                   .toUtf8();
     const RecordId first = RecordId::derived(row.clockTime, content);
     const int occurrence = m_occurrences[first]++;
     return occurrence == 0

@@ -31,6 +31,10 @@ struct SourceSeries
     TrackerKind kind = TrackerKind::Measurement;
     QList<SeriesField> fields = {}; ///< every entry has a value for the first field
     qint64 entryCount = 0;
+    // These members describe the values of the first field.
+    qint64 negativeCount = 0;
+    bool canBeMeter = false;
+    bool canBeHours = false;
 };
 
 /// The part of a row that becomes one entry.

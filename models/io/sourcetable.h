@@ -12,7 +12,7 @@ struct SourceMeasurement
 {
     QString name;
     QString sourceName; ///< the folded name of the column, which is the same in every language of the UI
-    Phrase phrase;      ///< of `name`, but in English if `name` is translated
+    Phrase phrase;      ///< the terms that describe the measurement
     QString unit = {};  ///< the unit of most values
     bool isMoney = false;
     bool hasCents = false;
@@ -24,6 +24,7 @@ struct SourceValue
     Decimal number; ///< in hours if it is a duration
     QString unit = {};
     bool isDuration = false;
+    bool isNegated = false; ///< the sign comes from another column or row, and is not part of the derived id
 };
 
 struct SourceRow

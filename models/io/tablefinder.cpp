@@ -2,6 +2,7 @@
 
 #include "models/io/datetimeparser.h"
 #include "models/io/numberparser.h"
+#include "models/io/timeresolver.h"
 #include "models/io/vocabulary.h"
 
 #include <QMap>
@@ -95,19 +96,20 @@ qsizetype findHeader(TypedRows candidates, qsizetype width)
     return best;
 }
 
-/// Returns the unit that \p rows state in a cell such as `Units: kg`, or beside or below a cell named `Unit`.
-QString findStatedUnit(const QList<const CsvRow *> &rows)
+/// Returns the valid text that \p rows state for \p term: in a cell such as `Units: kg`, or beside or below a
+/// cell such as `Unit`.
+QString findStated(const QList<const CsvRow *> &rows, Term term, bool (*isValid)(QStringView))
 {
     for (qsizetype i = 0; i < rows.size(); ++i) {
         for (qsizetype column = 0; column < rows[i]->cells.size(); ++column) {
             const QStringView cell = rows[i]->cell(column);
             const qsizetype colon = cell.indexOf(u':');
-            if (!Phrase(cell.left(colon)).has(Term::Unit))
+            if (!Phrase(cell.left(colon)).has(term))
                 continue;
-            for (const QStringView unit : {cell.sliced(colon + 1).trimmed(), rows[i]->cell(column + 1),
+            for (const QStringView text : {cell.sliced(colon + 1).trimmed(), rows[i]->cell(column + 1),
                                            i + 1 < rows.size() ? rows[i + 1]->cell(column) : QStringView()}) {
-                if (isUnit(unit) && !Phrase(unit).has(Term::Unit))
-                    return unit.toString();
+                if (isValid(text) && !Phrase(text).has(term))
+                    return text.toString();
             }
         }
     }
@@ -182,8 +184,13 @@ public:
         }
         m_layout.tables = tables;
         std::ranges::sort(m_layout.otherRows);
-        if (tables.size() == 1)
-            m_layout.tables.first().unit = findStatedUnit(m_layout.otherRows.mid(0, 50));
+        const QList<const CsvRow *> preamble = m_layout.otherRows.mid(0, 50);
+        const QString zone = findStated(preamble, Term::Zone,
+                                        [](QStringView text) { return parseTimeZoneName(text).isValid(); });
+        for (CsvTable &table : m_layout.tables) {
+            table.unit = tables.size() == 1 ? findStated(preamble, Term::Unit, isUnit) : QString();
+            table.zone = zone;
+        }
         return m_layout;
     }
 

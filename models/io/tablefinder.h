@@ -12,6 +12,7 @@ struct CsvTable
     QList<const CsvRow *> rows;
     QList<const CsvRow *> datedRows; ///< the rows that have a date or a time of day
     QString unit;                    ///< a unit that the lines above the header state
+    QString zone;                    ///< a time zone that the lines above the header state
     qsizetype usualWidth = 0;        ///< the most frequent number of cells in `datedRows`
     bool isRagged = false;           ///< many rows omit empty cells at their end
 

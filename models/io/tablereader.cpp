@@ -5,6 +5,8 @@
 #include "models/io/runningbalance.h"
 #include "sync/core/text.h"
 
+#include <QRegularExpression>
+
 using namespace Qt::StringLiterals;
 
 namespace daybook {
@@ -20,6 +22,12 @@ Decimal withSign(Decimal value, int sign) { return *Decimal::fromThousandths(val
 bool anyCellHas(const CsvRow &row, std::initializer_list<Term> terms)
 {
     return std::ranges::any_of(row.cells, [terms](QStringView cell) { return Phrase(cell).hasAny(terms); });
+}
+
+/// Returns true for an account number or a transaction id, but not for a row number.
+bool isLongInteger(QStringView text)
+{
+    return text.size() >= 8 && std::ranges::all_of(text, [](QChar c) { return c.isDigit(); });
 }
 
 bool holdsNumbers(ColumnRole role)
@@ -133,6 +141,7 @@ void TableReader::addColumnMeasurements(int column)
     }
     if (profile.durations > 0) {
         source.isInMinutes =
+            measurement.phrase.words().contains(" pace "_L1) ||
             isSameUnit(profile.name.unit.section(u'/', 0, 0), u"min"_s) ||
             (Phrase(header).words().contains(" mm ss "_L1) && !header.contains("h:"_L1, Qt::CaseInsensitive));
         measurement.unit = !source.isInMinutes           ? QString()
@@ -181,13 +190,16 @@ int TableReader::unitColumnOf(int column, bool isPrimary) const
     const bool isUnitAdjacent = next == column + 1;
     if (!m_mapped.columns[column].unit.isEmpty() || (!isUnitAdjacent && !isPrimary))
         return -1;
-    // A column that directly follows another measurement belongs to that measurement, except for currencies.
+    // A column that directly follows another measurement belongs to that measurement. A currency after a fee
+    // also applies to the amount.
     const qsizetype unit = m_mapped.roles.value(column - 1) == ColumnRole::Unit && !isUnitAdjacent
                                ? column - 1
                            : next >= 0 ? next
                                        : m_mapped.roles.indexOf(ColumnRole::Unit);
     const bool isTaken = unit != column + 1 && m_mapped.roles.value(unit - 1) == ColumnRole::Value;
-    return isTaken && !m_result.measurements[m_amount].isMoney ? -1 : int(unit);
+    return isTaken && (!m_result.measurements[m_amount].isMoney || m_mapped.columns[unit - 1].isMoney())
+               ? -1
+               : int(unit);
 }
 
 // --- Rows ------------------------------------------------------------------------------------------------
@@ -246,7 +258,20 @@ void TableReader::readRow(qsizetype index)
         return skip(row, SkipReason::InvalidValue, m_sources.first().column);
     if (std::ranges::none_of(source.values, &std::optional<SourceValue>::has_value))
         return skip(row, SkipReason::NoValues);
+    if (isSubtotal(row, source))
+        return skip(row, SkipReason::Summary);
     append(row, *time, std::move(source));
+}
+
+/// Returns true if \p row is called a total and has the sum of the rows since the previous total.
+bool TableReader::isSubtotal(const CsvRow &row, const SourceRow &source)
+{
+    const auto value = double(source.values[m_amount].value_or(SourceValue()).number.thousandths());
+    const bool isTotal = m_subtotalRows > 1 && value == m_subtotal && !m_mapped.isDaybookFormat &&
+                         anyCellHas(row, {Term::Total});
+    m_subtotal = isTotal ? 0 : m_subtotal + value;
+    m_subtotalRows = isTotal ? 0 : m_subtotalRows + 1;
+    return isTotal;
 }
 
 /// Returns why \p row, which has no valid time, is no entry. Returns no value if it is a damaged entry.
@@ -289,10 +314,22 @@ std::optional<SkipReason> TableReader::reasonForUndatedRow(const CsvRow &row) co
 bool TableReader::isMalformed(const CsvRow &row) const
 {
     const CsvTable &table = m_mapped.table;
+    // An unquoted 1,250.00 can also take the place of an omitted note.
+    static const QRegularExpression numberWithComma(uR"(\A-?\d{1,3},(\d{3}(\.\d+)?|\d\d)\z)"_s);
+    for (const ValueSource &source : m_sources) {
+        const int next = source.column + 1;
+        if (m_report.format.separator == u',' && !m_mapped.isDaybookFormat &&
+            m_mapped.roles.value(next) == ColumnRole::Note && m_mapped.columns[next].numbers > 0 &&
+            m_mapped.columns[source.column].fractions > 0 &&
+            u"%1,%2"_s.arg(row.cell(source.column), row.cell(next)).contains(numberWithComma))
+            return true;
+    }
     if (row.cells.size() >= table.header.size() || table.isRagged)
         return table.isTooWide(row);
     const QStringView balance = row.cell(m_mapped.columnOf(ColumnRole::Balance));
-    return std::any_of(m_mapped.roles.begin() + row.cells.size(), m_mapped.roles.end(), holdsNumbers) ||
+    // A row that omits its last cells on purpose does not end in a separator.
+    return row.cells.last().isEmpty() ||
+           std::any_of(m_mapped.roles.begin() + row.cells.size(), m_mapped.roles.end(), holdsNumbers) ||
            (!balance.isEmpty() && !isNumberText(balance));
 }
 
@@ -331,7 +368,8 @@ std::optional<TableReader::CellError> TableReader::readValue(const CsvRow &row, 
         // A statement that marks only credits has no sign for debits.
         const bool isUnmarkedDebit =
             profile.creditMarks > 0 && profile.negatives == 0 && !quantity->isMarkedAsCredit;
-        value = {withSign(quantity->value, isUnmarkedDebit ? -1 : 1), quantity->unit.toString()};
+        value = {withSign(quantity->value, isUnmarkedDebit ? -1 : 1), quantity->unit.toString(), false,
+                 isUnmarkedDebit};
         if (quantity->isRounded && !m_roundedLines.endsWith(row.line))
             m_roundedLines += row.line;
     }
@@ -341,10 +379,13 @@ std::optional<TableReader::CellError> TableReader::readValue(const CsvRow &row, 
     }
     if (!value)
         return std::nullopt;
-    const QString &usualUnit = m_result.measurements[measurement].unit;
+    QString &usualUnit = m_result.measurements[measurement].unit;
     if (const QStringView cell = row.cell(source.unitColumn);
         value->unit.isEmpty() && !value->isDuration && !isMissingValue(cell))
         value->unit = removeUnstorableCharacters(cell.left(maximumUnitCodePoints).toString());
+    if (usualUnit.isEmpty() && measurement != m_amount && source.unitColumn >= 0 &&
+        m_mapped.columnOf(ColumnRole::Tracker) < 0)
+        usualUnit = value->unit;
     if (value->unit.isEmpty() || isSameUnit(value->unit, usualUnit) || m_mapped.isDaybookFormat)
         value->unit = usualUnit;
     return std::nullopt;
@@ -382,7 +423,15 @@ std::optional<Quantity> TableReader::readQuantity(QStringView text, int column)
     const bool hasValidUnit =
         quantity && (quantity->unit.isEmpty() || quantity->unit == m_mapped.columns[column].unit ||
                      isUnit(quantity->unit));
-    return hasValidUnit ? quantity : std::nullopt;
+    if (!hasValidUnit || m_mapped.isDaybookFormat)
+        return hasValidUnit ? quantity : std::nullopt;
+    // Among values such as 70,1, the value 70.250 has the wrong decimal separator.
+    const ColumnProfile &profile = m_mapped.columns[column];
+    const bool isOutlier =
+        profile.largestPlainNumber > 0 && !profile.isMoney() && !m_result.measurements[m_amount].isMoney &&
+        std::abs(quantity->value.thousandths()) > 500 * profile.largestPlainNumber &&
+        text.contains(m_decimalPoint == u'.' ? u',' : u'.') && !text.contains(m_decimalPoint);
+    return !isOutlier ? quantity : std::nullopt;
 }
 
 std::optional<TableReader::CellError> TableReader::readText(const CsvRow &row, SourceRow &source) const
@@ -399,7 +448,8 @@ std::optional<TableReader::CellError> TableReader::readText(const CsvRow &row, S
         const QString text = removeUnstorableCharacters(unescapeFormula(cell.toString()));
         // The id includes ignored text too, because a longer export can give a text column another role. The
         // status of a payment changes between exports.
-        if (isLiteral || (!isNumberText(cell) && !ParsedDateTime::parse(cell) && column != m_statusColumn))
+        if (isLiteral || ((!isNumberText(cell) || isLongInteger(cell)) && !ParsedDateTime::parse(cell) &&
+                          column != m_statusColumn))
             source.text += text + u'\n';
         if (role == ColumnRole::Note && !notes.contains(text)) {
             notes += isLiteral || text.contains(u'\n') ? text : text.simplified();
@@ -441,6 +491,9 @@ void TableReader::append(const CsvRow &row, const WrittenTime &time, SourceRow s
     const auto recordedAt = m_times.resolve(time, row, series);
     if (!recordedAt)
         return skip(row, SkipReason::InvalidTime, m_mapped.columnOf(ColumnRole::Time));
+    if (time.utcOffset.value_or(std::chrono::minutes()).count() !=
+        0) // Distinguishes the times in a repeated hour.
+        source.text += QString::number(time.utcOffset->count());
     source.clockTime = time.clockTime;
     source.recordedAt = *recordedAt;
     m_result.rows += std::move(source);
@@ -507,8 +560,10 @@ void TableReader::applyDirections()
             skip(*m_sourceRows[i], SkipReason::UnknownDirection);
             continue;
         }
-        if (amount && amount->number > Decimal())
+        if (amount && amount->number > Decimal() && sign < 0) {
             amount->number = withSign(amount->number, sign);
+            amount->isNegated = true;
+        }
         signedRows += std::move(rows[i]);
     }
     rows = signedRows;
@@ -522,7 +577,9 @@ void TableReader::addNotices()
         const ColumnProfile &column = m_mapped.columns[i];
         if (column.filled > 0 &&
             (m_mapped.roles[i] == ColumnRole::Ignored || m_mapped.roles[i] == ColumnRole::Balance))
-            (column.zeros == column.filled ? zero : ignored) += m_mapped.titleOf(i);
+            (column.zeros == column.filled ? zero : ignored) += m_mapped.table.header[i].isEmpty()
+                                                                    ? tr("column %1").arg(i + 1)
+                                                                    : u"“%1”"_s.arg(m_mapped.table.header[i]);
     }
     QStringList &notices = m_report.notices;
     if (!ignored.isEmpty())
@@ -540,6 +597,18 @@ void TableReader::addNotices()
         notices += tr("An unmatched quotation mark is read as text, first in line %1. Rows affected: %L2.")
                        .arg(m_unmatchedQuoteLines.first())
                        .arg(m_unmatchedQuoteLines.size());
+    const auto positives = std::ranges::count_if(m_result.rows, [this](const SourceRow &row) {
+        return row.values[m_amount] && row.values[m_amount]->number > Decimal();
+    });
+    const bool hasDirection =
+        m_sources[m_amount].isDebitAndCredit || m_mapped.columnOf(ColumnRole::Direction) >= 0;
+    if (m_amount == 0 && m_result.measurements[m_amount].isMoney && !hasDirection &&
+        !m_options.invertsSigns && positives * 2 > m_result.rows.size())
+        notices += tr("Most amounts are positive, and no column shows whether they are payments or income. "
+                      "Reverse the signs if necessary.");
+    if (m_times.hasAmbiguousZone())
+        notices += tr("CST, CDT and IST name several time zones and are ignored. Set the time zone if the "
+                      "times are not local.");
     if (m_hasShortDurations)
         notices += tr("Durations such as 7:30 are read as hours and minutes.");
     if (const int zone = m_mapped.columnOf(ColumnRole::Zone); m_times.hasUsedZoneColumn())

@@ -48,6 +48,7 @@ private:
 
     void readRow(qsizetype index);
     std::optional<SkippedRow::Reason> reasonForUndatedRow(const CsvRow &row) const;
+    bool isSubtotal(const CsvRow &row, const SourceRow &source);
     bool isMalformed(const CsvRow &row) const;
     std::optional<CellError> readValue(const CsvRow &row, qsizetype measurement,
                                        std::optional<SourceValue> &value);
@@ -75,6 +76,8 @@ private:
     QList<qint64> m_roundedLines;
     QList<qint64> m_unmatchedQuoteLines;
     qint64 m_skippedZeros = 0;
+    double m_subtotal = 0; ///< in thousandths
+    qint64 m_subtotalRows = 0;
     bool m_hasShortDurations = false;
 };
 

@@ -9,6 +9,8 @@ namespace daybook {
 
 namespace {
 
+constexpr int lastPlausibleYear = 2200;
+
 /// Returns the zone in a column name such as `Time (UTC+2)` or `timestamp_utc`, or an empty string.
 QString zoneInColumnName(const QString &name)
 {
@@ -35,6 +37,16 @@ TimeColumnReader::TimeColumnReader(const MappedTable &mapped, const CsvFormat &f
     for (const int column : {m_timeOfDayColumn, m_dateColumn}) {
         if (m_tableZone.isEmpty())
             m_tableZone = zoneInColumnName(mapped.table.header.value(column));
+    }
+    if (m_tableZone.isEmpty() && m_zoneColumn < 0)
+        m_tableZone = mapped.table.zone;
+    for (int i = 0; i < mapped.columns.size(); ++i) {
+        const auto &texts = mapped.columns[i].texts;
+        if (!texts.isEmpty() && std::all_of(texts.keyBegin(), texts.keyEnd(), [](QStringView text) {
+                return QStringList{u" am "_s, u" pm "_s, u" a m "_s, u" p m "_s}.contains(
+                    Phrase(text).words());
+            }))
+            m_meridiemColumn = i;
     }
     qsizetype descents = 0; // minus the ascents
     std::optional<Instant> previous;
@@ -75,8 +87,17 @@ std::optional<WrittenTime> TimeColumnReader::read(const CsvRow &row)
             return std::nullopt;
         parsed->timeOfDay = time->timeOfDay;
         parsed->utcOffset = time->utcOffset;
+        parsed->hasAmbiguousZone = time->hasAmbiguousZone;
     }
     if (!parsed->hasDate && !parsed->timeOfDay)
+        return std::nullopt;
+    m_hasAmbiguousZone |= parsed->hasAmbiguousZone;
+    if (const QStringView meridiem = row.cell(m_meridiemColumn);
+        !meridiem.isEmpty() && parsed->timeOfDay >= 1h && parsed->timeOfDay < 13h)
+        parsed->timeOfDay =
+            *parsed->timeOfDay % 12h + (meridiem.startsWith(u'p', Qt::CaseInsensitive) ? 12h : 0h);
+    // Such a year belongs to another calendar, or is a typing error.
+    if (m_lastDate.year() > lastPlausibleYear && !m_mapped.isDaybookFormat)
         return std::nullopt;
     return WrittenTime{clockTimeOf(m_lastDate, parsed->timeOfDay.value_or(0ms)), !parsed->timeOfDay,
                        parsed->utcOffset};

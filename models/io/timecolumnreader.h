@@ -32,6 +32,9 @@ public:
     /// Returns true if resolve() has read a time as a clock time in the zone that its row names.
     bool hasUsedZoneColumn() const { return m_hasUsedZoneColumn; }
 
+    /// Returns true if a time has a zone that is ignored; see ParsedDateTime::hasAmbiguousZone.
+    bool hasAmbiguousZone() const { return m_hasAmbiguousZone && m_tableZone.isEmpty(); }
+
     /// Converts \p time, which belongs to \p row. Returns no value if the time does not exist.
     ///
     /// Call this function in the order of the rows. In the hour that repeats when daylight saving time ends,
@@ -50,11 +53,13 @@ private:
     int m_dateColumn;
     int m_timeOfDayColumn;
     int m_zoneColumn;
-    QString m_tableZone; ///< from the options or the header; takes precedence over the Zone column
-    QDate m_lastDate;    ///< applies to rows that have only a time of day
+    int m_meridiemColumn = -1; ///< has AM or PM
+    QString m_tableZone;       ///< from the options or the header; takes precedence over the Zone column
+    QDate m_lastDate;          ///< applies to rows that have only a time of day
     QList<std::optional<WrittenTime>> m_times;
     bool m_isNewestFirst = false;
     bool m_hasConvertedUtc = false;
+    bool m_hasAmbiguousZone = false;
     bool m_hasUsedZoneColumn = false;
     TimeResolver m_localZone;
     std::map<QString, std::optional<TimeResolver>> m_zones; ///< by name; empty if the name is unknown

@@ -83,10 +83,16 @@ SeriesTarget TrackerPlanner::suggest(const SourceSeries &series)
         candidates.insert(isInUse(m_trackers.resolve(name)) ? 1 : 0, similar->name);
     if (!primary.definition.unit.isEmpty())
         candidates += fitTrackerName(name, u" (%1)"_s.arg(primary.definition.unit));
-    for (int counter = 2;; ++counter) {
+    for (int counter = 2;;) {
         if (candidates.isEmpty())
-            candidates += fitTrackerName(name, u" (%1)"_s.arg(counter));
-        if (const auto target = assign(series, candidates.takeFirst()))
+            candidates += fitTrackerName(name, u" (%1)"_s.arg(counter++));
+        // The name alone does not show whether the numbers are meter readings or hours.
+        const QString candidate = candidates.takeFirst();
+        const Tracker current = m_trackers.resolve(candidate);
+        if (isInUse(current) && ((current.kind == TrackerKind::Meter && !series.canBeMeter) ||
+                                 (current.fields.first().isDuration && !series.canBeHours)))
+            continue;
+        if (const auto target = assign(series, candidate))
             return *target;
     }
 }

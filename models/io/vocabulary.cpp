@@ -26,7 +26,7 @@ constexpr std::pair<Term, QStringView> termPatterns[] = {
      u"*日付* *日時* *取引日* *年月日*"},
     {Term::SecondaryDate,
      u"value valuta* valeur valor wertstellung rente* interest end ende fin to bis stop updated "
-     u"modified birth* geburts* due expir* settle* export* system"},
+     u"modified birth* geburts* due creat* expir* settle* export* system"},
     {Term::TimeOfDay,
      u"time *zeit heure hora horario ora orario tijd* tid aika kello* czas godzina čas saat время hour "
      u"start* begin* from von *시간* *시각* *時間* *时间* *時刻*"},
@@ -43,16 +43,19 @@ constexpr std::pair<Term, QStringView> termPatterns[] = {
      u"määrä kwota částka objem suma сумма összeg tutar* cost costs kosten gross "
      u"brutto *금액* *金額* *金额*"},
     {Term::Price, u"price *preis* prix precio prezzo prijs rate kurs per pro *단가*"},
+    {Term::Converted, u"original* local foreign ursprünglich* fremdwährung* oorspr*"},
     {Term::Debit,
      u"debit* débito debet* debe withdraw* paid_out money_out amount_out =out outflow* outgoing expense* "
-     u"spent soll *belastung* lastschrift* ausgabe* ausgang *ausgang dépense* cargo* gasto* saída* "
+     u"spent purchase* kauf achat compra otto terhelés soll *belastung* lastschrift* ausgabe* ausgang "
+     u"*ausgang dépense* cargo* gasto* saída* "
      u"despesa* addebit* uscit* dare uttag ut obciążen* wydat* výdaj* расход* списани* borç *출금* *지출* "
      u"*찾으신* *出金* *支出* *支払* *引出*"},
     {Term::Credit,
-     u"credit* crédito kredit haber deposit* paid_in money_in amount_in =in inflow* incoming income haben "
+     u"credit* crédito kredit haber deposit* paid_in money_in amount_in =in inflow* incoming income refund* "
+     u"erstattung pano jóváírás haben "
      u"gutschrift* einnahme* eingang *eingang recette* revenu* abono* ingreso* entrada* receita* accredit* "
      u"entrat* avere insättning* inn uznani* wpływ* příjem приход* доход* зачислени* alacak *입금* *수입* "
-     u"*맡기신* *入金* *收入* *収入* *預り* *預入*"},
+     u"*맡기신* *入金* *收入* *収入* *預り* *預かり* *預入*"},
     {Term::Balance,
      u"balance bal *saldo* solde kontostand egyenleg zůstatek zostatok bakiye остаток баланс *잔액* *잔고* "
      u"*残高* *余额* *餘額*"},
@@ -344,7 +347,7 @@ bool isMissingValue(QStringView text)
     if (!text.isEmpty() && text.front().isDigit())
         return false;
     const auto *rest =
-        std::ranges::find_if_not(text, [](QChar c) { return QStringView(u"-–—−'?/: ").contains(c); });
+        std::ranges::find_if_not(text, [](QChar c) { return QStringView(u"-–—−'?/:* ").contains(c); });
     return rest == text.end() || (rest != text.begin() && isUnit({rest, text.end()})) ||
            isOneOf(text, {u"null", u"(null)", u"nil", u"none", u"nan", u"na", u"n/a", u"n.a.", u"#n/a",
                           u"k.a.", u"undefined", u"unknown", u"unavailable", u"no data", u"not measured"});

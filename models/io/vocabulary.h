@@ -16,7 +16,8 @@ enum class Term {
     Zone,
     Value, ///< a name that does not describe the measurement
     Money,
-    Price, ///< money that can have three fraction digits
+    Price,     ///< money that can have three fraction digits
+    Converted, ///< an amount in another currency than that of the account
     Debit,
     Credit,
     Balance,

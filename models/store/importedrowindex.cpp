@@ -54,7 +54,9 @@ void ImportedRowIndex::addRevision(const RecordId &id, const Fields &fields)
     const auto &[instant, offset] = entry.recordedAt;
     const Candidate candidate{id, entry.category, entry.note, entry.values};
     m_byInstant.insert({entry.value.thousandths(), toEpochMilliseconds(instant)}, candidate);
-    m_byClockTime.insert({entry.value.thousandths(), toEpochMilliseconds(instant + offset)}, candidate);
+    m_usedTimes += {entry.category, toEpochMilliseconds(instant)};
+    if (!id.isDerived())
+        m_byClockTime.insert({entry.value.thousandths(), toEpochMilliseconds(instant + offset)}, candidate);
 }
 
 Result<bool> ImportedRowIndex::takeSimilarEntry(const ImportedEntry &entry)
@@ -69,25 +71,35 @@ Result<bool> ImportedRowIndex::takeSimilarEntry(const ImportedEntry &entry)
         const auto [begin, end] =
             std::as_const(*candidates).equal_range({fields.value.thousandths(), toEpochMilliseconds(time)});
         const auto match = std::find_if(begin, end, [&](const Candidate &candidate) {
-            return !m_matchedIds.contains(candidate.id) && candidate.fits(fields, text);
+            return !m_matchedIds.contains(candidate.id) &&
+                   candidate.fits(fields, text, entry.source->isMoney);
         });
         if (match != end) {
             m_matchedIds += match->id;
             return true;
         }
     }
+    const qint64 instant = toEpochMilliseconds(fields.recordedAt.instant);
+    const qint64 value = fields.value.thousandths();
+    const bool isSuspect = entry.source->isMoney ? m_byInstant.contains({value, instant}) ||
+                                                       m_byInstant.contains({-value, instant})
+                                                 : m_usedTimes.contains({fields.category, instant});
+    m_possibleDuplicateCount += isSuspect ? 1 : 0;
     return false;
 }
 
-bool ImportedRowIndex::Candidate::fits(const EntryFields &entry, const QString &rowText) const
+bool ImportedRowIndex::Candidate::fits(const EntryFields &entry, const QString &rowText, bool isMoney) const
 {
     for (const auto &[key, value] : values.asKeyValueRange()) {
         if (entry.values.value(key, value) != value)
             return false;
     }
     const bool isSameTracker = foldCategory(category) == foldCategory(entry.category);
+    // The user may have extended the note in the file. Equal payments with different ids come from different
+    // accounts or transactions.
     if (id.isDerived())
-        return isSameTracker && note == entry.note;
+        return isSameTracker &&
+               (note == entry.note ? !isMoney : note.contains(entry.note) || entry.note.contains(note));
     // Version 0.1 used one text column as the note, and another or none as the category.
     return note.isEmpty() ? isSameTracker || rowText.contains(category.simplified())
                           : rowText.contains(note.simplified());

@@ -38,6 +38,9 @@ public:
     ///
     /// The time and the primary value must be equal, and the other fields must not contradict the row.
     Result<bool> takeSimilarEntry(const ImportedEntry &entry);
+    /// Returns how often takeSimilarEntry() has found no match, but an entry that may be an outdated version
+    /// of the row: one with the same time and tracker or, for money, the same time and amount.
+    qint64 possibleDuplicateCount() const { return m_possibleDuplicateCount; }
 
 private:
     struct Candidate
@@ -47,7 +50,7 @@ private:
         QString note;
         EntryValues values;
 
-        bool fits(const EntryFields &entry, const QString &rowText) const;
+        bool fits(const EntryFields &entry, const QString &rowText, bool isMoney) const;
     };
 
     Result<void> loadCandidates();
@@ -60,6 +63,8 @@ private:
     Candidates m_byInstant;
     Candidates m_byClockTime; ///< finds entries that were imported in another time zone
     QSet<RecordId> m_matchedIds;
+    QSet<std::pair<QString, qint64>> m_usedTimes; ///< categories and instants of the candidates
+    qint64 m_possibleDuplicateCount = 0;
 };
 
 } // namespace daybook

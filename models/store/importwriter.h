@@ -66,6 +66,8 @@ public:
     Result<qint64> count(const QList<ImportedEntry> &entries);
     /// Returns the outcome for each entry of the last call to add() or count().
     const QList<ImportOutcome> &outcomes() const { return m_outcomes; }
+    /// See ImportedRowIndex::possibleDuplicateCount().
+    qint64 possibleDuplicateCount() const { return m_rowIndex.possibleDuplicateCount(); }
     /// Deletes those of \p entries that have a derived id and are unchanged since their import, and returns
     /// their number. Only counts them if \p isDryRun is true.
     Result<qint64> undo(const QList<ImportedEntry> &entries, bool isDryRun);

@@ -311,6 +311,10 @@
         <source>The date “%1” is ambiguous.</source>
         <translation>날짜 “%1”의 형식이 모호합니다.</translation>
     </message>
+    <message>
+        <source>Most amounts in the file are negative, so they would lower the totals of the tracker “%1”.</source>
+        <translation>파일의 금액 대부분이 음수이므로 “%1” 트래커의 합계가 줄어듭니다.</translation>
+    </message>
 </context>
 <context>
     <name>DateTimeFormat</name>
@@ -1206,6 +1210,10 @@
         <source>Only the import of a CSV file from another application can be undone.</source>
         <translation>다른 앱의 CSV 파일을 가져온 경우에만 실행 취소할 수 있습니다.</translation>
     </message>
+    <message>
+        <source>Some new entries have the same time as an existing entry. If the file was edited after an earlier import, check them for duplicates. Entries affected: %L1.</source>
+        <translation>일부 새 기록의 시간이 기존 기록과 같습니다. 이전에 가져온 후 파일을 수정했다면 중복 여부를 확인하세요. 해당 기록: %L1개.</translation>
+    </message>
 </context>
 <context>
     <name>Language</name>
@@ -2088,10 +2096,6 @@
 <context>
     <name>RoleDetector</name>
     <message>
-        <source>No column with dates was found.</source>
-        <translation>날짜가 있는 열을 찾지 못했습니다.</translation>
-    </message>
-    <message>
         <source>No column with values was found.</source>
         <translation>값이 있는 열을 찾지 못했습니다.</translation>
     </message>
@@ -2106,6 +2110,14 @@
     <message>
         <source>The file has no header, so the meaning of column %1 is unknown.</source>
         <translation>파일에 머리글이 없어 %1번 열의 의미를 알 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>No column has dates in a supported format.</source>
+        <translation>지원되는 형식의 날짜가 있는 열이 없습니다.</translation>
+    </message>
+    <message>
+        <source>Each row has a value in only one of two columns, so “%1” may be outgoing or incoming money.</source>
+        <translation>각 행에서 두 열 중 하나에만 값이 있으므로 “%1” 열은 출금 또는 입금일 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -2310,6 +2322,18 @@
     <message>
         <source>Times in UTC are converted to local time.</source>
         <translation>UTC 시간은 현지 시간으로 변환됩니다.</translation>
+    </message>
+    <message>
+        <source>column %1</source>
+        <translation>%1번 열</translation>
+    </message>
+    <message>
+        <source>Most amounts are positive, and no column shows whether they are payments or income. Reverse the signs if necessary.</source>
+        <translation>금액 대부분이 양수이며 지출인지 수입인지 알려 주는 열이 없습니다. 필요하면 부호를 반전하세요.</translation>
+    </message>
+    <message>
+        <source>CST, CDT and IST name several time zones and are ignored. Set the time zone if the times are not local.</source>
+        <translation>CST, CDT, IST는 여러 시간대를 뜻하므로 무시됩니다. 현지 시간이 아니라면 시간대를 설정하세요.</translation>
     </message>
 </context>
 <context>
@@ -3109,6 +3133,26 @@ Last error: %2</source>
     <message>
         <source>Use This Encoding</source>
         <translation>이 인코딩 사용</translation>
+    </message>
+    <message>
+        <source>Si&amp;gns:</source>
+        <translation>부호(&amp;G):</translation>
+    </message>
+    <message>
+        <source>As in the file</source>
+        <translation>파일 그대로</translation>
+    </message>
+    <message>
+        <source>Reversed</source>
+        <translation>반전</translation>
+    </message>
+    <message>
+        <source>Reverse the signs to import payments as positive amounts.</source>
+        <translation>지출을 양수로 가져오려면 부호를 반전하세요.</translation>
+    </message>
+    <message>
+        <source>Use Column as Note</source>
+        <translation>열을 메모로 사용</translation>
     </message>
 </context>
 <context>
@@ -4065,10 +4109,6 @@ Sign in to sync your entries with other devices.</source>
         <translation>이미 있는 기록 건너뛰기(&amp;S)</translation>
     </message>
     <message>
-        <source>Copy &amp;List</source>
-        <translation>목록 복사(&amp;L)</translation>
-    </message>
-    <message>
         <source>Import progress</source>
         <translation>가져오기 진행률</translation>
     </message>
@@ -4159,6 +4199,14 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>Import the file again to add the rest.</source>
         <translation>나머지를 추가하려면 파일을 다시 가져오세요.</translation>
+    </message>
+    <message>
+        <source>Copy Skipped &amp;List</source>
+        <translation>건너뛴 목록 복사(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Some data is left out or changed; see the Skipped tab.</source>
+        <translation>일부 데이터가 제외되거나 변경됩니다. 건너뜀 탭을 확인하세요.</translation>
     </message>
 </context>
 <context>

@@ -65,6 +65,9 @@ CsvMappingView::CsvMappingView(QWidget *parent)
         [&format](const QVariant &data) { format.dateOrder = static_cast<DateOrder>(data.toInt()); });
     m_timeZone = addComboBox(tr("Time &zone:"), u"timeZoneCombo"_s, zones,
                              [&format](const QVariant &data) { format.timeZone = data.toString(); });
+    m_signs =
+        addComboBox(tr("Si&gns:"), u"signsCombo"_s, {{tr("As in the file"), false}, {tr("Reversed"), true}},
+                    [this](const QVariant &data) { m_options.invertsSigns = data.toBool(); });
     m_table = addComboBox(tr("&Table:"), u"tableCombo"_s, {}, {});
     connect(m_table, &QComboBox::activated, this, &CsvMappingView::showTable);
 
@@ -127,6 +130,7 @@ void CsvMappingView::setReport(const ImportReport &report)
     selectItemData(m_decimalPoint, format.decimalPoint ? *format.decimalPoint : QVariant());
     selectItemData(m_dateOrder, format.dateOrder ? int(*format.dateOrder) : QVariant());
     selectItemData(m_timeZone, format.timeZone);
+    selectItemData(m_signs, report.invertsSigns);
     m_tables = report.tables;
     m_question = report.question;
     m_answers = m_question ? answersTo(*m_question) : QList<Answer>();
@@ -180,6 +184,8 @@ void CsvMappingView::setRole(const ColumnIndex &index, ColumnRole role)
         m_options.roles.removeIf(
             [&](const auto &other) { return other.key().table == index.table && *other == role; });
     m_options.roles[index] = role;
+    if (role == ColumnRole::Direction) // Lets the user correct an answer.
+        m_options.directions.clear();
 }
 
 QString CsvMappingView::questionText() const
@@ -200,6 +206,7 @@ QString CsvMappingView::questionText() const
         break;
     case Role: step = tr("Choose the role of the column."); break;
     case Direction: step = tr("Choose its meaning."); break;
+    case Sign: step = tr("Reverse the signs to import payments as positive amounts."); break;
     case Tracker: step = tr("Choose another tracker, or enter a new name."); break;
     }
     return m_question->text + u' ' + step;
@@ -209,8 +216,9 @@ QList<CsvMappingView::Answer> CsvMappingView::answersTo(const ImportQuestion &qu
 {
     using Topic = ImportQuestion::Topic;
     QList<Answer> list;
-    const auto addRole = [&](ColumnRole role) {
-        list += {ColumnRoleHeader::roleTitle(role), [this, column = question.column, role] {
+    const auto addRole = [&](ColumnRole role, const QString &text = {}) {
+        list += {text.isEmpty() ? ColumnRoleHeader::roleTitle(role) : text,
+                 [this, column = question.column, role] {
                      setRole(column, role);
                      Q_EMIT optionsChanged();
                  }};
@@ -225,6 +233,7 @@ QList<CsvMappingView::Answer> CsvMappingView::answersTo(const ImportQuestion &qu
         addItem(m_encoding, m_encoding->currentIndex(), tr("Use This Encoding"));
     if (QComboBox *comboBox = question.topic == Topic::DecimalPoint ? m_decimalPoint
                               : question.topic == Topic::DateOrder  ? m_dateOrder
+                              : question.topic == Topic::Sign       ? m_signs
                                                                     : nullptr) {
         for (int i = 0; i < comboBox->count(); ++i)
             addItem(comboBox, i, comboBox->itemText(i));
@@ -238,7 +247,7 @@ QList<CsvMappingView::Answer> CsvMappingView::answersTo(const ImportQuestion &qu
                          m_options.directions[text] = sign;
                          Q_EMIT optionsChanged();
                      }};
-        addRole(ColumnRole::Note);
+        addRole(ColumnRole::Note, tr("Use Column as Note"));
     }
     return list;
 }

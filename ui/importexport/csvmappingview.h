@@ -62,6 +62,7 @@ private:
     QComboBox *m_decimalPoint = nullptr;
     QComboBox *m_dateOrder = nullptr;
     QComboBox *m_timeZone = nullptr;
+    QComboBox *m_signs = nullptr;
     QComboBox *m_table = nullptr;
     QTableWidget *m_rows;
     ColumnRoleHeader *m_header;

@@ -47,7 +47,7 @@ ImportDialog::ImportDialog(const QString &path, const TrackerList &trackers, QWi
       m_summary(createWrappingLabel()),
       m_progress(new QProgressBar),
       m_message(new InlineMessage),
-      m_copyButton(new QPushButton(themedIcon(QLatin1StringView("copy")), tr("Copy &List"))),
+      m_copyButton(new QPushButton(themedIcon(QLatin1StringView("copy")), tr("Copy Skipped &List"))),
       m_importButton(new QPushButton(tr("&Import"))),
       m_closeButton(new QPushButton)
 {
@@ -55,8 +55,12 @@ ImportDialog::ImportDialog(const QString &path, const TrackerList &trackers, QWi
     setupUi();
     resize(QSize(fontMetrics().averageCharWidth() * 150, fontMetrics().lineSpacing() * 44)
                .boundedTo(screen()->availableSize() * 9 / 10));
-    connect(m_mapping, &CsvMappingView::optionsChanged, this, [this] {
-        m_result->clearChoices(); // The series may have other names now.
+    connect(m_mapping, &CsvMappingView::optionsChanged, this, [this, previous = ImportOptions()]() mutable {
+        const ImportOptions &options = m_mapping->options();
+        if (options.roles != previous.roles || options.format.encoding != previous.format.encoding ||
+            options.format.separator != previous.format.separator)
+            m_result->clearChoices(); // The series may have other names now.
+        previous = options;
         requestPreview();
     });
     connect(m_result, &ImportResultView::choicesChanged, this, &ImportDialog::requestPreview);
@@ -230,6 +234,11 @@ QString ImportDialog::summaryText() const
         sentences << tr("Import the file again to add the rest.");
     if (report.invalid > 0)
         sentences << tr("%Ln row(s) cannot be read.", nullptr, static_cast<int>(report.invalid));
+    const auto isLeftOut = [](const SkippedRow &row) {
+        return row.reason == SkippedRow::Reason::NoValues || row.reason == SkippedRow::Reason::FailedPayment;
+    };
+    if (!report.notices.isEmpty() || std::ranges::any_of(report.skippedRows, isLeftOut))
+        sentences << tr("Some data is left out or changed; see the Skipped tab.");
     return sentences.join(QLatin1Char(' '));
 }
 

@@ -52,16 +52,21 @@ QStringList textFieldNames()
     return names << u"note"_s;
 }
 
-/// Also shows the values for which \p tracker has no field, because an export may define it later.
+/// Names the values if there are several. Includes those for which \p tracker has no field yet.
 QString previewValues(const Tracker &tracker, const EntryFields &entry, const QLocale &locale)
 {
+    if (tracker.fields.size() == 1 && entry.values.isEmpty())
+        return formatValues(tracker, entry, locale);
     EntryValues remaining = entry.values;
-    for (const TrackerField &field : tracker.visibleFields())
+    QStringList values;
+    for (const TrackerField &field : tracker.fields) {
+        if (const auto value = tracker.valueOf(entry, field.key))
+            values += field.name + u' ' + withUnit(formatValue(field, *value, locale), field.unit, locale);
         remaining.remove(field.key);
-    QString text = formatValues(tracker, entry, locale);
-    for (const Decimal value : std::as_const(remaining))
-        text += " / "_L1 + fieldText(value, locale);
-    return text;
+    }
+    for (const auto &[key, value] : remaining.asKeyValueRange())
+        values += key + u' ' + fieldText(value, locale);
+    return values.join(" · "_L1);
 }
 
 } // namespace

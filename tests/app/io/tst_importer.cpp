@@ -82,6 +82,8 @@ private Q_SLOTS:
     void matchesEntriesWithoutDerivedId_data();
     void matchesEntriesWithoutDerivedId();
     void matchesEntriesAfterColumnsAreRenamed();
+    void comparesWithEarlierImport_data();
+    void comparesWithEarlierImport();
     void undoesEntriesAndTrackerInOneStep();
     void remembersOptionsPerHeaderAndAccount();
     void reportsBadRows_data();
@@ -537,6 +539,35 @@ void TestImporter::matchesEntriesAfterColumnsAreRenamed()
         runImport(paths(), write("Date,Systolic,Diastolic\n2026-02-14,120,75\n2026-02-14,120,80\n"));
     QCOMPARE(report.added, 1);
     QCOMPARE(report.skippedRows.value(0).line, 3);
+}
+
+void TestImporter::comparesWithEarlierImport_data()
+{
+    QTest::addColumn<QByteArray>("first");
+    QTest::addColumn<QByteArray>("second");
+    QTest::addColumn<qint64>("added");
+    QTest::addColumn<bool>("warns");
+    const auto row = [](const char *name, const QByteArray &header, const char *first, const char *second,
+                        qint64 added, bool warns) {
+        QTest::newRow(name) << header + first << header + second << added << warns;
+    };
+    row("note added", "Date,Weight,Note\n", "2026-02-14,70,", "2026-02-14,70,party", 0, false);
+    row("value changed", "Date,Steps\n", "2026-02-14,1200", "2026-02-14,9100", 1, true);
+    row("other account", "Date,Account,Amount\n", "2026-02-14,10000001,-5", "2026-02-14,10000002,-5", 1,
+        true);
+    row("other offset", "Date,Value\n", "2026-10-25T02:30+02:00,1", "2026-10-25T02:30+01:00,1", 1, false);
+    row("sign from the balance", "Date,Amount,Balance\n", "2026-02-14,10,990\n2026-02-15,20,970",
+        "2026-02-15,20,970", 0, false);
+}
+
+void TestImporter::comparesWithEarlierImport()
+{
+    QFETCH(QByteArray, first);
+    QFETCH(QByteArray, second);
+    QVERIFY(runImport(paths(), write(first)).added > 0);
+    const ImportReport report = runImport(paths(), write(second));
+    QTEST(report.added, "added");
+    QTEST(report.notices.join(u' ').contains(u"duplicates"), "warns");
 }
 
 void TestImporter::undoesEntriesAndTrackerInOneStep()

@@ -1,5 +1,6 @@
 #include "models/io/csvimport.h"
 
+#include "models/tracker/trackertemplates.h"
 #include "tests/support/files.h"
 #include "tests/support/testing.h"
 
@@ -22,7 +23,8 @@ QStringList describeImport(const QByteArray &bytes, const ImportOptions &options
     context.today = QDate(2026, 12, 1);
     CsvImport csv(options, context, report);
     if (!csv.parse(bytes, [](double) { return true; })) {
-        const QStringList topics = u"encoding decimal dates time value role direction tracker"_s.split(u' ');
+        const QStringList topics =
+            u"encoding decimal dates time value role direction sign tracker"_s.split(u' ');
         return {report.question ? u"question: "_s + topics.at(int(report.question->topic)) : u"error"_s};
     }
     QStringList lines;
@@ -65,7 +67,8 @@ QList<RecordId> derivedIds(const QByteArray &bytes, const ImportOptions &options
     return ids;
 }
 
-/// Returns an account with one tracker for each of \p definitions.
+/// Returns an account with one tracker for each of \p definitions, and the templates for gas, sleep and
+/// expenses.
 TrackerList trackersWith(const QList<std::pair<QString, QList<TrackerField>>> &definitions)
 {
     QList<Record> records;
@@ -73,6 +76,11 @@ TrackerList trackersWith(const QList<std::pair<QString, QList<TrackerField>>> &d
         Tracker tracker = Tracker::forCategory(name);
         tracker.fields = fields;
         records += {trackerCollection(), tracker.id(), tracker.toFields()};
+    }
+    for (const TrackerTemplate &predefined : trackerTemplates(QLocale::c())) {
+        const Tracker tracker = TrackerList().prepareNew(predefined.tracker);
+        if (QStringList{u"gas"_s, u"sleep"_s, u"expenses"_s}.contains(predefined.id))
+            records += {trackerCollection(), tracker.id(), tracker.toFields()};
     }
     return {records, {}};
 }
@@ -98,6 +106,7 @@ private Q_SLOTS:
     void usesLocalZoneAndDayStart();
     void reportsEverythingLeftOut();
     void derivedIdNeverChanges();
+    void derivedIdIgnoresColumnOrder();
     void derivesIdFromContent_data();
     void derivesIdFromContent();
 };
@@ -165,6 +174,13 @@ void TestCsvImport::appliesRule_data()
         "02-03T08:00:00+09:00 : 1; invalid: line 3");
     row("offset in the header", "Time (GMT-05:00),Value\n2026-02-03 08:00,1\n", "02-03T08:00:00-05:00 : 1");
     row("epoch seconds without a header", "1771052520,5\n", "02-14T08:02:00 : 5");
+    row("zone above the header", "Timezone: UTC\nTime,Value\n2026-02-03 08:00,1\n", "02-03T09:00:00 : 1");
+    row("AM and PM in a column", "Date,Time,Half,Value\n2026-02-03,12:30,AM,1\n2026-02-03,8:30,PM,2\n",
+        "02-03T00:30:00 : 1 | AM; 02-03T20:30:00 : 2 | PM");
+    row("creation date", "creationDate,startDate,value\n2026-02-20,2026-02-03,1\n", "02-03 : 1");
+    row("lists side by side", "Date,Mood,,Date,Pain\n2026-02-03,1,,2026-02-04,2\n", "02-03 Mood: 1");
+    row("year of another calendar", "14/02/2569,1\n", "invalid: line 1");
+    row("time of a run", "Date,Distance,Time\n2026-02-03,4,21:30\n", "question: role");
     row("nonexistent time", "2026-03-29 02:30,1\n2026-03-29 02:30+01:00,2\n0001-01-01T00:30:00+01:00,3\n",
         "03-29T02:30:00 : 2; invalid: line 1; invalid: line 3");
     row("repeated hour", "2026-10-25 01:00,1\n2026-10-25 02:00,2\n2026-10-25 02:00,3\n",
@@ -179,6 +195,15 @@ void TestCsvImport::appliesRule_data()
     // Money
     row("debit and credit", "Date,Paid out,Paid in\n2026-02-03,5.00,\n2026-02-04,,7.00\n2026-02-05,x,\n",
         "02-03 Amount (amount): -5; 02-04 Amount (amount): 7; invalid: line 4");
+    row("purchase and refund", "Date,Type,Amount\n2026-02-03,Purchase,5\n2026-02-04,Refund,5\n",
+        "02-03 Amount (amount): -5; 02-04 Amount (amount): 5");
+    row("unknown debit and credit", "Pvm,Aa,Bb\n2026-02-03,5.25,\n2026-02-04,,100000\n", "question: role");
+    row("original amount", "Date,Amount,Original Amount\n2026-02-03,-5,6\n", "02-03 Amount (amount): -5");
+    row("subtotal", "Date,Text,Amount\n2026-02-03,a,-1\n2026-02-04,b,-2\n2026-02-28,Total February,-3\n",
+        "02-03 Amount (amount): -1 | a; 02-04 Amount (amount): -2 | b");
+    row("foreign currencies", "Date,Amount,Gross,Currency\n2026-02-03,-5,6,USD\n2026-02-04,-7,8,CHF\n",
+        "02-03 Amount (amount): -5; 02-03 Gross (amount): 6 USD; 02-04 Amount (amount): -7; 02-04 "
+        "Gross (CHF) (amount): 8 CHF");
     row("negative debits", "Date,Debit,Credit\n2026-02-03,-5.00,\n", "02-03 Amount (amount): -5");
     row("only credits are marked", "Date,Amount\n2026-02-03,5.00\n2026-02-04,7.00 CR\n",
         "02-03 Amount (amount): -5; 02-04 Amount (amount): 7");
@@ -228,6 +253,10 @@ void TestCsvImport::appliesRule_data()
     row("meter and consumption", "Datum;Zählerstand;Verbrauch\n01.01.2026;1200;90\n01.02.2026;1300;100\n",
         "01-01 Verbrauch (amount): 90; 01-01 Zählerstand (meter): 1200; 02-01 Verbrauch (amount): 100; 02-01 "
         "Zählerstand (meter): 1300");
+    row("names of users", "Date,Name,Weight\n2026-02-03,A,80\n2026-02-04,B,60\n",
+        "02-03 Weight (A): 80; 02-04 Weight (B): 60");
+    row("one sensor per file", "Date,Sensor,Temperature\n2026-02-03,Cellar,9\n",
+        "02-03 Temperature (Cellar): 9");
     row("two users", "Date,User,Weight\n2026-02-03,1,80\n2026-02-04,2,60\n",
         "02-03 Weight (1): 80; 02-04 Weight (2): 60");
 
@@ -237,6 +266,13 @@ void TestCsvImport::appliesRule_data()
         "02-03 : 1; 02-05 : 3; invalid: line 3");
     row("unquoted decimal commas", "Date,Value\n2026-02-03,1,5\n2026-02-04,2,5\n",
         "invalid: line 2; invalid: line 3");
+    row("number split into the note", "Date,Value,Note\n2026-02-03,1.5,a\n2026-02-04,1,250.00\n",
+        "02-03 : 1.5 | a; invalid: line 3");
+    row("missing cell before an empty note",
+        "Date,Aa,Bb,Note\n2026-02-03,1,2,\n2026-02-04,2,\n2026-02-05,1,2,\n",
+        "02-03 Aa: Aa 1, Bb 2; 02-05 Aa: Aa 1, Bb 2; invalid: line 3");
+    row("wrong decimal separator", "Date;Value\n2026-02-03;70,1\n2026-02-04;70.250\n",
+        "02-03 : 70.1; invalid: line 3");
     row("missing cell", "Date,Sys,Dia,Pulse\n2026-02-03,120,80,60\n2026-02-04,120,60\n",
         "02-03 Blood Pressure: Sys 120, Dia 80, Pulse 60; invalid: line 3");
     row("text row between entries", "Date;Value\n2026-02-03;1\nsome;words\n2026-02-04;2\n",
@@ -281,6 +317,9 @@ void TestCsvImport::appliesOptions_data()
     row("tracker and kind of a series", twoSeries,
         {.trackers = {{u"Pain"_s, u"Back"_s}}, .kinds = {{u"Mood"_s, TrackerKind::Amount}}},
         "02-03 Mood (amount): 1; 02-04 Back: 2");
+    row("reversed signs", "Date,Amount\n2026-02-03,-5\n", {.invertsSigns = true}, "02-03 Amount (amount): 5");
+    row("one of two amount columns", "Pvm,Aa,Bb\n2026-02-03,5.25,\n2026-02-04,,7\n",
+        {.roles = {{{0, 1}, ColumnRole::Debit}}}, "02-03 Amount (amount): -5.25; 02-04 Amount (amount): 7");
     row("missing series", twoSeries, {.trackers = {{u"Other"_s, u"Back"_s}}}, "error");
     row("direction", "Date,Amount,Irány\n2026-02-03,5,T\n2026-02-04,7,J\n2026-02-05,1,T\n",
         {.directions = {{u"T"_s, -1}}},
@@ -307,6 +346,11 @@ void TestCsvImport::usesExistingTrackers_data()
     row("same meaning and unit", "Datum;Gewicht (kg);Fett\n03.02.2026;80;20\n", "",
         "02-03 Scale: Weight 80 kg, Fett 20");
     row("tracker with a qualified name", "Date,Mood\n2026-02-03,1\n", "", "02-03 Mood: 1");
+    row("consumption and a meter", "Date,Gas\n2026-02-03,9\n2026-02-04,7\n", "",
+        "02-03 Gas (2): 9; 02-04 Gas (2): 7");
+    row("one reading of a meter", "Date,Gas\n2026-02-03,900\n", "", "02-03 Gas (meter): 900 m³");
+    row("minutes and a duration", "Date,Sleep\n2026-02-03,450\n", "", "02-03 Sleep (2): 450");
+    row("payments and positive expenses", "Date,Amount\n2026-02-03,-5\n", "Expenses", "question: sign");
     row("other unit", "Date,Weight (lb)\n2026-02-03,176\n", "", "02-03 Weight: 176 lb");
     row("other unit in the chosen tracker", "Date,Weight (lb)\n2026-02-03,176\n", "Scale",
         "question: tracker");
@@ -363,6 +407,12 @@ void TestCsvImport::derivedIdNeverChanges()
 {
     QCOMPARE(derivedIds("Date,Payee,Amount\n2026-02-14,Bakery,-4.20\n").first().toString(),
              u"019c5972-7800-8439-ad4c-a9200ab93c2a"_s);
+}
+
+void TestCsvImport::derivedIdIgnoresColumnOrder()
+{
+    QCOMPARE(derivedIds("Date,Aa,Bb,Cc,Dd\n2026-02-14,1,2,x,y\n").first(),
+             derivedIds("Dd,Cc,Bb,Aa,Date\ny,x,2,1,2026-02-14\n").first());
 }
 
 void TestCsvImport::derivesIdFromContent_data()
