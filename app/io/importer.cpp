@@ -36,8 +36,8 @@ constexpr qint64 maxCsvMegabytes = 256;
 constexpr double analysisShare = 0.2;
 /// A batch of this size holds the write lock for less than the duration of a frame.
 constexpr qsizetype importBatchSize = 200;
-/// The pause between batches. Other writers poll for the database lock every millisecond.
-constexpr unsigned long importPauseMs = 2;
+/// Extends the time between batches beyond the millisecond at which other writers poll for the write lock.
+constexpr unsigned long importPauseMs = 1;
 
 SkippedRow invalidJsonRow(qint64 line, const QString &detail = {})
 {

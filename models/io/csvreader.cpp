@@ -35,11 +35,12 @@ CsvDocument::CsvDocument(QString text, QChar separator, Quoting quoting)
     while (m_position < m_text.size()) {
         CsvRow row{m_line, {}, followsEmptyRow};
         row.cells.reserve(m_rows.isEmpty() ? 0 : m_rows.last().cells.size());
-        do
-            row.cells.append(readCell(row));
-        while (m_position < m_text.size() && m_text[m_position++] == m_separator);
-        if (QStringView(m_text).mid(m_position - 1, 2) == u"\r\n")
+        row.cells.append(readCell(row));
+        while (QStringView(m_text).mid(m_position, 1) == m_separator) {
             ++m_position;
+            row.cells.append(readCell(row));
+        }
+        m_position += QStringView(m_text).mid(m_position, 2) == u"\r\n" ? 2 : 1;
         ++m_line;
         followsEmptyRow = row.filledCount() == 0;
         if (!followsEmptyRow)

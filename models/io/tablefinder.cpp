@@ -251,8 +251,8 @@ private:
     void appendFooter(TypedRows rows)
     {
         size_t end = m_layout.tables.isEmpty() ? 0 : rows.size();
-        for (size_t i = end; i-- > 0 && !rows[i].hasDate;)
-            end = startsTable(rows, i) ? i : end;
+        for (size_t i = end; i > 0 && !rows[i - 1].hasDate; --i)
+            end = startsTable(rows, i - 1) ? i - 1 : end;
         append(rows.first(end));
         for (const TypedRow &typed : rows.subspan(end))
             m_layout.otherRows += typed.row;

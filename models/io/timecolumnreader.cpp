@@ -119,7 +119,7 @@ std::optional<OffsetDateTime> TimeColumnReader::resolve(const WrittenTime &time,
         result->instant >= clockTimeOf({9999, 12, 31}, 24h))
         return std::nullopt;
     m_previousTimes[series] = result->instant;
-    // UTC says nothing about the clock that the user saw.
+    // Applications write UTC regardless of the local time zone, so the offset 0 is not displayed.
     if (result->utcOffset != 0min || m_mapped.isDaybookFormat)
         return result;
     const auto isUtc = [](const QString &name) { return parseUtcOffset(name) == 0min; };

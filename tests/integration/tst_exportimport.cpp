@@ -2,6 +2,8 @@
 #include "tests/integration/systemfixture.h"
 #include "tests/support/testing.h"
 
+#include <QDir>
+
 namespace daybook::tst_exportimport {
 
 using namespace Qt::StringLiterals;
@@ -105,6 +107,24 @@ private Q_SLOTS:
         QCOMPARE(fresh.runCli({u"sync"_s}).exitCode, 0);
         QVERIFY(setup.serverEntries().size() == onServer.size() &&
                 !setup.serverEntries().value(ids[1]).deleted);
+    }
+
+    void removingDataRemovesSavedOptions()
+    {
+        const SystemFixture setup;
+        QVERIFY(setup.isReady());
+        const auto savedFiles = [&setup] {
+            return QDir(setup.client.dataFolder()).entryList({u"import-options*"_s});
+        };
+        QCOMPARE(
+            setup.client
+                .runCli({u"import"_s, u"-"_s, u"--map"_s, u"Mood=Private"_s}, "Date,Mood\n2026-02-14,1\n")
+                .exitCode,
+            0);
+        QCOMPARE(savedFiles().size(), 1);
+        QCOMPARE(setup.sync().exitCode, 0);
+        QCOMPARE(setup.client.runCli({u"sign-out"_s, u"--remove-data"_s}).exitCode, 0);
+        QCOMPARE(savedFiles(), QStringList());
     }
 };
 

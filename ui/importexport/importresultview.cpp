@@ -66,7 +66,7 @@ QString previewValues(const Tracker &tracker, const EntryFields &entry, const QL
     }
     for (const auto &[key, value] : remaining.asKeyValueRange())
         values += key + u' ' + fieldText(value, locale);
-    return values.join(" · "_L1);
+    return values.join(u" · "_s);
 }
 
 } // namespace

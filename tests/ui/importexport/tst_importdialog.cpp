@@ -68,6 +68,14 @@ private Q_SLOTS:
                 (Roles{{{0, 0}, ColumnRole::Note}, {{0, 1}, label}}));
     }
 
+    void previewNamesSeveralValues()
+    {
+        ImportReport several = report(1, 0);
+        several.preview.first().values.insert(QStringLiteral("fee"), Decimal());
+        m_dialog->setReport(several);
+        QVERIFY(list(0)->topLevelItem(0)->text(2).endsWith(u"45.85 · fee 0"));
+    }
+
     void offersDeletedEntriesAndSavedOptions()
     {
         m_dialog->setReport(report(1, 0));
