@@ -75,6 +75,12 @@ private Q_SLOTS:
                 .json()["added"_L1]
                 .toInt(-1);
         };
+        // Entries with the same time are exported in the order in which the device has stored them.
+        const auto exportedRows = [](const Installation &device) {
+            QByteArrayList rows = device.runCli({u"export"_s, u"-"_s}).output.split('\n');
+            std::ranges::sort(rows);
+            return rows;
+        };
         // One device imports in another time zone, and another before it signs in.
         Installation traveling(setup.path(u"traveling"_s));
         traveling.setEnvironment(u"TZ"_s, u"Asia/Seoul"_s);
@@ -99,8 +105,7 @@ private Q_SLOTS:
             const ProcessResult synced = device->runCli({u"sync"_s});
             QVERIFY2(synced.exitCode == 0, synced.description());
             QCOMPARE(import(*device), 0);
-            QCOMPARE(device->runCli({u"export"_s, u"-"_s}).output,
-                     setup.client.runCli({u"export"_s, u"-"_s}).output);
+            QCOMPARE(exportedRows(*device), exportedRows(setup.client));
         }
         QVERIFY(setup.serverEntries() == onServer);
         QCOMPARE(import(fresh, {u"--restore-deleted"_s}), 1);
