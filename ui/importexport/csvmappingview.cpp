@@ -44,30 +44,30 @@ CsvMappingView::CsvMappingView(QWidget *parent)
     }
     m_encoding =
         addComboBox(tr("En&coding:"), u"encodingCombo"_s, encodings,
-                    [&format](const QVariant &data) { format.encoding = data.toString().toLatin1(); });
+                    [&format](const QVariant &choice) { format.encoding = choice.toString().toLatin1(); });
     m_separator = addComboBox(tr("Se&parator:"), u"separatorCombo"_s,
                               {{tr("Comma"), QChar(u',')},
                                {tr("Semicolon"), QChar(u';')},
                                {tr("Tab"), QChar(u'\t')},
                                {tr("Vertical bar"), QChar(u'|')}},
-                              [this](const QVariant &data) {
-                                  m_options.format.separator = data.toChar();
+                              [this](const QVariant &choice) {
+                                  m_options.format.separator = choice.toChar();
                                   m_options.roles.clear(); // The file has other columns now.
                               });
-    m_decimalPoint = addComboBox(tr("N&umbers:"), u"decimalPointCombo"_s,
-                                 {{tr("1,234.5"), QChar(u'.')}, {tr("1.234,5"), QChar(u',')}},
-                                 [&format](const QVariant &data) { format.decimalPoint = data.toChar(); });
+    m_decimalPoint = addComboBox(
+        tr("N&umbers:"), u"decimalPointCombo"_s, {{tr("1,234.5"), QChar(u'.')}, {tr("1.234,5"), QChar(u',')}},
+        [&format](const QVariant &choice) { format.decimalPoint = choice.toChar(); });
     m_dateOrder = addComboBox(
         tr("&Dates:"), u"dateOrderCombo"_s,
         {{tr("Day, month, year"), int(DateOrder::DayFirst)},
          {tr("Month, day, year"), int(DateOrder::MonthFirst)},
          {tr("Year, month, day"), int(DateOrder::YearFirst)}},
-        [&format](const QVariant &data) { format.dateOrder = static_cast<DateOrder>(data.toInt()); });
+        [&format](const QVariant &choice) { format.dateOrder = static_cast<DateOrder>(choice.toInt()); });
     m_timeZone = addComboBox(tr("Time &zone:"), u"timeZoneCombo"_s, zones,
-                             [&format](const QVariant &data) { format.timeZone = data.toString(); });
+                             [&format](const QVariant &choice) { format.timeZone = choice.toString(); });
     m_signs =
         addComboBox(tr("Si&gns:"), u"signsCombo"_s, {{tr("As in the file"), false}, {tr("Reversed"), true}},
-                    [this](const QVariant &data) { m_options.invertsSigns = data.toBool(); });
+                    [this](const QVariant &choice) { m_options.invertsSigns = choice.toBool(); });
     m_table = addComboBox(tr("&Table:"), u"tableCombo"_s, {}, {});
     connect(m_table, &QComboBox::activated, this, &CsvMappingView::showTable);
 
