@@ -34,28 +34,28 @@ set_source_files_properties(statistics/rational.cpp PROPERTIES SKIP_UNITY_BUILD_
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(uchardet REQUIRED IMPORTED_TARGET uchardet)
 add_library(daybook_io STATIC
-  io/columnprofile.cpp io/columnprofile.h
+  io/csv/columnprofile.cpp io/csv/columnprofile.h
   io/csvformat.cpp io/csvformat.h
-  io/csvimport.cpp io/csvimport.h
-  io/csvreader.cpp io/csvreader.h
+  io/csv/csvimport.cpp io/csv/csvimport.h
+  io/csv/csvreader.cpp io/csv/csvreader.h
   io/datetimeparser.cpp io/datetimeparser.h
   io/exportscope.h
   io/importedentry.h
   io/importoptions.cpp io/importoptions.h
   io/importtypes.cpp io/importtypes.h
   io/jsonarraysplitter.cpp io/jsonarraysplitter.h
-  io/numberparser.cpp io/numberparser.h
-  io/roledetector.cpp io/roledetector.h
-  io/runningbalance.cpp io/runningbalance.h
-  io/seriesbuilder.cpp io/seriesbuilder.h
-  io/sourcetable.h
-  io/tablefinder.cpp io/tablefinder.h
-  io/tablereader.cpp io/tablereader.h
+  io/csv/numberparser.cpp io/csv/numberparser.h
+  io/csv/roledetector.cpp io/csv/roledetector.h
+  io/csv/runningbalance.cpp io/csv/runningbalance.h
+  io/csv/seriesbuilder.cpp io/csv/seriesbuilder.h
+  io/csv/sourcetable.h
+  io/csv/tablefinder.cpp io/csv/tablefinder.h
+  io/csv/tablereader.cpp io/csv/tablereader.h
   io/textencoding.cpp io/textencoding.h
-  io/timecolumnreader.cpp io/timecolumnreader.h
+  io/csv/timecolumnreader.cpp io/csv/timecolumnreader.h
   io/timeresolver.cpp io/timeresolver.h
-  io/trackerplanner.cpp io/trackerplanner.h
-  io/vocabulary.cpp io/vocabulary.h)
+  io/csv/trackerplanner.cpp io/csv/trackerplanner.h
+  io/csv/vocabulary.cpp io/csv/vocabulary.h)
 target_link_libraries(daybook_io PUBLIC daybook_tracker PRIVATE PkgConfig::uchardet)
 
 # Entry queries and commands on the SQLite database.

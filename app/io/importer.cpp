@@ -3,7 +3,7 @@
 #include "app/io/exportformatter.h"
 #include "app/io/savedimportoptions.h"
 #include "app/profile/profilepaths.h"
-#include "models/io/csvimport.h"
+#include "models/io/csv/csvimport.h"
 #include "models/io/jsonarraysplitter.h"
 #include "models/store/entrystore.h"
 #include "models/store/importwriter.h"

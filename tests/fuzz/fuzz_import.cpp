@@ -1,4 +1,4 @@
-#include "models/io/csvimport.h"
+#include "models/io/csv/csvimport.h"
 
 #include <QSet>
 

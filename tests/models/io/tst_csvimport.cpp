@@ -1,4 +1,4 @@
-#include "models/io/csvimport.h"
+#include "models/io/csv/csvimport.h"
 
 #include "models/tracker/trackertemplates.h"
 #include "tests/support/files.h"

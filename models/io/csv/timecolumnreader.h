@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/io/roledetector.h"
+#include "models/io/csv/roledetector.h"
 #include "models/io/timeresolver.h"
 
 #include <map>

@@ -1,9 +1,9 @@
-#include "models/io/roledetector.h"
+#include "models/io/csv/roledetector.h"
 
 #include "models/entry/fieldtext.h"
+#include "models/io/csv/numberparser.h"
+#include "models/io/csv/runningbalance.h"
 #include "models/io/csvformat.h"
-#include "models/io/numberparser.h"
-#include "models/io/runningbalance.h"
 #include "models/io/timeresolver.h"
 #include "models/tracker/trackerlist.h"
 

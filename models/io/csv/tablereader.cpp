@@ -1,8 +1,8 @@
-#include "models/io/tablereader.h"
+#include "models/io/csv/tablereader.h"
 
 #include "models/entry/fieldtext.h"
+#include "models/io/csv/runningbalance.h"
 #include "models/io/csvformat.h"
-#include "models/io/runningbalance.h"
 #include "sync/core/text.h"
 
 #include <QRegularExpression>

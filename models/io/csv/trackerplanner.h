@@ -1,7 +1,7 @@
 #pragma once
 
+#include "models/io/csv/seriesbuilder.h"
 #include "models/io/importtypes.h"
-#include "models/io/seriesbuilder.h"
 
 namespace daybook {
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "models/io/numberparser.h"
-#include "models/io/sourcetable.h"
-#include "models/io/timecolumnreader.h"
+#include "models/io/csv/numberparser.h"
+#include "models/io/csv/sourcetable.h"
+#include "models/io/csv/timecolumnreader.h"
 
 namespace daybook {
 

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "models/io/csv/roledetector.h"
+#include "models/io/csv/trackerplanner.h"
 #include "models/io/importedentry.h"
-#include "models/io/roledetector.h"
-#include "models/io/trackerplanner.h"
 
 #include <list>
 #include <memory>

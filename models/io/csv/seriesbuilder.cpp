@@ -1,4 +1,4 @@
-#include "models/io/seriesbuilder.h"
+#include "models/io/csv/seriesbuilder.h"
 
 #include <numeric>
 

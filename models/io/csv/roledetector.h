@@ -1,8 +1,8 @@
 #pragma once
 
-#include "models/io/columnprofile.h"
+#include "models/io/csv/columnprofile.h"
+#include "models/io/csv/tablefinder.h"
 #include "models/io/importtypes.h"
-#include "models/io/tablefinder.h"
 
 #include <QCoreApplication>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/io/sourcetable.h"
+#include "models/io/csv/sourcetable.h"
 #include "models/tracker/trackerlist.h"
 
 #include <QCoreApplication>

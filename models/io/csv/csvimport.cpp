@@ -1,8 +1,8 @@
-#include "models/io/csvimport.h"
+#include "models/io/csv/csvimport.h"
 
 #include "models/entry/fieldtext.h"
+#include "models/io/csv/tablereader.h"
 #include "models/io/csvformat.h"
-#include "models/io/tablereader.h"
 #include "models/io/textencoding.h"
 
 #include <QCryptographicHash>

@@ -1,4 +1,4 @@
-#include "models/io/vocabulary.h"
+#include "models/io/csv/vocabulary.h"
 
 #include "models/entry/textsearch.h"
 #include "models/tracker/tracker.h"

@@ -1,7 +1,7 @@
-#include "models/io/columnprofile.h"
+#include "models/io/csv/columnprofile.h"
 
-#include "models/io/numberparser.h"
-#include "models/io/tablefinder.h"
+#include "models/io/csv/numberparser.h"
+#include "models/io/csv/tablefinder.h"
 
 #include <QRegularExpression>
 

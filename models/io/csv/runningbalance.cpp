@@ -1,4 +1,4 @@
-#include "models/io/runningbalance.h"
+#include "models/io/csv/runningbalance.h"
 
 namespace daybook {
 

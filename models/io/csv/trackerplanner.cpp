@@ -1,4 +1,4 @@
-#include "models/io/trackerplanner.h"
+#include "models/io/csv/trackerplanner.h"
 
 using namespace Qt::StringLiterals;
 

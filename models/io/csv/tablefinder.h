@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/io/csvreader.h"
+#include "models/io/csv/csvreader.h"
 
 namespace daybook {
 

@@ -1,4 +1,4 @@
-#include "models/io/csvreader.h"
+#include "models/io/csv/csvreader.h"
 
 #include "models/io/datetimeparser.h"
 

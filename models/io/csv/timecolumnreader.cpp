@@ -1,4 +1,4 @@
-#include "models/io/timecolumnreader.h"
+#include "models/io/csv/timecolumnreader.h"
 
 #include <QRegularExpression>
 
