@@ -38,15 +38,20 @@ add_library(daybook_application STATIC
   reportcontroller.cpp reportcontroller.h
   sessioncontroller.cpp sessioncontroller.h
   trackercontroller.cpp trackercontroller.h
+  inspector/diagnosticrows.cpp inspector/diagnosticrows.h
+  inspector/diagnostics.cpp inspector/diagnostics.h
+  inspector/inspectorcontroller.cpp inspector/inspectorcontroller.h
+  inspector/scenariolauncher.cpp inspector/scenariolauncher.h
+  inspector/seconddevice.cpp inspector/seconddevice.h
   jobs/accounttransferjob.cpp jobs/accounttransferjob.h
   jobs/bulkeditjob.cpp jobs/bulkeditjob.h
-  jobs/diagnosticrows.cpp jobs/diagnosticrows.h
-  jobs/diagnostics.cpp jobs/diagnostics.h
   jobs/importexportjob.cpp jobs/importexportjob.h
   jobs/jobqueue.cpp jobs/jobqueue.h
   jobs/reloadthrottle.h
   jobs/reportloader.cpp jobs/reportloader.h
-  jobs/statisticsloader.cpp jobs/statisticsloader.h)
+  jobs/statisticsloader.cpp jobs/statisticsloader.h
+  scenarios/scenariorun.cpp scenarios/scenariorun.h
+  scenarios/scenarios.cpp scenarios/scenarios.h)
 target_link_libraries(daybook_application PUBLIC daybook_profile daybook_protocol daybook_ui Qt6::Concurrent)
 if(DAYBOOK_NOTIFICATIONS)
   find_package(Qt6 REQUIRED COMPONENTS DBus)
@@ -56,7 +61,6 @@ if(DAYBOOK_NOTIFICATIONS)
 endif()
 
 add_executable(daybook
-  demo/guidedtour.cpp demo/guidedtour.h
   main.cpp
   reportcommand.cpp reportcommand.h)
 target_link_libraries(daybook PRIVATE daybook_application)

@@ -55,8 +55,7 @@ AccountSession::AccountSession(std::unique_ptr<EntryStore> store, CredentialScop
                                const Clock &clock)
     : m_credentials(std::move(credentials)),
       m_store(std::move(store)),
-      m_model(std::make_unique<EntryTableModel>(*m_store, clock)),
-      m_faultInjector(clock)
+      m_model(std::make_unique<EntryTableModel>(*m_store, clock))
 {
     m_viewStateTimer.setSingleShot(true);
     m_viewStateTimer.setInterval(viewStateInterval);
@@ -69,7 +68,7 @@ AccountSession::AccountSession(std::unique_ptr<EntryStore> store, CredentialScop
 
 AccountSession::~AccountSession() = default;
 
-void AccountSession::startService(const ProfilePaths &paths, bool workingOffline)
+void AccountSession::startService(const ProfilePaths &paths, bool workingOffline, FaultInjector &injector)
 {
     if (account().isLocalOnly())
         return;
@@ -81,15 +80,13 @@ void AccountSession::startService(const ProfilePaths &paths, bool workingOffline
     };
     configuration.longPollTimeout = changesLongPollTimeout;
     configuration.trustedCertificates = TrustedCertificates(paths.certificatesPath());
-    configuration.pushDecorator = m_faultInjector.decorator();
+    m_faultInjector = &injector;
+ configuration.transportDecorator = transportDecorator();
     m_service = std::make_unique<SyncService>(configuration);
     connect(m_service.get(), &SyncService::recordsChanged, this, &AccountSession::recordsChanged);
     connect(m_service.get(), &SyncService::statusChanged, this, &AccountSession::scheduleViewStateChanged);
     connect(m_service.get(), &SyncService::storeFailed, this, &AccountSession::storeFailed);
-    connect(&m_faultInjector, &FaultInjector::faultHit, this, [this](const FaultHit &hit) {
-        Q_EMIT faultHit(hit);
-        scheduleViewStateChanged();
-    });
+    connect(&injector, &FaultInjector::faultHit, this, &AccountSession::scheduleViewStateChanged);
     connect(m_store.get(), &EntryStore::operationQueued, m_service.get(),
             [service = m_service.get()] { service->wake(AttemptTrigger::NewOperation); });
     wakeOnNetworkChange(*m_service);
@@ -122,8 +119,8 @@ ViewState AccountSession::viewState() const
     state.nextAttemptAt = state.queue.nextAttemptAt;
     if (!m_service)
         return state;
-    for (const Fault &fault : m_faultInjector.faults())
-        state.faults.append(fault.toText());
+    state.faults = m_faultInjector->faults();
+ state.isSingleStepping = m_isSingleStepping;
     const ServiceStatus &status = m_service->status();
     state.connection = toViewConnection(status.connection);
     state.untrustedCertificate = status.untrustedCertificate;
@@ -143,8 +140,26 @@ void AccountSession::setFaults(const QList<Fault> &faults)
 {
     if (!m_service)
         return;
-    m_faultInjector.setFaults(faults);
+    const bool isRemoval = faults.size() < m_faultInjector->faults().size();
+    m_faultInjector->setFaults(faults);
+    if (isRemoval)
+        m_service->syncNow();
+    else if (!faults.isEmpty() && faults.first().appliesTo(RequestPurpose{RequestPurpose::Kind::Pull}))
+        m_service->wake(AttemptTrigger::Reconnected); // Replaces the long poll, which the new fault has missed.
     Q_EMIT viewStateChanged();
+}
+
+void AccountSession::setSingleStepping(bool enabled)
+{
+    if (!m_service || std::exchange(m_isSingleStepping, enabled) == enabled)
+        return;
+    m_service->setSingleStepping(enabled);
+    Q_EMIT viewStateChanged();
+}
+
+TransportDecorator AccountSession::transportDecorator() const
+{
+    return m_faultInjector ? m_faultInjector->decorator() : TransportDecorator();
 }
 
 void AccountSession::scheduleViewStateChanged()

@@ -4,7 +4,7 @@
 #include "models/items/entrytablemodel.h"
 #include "models/store/entrystore.h"
 #include "sync/client/auth/credentialstore.h"
-#include "sync/client/network/faultinjection.h"
+#include "sync/client/inspection/faultinjector.h"
 #include "sync/client/syncservice.h"
 #include "ui/presentation/viewstate.h"
 
@@ -33,8 +33,8 @@ public:
     ~AccountSession() override;
 
     /// Starts syncing. Call this once, after the previous session is destroyed. Does nothing for the
-    /// local-only account.
-    void startService(const ProfilePaths &paths, bool workingOffline);
+    /// local-only account. \p injector must outlive the session.
+    void startService(const ProfilePaths &paths, bool workingOffline, FaultInjector &injector);
 
     const Account &account() const { return m_store->account(); }
     EntryStore &store() { return *m_store; }
@@ -44,8 +44,12 @@ public:
     const CredentialScope &credentials() const { return m_credentials; }
     /// Reads the current account, queue and connection status for the main window.
     ViewState viewState() const;
-    /// Replaces the injected network faults. They last until the session is destroyed.
+    /// Replaces the injected network faults. Removing a fault ends all backoffs.
     void setFaults(const QList<Fault> &faults);
+    /// See SyncService::setSingleStepping().
+    void setSingleStepping(bool enabled);
+    /// Returns a decorator that applies the injected faults and records the traffic. Other threads may use it.
+    TransportDecorator transportDecorator() const;
 
     /// Reloads the model and wakes the sync service after another connection has changed the database.
     void reload(AttemptTrigger trigger = AttemptTrigger::ExternalChange);
@@ -54,7 +58,6 @@ Q_SIGNALS:
     /// Emitted for changes by the user and by the sync service.
     void recordsChanged(const QList<daybook::RecordId> &ids);
     void viewStateChanged();
-    void faultHit(const daybook::FaultHit &hit);
     void storeFailed(const daybook::Error &error); ///< Emitted if the sync service cannot use the database.
 
 private:
@@ -64,7 +67,8 @@ private:
     CredentialScope m_credentials;
     std::unique_ptr<EntryStore> m_store;
     std::unique_ptr<EntryTableModel> m_model;
-    FaultInjector m_faultInjector; ///< Must outlive the service.
+    FaultInjector *m_faultInjector = nullptr; ///< Set together with the service.
+    bool m_isSingleStepping = false;
     std::unique_ptr<SyncService> m_service;
     QTimer m_viewStateTimer; ///< Limits the rate of viewStateChanged() while the queue drains.
 };

@@ -1,7 +1,6 @@
 #include "app/application.h"
 
 #include "ui/diagnostics/databaseerrordialog.h"
-#include "ui/networklab/networklabdialog.h"
 #include "ui/presentation/errortext.h"
 
 #include <QCoreApplication>
@@ -15,20 +14,20 @@ Application::Application(ProfilePaths paths, QObject *parent)
       m_paths(std::move(paths)),
       m_preferences(m_paths),
       m_sessions(m_paths, m_preferences, m_clock, m_random),
-      m_diagnostics(m_paths.databasePath()),
-      m_window(m_clock),
+            m_window(m_clock),
       m_accounts(m_paths, m_preferences, m_sessions, m_window),
       m_comparison(m_paths, m_window),
       m_entries(m_paths, m_window),
       m_trackers(m_paths.databasePath(), m_clock, m_preferences, m_window, m_entries),
       m_reports(m_paths.databasePath(), m_clock, m_window),
-      m_backups(m_paths.databasePath(), m_clock, m_window)
+      m_backups(m_paths.databasePath(), m_clock, m_window),
+ m_inspector(m_paths, m_sessions.faultInjector(), m_window),
+ m_secondDevice(m_paths)
 {
     connectControllers();
     connectPreferences();
     connectSyncControls();
-    connect(&m_window, &MainWindow::diagnosticsCreated, this, &Application::connectDiagnostics);
-    connectNotifier();
+    connectInspector();
 }
 
 Application::~Application()
@@ -41,6 +40,7 @@ Result<void> Application::start()
 {
     TRY(m_sessions.openCurrent());
     connectSingleInstance();
+ connectNotifier();
     m_window.setTheme(m_preferences.theme());
     m_window.setLanguage(m_preferences.language());
     m_window.setDataFolder(m_paths.path());
@@ -48,6 +48,18 @@ Result<void> Application::start()
     m_window.show();
     m_accounts.startMaintenance();
     m_backups.startSnapshots();
+    m_secondDevice.close(); // Removes a profile that a crash has left behind.
+    return {};
+}
+
+Result<void> Application::startTemporary(const QString &title, const QString &notice)
+{
+    m_isTemporary = true;
+    TRY(m_sessions.openCurrent());
+    m_window.setWindowTitle(title);
+    m_window.setProfileNotice(notice);
+    m_window.setDataFolder(m_paths.path());
+    m_window.show();
     return {};
 }
 
@@ -87,26 +99,23 @@ void Application::connectSyncControls()
             service->syncNow();
     });
     connect(&m_window, &MainWindow::workOfflineRequested, &m_sessions, &SessionController::setWorkingOffline);
-    connect(&m_window, &MainWindow::faultsRequested, this, &Application::setFaults);
-}
+    }
 
-void Application::connectDiagnostics()
+void Application::connectInspector()
 {
-    DiagnosticsDialog &dialog = m_window.diagnostics();
-    connect(&dialog, &DiagnosticsDialog::metricsRequested, this,
-            [this] { m_diagnostics.loadMetrics(diagnosticsContext()); });
-    connect(&dialog, &DiagnosticsDialog::verifyRequested, &m_diagnostics, &Diagnostics::verify);
-    connect(&dialog, &DiagnosticsDialog::saveReportRequested, this,
-            [this](const QString &path) { m_diagnostics.saveReport(diagnosticsContext(), path); });
-    connect(&m_diagnostics, &Diagnostics::metricsLoaded, &dialog, &DiagnosticsDialog::setMetrics);
-    connect(&m_diagnostics, &Diagnostics::verified, &dialog, &DiagnosticsDialog::setVerificationResult);
-    connect(&m_diagnostics, &Diagnostics::corruptionDetected, this, [this](const Error &error) {
+    connect(&m_inspector, &InspectorController::corruptionDetected, this, [this](const Error &error) {
         m_isRecoveryOffered = false; // The user ran the check, so offer recovery again.
         offerRecovery(error);
     });
-    connect(&m_diagnostics, &Diagnostics::reportSaved, &dialog, &DiagnosticsDialog::showReportSaved);
-    connect(&m_diagnostics, &Diagnostics::failed, &dialog,
-            [&dialog](const Error &error) { dialog.showError(diagnosticsErrorText(error)); });
+    connect(&m_inspector, &InspectorController::secondDeviceRequested, this, [this] {
+        if (const auto opened = m_secondDevice.open(*m_sessions.session()); !opened)
+            m_window.requestFailed(opened.error());
+    });
+    connect(&m_secondDevice, &SecondDevice::unsyncedCountChanged, this, &Application::updateViewState);
+    connect(&m_sessions, &SessionController::signedIn, this, [this] {
+        if (Application *second = m_secondDevice.application()) // It shares the renewed session.
+            second->sessions().session()->reload();
+    });
 }
 
 void Application::connectNotifier()
@@ -127,13 +136,6 @@ void Application::connectSingleInstance()
     connect(&m_singleInstance, &SingleInstance::raiseRequested, &m_window, &MainWindow::showAndActivate);
 }
 
-Diagnostics::Context Application::diagnosticsContext()
-{
-    AccountSession *session = m_sessions.session();
-    return {session->account().id,
-            session->service() ? session->service()->status().clockOffset : std::nullopt};
-}
-
 void Application::attachSession()
 {
     AccountSession *session = m_sessions.session();
@@ -141,25 +143,23 @@ void Application::attachSession()
     connect(session, &AccountSession::storeFailed, &m_window, &MainWindow::syncFailed);
     connect(session, &AccountSession::storeFailed, this, &Application::offerRecovery);
     connect(&session->model(), &EntryTableModel::readFailed, this, &Application::offerRecovery);
-    connect(session, &AccountSession::faultHit, &m_window, [this](const FaultHit &hit) {
-        m_window.networkLab().addLogEntry(hit.at, hit.request, hit.operationId, hit.fault);
-    });
     m_entries.setSession(session);
     m_trackers.setSession(session);
     m_reports.setStore(&session->store());
     m_backups.setAccount(session->account());
     m_comparison.setSession(session);
     m_accounts.updateLocalEntryCount();
-    if (m_window.isDiagnosticsVisible())
-        m_diagnostics.loadMetrics(diagnosticsContext());
+    m_inspector.setSession(session);
 }
 
 /// Abandons the session's background jobs, so that their results cannot reach the next account.
 void Application::detachSession()
 {
+    if (m_secondDevice.application())
+ m_secondDevice.close();
     m_trackers.setSession(nullptr);
     m_reports.setStore(nullptr);
-    m_diagnostics.abandonAccountJobs();
+    m_inspector.setSession(nullptr);
     m_comparison.setSession(nullptr);
     m_entries.setSession(nullptr);
     m_backups.setAccount({});
@@ -175,7 +175,7 @@ void Application::showError(const Error &error)
 /// first.
 void Application::offerRecovery(const Error &error)
 {
-    if (error.kind != ErrorKind::StoreCorrupt || std::exchange(m_isRecoveryOffered, true))
+    if (error.kind != ErrorKind::StoreCorrupt || m_isTemporary || std::exchange(m_isRecoveryOffered, true))
         return;
     auto *dialog = new DatabaseErrorDialog(error, m_paths.path(), &m_window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
@@ -192,10 +192,13 @@ void Application::updateViewState()
     state.localEntryCount = m_accounts.localEntryCount();
     state.hasReplacedEntries = m_accounts.hasReplacedEntries();
     state.isBulkEditRunning = m_entries.isBulkEditRunning();
+ state.isTemporaryProfile = m_isTemporary;
+ state.temporaryUnsyncedCount = m_isTemporary ? state.queue.unfinished() : m_secondDevice.unsyncedCount();
     if (m_window.isSigningOut())
         if (const auto count = m_sessions.session()->store().awaitingResponseCount())
             state.unacknowledgedCount = *count;
     m_window.setViewState(state);
+ Q_EMIT unsyncedCountUpdated(state.queue.unfinished());
 }
 
 void Application::setTheme(Theme theme)
@@ -203,20 +206,6 @@ void Application::setTheme(Theme theme)
     applyTheme(theme);
     m_window.setTheme(theme);
     m_preferences.setTheme(theme);
-}
-
-void Application::setFaults(const QStringList &texts)
-{
-    QList<Fault> faults;
-    for (const QString &text : texts) {
-        const auto fault = Fault::fromText(text);
-        if (!fault) {
-            m_window.networkLab().showError(fault.error().detail);
-            return;
-        }
-        faults.append(*fault);
-    }
-    m_sessions.session()->setFaults(faults);
 }
 
 } // namespace daybook

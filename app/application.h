@@ -4,7 +4,8 @@
 #include "app/backupcontroller.h"
 #include "app/comparisoncontroller.h"
 #include "app/entrycontroller.h"
-#include "app/jobs/diagnostics.h"
+#include "app/inspector/inspectorcontroller.h"
+#include "app/inspector/seconddevice.h"
 #include "app/platform/notifier.h"
 #include "app/platform/singleinstance.h"
 #include "app/preferences.h"
@@ -38,17 +39,25 @@ public:
 
     /// Opens the session of the current account and shows the window. Fails if the database cannot be opened.
     Result<void> start();
+    /// Works like start() for a profile that is deleted afterward, and shows \p title and \p notice in the window.
+    /// The user cannot sign in or out, and the application writes no snapshots and shows no notifications.
+    Result<void> startTemporary(const QString &title, const QString &notice);
 
     MainWindow &window() { return m_window; }
     SessionController &sessions() { return m_sessions; }
     SingleInstance &singleInstance() { return m_singleInstance; }
+    SecondDevice &secondDevice() { return m_secondDevice; }
     const Clock &clock() const { return m_clock; }
+
+Q_SIGNALS:
+    /// Emitted with the number of unfinished operations whenever the window's state is updated.
+    void unsyncedCountUpdated(qint64 count);
 
 private:
     void connectControllers();
     void connectPreferences();
     void connectSyncControls();
-    void connectDiagnostics();
+    void connectInspector();
     void connectNotifier();
     void connectSingleInstance();
 
@@ -56,9 +65,7 @@ private:
     void detachSession();
     void updateViewState();
     void setTheme(Theme theme);
-    void setFaults(const QStringList &texts);
-    Diagnostics::Context diagnosticsContext();
-    void showError(const Error &error);
+        void showError(const Error &error);
     void offerRecovery(const Error &error);
 
     ProfilePaths m_paths;
@@ -67,11 +74,11 @@ private:
     SystemRandom m_random;
     SingleInstance m_singleInstance;
     SessionController m_sessions;
-    Diagnostics m_diagnostics;
-#ifdef DAYBOOK_NOTIFICATIONS
+    #ifdef DAYBOOK_NOTIFICATIONS
     Notifier m_notifier;
 #endif
     bool m_isRecoveryOffered = false;
+    bool m_isTemporary = false;
     // Members are destroyed in reverse order: the controllers before the window, the window before the
     // session.
     MainWindow m_window;
@@ -81,6 +88,8 @@ private:
     TrackerController m_trackers;
     ReportController m_reports;
     BackupController m_backups;
+    InspectorController m_inspector;
+    SecondDevice m_secondDevice;
 };
 
 } // namespace daybook

@@ -77,7 +77,7 @@ void BackupController::updateSnapshot()
             m_window.showWarning(
                 result.error().kind == ErrorKind::StoreCorrupt
                     ? tr("The daily snapshot was not saved because the database is damaged. Choose Sync > "
-                         "Diagnostics and click Verify.")
+                         "Sync Inspector, open Diagnostics and click Verify.")
                     : tr("The daily snapshot was not saved. Check the free space and the permissions of %1.")
                           .arg(QDir::toNativeSeparators(snapshotFolder(m_databasePath))));
         });

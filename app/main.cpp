@@ -1,9 +1,9 @@
 #include "app/application.h"
-#include "app/demo/guidedtour.h"
 #include "app/platform/platform.h"
 #include "app/platform/terminationsignals.h"
 #include "app/recoveryflow.h"
 #include "app/reportcommand.h"
+#include "app/scenarios/scenarios.h"
 #include "sync/core/outputcheck.h"
 #include "sync/core/text.h"
 #include "ui/presentation/translations.h"
@@ -12,8 +12,8 @@
 #include <QCommandLineParser>
 #include <QTextStream>
 
+#include <algorithm>
 #include <cstdio>
-#include <memory>
 #include <optional>
 
 using namespace daybook;
@@ -45,7 +45,7 @@ void suppressPlatformWarnings()
 struct Options
 {
     QString dataFolder;
-    QString screenshotPath; ///< Empty unless the guided tour is requested.
+    std::optional<ScenarioOptions> scenario;
     QString reportRequest;  ///< Empty unless a report is requested instead of the window.
 };
 
@@ -60,9 +60,12 @@ std::optional<Options> parseOptions()
     parser.addOption({QStringLiteral("data"),
                       QStringLiteral("Use DIR as the data folder instead of the default."),
                       QStringLiteral("DIR")});
-    parser.addOption({QStringLiteral("guided-tour"),
-                      QStringLiteral("Run the guided tour, save a screenshot to FILE and exit."),
-                      QStringLiteral("FILE")});
+    parser.addOption({QStringLiteral("scenario"), QStringLiteral("Run the sync scenario NAME, or all, on a throwaway profile and server. Needs no display."), QStringLiteral("NAME")});
+    parser.addOption({QStringLiteral("watch"), QStringLiteral("Show the scenario in a window, at reading speed.")});
+    parser.addOption({QStringLiteral("screenshot"), QStringLiteral("Save the window at the end of the scenario to FILE."), QStringLiteral("FILE")});
+    QCommandLineOption tourOption(QStringLiteral("guided-tour"), {}, QStringLiteral("FILE")); // From version 0.1
+    tourOption.setFlags(QCommandLineOption::HiddenFromHelp);
+    parser.addOption(tourOption);
     parser.addOption({QStringLiteral("report"),
                       QStringLiteral("Write a PDF report to standard output and exit. Used by daybook-cli."),
                       QStringLiteral("JSON")});
@@ -77,8 +80,38 @@ std::optional<Options> parseOptions()
         parser.showHelp(0);
     if (parser.isSet(QStringLiteral("version")))
         parser.showVersion();
-    return Options{parser.value(QStringLiteral("data")), parser.value(QStringLiteral("guided-tour")),
-                   parser.value(QStringLiteral("report"))};
+    Options options{parser.value(QStringLiteral("data")), {}, parser.value(QStringLiteral("report"))};
+    if (parser.isSet(tourOption)) {
+        options.scenario = {QStringLiteral("lost-response"), parser.value(tourOption)};
+    } else if (parser.isSet(QStringLiteral("scenario"))) {
+        options.scenario = {parser.value(QStringLiteral("scenario")), parser.value(QStringLiteral("screenshot")), parser.isSet(QStringLiteral("watch"))};
+    } else if (parser.isSet(QStringLiteral("watch")) || parser.isSet(QStringLiteral("screenshot"))) {
+        printError(QStringLiteral("--watch and --screenshot require --scenario; try --help"));
+        return std::nullopt;
+    }
+    return options;
+}
+
+/// Selects the offscreen platform for a scenario that nobody watches. Call this before QApplication exists.
+void hideUnwatchedScenario(int argc, char **argv)
+{
+    const auto hasOption = [&](const char *name) {
+        return std::any_of(argv + 1, argv + argc, [name](const char *argument) { return QByteArray(argument).split('=').first() == name; });
+    };
+    if (!hasOption("--scenario") || hasOption("--watch"))
+        return;
+    qputenv("QT_QPA_PLATFORM", "offscreen");
+    qunsetenv("QT_QPA_PLATFORMTHEME"); // The GTK theme requires a display.
+}
+
+/// Runs runScenarios() and returns the exit code.
+int playScenarios(const ScenarioOptions &options, const TerminationSignals &termination)
+{
+    const Result<bool> havePassed = runScenarios(options, termination);
+    if (havePassed)
+        return *havePassed ? 0 : exitFailed;
+    printError(havePassed.error().detail);
+    return havePassed.error().kind == ErrorKind::InvalidArgument ? exitUsage : exitFailed;
 }
 
 /// Runs runReportCommand() and returns the exit code.
@@ -106,8 +139,7 @@ int activateRunningInstance(const ProfilePaths &paths)
 
 /// Shows the main window and runs the event loop. Returns the exit code, or an error if the database cannot
 /// be opened.
-Result<int> runApplication(const ProfilePaths &paths, const Options &options,
-                           const TerminationSignals &termination)
+Result<int> runApplication(const ProfilePaths &paths, const TerminationSignals &termination)
 {
     Application application(paths);
     QObject::connect(&application.window(), &MainWindow::closed, qApp, [] { QApplication::exit(); });
@@ -116,13 +148,6 @@ Result<int> runApplication(const ProfilePaths &paths, const Options &options,
         return activateRunningInstance(paths);
     TRY(application.start());
 
-    std::unique_ptr<GuidedTour> tour;
-    if (!options.screenshotPath.isEmpty()) {
-        tour = std::make_unique<GuidedTour>(application, options.screenshotPath);
-        QObject::connect(tour.get(), &GuidedTour::finished, qApp,
-                         [](bool success) { QApplication::exit(success ? 0 : exitFailed); });
-        QTimer::singleShot(0, tour.get(), &GuidedTour::start);
-    }
     const int exitCode = QApplication::exec();
     application.singleInstance().close(); // A process that starts during shutdown must open its own window.
     return exitCode;
@@ -153,7 +178,8 @@ int main(int argc, char **argv)
     QApplication::setApplicationDisplayName(QStringLiteral("Daybook"));
     QApplication::setDesktopFileName(QStringLiteral("org.daybook.Daybook"));
     QApplication::setApplicationVersion(QStringLiteral(DAYBOOK_VERSION));
-    if (!hasDisplay()) {
+    hideUnwatchedScenario(argc, argv);
+ if (!hasDisplay()) {
         const QCoreApplication app(argc, argv);
         if (!parseOptions())
             return exitUsage;
@@ -175,8 +201,10 @@ int main(int argc, char **argv)
     // The main window decides when to quit: another open window must not delay the exit, and hiding to the
     // tray must not cause it.
     QApplication::setQuitOnLastWindowClosed(false);
+ if (options->scenario)
+ return playScenarios(*options->scenario, termination);
     for (;;) {
-        const Result<int> result = runApplication(paths, *options, termination);
+        const Result<int> result = runApplication(paths, termination);
         if (result && *result != Application::recoveryExitCode)
             return *result;
         if (!handleFailure(result, paths, termination))

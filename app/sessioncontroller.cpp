@@ -2,6 +2,7 @@
 
 #include "app/preferences.h"
 #include "app/profile/signoutjob.h"
+#include "sync/client/network/networktransport.h"
 
 #include <utility>
 
@@ -14,7 +15,8 @@ SessionController::SessionController(ProfilePaths paths, Preferences &preference
       m_preferences(preferences),
       m_clock(clock),
       m_random(random),
-      m_authClient(TrustedCertificates(m_paths.certificatesPath())),
+      m_faultInjector(clock),
+ m_authClient(createNetworkTransport(TrustedCertificates(m_paths.certificatesPath()), m_faultInjector.decorator())),
       m_workingOffline(preferences.isWorkingOffline())
 {
     connect(&m_authClient, &AuthClient::failed, this, [this](const Error &error) {
@@ -256,6 +258,10 @@ Result<void> SessionController::openSession(const Account &account, const Creden
     Q_EMIT sessionAboutToClose();
     const Account previous = m_session ? m_session->account() : Account();
     m_session = std::move(session); // Destroys the previous session before the new one sends a request.
+    if (!previous.isLocalOnly()) {
+        m_faultInjector.setFaults({});
+        m_faultInjector.log().clear();
+    }
     if (previous.id == account.id && previous.serverOrigin != account.serverOrigin) {
         // The previous service may have refreshed and stored its tokens while the address was being changed.
         auto *previousCredentials = new CredentialStore(credentialScope(previous), this);
@@ -265,14 +271,16 @@ Result<void> SessionController::openSession(const Account &account, const Creden
     // Without an account, the window neither shows offline mode nor lets the user turn it off.
     if (account.isLocalOnly())
         saveWorkingOffline(false);
-    m_session->startService(m_paths, m_workingOffline);
+    m_session->startService(m_paths, m_workingOffline, m_faultInjector);
     Q_EMIT sessionOpened();
     return {};
 }
 
 CredentialScope SessionController::credentialScope(const Account &account, bool keepSessionInFile)
 {
-    auto &cache = m_tokenCaches[{account.serverOrigin, account.serverAccountId}];
+    if (m_sharedCredentials)
+ return *m_sharedCredentials;
+ auto &cache = m_tokenCaches[{account.serverOrigin, account.serverAccountId}];
     if (!cache)
         cache = std::make_shared<TokenMemory>();
     return {m_paths.path(), account.serverOrigin, account.serverAccountId, keepSessionInFile, cache};

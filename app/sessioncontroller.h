@@ -33,6 +33,12 @@ public:
     Result<void> reloadCurrent();
     AccountSession *session() { return m_session.get(); } ///< Null until openCurrent() succeeds.
 
+    /// Returns the faults and the traffic log of the current account. Both are cleared when it is closed.
+    FaultInjector &faultInjector() { return m_faultInjector; }
+    /// Makes this profile use the session in \p credentials, which belongs to another profile of the same account.
+    /// Call this before openCurrent(), and do not sign in or out afterward.
+    void shareCredentials(const CredentialScope &credentials) { m_sharedCredentials = credentials; }
+
     /// Starts signing in. On success, the previous account is signed out as by signOut().
     ///
     /// If \p keepSessionInFile is true and no keychain is available, the tokens are stored in a file.
@@ -95,7 +101,9 @@ private:
     Preferences &m_preferences;
     Clock &m_clock;
     Random &m_random;
+    FaultInjector m_faultInjector;
     AuthClient m_authClient;
+    std::optional<CredentialScope> m_sharedCredentials;
     std::unique_ptr<CredentialStore> m_credentials;
     /// Keyed by server origin and account id. A running sync service reads from this cache, so signing in
     /// again must reuse it.

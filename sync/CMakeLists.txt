@@ -13,6 +13,10 @@ add_library(daybook_core STATIC
   core/serveraddress.cpp core/serveraddress.h
   core/servercertificate.h
   core/text.cpp core/text.h
+  inspection/fault.cpp inspection/fault.h
+  inspection/har.cpp inspection/har.h
+  inspection/httpexchange.h
+  inspection/requestpurpose.h
   record/attempt.cpp record/attempt.h
   record/backuptypes.h
   record/collection.cpp record/collection.h
@@ -60,6 +64,7 @@ add_library(daybook_store STATIC
   queue/operationleases.cpp queue/operationleases.h
   queue/operationqueue.cpp queue/operationqueue.h
   queue/payload.cpp queue/payload.h
+  queue/queuelisting.cpp queue/queuelisting.h
   queue/queuemetrics.cpp queue/queuemetrics.h
   queue/retention.cpp queue/retention.h
   queue/statesql.h
@@ -122,9 +127,9 @@ add_library(daybook_client STATIC
   client/auth/credentialstore.cpp client/auth/credentialstore.h
   client/auth/tokenprovider.cpp client/auth/tokenprovider.h
   client/auth/tokenstore.h
-  client/network/fault.cpp client/network/fault.h
-  client/network/faultinjection.cpp client/network/faultinjection.h
-  client/network/faultreply.cpp client/network/faultreply.h
+  client/inspection/faultinjector.cpp client/inspection/faultinjector.h
+  client/inspection/faultreply.cpp client/inspection/faultreply.h
+  client/inspection/trafficlog.cpp client/inspection/trafficlog.h
   client/network/httpjob.cpp client/network/httpjob.h
   client/network/networktransport.cpp client/network/networktransport.h
   client/network/requestbuilder.cpp client/network/requestbuilder.h

@@ -22,7 +22,6 @@ add_library(daybook_ui STATIC
   details/syncdetailspanel.cpp details/syncdetailspanel.h
   diagnostics/comparisondialog.cpp diagnostics/comparisondialog.h diagnostics/comparisondialog.ui
   diagnostics/databaseerrordialog.cpp diagnostics/databaseerrordialog.h
-  diagnostics/diagnosticsdialog.cpp diagnostics/diagnosticsdialog.h diagnostics/diagnosticsdialog.ui
   diagnostics/invalidrecordsbanner.cpp diagnostics/invalidrecordsbanner.h
   editor/entryeditdialog.cpp editor/entryeditdialog.h
   editor/entryform.cpp editor/entryform.h
@@ -50,6 +49,18 @@ add_library(daybook_ui STATIC
   importexport/importdialog.cpp importexport/importdialog.h
   importexport/importexportcontroller.cpp importexport/importexportcontroller.h
   importexport/importresultview.cpp importexport/importresultview.h
+  inspector/diagnosticsview.cpp inspector/diagnosticsview.h inspector/diagnosticsview.ui
+  inspector/faultbanner.cpp inspector/faultbanner.h
+  inspector/faultsview.cpp inspector/faultsview.h
+  inspector/faulttext.cpp inspector/faulttext.h
+  inspector/inspectormodel.cpp inspector/inspectormodel.h
+  inspector/inspectortable.cpp inspector/inspectortable.h
+  inspector/queuemodel.cpp inspector/queuemodel.h
+  inspector/queueview.cpp inspector/queueview.h
+  inspector/scenariosview.cpp inspector/scenariosview.h
+  inspector/syncinspector.cpp inspector/syncinspector.h
+  inspector/trafficmodel.cpp inspector/trafficmodel.h
+  inspector/trafficview.cpp inspector/trafficview.h
   mainwindow/bannerarea.cpp mainwindow/bannerarea.h
   mainwindow/dialogcontroller.cpp mainwindow/dialogcontroller.h
   mainwindow/mainwindow.cpp mainwindow/mainwindow.h
@@ -58,12 +69,6 @@ add_library(daybook_ui STATIC
   mainwindow/statusbarbuttons.cpp mainwindow/statusbarbuttons.h
   mainwindow/syncstatusbar.cpp mainwindow/syncstatusbar.h
   mainwindow/trayicon.cpp mainwindow/trayicon.h
-  networklab/faultbanner.cpp networklab/faultbanner.h
-  networklab/faulteditor.cpp networklab/faulteditor.h
-  networklab/faultlogmodel.cpp networklab/faultlogmodel.h
-  networklab/faultlogview.cpp networklab/faultlogview.h
-  networklab/faulttext.cpp networklab/faulttext.h
-  networklab/networklabdialog.cpp networklab/networklabdialog.h
   overview/figuretile.cpp overview/figuretile.h
   overview/figuretiles.cpp overview/figuretiles.h
   overview/overviewpage.cpp overview/overviewpage.h

@@ -14,6 +14,7 @@ add_executable(daybook-cli
   importcommand.cpp
   main.cpp
   pdfexport.cpp
+  queuecommands.cpp
   sampledata.cpp sampledata.h
   statscommand.cpp
   synccommands.cpp

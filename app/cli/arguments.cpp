@@ -61,9 +61,15 @@ constexpr const char *faultHelp = R"(Faults:
                  one concurrent edit per entry. 404, 410, 425, 502 and 504
                  simulate a gateway error and are retried.
   html           A captive portal page replaces the response
+  duplicate      The server receives the request twice at once
+  late           The request seems lost, and arrives after its retry
+  offline        No connection can be established (default: on=all)
   mix            Each request gets a random fault
 
 Fault modifiers:
+  ,on=TARGET     Affect push (default; includes batches), batch, pull,
+                 receipts, refresh or all
+  ,record=ID     Affect only requests that contain this record
   ,times=N       Affect at most N requests
   ,percent=P     Affect each request with this probability
   ,seed=N        Seed the random choices of mix and percent)";
@@ -601,6 +607,22 @@ void ArgumentParser::addSyncCommands()
                   Fault::fromText);
 
     addCommand("status", runStatus, "Show the account and its queue", {"--json"});
+
+    command = addCommand("queue", runQueue, "List the unfinished operations in queue order", {"--json", "--state retry_waiting --all", "--finished"});
+    Choices<OperationState> states;
+    for (const OperationState state : allOperationStates) {
+        if (isUnfinished(state))
+            states.push_back({name(state).data(), state});
+    }
+    CLI::Option *state = addChoiceOption(command, "--state", "STATE", "State", m_arguments.operationState, states);
+    command->add_flag("--finished", m_arguments.listsFinished, "List finished operations, newest first")->excludes(state);
+    CLI::Option *limit = addOption(command, "--limit", "N", "List at most N operations (default: 50)", m_arguments.limit, parsePositive);
+    command->add_flag("--all", m_arguments.all, "List all matching operations")->excludes(limit);
+
+    command = addCommand("watch", runWatch, "Print the state changes of operations as they happen", {"--json", "--timeout 60"},
+                         "Reports what other processes do, and does not sync. With --json, each line is\n"
+                         "one object. Press Ctrl+C to stop.");
+    addOption(command, "--timeout", "SECONDS", "Stop after this time", m_arguments.watchSeconds, parsePositive);
 
     command =
         addCommand("retry", runRetry, "Queue a rejected change again", {"3f2a", "--all --cause FORBIDDEN"});

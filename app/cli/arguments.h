@@ -5,7 +5,8 @@
 #include "app/profile/accountselector.h"
 #include "models/entry/entrysource.h"
 #include "models/io/importtypes.h"
-#include "sync/client/network/faultinjection.h"
+#include "sync/inspection/fault.h"
+#include "sync/record/operation.h"
 
 #include <QStringList>
 
@@ -60,6 +61,11 @@ struct Arguments
     // Options for: sync
     QList<Fault> faults;
     int timeoutSeconds = 60;
+
+    // Options for: queue, watch
+    std::optional<OperationState> operationState;
+    bool listsFinished = false;
+    std::optional<int> watchSeconds;
 
     // Options for: sign-up, sign-in, sign-out, set-server, adopt, export
     AccountSelector account;

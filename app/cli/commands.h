@@ -70,6 +70,10 @@ Result<ExitCode> syncBeforeSignOut(const CommandContext &context);
 Result<ExitCode> repairAndSync(const CommandContext &context);
 Result<ExitCode> runStatus(const CommandContext &context);
 
+// queuecommands.cpp
+Result<ExitCode> runQueue(const CommandContext &context);
+Result<ExitCode> runWatch(const CommandContext &context);
+
 // authcommands.cpp
 Result<ExitCode> runSignUp(const CommandContext &context);
 Result<ExitCode> runSignIn(const CommandContext &context);

@@ -46,6 +46,11 @@ void Console::printResult(const QJsonObject &json, const QString &text)
     print(m_isJson ? serializeJson(json, QJsonDocument::Indented) : text);
 }
 
+void Console::printEvent(const QJsonObject &json, const QString &text)
+{
+    print(m_isJson ? serializeJson(json, QJsonDocument::Compact) + u'\n' : text);
+}
+
 void Console::print(const QString &text)
 {
     clearProgress();

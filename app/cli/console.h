@@ -35,6 +35,8 @@ public:
 
     /// Prints \p json in JSON mode, and \p text otherwise.
     void printResult(const QJsonObject &json, const QString &text);
+    /// Works like printResult() for one event of a stream: prints \p json on a single line.
+    void printEvent(const QJsonObject &json, const QString &text);
     /// Writes \p text to standard output in either mode.
     void print(const QString &text);
     /// Writes \p data to standard output unchanged, unless standard output is a terminal.

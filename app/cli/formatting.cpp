@@ -164,6 +164,8 @@ QLatin1StringView differenceName(RecordDifference::Kind kind)
     return {};
 }
 
+} // namespace
+
 QJsonObject toJson(const Attempt &attempt)
 {
     return {
@@ -193,8 +195,6 @@ QString toText(const Attempt &attempt)
         parts += u"%1 ms"_s.arg((*attempt.finishedAt - attempt.startedAt).count());
     return u"    attempt %1: %2\n"_s.arg(attempt.number).arg(parts.join(u", "_s));
 }
-
-} // namespace
 
 QLatin1StringView name(SyncState state)
 {

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "models/tracker/trackerlist.h"
-#include "sync/client/network/faultinjection.h"
+#include "sync/client/inspection/faultinjector.h"
 #include "sync/core/account.h"
 #include "sync/queue/queuemetrics.h"
 #include "sync/record/conflict.h"
@@ -18,6 +18,7 @@ QJsonObject toJson(const Tracker &tracker);
 QJsonObject toJson(const AccountSettings &settings);
 QJsonObject toJson(const Collection &collection, const Revision &revision);
 QJsonObject toJson(const RecordConflict &conflict);
+QJsonObject toJson(const Attempt &attempt);
 QJsonObject toJson(const Operation &operation, const QList<Attempt> &attempts);
 QJsonArray toJson(const QList<InvalidRecord> &records);
 QJsonObject toJson(const QueueSummary &summary);
@@ -36,6 +37,7 @@ QString toText(const Tracker &tracker, const EntryFields &entry);
 QString toText(const RecordConflict &conflict, const TrackerList &trackers);
 QString toText(const ServerComparison &comparison, const TrackerList &trackers);
 QString toText(const QList<InvalidRecord> &records); ///< empty if there are no records
+QString toText(const Attempt &attempt);
 QString toText(const Operation &operation, const QList<Attempt> &attempts);
 
 /// Returns the identifier of \p state in text and JSON output, such as `needs_attention`.

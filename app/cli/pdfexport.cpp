@@ -1,12 +1,11 @@
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
 #include "app/io/exporter.h"
+#include "app/platform/platform.h"
 
-#include <QCoreApplication>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QProcess>
-#include <QStandardPaths>
 
 namespace daybook {
 
@@ -37,10 +36,8 @@ Result<QStringList> reportTrackerKeys(const TrackerList &trackers, const QString
 /// every command and is not installed on servers.
 Result<QByteArray> renderPdfReport(const ProfilePaths &paths, const QJsonObject &request)
 {
-    QString program = QStandardPaths::findExecutable(u"daybook"_s, {QCoreApplication::applicationDirPath()});
-    if (program.isEmpty())
-        program = QStandardPaths::findExecutable(u"daybook"_s);
-    if (program.isEmpty())
+    const QString program = findProgram(u"daybook"_s);
+if (program.isEmpty())
         return Error{
             ErrorKind::NotFound,
             u"A PDF file requires the desktop application. Install daybook, or export a CSV file."_s};

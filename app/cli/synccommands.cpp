@@ -45,7 +45,8 @@ Result<SyncRun> syncOnce(const CommandContext &context)
     SyncRun run;
     std::optional<Error> storeError;
     std::optional<ServiceStatus> finalStatus;
-    QEventLoop loop;
+    bool needsRetry = false; // A late request reaches the server only after its retry.
+ QEventLoop loop;
     FaultInjector faultInjector(context.clock);
     faultInjector.setFaults(context.arguments.faults);
     SyncService service(
@@ -75,11 +76,12 @@ Result<SyncRun> syncOnce(const CommandContext &context)
     });
     QObject::connect(&faultInjector, &FaultInjector::faultHit, &loop, [&](const FaultHit &hit) {
         run.faultHits.append(toJson(hit));
+ needsRetry |= hit.fault == Fault{Fault::Kind::Late}.toText();
         context.console.printDiagnostic(toLine(hit));
     });
     QObject::connect(&service, &SyncService::storeFailed, &loop,
                      [&](const Error &error) { storeError = error; });
-    QObject::connect(&service, &SyncService::idle, &loop, stop);
+    QObject::connect(&service, &SyncService::idle, &loop, [&] { std::exchange(needsRetry, false) ? service.syncNow() : stop(); });
     QObject::connect(&service, &SyncService::stopped, &loop, &QEventLoop::quit);
     QTimer::singleShot(std::chrono::seconds(context.arguments.timeoutSeconds), &loop, stop);
     showProgress({});
@@ -87,6 +89,8 @@ Result<SyncRun> syncOnce(const CommandContext &context)
     service.start();
     loop.exec();
 
+    if (!context.arguments.faults.isEmpty() && run.faultHits.isEmpty())
+        context.console.printWarning(u"No request was affected by a fault. Check the options on= and record=."_s);
     context.notifyDataChanged();
     if (storeError)
         return *storeError;

@@ -1,6 +1,9 @@
 #include "app/platform/platform.h"
 
+#include <QCoreApplication>
 #include <QFile>
+#include <QProcess>
+#include <QStandardPaths>
 #include <QStringDecoder>
 
 #ifdef Q_OS_UNIX
@@ -8,6 +11,9 @@
 #include <csignal>
 #include <fcntl.h>
 #include <unistd.h>
+#endif
+#ifdef Q_OS_LINUX
+#include <sys/prctl.h>
 #endif
 
 namespace daybook {
@@ -19,6 +25,19 @@ bool hasDisplay()
            !qEnvironmentVariableIsEmpty("QT_QPA_PLATFORM");
 #else
     return true;
+#endif
+}
+
+QString findProgram(const QString &name)
+{
+    const QString program = QStandardPaths::findExecutable(name, {QCoreApplication::applicationDirPath()});
+    return program.isEmpty() ? QStandardPaths::findExecutable(name) : program;
+}
+
+void terminateWithParent([[maybe_unused]] QProcess &process)
+{
+#ifdef Q_OS_LINUX
+    process.setChildProcessModifier([] { ::prctl(PR_SET_PDEATHSIG, SIGTERM); });
 #endif
 }
 

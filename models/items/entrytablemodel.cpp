@@ -112,6 +112,16 @@ std::optional<Entry> EntryTableModel::entry(int row) const
     return *m_cache.object(m_ids[row]);
 }
 
+QList<int> EntryTableModel::rowsOf(const QSet<RecordId> &ids) const
+{
+    QList<int> rows;
+    for (int row = 0; row < m_ids.size() && rows.size() < ids.size(); ++row) {
+        if (ids.contains(m_ids[row]))
+            rows.append(row);
+    }
+    return rows;
+}
+
 bool EntryTableModel::matchesFilter(const RecordId &id) const
 {
     const auto stored = readEntry(id);

@@ -64,6 +64,8 @@ public:
     Result<QList<Entry>> readEntries(const QList<RecordId> &ids) const { return m_source.entriesById(ids); }
     /// Returns the row of the entry \p id, or -1 if it has none. Takes linear time.
     int rowOf(const RecordId &id) const { return static_cast<int>(m_ids.indexOf(id)); }
+    /// Returns the rows of those \p ids that have one, in ascending order. Reads the list of rows once.
+    QList<int> rowsOf(const QSet<RecordId> &ids) const;
     /// Returns true if the source has the entry \p id and it matches the filter, even if it has no row yet.
     bool matchesFilter(const RecordId &id) const;
 

@@ -46,6 +46,7 @@ set(CPACK_COMPONENT_APP_DESCRIPTION "offline-first tracker for measurements and 
 set(CPACK_DEBIAN_APP_PACKAGE_SECTION utils)
 set(CPACK_DEBIAN_APP_PACKAGE_DEPENDS "libqt6sql6-sqlite, libqt6svg6")
 set(CPACK_DEBIAN_APP_PACKAGE_RECOMMENDS "ca-certificates, daybook-cli, qt6-wayland")
+set(CPACK_DEBIAN_APP_PACKAGE_SUGGESTS daybook-server) # Runs the scenarios of the Sync Inspector.
 
 set(CPACK_COMPONENT_CLI_DESCRIPTION "command-line client for Daybook
  Adds, edits, imports, exports and syncs Daybook entries. It can run alongside

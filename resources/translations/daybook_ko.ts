@@ -3292,7 +3292,7 @@ Last error: %2</source>
     </message>
 </context>
 <context>
-    <name>daybook::DiagnosticsDialog</name>
+    <name>daybook::DiagnosticsView</name>
     <message>
         <source>&amp;Verify</source>
         <translation>검사(&amp;V)</translation>

@@ -22,13 +22,13 @@ Error signInRequiredError()
 } // namespace
 
 ChangeFeedReader::ChangeFeedReader(const Account &account, Schema schema, const CredentialScope &credentials,
-                                   const TrustedCertificates &certificates, ProgressHandler onProgress)
+                                   std::unique_ptr<Transport> transport, ProgressHandler onProgress)
     : m_account(account),
       m_schema(std::move(schema)),
       m_onProgress(std::move(onProgress)),
-      m_transport(certificates),
+      m_transport(std::move(transport)),
       m_credentials(credentials),
-      m_tokenProvider(account, m_transport, m_credentials, std::make_unique<EventLoopTimer>(), m_clock)
+      m_tokenProvider(account, *m_transport, m_credentials, std::make_unique<EventLoopTimer>(), m_clock)
 {
 }
 
@@ -64,7 +64,7 @@ Result<ChangePage> ChangeFeedReader::fetchPage(const QString &cursor)
     for (int attempt = 1;; ++attempt) {
         std::optional<TransportReply> reply;
         const auto call =
-            m_transport.sendForAccount(changesRequest(m_account, m_schema, cursor, {}, m_token->accessToken),
+            m_transport->sendForAccount(changesRequest(m_account, m_schema, cursor, {}, m_token->accessToken),
                                        [this, &reply](const TransportReply &received) {
                                            reply = received;
                                            m_loop.quit();

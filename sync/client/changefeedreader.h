@@ -2,7 +2,7 @@
 
 #include "sync/client/auth/credentialstore.h"
 #include "sync/client/auth/tokenprovider.h"
-#include "sync/client/network/networktransport.h"
+#include "sync/client/network/transport.h"
 #include "sync/protocol/changemessages.h"
 
 #include <QDeadlineTimer>
@@ -23,7 +23,7 @@ public:
 
     /// \p onProgress may be empty.
     ChangeFeedReader(const Account &account, Schema schema, const CredentialScope &credentials,
-                     const TrustedCertificates &certificates, ProgressHandler onProgress);
+                     std::unique_ptr<Transport> transport, ProgressHandler onProgress);
 
     /// Calls \p onChange for each change after \p cursor, or for all changes if \p cursor is empty.
     ///
@@ -49,7 +49,7 @@ private:
 
     QEventLoop m_loop;
     SystemClock m_clock;
-    NetworkTransport m_transport;
+    std::unique_ptr<Transport> m_transport;
     CredentialStore m_credentials;
     TokenProvider m_tokenProvider;
     std::optional<TokenResult> m_token; ///< a member, because the handler can outlive a canceled call

@@ -42,7 +42,7 @@ int Pusher::freeSlots() const
 
 bool Pusher::isBatchingEnabled() const
 {
-    return m_stateMachine.phase() == SyncPhase::Sending && m_transport.supportsBatches();
+    return !m_isSingleStepping && m_stateMachine.phase() == SyncPhase::Sending && m_transport.supportsBatches();
 }
 
 Result<bool> Pusher::start(const QString &accessToken, AttemptTrigger trigger, ChangedRecords &changed)
@@ -52,7 +52,7 @@ Result<bool> Pusher::start(const QString &accessToken, AttemptTrigger trigger, C
     bool leaseAsBatch = isBatchingEnabled();
     for (int slotCount = freeSlots(); slotCount > 0; slotCount = freeSlots()) {
         TRY_ASSIGN(const auto leased, leaseAsBatch ? m_store.leaseBatch(m_batchSize, m_trigger)
-                                                   : m_store.lease(slotCount, m_trigger));
+                                                   : m_store.lease(m_isSingleStepping ? 1 : slotCount, m_trigger));
         changed += leased.changed;
         hasLeased |= !leased.leases.isEmpty();
         distribute(leased.leases, accessToken);
@@ -97,10 +97,14 @@ void Pusher::send(Request request)
     }
     const Account &account = m_store.account();
     const Operation &first = request.leases.constFirst().operation;
-    const TransportRequest message =
+    TransportRequest message =
         request.leases.size() > 1 ? batchRequest(account, request.leases, request.accessToken)
         : request.isReceipt       ? receiptRequest(account, first.id, request.accessToken)
                                   : operationRequest(account, first, request.accessToken);
+    for (const Lease &lease : std::as_const(request.leases)) {
+        message.purpose.operations.append(lease.operation.id);
+        message.purpose.records.append(lease.operation.recordId);
+    }
     request.sentAt = m_clock.now();
     const HistoryPosition history = request.leases.constFirst().history;
     const auto slot = m_requests.insert(m_requests.end(), std::move(request));

@@ -25,6 +25,8 @@ public:
     /// affected records to \p changed, even if a later lease fails.
     /// \returns true if an operation was leased.
     Result<bool> start(const QString &accessToken, AttemptTrigger trigger, ChangedRecords &changed);
+    /// If \p enabled is true, start() sends at most one operation, and no response starts another operation.
+    void setSingleStepping(bool enabled) { m_isSingleStepping = enabled; }
     bool hasFreeSlot() const { return freeSlots() > 0; }
     bool isIdle() const { return m_requests.empty(); }
     /// Aborts all requests without calling the handler. Their operations remain leased.
@@ -62,6 +64,7 @@ private:
     std::list<Request> m_requests;                    ///< in flight
     AttemptTrigger m_trigger = AttemptTrigger::Start; ///< recorded for the next leases
     int m_batchSize;                                  ///< see adjustBatchSize()
+    bool m_isSingleStepping = false;
 };
 
 } // namespace daybook

@@ -1,6 +1,7 @@
 #include "sync/client/servercomparison.h"
 
 #include "sync/client/changefeedreader.h"
+#include "sync/client/network/networktransport.h"
 #include "sync/record/merge.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
@@ -175,11 +176,11 @@ private:
 Result<ServerComparison> compareWithServer(const QString &databasePath, const Schema &schema,
                                            AccountId account, const CredentialScope &credentials,
                                            const TrustedCertificates &certificates,
-                                           const ComparisonProgress &onProgress)
+                                           const ComparisonProgress &onProgress, const TransportDecorator &decorator)
 {
     TRY_ASSIGN(const auto connection, openDatabase(databasePath, schema));
     TRY_ASSIGN(const Account owner, AccountRepository(*connection).byId(account));
-    ChangeFeedReader feed(owner, schema, credentials, certificates, onProgress);
+    ChangeFeedReader feed(owner, schema, credentials, createNetworkTransport(certificates, decorator), onProgress);
     return FeedComparer(*connection, schema, account, feed).run();
 }
 

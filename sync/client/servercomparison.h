@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sync/client/auth/credentialstore.h"
+#include "sync/client/network/transport.h"
 #include "sync/client/network/trustedcertificates.h"
 #include "sync/record/recorddifference.h"
 
@@ -18,13 +19,13 @@ using ComparisonProgress = std::function<bool(qint64 receivedCount)>;
 /// the server at the end of the comparison are not reported. Refreshes the access token if necessary.
 ///
 /// Blocks and runs a local event loop, so a GUI must call it in a worker thread. Calls \p onProgress in the
-/// calling thread at least ten times per second.
+/// calling thread at least ten times per second. \p decorator wraps the transport if it is set.
 ///
 /// Fails with Network if the server is unreachable or sends no valid response, with Credentials if the user
 /// must sign in again, and with Stale after cancellation.
 Result<ServerComparison> compareWithServer(const QString &databasePath, const Schema &schema,
                                            AccountId account, const CredentialScope &credentials,
                                            const TrustedCertificates &certificates,
-                                           const ComparisonProgress &onProgress = {});
+                                           const ComparisonProgress &onProgress = {}, const TransportDecorator &decorator = {});
 
 } // namespace daybook

@@ -30,6 +30,7 @@ public:
     /// Runs \p task on the worker. Retries opening the database first, and skips the task if that fails.
     void withWorker(const std::function<void(SyncWorker &)> &task);
     void setWorkingOffline(bool offline);
+    void setSingleStepping(bool enabled);
 
 private:
     std::unique_ptr<SyncWorker> createWorker(std::unique_ptr<SyncStore> store);
@@ -42,6 +43,7 @@ private:
     SystemRandom m_random;
     QTimer m_reopenTimer{this}; ///< a child, so that moveToThread() moves it too
     bool m_isWorkingOffline = false;
+    bool m_isSingleStepping = false;
     std::optional<LeaseOwner> m_leaseOwner;
     std::unique_ptr<SyncWorker> m_worker; ///< null while the database cannot be opened
 };
@@ -63,20 +65,18 @@ void SyncService::WorkerHost::open()
     connectSignals();
     if (m_isWorkingOffline)
         m_worker->setWorkingOffline(true);
+    if (m_isSingleStepping)
+        m_worker->setSingleStepping(true);
     m_worker->start();
 }
 
 std::unique_ptr<SyncWorker> SyncService::WorkerHost::createWorker(std::unique_ptr<SyncStore> store)
 {
-    std::unique_ptr<Transport> transport =
-        std::make_unique<NetworkTransport>(m_configuration.trustedCertificates);
-    if (m_configuration.pushDecorator)
-        transport = m_configuration.pushDecorator(std::move(transport));
+    const auto createTransport = [this] {
+        return createNetworkTransport(m_configuration.trustedCertificates, m_configuration.transportDecorator);
+    };
     return std::make_unique<SyncWorker>(SyncWorker::Dependencies{
-        std::move(store), std::move(transport),
-        std::make_unique<NetworkTransport>(m_configuration.trustedCertificates),
-        std::make_unique<NetworkTransport>(m_configuration.trustedCertificates),
-        m_configuration.tokenStoreFactory(), std::make_unique<EventLoopTimer>(),
+        std::move(store), createTransport(), createTransport(), createTransport(), m_configuration.tokenStoreFactory(), std::make_unique<EventLoopTimer>(),
         std::make_unique<EventLoopTimer>(), m_clock, m_random, m_configuration.longPollTimeout});
 }
 
@@ -122,6 +122,12 @@ void SyncService::WorkerHost::setWorkingOffline(bool offline)
 {
     m_isWorkingOffline = offline;
     withWorker([offline](SyncWorker &worker) { worker.setWorkingOffline(offline); });
+}
+
+void SyncService::WorkerHost::setSingleStepping(bool enabled)
+{
+    m_isSingleStepping = enabled;
+    withWorker([enabled](SyncWorker &worker) { worker.setSingleStepping(enabled); });
 }
 
 SyncService::SyncService(const Configuration &configuration, QObject *parent)
@@ -173,6 +179,16 @@ void SyncService::syncNow()
 void SyncService::setWorkingOffline(bool offline)
 {
     post([offline](WorkerHost &host) { host.setWorkingOffline(offline); });
+}
+
+void SyncService::setSingleStepping(bool enabled)
+{
+    post([enabled](WorkerHost &host) { host.setSingleStepping(enabled); });
+}
+
+void SyncService::step()
+{
+    post([](WorkerHost &host) { host.withWorker([](SyncWorker &worker) { worker.step(); }); });
 }
 
 void SyncService::resumeAfterSignIn()

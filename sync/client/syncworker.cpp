@@ -81,6 +81,23 @@ void SyncWorker::setWorkingOffline(bool offline)
     run();
 }
 
+void SyncWorker::setSingleStepping(bool enabled)
+{
+    m_isSingleStepping = enabled;
+    m_isStepRequested = false;
+    m_pusher.setSingleStepping(enabled);
+    if (!m_puller.isFetching()) // A long poll would deliver changes at any time.
+        m_puller.restart();
+    m_isIdleSignalPending = true;
+    run();
+}
+
+void SyncWorker::step()
+{
+    m_isStepRequested = m_isSingleStepping;
+    syncNow();
+}
+
 void SyncWorker::resumeAfterSignIn()
 {
     m_trigger = AttemptTrigger::SignIn;
@@ -108,15 +125,22 @@ void SyncWorker::run()
         m_stateMachine.handleEvent(SyncEvent::SessionExpired);
     if (m_stateMachine.phase() == SyncPhase::RefreshingSession)
         requestAccessToken();
-    if (m_pusher.hasFreeSlot())
+    if (m_pusher.hasFreeSlot() && mayStartRequest())
         push();
     if (m_stateMachine.phase() != SyncPhase::Unreachable || m_accessToken.isEmpty())
         m_pullsDuringBackoff = false;
     if (maxRequestsInFlight(m_stateMachine.phase()) == 0 && !m_pullsDuringBackoff)
         m_puller.abort();
     else if (canPull())
-        checkStoreResult(m_puller.fetch(m_accessToken));
+        pull();
     scheduleNextRun();
+}
+
+void SyncWorker::pull()
+{
+    checkStoreResult(m_puller.fetch(m_accessToken));
+    if (m_puller.isFetching())
+        m_isStepRequested = false;
 }
 
 void SyncWorker::push()
@@ -129,6 +153,7 @@ void SyncWorker::push()
     if (!hasLeased)
         return handleStoreError(hasLeased.error());
     if (*hasLeased) {
+        m_isStepRequested = false;
         m_isRepairing = false;
         m_isIdleSignalPending = true;
         m_stateMachine.handleEvent(SyncEvent::Leased);
@@ -199,7 +224,7 @@ bool SyncWorker::canPull() const
 {
     const SyncPhase phase = m_stateMachine.phase();
     const bool isBusy = phase == SyncPhase::Probing ? !m_pusher.isIdle() : phase == SyncPhase::Sending;
-    return m_pullsDuringBackoff || (maxRequestsInFlight(phase) > 0 && (!isBusy || m_puller.isOverdue()));
+    return mayStartRequest() && (m_pullsDuringBackoff || (maxRequestsInFlight(phase) > 0 && (!isBusy || m_puller.isOverdue())));
 }
 
 void SyncWorker::handlePullOutcome(const RequestOutcome &outcome)
@@ -237,13 +262,14 @@ void SyncWorker::handlePullOutcome(const RequestOutcome &outcome)
 
 void SyncWorker::requestAccessToken()
 {
-    if (std::exchange(m_isAwaitingToken, true))
+    const bool needsRefresh = !m_rejectedToken.isEmpty();
+    if ((needsRefresh && !mayStartRequest()) || std::exchange(m_isAwaitingToken, true))
         return;
     const auto handler = [this](const TokenResult &result) { handleTokenResult(result); };
-    if (m_rejectedToken.isEmpty())
-        m_tokenProvider.requestToken(handler);
-    else
-        m_tokenProvider.requestTokenAfterRejection(m_rejectedToken, handler);
+    if (!needsRefresh)
+        return m_tokenProvider.requestToken(handler);
+    m_isStepRequested = false;
+    m_tokenProvider.requestTokenAfterRejection(m_rejectedToken, handler);
 }
 
 void SyncWorker::handleTokenResult(const TokenResult &result)
@@ -310,6 +336,8 @@ void SyncWorker::emitIdle()
 
 std::optional<Instant> SyncWorker::computeNextRunTime()
 {
+    if (!mayStartRequest())
+        return std::nullopt;
     if (maxRequestsInFlight(m_stateMachine.phase()) == 0)
         return m_stateMachine.nextRunAt(now());
     if (!m_pusher.hasFreeSlot())

@@ -51,6 +51,8 @@ public:
     void wake(AttemptTrigger trigger);
     void syncNow();
     void setWorkingOffline(bool offline);
+    void setSingleStepping(bool enabled);
+    void step();
     void resumeAfterSignIn();
 
 Q_SIGNALS:
@@ -64,10 +66,12 @@ private:
     void handleTimeout();
     void run();
     void push();
+    void pull();
     Result<void> updateRepairStatus();
     void handlePushOutcome(const RequestOutcome &outcome);
     void processResponse(const ClassifiedResponse &response, const RequestOutcome &outcome);
     bool canPull() const;
+    bool mayStartRequest() const { return !m_isSingleStepping || m_isStepRequested; }
     void handlePullOutcome(const RequestOutcome &outcome);
 
     void requestAccessToken();
@@ -113,6 +117,8 @@ private:
     bool m_isRepairing = false;
     int m_repairCount = 0;
     qint64 m_reuploadedCount = 0;
+    bool m_isSingleStepping = false;
+    bool m_isStepRequested = false; ///< step() allows one request, which has not been started yet
     bool m_isIdleSignalPending = false;
     bool m_mayHaveOrphanedLeases = false; ///< a store failure may have left finished attempts leased
 };

@@ -13,7 +13,7 @@ foreach(name Core Protocol Store Client)
   set_target_properties(${target} PROPERTIES EXPORT_NAME ${name})
   install(TARGETS ${target} EXPORT DaybookSync COMPONENT library INCLUDES DESTINATION ${include_folder})
 endforeach()
-install(DIRECTORY client core protocol queue record sql store DESTINATION ${include_folder}/sync COMPONENT library
+install(DIRECTORY client core inspection protocol queue record sql store DESTINATION ${include_folder}/sync COMPONENT library
   FILES_MATCHING PATTERN *.h)
 
 configure_file(package/DaybookSyncConfig.cmake.in DaybookSyncConfig.cmake @ONLY)

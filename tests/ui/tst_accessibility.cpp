@@ -7,7 +7,7 @@
 #include "ui/conflict/conflictdialog.h"
 #include "ui/diagnostics/comparisondialog.h"
 #include "ui/diagnostics/databaseerrordialog.h"
-#include "ui/diagnostics/diagnosticsdialog.h"
+#include "ui/inspector/diagnosticsview.h"
 #include "ui/editor/entryeditdialog.h"
 #include "ui/help/aboutdialog.h"
 #include "ui/help/userguidewindow.h"
@@ -271,7 +271,7 @@ private Q_SLOTS:
                                               QStringLiteral("html"));
             f.window.networkLab().show();
         });
-        add("diagnostics", DiagnosticsDialog::staticMetaObject, [](WindowFixture &f) {
+        add("diagnostics", DiagnosticsView::staticMetaObject, [](WindowFixture &f) {
             f.window.diagnostics().show();
             f.window.diagnostics().setMetrics({{QStringLiteral("Group"), QStringLiteral("Label"), {}, {}}});
             f.window.diagnostics().setVerificationResult(

@@ -162,6 +162,8 @@ QString attemptResultText(const Attempt &attempt)
     return attempt.httpStatus > 0 ? AttemptText::tr("%1 (HTTP %2)").arg(text).arg(attempt.httpStatus) : text;
 }
 
+QString shortIdText(const QUuid &id) { return id.toString(QUuid::WithoutBraces).right(8); }
+
 QIcon operationTypeIcon(OperationType type) { return themedIcon(operationTypeRow(type).icon); }
 
 QIcon attemptResultIcon(const Attempt &attempt)

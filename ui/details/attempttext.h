@@ -18,6 +18,9 @@ QString attemptTriggerText(AttemptTrigger trigger);
 /// Returns the result of \p attempt with its cause and HTTP status, if known. The text has no final period.
 QString attemptResultText(const Attempt &attempt);
 
+/// Returns the last eight digits of \p id. The first digits of an id can be a timestamp.
+QString shortIdText(const QUuid &id);
+
 QIcon operationTypeIcon(OperationType type);
 /// Returns the icon for the result of \p attempt. Each result, and a replayed success, has a distinct shape.
 QIcon attemptResultIcon(const Attempt &attempt);

@@ -248,12 +248,15 @@ void EntryActions::discard()
     const std::optional<RecordDetails> details = m_browser.detailsPanel().details();
     if (!details)
         return;
-    const Record &record = details->record;
     // Keeping an entry whose deletion the server has lost needs no confirmation, because no input is lost.
-    if (const auto available = m_browser.availableActions(); available && available->isLostDeletion) {
-        Q_EMIT discardRequested(record.id);
-        return;
-    }
+    if (const auto available = m_browser.availableActions(); available && available->isLostDeletion)
+        Q_EMIT discardRequested(details->record.id);
+    else
+        confirmDiscard(details->record);
+}
+
+void EntryActions::confirmDiscard(const Record &record)
+{
     const bool existsOnServer = record.server && !record.server->deleted;
     QString outcome = tr("The entry will be deleted, including any copy that has reached the server.");
     if (!holdsEntries(record.collection))

@@ -26,6 +26,8 @@ public:
     EntryActions(const MainWindowActions &actions, EntryBrowser &browser, DialogController &dialogs,
                  QObject *parent);
     void resolveConflict(); ///< Requests the conflict dialog if the selected record has a conflict.
+    /// Asks whether to discard the unsynced changes of \p record, and then emits discardRequested().
+    void confirmDiscard(const Record &record);
     /// Sets the source of label suggestions. \p lookup may be null and is not owned.
     void setLookup(const EntryLookup *lookup) { m_lookup = lookup; }
 

@@ -265,6 +265,18 @@ QList<int> EntryTableView::selectedRows() const
     return rows;
 }
 
+void EntryTableView::selectEntries(const QList<RecordId> &ids)
+{
+    QItemSelection selection;
+    for (const int row : entryModel() ? entryModel()->rowsOf({ids.begin(), ids.end()}) : QList<int>())
+        selection.select(model()->index(row, 0), model()->index(row, model()->columnCount() - 1));
+    if (!selection.isEmpty()) {
+        selectionModel()->setCurrentIndex(selection.first().topLeft(), QItemSelectionModel::NoUpdate);
+        scrollTo(currentIndex());
+    }
+    selectionModel()->select(selection, QItemSelectionModel::ClearAndSelect);
+}
+
 QList<RecordId> EntryTableView::selectedIds() const
 {
     const QList<RecordId> allIds = entryModel() ? entryModel()->ids() : QList<RecordId>();

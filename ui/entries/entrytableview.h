@@ -39,6 +39,8 @@ public:
     int firstSelectedRow() const;      ///< Returns -1 if no row is selected.
     /// Selects \p row, or the last row if there are fewer rows. Does nothing if there is a selection.
     void selectNearestRow(int row);
+    /// Replaces the selection with the rows of the entries \p ids, and scrolls to the first of them.
+    void selectEntries(const QList<RecordId> &ids);
     QList<RecordId> selectedIds() const; ///< From top to bottom. Does not access the database.
     /// Returns the selected entries from top to bottom. Reads uncached entries from the database.
     QList<Entry> selectedEntries() const;

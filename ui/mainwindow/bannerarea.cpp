@@ -2,7 +2,7 @@
 
 #include "ui/diagnostics/invalidrecordsbanner.h"
 #include "ui/mainwindow/mainwindowactions.h"
-#include "ui/networklab/faultbanner.h"
+#include "ui/inspector/faultbanner.h"
 #include "ui/widgets/accessibility.h"
 #include "ui/widgets/banner.h"
 #include "ui/widgets/inlinemessage.h"
@@ -18,7 +18,8 @@ namespace daybook {
 
 BannerArea::BannerArea(const MainWindowActions &actions, QWidget *parent)
     : QWidget(parent),
-      m_problemLabel(createWrappingLabel()),
+      m_profileLabel(createWrappingLabel()),
+m_problemLabel(createWrappingLabel()),
       m_problemButton(new QPushButton),
       m_faultBanner(new FaultBanner),
       m_invalidRecordsBanner(new InvalidRecordsBanner),
@@ -27,6 +28,8 @@ BannerArea::BannerArea(const MainWindowActions &actions, QWidget *parent)
 {
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
+    m_profileBanner = addBanner("profile", "second-device", m_profileLabel, new QWidget);
+    m_profileBanner->setMinimumHeight(fontMetrics().height() * 2);
     m_signInBanner = addActionBanner("signInAgain", "sign-in",
                                      tr("Your session has expired. Changes are saved on this device and will "
                                         "be synced after you sign in."),
@@ -46,9 +49,8 @@ BannerArea::BannerArea(const MainWindowActions &actions, QWidget *parent)
         using enum Destination::Page;
         actions.pageAction(m_counts.needAttention > 0 ? Errors : Conflicts)->trigger();
     });
-    connect(m_faultBanner, &FaultBanner::removeAllRequested, this, &BannerArea::removeFaultsRequested);
-    connect(m_invalidRecordsBanner, &InvalidRecordsBanner::detailsRequested, actions.diagnostics,
-            &QAction::trigger);
+    connect(m_faultBanner, &FaultBanner::resetRequested, this, &BannerArea::inspectorResetRequested);
+    connect(m_invalidRecordsBanner, &InvalidRecordsBanner::detailsRequested, this, &BannerArea::diagnosticsRequested);
 }
 
 Banner *BannerArea::addBanner(const char *name, const char *icon, QLabel *label, QWidget *button)
@@ -94,7 +96,7 @@ void BannerArea::setViewState(const ViewState &viewState)
 {
     m_signInBanner->setVisible(viewState.connection == ViewState::Connection::SignInNeeded);
     m_certificateBanner->setVisible(viewState.untrustedCertificate.has_value());
-    m_faultBanner->setFaults(viewState.faults);
+    m_faultBanner->setViewState(viewState);
     m_invalidRecordsBanner->setCount(viewState.invalidRecordCount);
     m_counts = viewState.entryCounts;
     updateProblemBanner();
@@ -114,6 +116,12 @@ void BannerArea::setReminder(const QString &text, const QString &trackerKey)
     m_reminderBanner->setHidden(text.isEmpty());
     if (!text.isEmpty())
         announce(this, text);
+}
+
+void BannerArea::setProfileNotice(const QString &text)
+{
+    m_profileLabel->setText(text);
+    m_profileBanner->show();
 }
 
 bool BannerArea::event(QEvent *event)

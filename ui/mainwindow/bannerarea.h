@@ -32,10 +32,13 @@ public:
     void setCurrentPage(const Destination &destination);
     /// Shows a reminder whose button opens the tracker \p trackerKey, or hides it if \p text is empty.
     void setReminder(const QString &text, const QString &trackerKey);
+    /// Shows \p text, which explains that the window belongs to a temporary profile.
+    void setProfileNotice(const QString &text);
     InlineMessage &message() { return *m_message; }
 
 Q_SIGNALS:
-    void removeFaultsRequested();
+    void inspectorResetRequested(); ///< See FaultBanner::resetRequested().
+    void diagnosticsRequested();
     void reminderDismissed();
     void trackerRequested(const QString &key);
 
@@ -49,9 +52,11 @@ private:
     QWidget *createReminderButtons();
     void updateProblemBanner();
 
+    Banner *m_profileBanner = nullptr;
     Banner *m_signInBanner = nullptr;
     Banner *m_certificateBanner = nullptr;
     Banner *m_problemBanner = nullptr;
+    QLabel *m_profileLabel;
     QLabel *m_problemLabel;
     QPushButton *m_problemButton;
     FaultBanner *m_faultBanner;

@@ -4,7 +4,8 @@
 #include "ui/account/signoutdialog.h"
 #include "ui/conflict/conflictdialog.h"
 #include "ui/details/syncdetailspanel.h"
-#include "ui/diagnostics/diagnosticsdialog.h"
+#include "ui/inspector/queueview.h"
+#include "ui/inspector/syncinspector.h"
 #include "ui/editor/entryeditdialog.h"
 #include "ui/editor/entryform.h"
 #include "ui/entries/columnlayout.h"
@@ -21,7 +22,6 @@
 #include "ui/mainwindow/statusbarbuttons.h"
 #include "ui/mainwindow/syncstatusbar.h"
 #include "ui/mainwindow/trayicon.h"
-#include "ui/networklab/networklabdialog.h"
 #include "ui/overview/overviewpage.h"
 #include "ui/pages/entrypage.h"
 #include "ui/pages/pagearea.h"
@@ -85,13 +85,6 @@ QString serverRestoredText(const ViewState &viewState)
     return text;
 }
 
-void showAndActivateDialog(QDialog &dialog)
-{
-    dialog.show();
-    dialog.raise();
-    dialog.activateWindow();
-}
-
 } // namespace
 
 MainWindow::MainWindow(const Clock &clock, QWidget *parent)
@@ -139,11 +132,9 @@ void MainWindow::setEntryModel(EntryTableModel *model)
     m_message->clear();
     if (!m_viewState.account.isLocalOnly())
         m_pages->entryPage().form().reset(); // The input belongs to the previous account.
-    if (m_networkLab)
-        m_networkLab->clearLog();
-    if (m_diagnostics)
-        m_diagnostics->setMetrics({});
-    m_browser->setEntryModel(nullptr);
+    if (m_inspector)
+ m_inspector->reset();
+m_browser->setEntryModel(nullptr);
     m_pages->reset();
     setTrackers({});
     m_browser->setEntryModel(model);
@@ -172,7 +163,8 @@ void MainWindow::setViewState(const ViewState &viewState)
     m_syncStatusBar->setViewState(viewState);
     m_trayIcon->setViewState(viewState);
     m_notificationPolicy->setViewState(viewState);
-    updateNetworkLab();
+    if (m_inspector)
+ m_inspector->setViewState(viewState);
     dismissOutdatedConfirmation();
     if (SignOutDialog *dialog = m_dialogs->signOutDialog())
         dialog->setViewState(viewState);
@@ -184,6 +176,8 @@ void MainWindow::setTrackers(const TrackerList &trackers)
     m_trackerActions->setTrackers(trackers);
     m_dialogs->setTrackers(trackers);
     m_pages->setTrackers(trackers);
+ if (m_inspector)
+ m_inspector->queue().setTrackers(trackers);
 }
 
 void MainWindow::setCalendar(const Calendar &calendar)
@@ -311,28 +305,43 @@ void MainWindow::quit()
     Q_EMIT closed();
 }
 
-NetworkLabDialog &MainWindow::networkLab()
+SyncInspector &MainWindow::inspector()
 {
-    if (!m_networkLab) {
-        m_networkLab = new NetworkLabDialog(m_clock, this);
-        connect(m_networkLab, &NetworkLabDialog::faultsRequested, this, &MainWindow::faultsRequested);
-        connect(m_networkLab, &NetworkLabDialog::workOfflineRequested, this,
-                &MainWindow::workOfflineRequested);
-        updateNetworkLab();
+    if (m_inspector)
+        return *m_inspector;
+    m_inspector = new SyncInspector(m_clock, this);
+    m_inspector->hide();
+    addDockWidget(Qt::BottomDockWidgetArea, m_inspector);
+    const int dockHeight = std::min(height() * 2 / 5, height() - minimumSizeHint().height());
+    resizeDocks({m_inspector}, {dockHeight}, Qt::Vertical);
+    if (dockHeight < fontMetrics().height() * 12) { // The page would become too small.
+        m_inspector->setFloating(true);
+        m_inspector->resize(QSize(1200, 480).boundedTo(screen()->availableSize()));
     }
-    return *m_networkLab;
+    m_inspector->setViewState(m_viewState);
+    m_inspector->queue().setTrackers(m_pages->trackers());
+    if (const auto entry = m_browser->selectedEntry())
+        m_inspector->setSelectedRecord(entry->id);
+    connect(m_inspector->toggleViewAction(), &QAction::toggled, m_actions.syncInspector, &QAction::setChecked);
+    connect(m_browser, &EntryBrowser::detailsRequested, m_inspector, &SyncInspector::setSelectedRecord);
+    connect(m_inspector, &SyncInspector::recordsSelected, this, &MainWindow::selectEntries);
+    connect(&m_inspector->queue(), &QueueView::retryRequested, this, &MainWindow::retryRequested);
+    Q_EMIT inspectorCreated();
+    return *m_inspector;
 }
 
-DiagnosticsDialog &MainWindow::diagnostics()
-{
-    if (!m_diagnostics) {
-        m_diagnostics = new DiagnosticsDialog(this);
-        Q_EMIT diagnosticsCreated();
-    }
-    return *m_diagnostics;
-}
+void MainWindow::setInspectorVisible(bool visible) { inspector().setVisible(visible); }
 
-bool MainWindow::isDiagnosticsVisible() const { return m_diagnostics && m_diagnostics->isVisible(); }
+void MainWindow::setProfileNotice(const QString &text) { m_banners->setProfileNotice(text); }
+
+void MainWindow::confirmDiscard(const Record &record) { m_entryActions->confirmDiscard(record); }
+
+void MainWindow::selectEntries(const QList<RecordId> &ids)
+{
+    if (!ids.isEmpty() && currentPage().page == Destination::Page::Overview)
+        m_pages->showPage({Destination::Page::AllEntries});
+    m_browser->table().selectEntries(ids);
+}
 
 ImportExportController &MainWindow::importExport() { return *m_importExport; }
 
@@ -553,10 +562,8 @@ void MainWindow::connectActions()
     });
     connect(m_actions.workOffline, &QAction::triggered, this, &MainWindow::workOfflineRequested);
     connect(m_actions.compareWithServer, &QAction::triggered, this, &MainWindow::comparisonRequested);
-    connect(m_actions.networkLab, &QAction::triggered, this, [this] { showAndActivateDialog(networkLab()); });
-    connect(m_actions.diagnostics, &QAction::triggered, this,
-            [this] { showAndActivateDialog(diagnostics()); });
-    connect(m_actions.signIn, &QAction::triggered, this, [this] { signIn(m_viewState.account); });
+    connect(m_actions.syncInspector, &QAction::triggered, this, &MainWindow::setInspectorVisible);
+connect(m_actions.signIn, &QAction::triggered, this, [this] { signIn(m_viewState.account); });
     connect(m_actions.switchAccount, &QAction::triggered, this, [this] { signIn({}); });
     connect(m_actions.changeServer, &QAction::triggered, this, [this] {
         confirmLeave(tr("Change the server address now?"), tr("&Change Address"),
@@ -572,7 +579,9 @@ void MainWindow::connectActions()
     connect(m_actions.userGuide, &QAction::triggered, this, [this] {
         if (!m_userGuide)
             m_userGuide = new UserGuideWindow(this);
-        showAndActivateDialog(*m_userGuide);
+        m_userGuide->show();
+ m_userGuide->raise();
+ m_userGuide->activateWindow();
     });
     connect(m_actions.about, &QAction::triggered, this, [this] {
         auto *dialog = new AboutDialog(m_dataFolder, this);
@@ -626,7 +635,11 @@ void MainWindow::connectWidgets()
             &MainWindow::moveLocalEntriesRequested);
     connect(m_dialogs, &DialogController::keepLocalEntriesRequested, this,
             &MainWindow::keepLocalEntriesRequested);
-    connect(m_banners, &BannerArea::removeFaultsRequested, this, [this] { Q_EMIT faultsRequested({}); });
+    connect(m_banners, &BannerArea::inspectorResetRequested, this, &MainWindow::inspectorResetRequested);
+    connect(m_banners, &BannerArea::diagnosticsRequested, this, [this] {
+        inspector().showTab(SyncInspector::Tab::Diagnostics);
+        setInspectorVisible(true);
+    });
     connect(m_browser, &EntryBrowser::selectionChangedOrUpdated, this, [this] {
         m_actions.updateForSelection(m_browser->table().selectedCount(), m_browser->availableActions());
     });
@@ -758,16 +771,6 @@ void MainWindow::exportEntries()
                                      m_browser->table().selectedIds());
 }
 
-void MainWindow::updateNetworkLab()
-{
-    if (!m_networkLab)
-        return;
-    if (m_viewState.account.isLocalOnly())
-        m_networkLab->close(); // Network Lab requires an account.
-    m_networkLab->setFaults(m_viewState.faults);
-    m_networkLab->setWorkingOffline(m_viewState.connection == ViewState::Connection::WorkingOffline);
-}
-
 bool MainWindow::confirmLeave(const QString &question, const QString &acceptText,
                               const std::function<void()> &onAccepted, bool discardsInput)
 {
@@ -790,6 +793,8 @@ QString MainWindow::pendingWorkWarning(bool discardsInput) const
     if (m_viewState.isBulkEditRunning)
         warnings << tr("A bulk change is still running. The remaining entries will not be changed.");
     warnings << m_importExport->pendingWorkWarning();
+    if (const auto count = static_cast<int>(m_viewState.temporaryUnsyncedCount); count > 0)
+        warnings << tr("%Ln unsynced change(s) in a temporary profile will be lost.", nullptr, count);
     if (discardsInput &&
         (m_pages->hasUnsavedChanges() || (m_dialogs->editor() && m_dialogs->editor()->hasUnsavedChanges())))
         warnings << tr("The entry that you are adding or editing has not been saved.");
@@ -812,6 +817,8 @@ bool MainWindow::confirmQuit()
 
 void MainWindow::signIn(const Account &account)
 {
+    if (m_viewState.isTemporaryProfile)
+        return m_message->showError(tr("A temporary profile cannot sign in. Sign in from the main window."));
     const bool isLocalOnly = m_viewState.account.isLocalOnly();
     const auto openDialog = [this, account, isLocalOnly] {
         const bool hasEntries = m_browser->table().model()->rowCount() > 0 ||
@@ -833,7 +840,7 @@ void MainWindow::signOut()
         Q_EMIT viewStateRequested();
         if (!m_viewState.isQueueKnown) {
             m_message->showError(tr("You are still signed in because Daybook could not check for unsynced "
-                                    "changes. Use Sync > Diagnostics to check the database."));
+                                    "changes. Check the database in the Diagnostics tab of the Sync Inspector."));
             return;
         }
         openSignOutDialog();

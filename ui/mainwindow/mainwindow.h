@@ -21,7 +21,6 @@ class QDialog;
 namespace daybook {
 
 class BannerArea;
-class DiagnosticsDialog;
 class DialogController;
 class EntryActions;
 class EntryBrowser;
@@ -29,9 +28,9 @@ class EntryLookup;
 class EntryTableModel;
 class ImportExportController;
 class InlineMessage;
-class NetworkLabDialog;
 class PageArea;
 class StatusBarButtons;
+class SyncInspector;
 class SyncStatusBar;
 class TrackerActions;
 class TrayIcon;
@@ -99,11 +98,15 @@ public:
     QVariantMap saveUiState() const;
     /// Restores a \p state from saveUiState(). Missing and invalid values are ignored.
     void restoreUiState(const QVariantMap &state);
-    /// Returns the Network Lab dialog, which is created on first use.
-    NetworkLabDialog &networkLab();
-    /// Returns the diagnostics dialog, which is created on first use.
-    DiagnosticsDialog &diagnostics();
-    bool isDiagnosticsVisible() const;
+    /// Returns the Sync Inspector, which is created on first use and is initially hidden.
+    SyncInspector &inspector();
+    void setInspectorVisible(bool visible);
+    /// Shows \p text above the page, to explain that the window belongs to a temporary profile.
+    void setProfileNotice(const QString &text);
+    /// Asks whether to discard the unsynced changes of \p record, and then emits discardRequested().
+    void confirmDiscard(const Record &record);
+    /// Selects the listed entries among the records \p ids. Leaves the Overview, which lists none.
+    void selectEntries(const QList<RecordId> &ids);
     ImportExportController &importExport();
     TrackerActions &trackerActions() { return *m_trackerActions; }
 
@@ -162,12 +165,12 @@ Q_SIGNALS:
     void settingsSaveRequested(const daybook::AccountSettings &settings);
     void moveEntriesRequested(const QList<daybook::RecordId> &ids, const daybook::Tracker &target);
     void labelChangeRequested(const QList<daybook::RecordId> &ids, const QString &label);
-    void diagnosticsCreated(); ///< Emitted during the first call of diagnostics().
+    void inspectorCreated(); ///< Emitted during the first call of inspector().
     void backupRequested();
     void restoreRequested();
     void undoRequested();
     void redoRequested();
-    void faultsRequested(const QStringList &faults); ///< Replaces all active Network Lab faults.
+    void inspectorResetRequested(); ///< Requests to remove all faults and to resume syncing.
     void themeSelected(daybook::Theme theme);
     void languageSelected(const QString &language); ///< Takes effect after a restart.
     void uiStateChanged();                          ///< The result of saveUiState() should be stored.
@@ -218,7 +221,6 @@ private:
 
     void clearTransientMessage();
     void setDeviceSettings(const DeviceSettings &settings);
-    void updateNetworkLab();
 
     void openEditor(const Entry &entry);
     void openConflictDialog(const RecordConflict &conflict);
@@ -254,8 +256,7 @@ private:
     StatusBarButtons *m_statusBarButtons = nullptr;
     TrayIcon *m_trayIcon = nullptr;
     NotificationPolicy *m_notificationPolicy = nullptr;
-    NetworkLabDialog *m_networkLab = nullptr;
-    DiagnosticsDialog *m_diagnostics = nullptr;
+    SyncInspector *m_inspector = nullptr;
     QDialog *m_userGuide = nullptr;
     QPointer<SettingsDialog> m_settingsDialog;
 

@@ -141,12 +141,7 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
                                Qt::CTRL | Qt::SHIFT | Qt::Key_O)),
       compareWithServer(createAction(window, "verify", Menus::tr("Co&mpare with Server…"),
                                      Menus::tr("Check that the server has all synced entries"))),
-      networkLab(createAction(window, "faults", Menus::tr("Network &Lab…"),
-                              Menus::tr("Simulate network faults to test syncing"),
-                              Qt::CTRL | Qt::SHIFT | Qt::Key_L)),
-      diagnostics(createAction(window, "diagnostics", Menus::tr("&Diagnostics…"),
-                               Menus::tr("Show sync statistics and check the database"),
-                               Qt::CTRL | Qt::SHIFT | Qt::Key_D)),
+      syncInspector(createAction(window, "faults", Menus::tr("Sync Ins&pector"), Menus::tr("Watch the queue and the traffic, and simulate network faults"), Qt::CTRL | Qt::SHIFT | Qt::Key_I)),
       signIn(createAction(window, "sign-in", Menus::tr("Sign &In…"), Menus::tr("Sign in to a sync server"))),
       signOut(createAction(window, "sign-out", Menus::tr("Sign &Out…"),
                            Menus::tr("Sign out of the sync server"))),
@@ -172,13 +167,14 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
     workOffline->setCheckable(true);
     syncDetails->setCheckable(true);
     chart->setCheckable(true);
+ syncInspector->setCheckable(true);
     quit->setMenuRole(QAction::QuitRole);
     settings->setMenuRole(QAction::PreferencesRole);
     about->setMenuRole(QAction::AboutRole);
     // Button labels omit the "(&X)" mnemonic suffix that some translations use.
     syncNow->setIconText(Menus::tr("Sync Now"));
     workOffline->setIconText(Menus::tr("Work Offline"));
-    networkLab->setIconText(Menus::tr("Network Lab"));
+    syncInspector->setIconText(Menus::tr("Sync Inspector"));
     sidebar->setIconText(Menus::tr("Sidebar"));
     signIn->setIconText(Menus::tr("Sign In…"));
 
@@ -221,8 +217,7 @@ void MainWindowActions::setObjectNames() const
     syncNow->setObjectName(QStringLiteral("syncNowAction"));
     workOffline->setObjectName(QStringLiteral("workOfflineAction"));
     compareWithServer->setObjectName(QStringLiteral("compareWithServerAction"));
-    networkLab->setObjectName(QStringLiteral("networkLabAction"));
-    diagnostics->setObjectName(QStringLiteral("diagnosticsAction"));
+    syncInspector->setObjectName(QStringLiteral("syncInspectorAction"));
     signIn->setObjectName(QStringLiteral("signInAction"));
     signOut->setObjectName(QStringLiteral("signOutAction"));
     switchAccount->setObjectName(QStringLiteral("switchAccountAction"));
@@ -265,7 +260,7 @@ void MainWindowActions::addMenus(QMainWindow *window)
     trackerMenu = addMenu(Menus::tr("&Tracker"), {});
     addMenu(Menus::tr("S&ync"), {{syncNow, workOffline},
                                  {resolveConflict, retry, sendAsNew, discard, copyDetails},
-                                 {compareWithServer, networkLab, diagnostics}});
+                                 {compareWithServer, syncInspector}});
     accountMenu = addMenu(Menus::tr("&Account"),
                           {{signIn, signOut, switchAccount}, {moveLocalEntries, changeServer, certificate}});
     addMenu(Menus::tr("&Help"), {{userGuide}, {about}});
@@ -280,14 +275,15 @@ void MainWindowActions::updateForState(const ViewState &viewState)
     workOffline->setEnabled(hasServer);
     workOffline->setChecked(isOffline);
     compareWithServer->setEnabled(hasServer && !isOffline);
-    networkLab->setEnabled(hasServer);
-    using enum Destination::Page;
+        using enum Destination::Page;
     for (const auto page : {NotSynced, Errors, Conflicts})
         pageAction(page)->setEnabled(hasServer);
     signIn->setVisible(!hasServer || !viewState.account.signedIn || needsSignIn);
     signOut->setVisible(hasServer);
     switchAccount->setVisible(hasServer);
     changeServer->setVisible(hasServer);
+    for (QAction *action : {signIn, signOut, switchAccount, changeServer})
+        action->setEnabled(!viewState.isTemporaryProfile);
     certificate->setVisible(viewState.untrustedCertificate.has_value());
     moveLocalEntries->setVisible(hasServer && viewState.localEntryCount > 0);
     undo->setEnabled(viewState.undo.undo.has_value());

@@ -58,8 +58,7 @@ struct MainWindowActions
     QAction *syncNow;
     QAction *workOffline;
     QAction *compareWithServer;
-    QAction *networkLab;
-    QAction *diagnostics;
+    QAction *syncInspector;
     QAction *signIn;
     QAction *signOut;
     QAction *switchAccount;

@@ -41,7 +41,7 @@ StatusBarButtons::StatusBarButtons(const MainWindowActions &actions, QWidget *pa
       m_signInButton(createStatusButton(actions.signIn)),
       m_accountButton(createStatusButton(nullptr)),
       m_syncButtons{createStatusButton(actions.syncNow), createStatusCheckBox(actions.workOffline),
-                    createStatusButton(actions.networkLab)}
+                    createStatusButton(actions.syncInspector)}
 {
     m_accountButton->setObjectName(QStringLiteral("accountButton"));
     connect(m_accountButton, &QToolButton::clicked, this, [this, menu = actions.accountMenu] {

@@ -11,7 +11,7 @@ namespace daybook {
 
 struct MainWindowActions;
 
-/// Shows Sync Now, Work Offline, Network Lab and the account menu at the right of the status bar.
+/// Shows Sync Now, Work Offline, Sync Inspector and the account menu at the right of the status bar.
 ///
 /// The widget uses only the width that the status labels leave, and hides the buttons that do not fit. The
 /// buttons take no focus, because the menus have the same actions.

@@ -74,7 +74,7 @@ void TrayIcon::setViewState(const ViewState &viewState)
         m_icon.setIcon(iconWithEmblem(m_emblem));
     }
     // The tray can appear or disappear while the application is running.
-    const bool isTrayAvailable = QSystemTrayIcon::isSystemTrayAvailable();
+    const bool isTrayAvailable = !viewState.isTemporaryProfile && QSystemTrayIcon::isSystemTrayAvailable();
     if (m_icon.isVisible() != isTrayAvailable)
         m_icon.setVisible(isTrayAvailable);
 }

@@ -133,7 +133,7 @@ QString settingValueText(const Fields &fields, const QLocale &locale)
 
 bool holdsEntries(const Collection &collection)
 {
-    return collection.name != trackerCollection().name && collection.name != settingCollection().name;
+    return collection.name == entryCollection().name;
 }
 
 QStringList activeTrackerNames(const TrackerList &trackers)
@@ -209,6 +209,8 @@ QString recordTitle(const Record &record)
     const auto name = record.fields.get<QString>(u"name"_s);
     if (record.collection.name == trackerCollection().name)
         return EntryText::tr("Tracker “%1”").arg(Tracker{.name = name}.title());
+    if (record.collection.name != settingCollection().name)
+        return EntryText::tr("Record in “%1”").arg(record.collection.name);
     const QMap<QString, QString> titles{{u"weekStart"_s, EntryText::tr("Week starts on")},
                                         {u"dayStartHour"_s, EntryText::tr("Day starts at")},
                                         {u"timeZone"_s, EntryText::tr("Time zone")}};

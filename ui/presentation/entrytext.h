@@ -11,7 +11,7 @@ class QColor;
 
 namespace daybook {
 
-/// Returns false for the collections of trackers and settings.
+/// Returns false for all other collections, such as trackers and settings.
 bool holdsEntries(const Collection &collection);
 /// Returns the names of the trackers that the user can choose for an entry. Omits archived trackers.
 QStringList activeTrackerNames(const TrackerList &trackers);

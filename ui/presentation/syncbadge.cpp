@@ -122,6 +122,8 @@ SyncBlocker syncBlockerFor(const ViewState &viewState)
     case NoAccount: return {};
     default: break;
     }
+    if (viewState.isSingleStepping)
+        return {SyncBadge::tr("syncing is paused in the Sync Inspector"), SyncBadge::tr("Click Step or Resume."), {}, true};
     if (viewState.queue.throttledUntil)
         return {SyncBadge::tr("the server requested a delay"), {}, viewState.queue.throttledUntil, false};
     if (viewState.connection == Offline)

@@ -2,6 +2,7 @@
 
 #include "sync/core/account.h"
 #include "sync/core/servercertificate.h"
+#include "sync/inspection/fault.h"
 #include "sync/record/recorddetails.h"
 
 #include <QStringList>
@@ -47,7 +48,10 @@ struct ViewState
     std::optional<Instant> lastSyncedAt;
     std::optional<Instant> nextAttemptAt;
     QString lastErrorCode; ///< Empty after a success.
-    QStringList faults;    ///< The active Network Lab faults.
+    QList<Fault> faults; ///< The active simulated faults.
+    bool isSingleStepping = false; ///< Syncing is paused in the Sync Inspector.
+    bool isTemporaryProfile = false; ///< The window is a second device or runs a scenario.
+    qint64 temporaryUnsyncedCount = 0; ///< Changes in temporary profiles that closing the account would lose.
 
     /// Returns the number of deleted entries that a server restore has brought back.
     qint64 lostDeletionCount() const

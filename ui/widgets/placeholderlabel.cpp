@@ -19,6 +19,7 @@ PlaceholderLabel::PlaceholderLabel(const QString &text, QAbstractItemView *view)
     connect(model, &QAbstractItemModel::rowsInserted, this, updateVisibility);
     connect(model, &QAbstractItemModel::rowsRemoved, this, updateVisibility);
     connect(model, &QAbstractItemModel::modelReset, this, updateVisibility);
+    connect(model, &QAbstractItemModel::layoutChanged, this, updateVisibility);
     updateVisibility();
 }
 

@@ -45,6 +45,20 @@ QString sessionKey(const CredentialScope &scope)
     return QString::fromLatin1(hash.result().toHex().left(32));
 }
 
+QString sessionFolder()
+{
+    const QString folder = qEnvironmentVariable(sessionFolderVariable);
+    return !folder.isEmpty() ? folder : QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation) + QStringLiteral("/daybook/sessions");
+}
+
+Keychain unavailableKeychain()
+{
+    const auto fail = [](QObject *context, const QString &, const KeychainCallback &callback) {
+        QMetaObject::invokeMethod(context, [callback] { callback({}); }, Qt::QueuedConnection);
+    };
+    return {fail, [fail](QObject *context, const QString &key, const QByteArray &, const KeychainCallback &callback) { fail(context, key, callback); }, fail};
+}
+
 } // namespace
 
 std::optional<TokenPair> TokenMemory::tokens() const
@@ -63,9 +77,12 @@ CredentialStore::CredentialStore(CredentialScope scope, QObject *parent)
     : QObject(parent),
       m_scope(std::move(scope)),
       m_key(sessionKey(m_scope)),
-      m_filePath(QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation) +
-                 QStringLiteral("/daybook/sessions/") + m_key + QStringLiteral(".json"))
+      m_filePath(sessionFolder() + u'/' + m_key + QStringLiteral(".json"))
 {
+    if (!qEnvironmentVariableIsEmpty(sessionFolderVariable)) {
+        m_scope.isFileAllowed = true;
+        m_scope.keychain = unavailableKeychain();
+    }
 }
 
 void CredentialStore::load(std::function<void(Result<std::optional<TokenPair>>)> callback)

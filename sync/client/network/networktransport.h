@@ -35,4 +35,7 @@ private:
     QTimer m_deliveryTimer; ///< delivers one reply per event loop iteration
 };
 
+/// Creates a NetworkTransport, and wraps it with \p decorator if that is set.
+std::unique_ptr<Transport> createNetworkTransport(const TrustedCertificates &trusted, const TransportDecorator &decorator);
+
 } // namespace daybook

@@ -47,6 +47,7 @@ TransportRequest jsonPostRequest(const QString &origin, const QByteArray &path, 
 {
     TransportRequest request = baseRequest("POST", origin, path);
     setBody(request, json);
+    request.purpose.kind = RequestPurpose::Kind::Account;
     return request;
 }
 
@@ -108,6 +109,7 @@ TransportRequest batchRequest(const Account &account, const QList<Lease> &leases
         operations.push_back(requestParts(lease.operation));
     TransportRequest result = accountRequest(account, "POST", path::batch, accessToken);
     setBody(result, encodeBatch(operations));
+    result.purpose.kind = RequestPurpose::Kind::Batch;
     return result;
 }
 
@@ -115,6 +117,7 @@ TransportRequest receiptRequest(const Account &account, const OperationId &id, c
 {
     TransportRequest result = accountRequest(account, "GET", path::receipts, accessToken);
     result.headers.emplaceBack(header::idempotencyKey, id.toString().toLatin1());
+    result.purpose.kind = RequestPurpose::Kind::Receipt;
     return result;
 }
 
@@ -132,13 +135,8 @@ TransportRequest changesRequest(const Account &account, const Schema &schema, co
     query.addQueryItem(QStringLiteral("collections"), names.join(QLatin1Char(',')));
     result.url.setQuery(query);
     result.timeout = requestTimeout + longPollTimeout;
+    result.purpose.kind = RequestPurpose::Kind::Pull;
     return result;
-}
-
-TransportRequest readRecordRequest(const Account &account, const Collection &collection, const RecordId &id,
-                                   const QString &accessToken)
-{
-    return accountRequest(account, "GET", path::record(collection, id), accessToken);
 }
 
 TransportRequest withHistory(TransportRequest request, const HistoryPosition &history)
@@ -165,13 +163,16 @@ TransportRequest signInRequest(const QString &serverOrigin, const QString &usern
 
 TransportRequest refreshRequest(const QString &serverOrigin, const QString &refreshToken)
 {
-    return jsonPostRequest(serverOrigin, path::sessionRefresh, encodeRefresh(refreshToken));
+    TransportRequest result = jsonPostRequest(serverOrigin, path::sessionRefresh, encodeRefresh(refreshToken));
+    result.purpose.kind = RequestPurpose::Kind::Refresh;
+    return result;
 }
 
 TransportRequest signOutRequest(const QString &serverOrigin, const QString &accessToken)
 {
     TransportRequest result = baseRequest("DELETE", serverOrigin, path::currentSession);
     authorize(result, accessToken);
+    result.purpose.kind = RequestPurpose::Kind::Account;
     return result;
 }
 

@@ -25,9 +25,6 @@ TransportRequest receiptRequest(const Account &account, const OperationId &id, c
 /// The request timeout is extended by \p longPollTimeout.
 TransportRequest changesRequest(const Account &account, const Schema &schema, const QString &cursor,
                                 std::chrono::seconds longPollTimeout, const QString &accessToken);
-/// Returns a `GET` request for the record \p id.
-TransportRequest readRecordRequest(const Account &account, const Collection &collection, const RecordId &id,
-                                   const QString &accessToken);
 /// Returns \p request with the checkpoints of \p history, so that a server that has lost one of them refuses
 /// it. During a repair, a request for changes also asks for their change numbers.
 TransportRequest withHistory(TransportRequest request, const HistoryPosition &history);

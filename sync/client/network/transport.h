@@ -2,6 +2,7 @@
 
 #include "sync/core/clock.h"
 #include "sync/core/servercertificate.h"
+#include "sync/inspection/requestpurpose.h"
 
 #include <QByteArray>
 #include <QList>
@@ -27,6 +28,7 @@ struct TransportRequest
     QList<std::pair<QByteArray, QByteArray>> headers;
     QByteArray body;
     Milliseconds timeout = requestTimeout;
+    RequestPurpose purpose{};
 
     /// Returns the value of the first header called \p name, ignoring case, or a null array if there is none.
     QByteArray header(const char *name) const;

@@ -1,4 +1,4 @@
-#include "sync/client/network/faultinjection.h"
+#include "sync/client/inspection/faultinjector.h"
 #include "tests/support/batchreply.h"
 #include "tests/support/syncfixture.h"
 #include "tests/support/testing.h"

@@ -1,7 +1,7 @@
 #include "sync/client/syncservice.h"
 
 #include "models/store/entrystore.h"
-#include "sync/client/network/faultinjection.h"
+#include "sync/client/inspection/faultinjector.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/accountrepository.h"
 #include "sync/store/database.h"

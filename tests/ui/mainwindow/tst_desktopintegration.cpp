@@ -2,7 +2,7 @@
 #include "models/items/entrycolumns.h"
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
-#include "ui/diagnostics/diagnosticsdialog.h"
+#include "ui/inspector/diagnosticsview.h"
 #include "ui/entries/columnlayout.h"
 #include "ui/importexport/importexportcontroller.h"
 #include "ui/mainwindow/syncstatusbar.h"

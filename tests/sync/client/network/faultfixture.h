@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/client/network/faultinjection.h"
+#include "sync/client/inspection/faultinjector.h"
 #include "sync/client/retry/responseclassifier.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/faketransport.h"

@@ -1,4 +1,4 @@
-#include "sync/client/network/fault.h"
+#include "sync/inspection/fault.h"
 
 #include "sync/core/random.h"
 #include "tests/support/testing.h"

@@ -1,0 +1,50 @@
+#pragma once
+
+#include "app/profile/profilepaths.h"
+#include "sync/core/result.h"
+
+#include <QObject>
+
+#include <memory>
+
+namespace daybook {
+
+class AccountSession;
+class Application;
+
+/// Runs a second window on a temporary profile of the current account, with its own database and queue.
+///
+/// The window shares the session of the main window, so it needs no password. The profile is a subfolder of the
+/// data folder, and is deleted when the window closes. Lives on the GUI thread.
+class SecondDevice final : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// \p paths is the profile of the main window.
+    explicit SecondDevice(const ProfilePaths &paths, QObject *parent = nullptr);
+    ~SecondDevice() override;
+
+    /// Opens the window for the account of \p session, or activates it if it is open.
+    Result<void> open(const AccountSession &session);
+    /// Closes the window without asking, and deletes the profile even if a crashed process has left it behind.
+    void close();
+
+    Application *application() { return m_application.get(); } ///< Null while the window is closed.
+    /// Returns the number of changes that close() would lose.
+    qint64 unsyncedCount() const { return m_unsyncedCount; }
+
+Q_SIGNALS:
+    void unsyncedCountChanged();
+
+private:
+    Result<void> createApplication(const AccountSession &session);
+    void setUnsyncedCount(qint64 count);
+
+    QString m_certificatesPath;
+    ProfilePaths m_paths;
+    std::unique_ptr<Application> m_application;
+    qint64 m_unsyncedCount = 0;
+};
+
+} // namespace daybook

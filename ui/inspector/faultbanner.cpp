@@ -1,0 +1,42 @@
+#include "ui/inspector/faultbanner.h"
+
+#include "ui/inspector/faulttext.h"
+#include "ui/presentation/viewstate.h"
+#include "ui/widgets/widgetutils.h"
+
+#include <QLabel>
+#include <QPushButton>
+
+namespace daybook {
+
+FaultBanner::FaultBanner(QWidget *parent)
+    : Banner(parent),
+      m_text(createElidedLabel(QStringLiteral("faultBannerLabel"))),
+      m_button(new QPushButton)
+{
+    m_text->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    m_button->setObjectName(QStringLiteral("faultBannerButton"));
+    connect(m_button, &QPushButton::clicked, this, &FaultBanner::resetRequested);
+    setContents(QLatin1StringView("faults"), m_text, m_button);
+}
+
+void FaultBanner::setViewState(const ViewState &viewState)
+{
+    QStringList descriptions;
+    for (const Fault &fault : viewState.faults)
+        descriptions << faultDescription(fault);
+    QStringList sentences;
+    if (viewState.isSingleStepping)
+        sentences << tr("Syncing is paused in the Sync Inspector.");
+    if (!descriptions.isEmpty())
+        sentences << tr("Active network faults: %1").arg(descriptions.join(tr("; ")));
+    if (const QString text = sentences.join(u' '); text != m_text->text()) {
+        m_text->setText(text);
+        m_text->setToolTip(text);
+        setAccessibleName(text);
+        m_button->setText(descriptions.isEmpty() ? tr("Resume") : viewState.isSingleStepping ? tr("Remove Faults and Resume") : tr("Remove Faults"));
+    }
+    setVisible(!sentences.isEmpty());
+}
+
+} // namespace daybook

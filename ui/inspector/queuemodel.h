@@ -1,0 +1,46 @@
+#pragma once
+
+#include "models/tracker/trackerlist.h"
+#include "sync/record/operation.h"
+#include "ui/inspector/inspectormodel.h"
+
+namespace daybook {
+
+/// Lists operations of any collection, with their state, lease and next retry.
+class QueueModel final : public InspectorModel
+{
+    Q_OBJECT
+
+public:
+    enum ColumnIndex { RecordColumn, TypeColumn, KeyColumn, StateColumn, AttemptsColumn, LeaseColumn, RetryColumn };
+
+    /// \p clock must outlive the model.
+    explicit QueueModel(const Clock &clock, QObject *parent = nullptr);
+
+    /// Replaces the rows. If \p hasMore is true, scrolling to the end emits moreRequested().
+    void setOperations(const QList<Operation> &operations, bool hasMore);
+    const Operation &operationAt(int row) const { return m_operations.at(row); }
+    /// Sets the names and units with which later rows describe their entries.
+    void setTrackers(const TrackerList &trackers) { m_trackers = trackers; }
+
+    bool isRelated(int row) const override;
+    bool canFetchMore(const QModelIndex &parent) const override { return m_hasMore && !parent.isValid(); }
+    void fetchMore(const QModelIndex &parent) override;
+
+Q_SIGNALS:
+    void moreRequested();
+
+protected:
+    QVariant cell(int row, int column, int role) const override;
+
+private:
+    QString text(const Operation &operation, int column) const;
+    QVariant toolTip(const Operation &operation, int column) const;
+
+    const Clock &m_clock;
+    TrackerList m_trackers;
+    QList<Operation> m_operations;
+    bool m_hasMore = false;
+};
+
+} // namespace daybook

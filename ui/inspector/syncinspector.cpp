@@ -1,0 +1,172 @@
+#include "ui/inspector/syncinspector.h"
+
+#include "ui/inspector/diagnosticsview.h"
+#include "ui/inspector/faultsview.h"
+#include "ui/inspector/queueview.h"
+#include "ui/inspector/scenariosview.h"
+#include "ui/inspector/trafficview.h"
+#include "ui/presentation/themedicon.h"
+#include "ui/widgets/savefiledialog.h"
+
+#include <QAction>
+#include <QBoxLayout>
+#include <QScopedValueRollback>
+#include <QScrollArea>
+#include <QShortcut>
+#include <QSplitter>
+#include <QTabBar>
+#include <QTabWidget>
+#include <QToolButton>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+SyncInspector::SyncInspector(const Clock &clock, QWidget *parent)
+    : QDockWidget(tr("Sync Inspector"), parent),
+      m_queue(new QueueView(clock)),
+      m_traffic(new TrafficView),
+      m_faults(new FaultsView),
+      m_scenarios(new ScenariosView),
+      m_diagnostics(new DiagnosticsView),
+      m_tabs(new QTabWidget),
+      m_splitter(new QSplitter)
+{
+    setupUi();
+    connect(m_queue, &QueueView::operationSelected, this, [this](const Operation &operation) {
+        m_traffic->highlight({operation.id.uuid()});
+        selectRecords({operation.recordId});
+    });
+    connect(m_traffic, &TrafficView::requestSelected, this, [this](const RequestPurpose &purpose) {
+        QSet<QUuid> ids;
+        for (qsizetype i = 0; i < purpose.records.size(); ++i) // A pull has records, but no operations.
+            ids.insert(i < purpose.operations.size() ? purpose.operations[i].uuid() : purpose.records[i].uuid());
+        m_queue->highlight(ids, ids.isEmpty() ? std::nullopt : std::optional(purpose.records.first()));
+        selectRecords(purpose.records);
+    });
+}
+
+void SyncInspector::setupUi()
+{
+    setObjectName(u"syncInspector"_s);
+    m_tabs->setObjectName(u"inspectorTabs"_s);
+    m_tabs->setDocumentMode(true);
+    m_tabs->tabBar()->setAccessibleName(tr("Sync Inspector"));
+    const auto addTab = [this](QWidget *view, const QString &title) {
+        auto *area = new QScrollArea; // Keeps all controls reachable in a small dock.
+        area->setFrameShape(QFrame::NoFrame);
+        area->setFocusPolicy(Qt::NoFocus);
+        area->setWidgetResizable(true);
+        area->setWidget(view);
+        const int index = m_tabs->addTab(area, title);
+        const QKeySequence key(Qt::ALT | static_cast<Qt::Key>(Qt::Key_1 + index));
+        m_tabs->setTabToolTip(index, u"%1 (%2)"_s.arg(title, key.toString(QKeySequence::NativeText)));
+        connect(new QShortcut(key, this), &QShortcut::activated, this, [this, index] {
+            if (!m_tabs->isTabEnabled(index))
+                return;
+            m_tabs->setCurrentIndex(index);
+            m_tabs->tabBar()->setFocus(Qt::ShortcutFocusReason);
+        });
+    };
+    addTab(m_traffic, tr("Traffic"));
+    addTab(m_faults, tr("Faults"));
+    addTab(m_scenarios, tr("Scenarios"));
+    addTab(m_diagnostics, tr("Diagnostics"));
+
+    auto *queuePane = new QWidget;
+    auto *queueColumn = new QVBoxLayout(queuePane);
+    queueColumn->setContentsMargins(0, 0, 0, 0);
+    queueColumn->setSpacing(4);
+    queueColumn->addWidget(createToolBar());
+    queueColumn->addWidget(m_queue);
+    m_splitter->setChildrenCollapsible(false);
+    m_splitter->setHandleWidth(10);
+    m_splitter->addWidget(queuePane);
+    m_splitter->addWidget(m_tabs);
+    m_splitter->setSizes({10'000, 10'000});
+    m_splitter->setContentsMargins(6, 0, 6, 6);
+    setWidget(m_splitter);
+}
+
+QWidget *SyncInspector::createToolBar()
+{
+    auto *bar = new QWidget;
+    auto *row = new QHBoxLayout(bar);
+    row->setContentsMargins(0, 0, 0, 0);
+    const auto addButton = [&](const QString &name, QLatin1StringView icon, const QString &text, const QString &toolTip, const QKeySequence &key) {
+        auto *action = new QAction(themedIcon(icon), text, this);
+        action->setObjectName(name);
+        action->setShortcut(key);
+        action->setToolTip(key.isEmpty() ? toolTip : u"%1 (%2)"_s.arg(toolTip, key.toString(QKeySequence::NativeText)));
+        auto *button = new QToolButton;
+        button->setDefaultAction(action);
+        button->setAutoRaise(true);
+        button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+        row->addWidget(button);
+        return action;
+    };
+    m_pauseAction = addButton(u"pauseSyncAction"_s, "pause"_L1, tr("Pause"), tr("Send requests only when you click Step"), Qt::Key_F7);
+    m_pauseAction->setCheckable(true);
+    m_stepAction = addButton(u"stepSyncAction"_s, "step"_L1, tr("Step"), tr("Send the next request now"), Qt::Key_F8);
+    row->addStretch();
+    m_secondDeviceAction = addButton(u"secondDeviceAction"_s, "second-device"_L1, tr("Open Second Device"), tr("Open this account in a second window, on a temporary profile"), {});
+    connect(m_pauseAction, &QAction::triggered, this, &SyncInspector::singleSteppingRequested);
+    connect(m_stepAction, &QAction::triggered, this, &SyncInspector::stepRequested);
+    connect(m_secondDeviceAction, &QAction::triggered, this, &SyncInspector::secondDeviceRequested);
+    return bar;
+}
+
+void SyncInspector::showTab(Tab tab) { m_tabs->setCurrentIndex(static_cast<int>(tab)); }
+
+void SyncInspector::setViewState(const ViewState &viewState)
+{
+    using enum ViewState::Connection;
+    const bool hasServer = !viewState.account.isLocalOnly();
+    m_queue->setSummary(viewState.queue);
+    m_faults->setFaults(viewState.faults);
+    m_faults->setEnabled(hasServer);
+    m_pauseAction->setEnabled(hasServer);
+    m_pauseAction->setChecked(viewState.isSingleStepping);
+    m_stepAction->setEnabled(viewState.isSingleStepping && viewState.connection != WorkingOffline && viewState.connection != SignInNeeded);
+    m_secondDeviceAction->setEnabled(hasServer && !viewState.isTemporaryProfile);
+}
+
+void SyncInspector::setSelectedRecord(const std::optional<RecordId> &id)
+{
+    if (m_isSelectingRecords)
+        return;
+    const QSet<QUuid> ids = id ? QSet{id->uuid()} : QSet<QUuid>();
+    m_queue->highlight(ids, id);
+    m_traffic->highlight(ids);
+    m_faults->setSelectedRecord(id);
+}
+
+void SyncInspector::reset()
+{
+    closeFileDialogs(*this);
+    setSelectedRecord({});
+    m_queue->reset();
+    m_traffic->setExchanges({});
+    m_diagnostics->setMetrics({});
+}
+
+void SyncInspector::showEvent(QShowEvent *event)
+{
+    QDockWidget::showEvent(event);
+    Q_EMIT shown();
+}
+
+void SyncInspector::resizeEvent(QResizeEvent *event)
+{
+    QDockWidget::resizeEvent(event);
+    m_splitter->setOrientation(width() < 2 * height() ? Qt::Vertical : Qt::Horizontal);
+}
+
+void SyncInspector::selectRecords(const QList<RecordId> &ids)
+{
+    const QScopedValueRollback selecting(m_isSelectingRecords, true);
+    m_faults->setSelectedRecord(ids.size() == 1 ? std::optional(ids.first()) : std::nullopt);
+    Q_EMIT recordsSelected(ids);
+}
+
+} // namespace daybook

@@ -1,0 +1,32 @@
+#pragma once
+
+#include "sync/inspection/httpexchange.h"
+#include "ui/inspector/inspectormodel.h"
+
+namespace daybook {
+
+/// Lists requests with their status, duration and injected faults, oldest first.
+class TrafficModel final : public InspectorModel
+{
+    Q_OBJECT
+
+public:
+    enum ColumnIndex { TimeColumn, RequestColumn, KeyColumn, StatusColumn, DurationColumn, FaultColumn };
+
+    explicit TrafficModel(QObject *parent = nullptr);
+
+    void setExchanges(const QList<HttpExchange> &exchanges);
+    const HttpExchange &exchangeAt(int row) const { return m_exchanges.at(row); }
+    /// Returns the headers and the formatted bodies in \p row. Long bodies are shortened.
+    QString detailsText(int row) const;
+
+    bool isRelated(int row) const override;
+
+protected:
+    QVariant cell(int row, int column, int role) const override;
+
+private:
+    QList<HttpExchange> m_exchanges;
+};
+
+} // namespace daybook

@@ -1,0 +1,47 @@
+#pragma once
+
+#include "sync/inspection/har.h"
+#include "ui/inspector/trafficmodel.h"
+
+#include <QWidget>
+
+class QCheckBox;
+class QPlainTextEdit;
+class QPushButton;
+
+namespace daybook {
+
+class InspectorTable;
+
+/// Shows the recorded requests, and the headers and bodies of the selected request.
+class TrafficView final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    explicit TrafficView(QWidget *parent = nullptr);
+
+    /// Replaces the rows. Follows new requests unless the user has scrolled up or selected a request.
+    void setExchanges(const QList<HttpExchange> &exchanges);
+    /// Highlights the requests that refer to a record or an operation in \p ids.
+    void highlight(const QSet<QUuid> &ids);
+
+Q_SIGNALS:
+    void requestSelected(const daybook::RequestPurpose &purpose);
+    void clearRequested();
+    void exportRequested(const QString &path, daybook::HarContent content);
+
+private:
+    void setupUi();
+    void updateDetails();
+    void chooseExportFile();
+
+    TrafficModel m_model;
+    InspectorTable *m_table;
+    QPlainTextEdit *m_details;
+    QPushButton *m_detailsButton;
+    QCheckBox *m_includeValues;
+    std::pair<qint64, bool> m_shownExchange; ///< the number in m_details, and whether it was finished
+};
+
+} // namespace daybook
