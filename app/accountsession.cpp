@@ -81,7 +81,7 @@ void AccountSession::startService(const ProfilePaths &paths, bool workingOffline
     configuration.longPollTimeout = changesLongPollTimeout;
     configuration.trustedCertificates = TrustedCertificates(paths.certificatesPath());
     m_faultInjector = &injector;
- configuration.transportDecorator = transportDecorator();
+    configuration.transportDecorator = transportDecorator();
     m_service = std::make_unique<SyncService>(configuration);
     connect(m_service.get(), &SyncService::recordsChanged, this, &AccountSession::recordsChanged);
     connect(m_service.get(), &SyncService::statusChanged, this, &AccountSession::scheduleViewStateChanged);
@@ -120,7 +120,7 @@ ViewState AccountSession::viewState() const
     if (!m_service)
         return state;
     state.faults = m_faultInjector->faults();
- state.isSingleStepping = m_isSingleStepping;
+    state.isSingleStepping = m_isSingleStepping;
     const ServiceStatus &status = m_service->status();
     state.connection = toViewConnection(status.connection);
     state.untrustedCertificate = status.untrustedCertificate;
@@ -145,7 +145,8 @@ void AccountSession::setFaults(const QList<Fault> &faults)
     if (isRemoval)
         m_service->syncNow();
     else if (!faults.isEmpty() && faults.first().appliesTo(RequestPurpose{RequestPurpose::Kind::Pull}))
-        m_service->wake(AttemptTrigger::Reconnected); // Replaces the long poll, which the new fault has missed.
+        m_service->wake(
+            AttemptTrigger::Reconnected); // Replaces the long poll, which the new fault has missed.
     Q_EMIT viewStateChanged();
 }
 

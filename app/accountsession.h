@@ -48,7 +48,8 @@ public:
     void setFaults(const QList<Fault> &faults);
     /// See SyncService::setSingleStepping().
     void setSingleStepping(bool enabled);
-    /// Returns a decorator that applies the injected faults and records the traffic. Other threads may use it.
+    /// Returns a decorator that applies the injected faults and records the traffic. Other threads may use
+    /// it.
     TransportDecorator transportDecorator() const;
 
     /// Reloads the model and wakes the sync service after another connection has changed the database.

@@ -14,15 +14,15 @@ Application::Application(ProfilePaths paths, QObject *parent)
       m_paths(std::move(paths)),
       m_preferences(m_paths),
       m_sessions(m_paths, m_preferences, m_clock, m_random),
-            m_window(m_clock),
+      m_window(m_clock),
       m_accounts(m_paths, m_preferences, m_sessions, m_window),
       m_comparison(m_paths, m_window),
       m_entries(m_paths, m_window),
       m_trackers(m_paths.databasePath(), m_clock, m_preferences, m_window, m_entries),
       m_reports(m_paths.databasePath(), m_clock, m_window),
       m_backups(m_paths.databasePath(), m_clock, m_window),
- m_inspector(m_paths, m_sessions.faultInjector(), m_window),
- m_secondDevice(m_paths)
+      m_inspector(m_paths, m_sessions.faultInjector(), m_window),
+      m_secondDevice(m_paths)
 {
     connectControllers();
     connectPreferences();
@@ -40,7 +40,7 @@ Result<void> Application::start()
 {
     TRY(m_sessions.openCurrent());
     connectSingleInstance();
- connectNotifier();
+    connectNotifier();
     m_window.setTheme(m_preferences.theme());
     m_window.setLanguage(m_preferences.language());
     m_window.setDataFolder(m_paths.path());
@@ -99,7 +99,7 @@ void Application::connectSyncControls()
             service->syncNow();
     });
     connect(&m_window, &MainWindow::workOfflineRequested, &m_sessions, &SessionController::setWorkingOffline);
-    }
+}
 
 void Application::connectInspector()
 {
@@ -156,7 +156,7 @@ void Application::attachSession()
 void Application::detachSession()
 {
     if (m_secondDevice.application())
- m_secondDevice.close();
+        m_secondDevice.close();
     m_trackers.setSession(nullptr);
     m_reports.setStore(nullptr);
     m_inspector.setSession(nullptr);
@@ -192,13 +192,13 @@ void Application::updateViewState()
     state.localEntryCount = m_accounts.localEntryCount();
     state.hasReplacedEntries = m_accounts.hasReplacedEntries();
     state.isBulkEditRunning = m_entries.isBulkEditRunning();
- state.isTemporaryProfile = m_isTemporary;
- state.temporaryUnsyncedCount = m_isTemporary ? state.queue.unfinished() : m_secondDevice.unsyncedCount();
+    state.isTemporaryProfile = m_isTemporary;
+    state.temporaryUnsyncedCount = m_isTemporary ? state.queue.unfinished() : m_secondDevice.unsyncedCount();
     if (m_window.isSigningOut())
         if (const auto count = m_sessions.session()->store().awaitingResponseCount())
             state.unacknowledgedCount = *count;
     m_window.setViewState(state);
- Q_EMIT unsyncedCountUpdated(state.queue.unfinished());
+    Q_EMIT unsyncedCountUpdated(state.queue.unfinished());
 }
 
 void Application::setTheme(Theme theme)

@@ -39,8 +39,9 @@ public:
 
     /// Opens the session of the current account and shows the window. Fails if the database cannot be opened.
     Result<void> start();
-    /// Works like start() for a profile that is deleted afterward, and shows \p title and \p notice in the window.
-    /// The user cannot sign in or out, and the application writes no snapshots and shows no notifications.
+    /// Works like start() for a profile that is deleted afterward, and shows \p title and \p notice in the
+    /// window. The user cannot sign in or out, and the application writes no snapshots and shows no
+    /// notifications.
     Result<void> startTemporary(const QString &title, const QString &notice);
 
     MainWindow &window() { return m_window; }
@@ -65,7 +66,7 @@ private:
     void detachSession();
     void updateViewState();
     void setTheme(Theme theme);
-        void showError(const Error &error);
+    void showError(const Error &error);
     void offerRecovery(const Error &error);
 
     ProfilePaths m_paths;
@@ -74,7 +75,7 @@ private:
     SystemRandom m_random;
     SingleInstance m_singleInstance;
     SessionController m_sessions;
-    #ifdef DAYBOOK_NOTIFICATIONS
+#ifdef DAYBOOK_NOTIFICATIONS
     Notifier m_notifier;
 #endif
     bool m_isRecoveryOffered = false;

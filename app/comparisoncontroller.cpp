@@ -21,8 +21,8 @@ ComparisonController::ComparisonController(ProfilePaths paths, MainWindow &windo
 void ComparisonController::setSession(AccountSession *session)
 {
     closeDialog();
- m_queue.waitForDone(); // A canceled comparison must not add to the traffic log of the next account.
- m_session = session;
+    m_queue.waitForDone(); // A canceled comparison must not add to the traffic log of the next account.
+    m_session = session;
 }
 
 void ComparisonController::closeDialog()
@@ -49,13 +49,16 @@ void ComparisonController::compare()
     m_dialog->setTrackers(m_session->model().columns().trackers());
     m_dialog->showProgress(0);
     m_queue.run(
-        [paths = m_paths, account = m_session->account().id,
-         credentials = m_session->credentials(), decorator = m_session->transportDecorator()](JobPromise &promise) {
-            return compareWithServer(paths.databasePath(), daybookSchema(), account, credentials,
-                                     TrustedCertificates(paths.certificatesPath()), [&promise](qint64 count) {
-                                         promise.addResult(JobProgress{count});
-                                         return !promise.isCanceled();
-                                     }, decorator);
+        [paths = m_paths, account = m_session->account().id, credentials = m_session->credentials(),
+         decorator = m_session->transportDecorator()](JobPromise &promise) {
+            return compareWithServer(
+                paths.databasePath(), daybookSchema(), account, credentials,
+                TrustedCertificates(paths.certificatesPath()),
+                [&promise](qint64 count) {
+                    promise.addResult(JobProgress{count});
+                    return !promise.isCanceled();
+                },
+                decorator);
         },
         [this](const Result<ServerComparison> &comparison, bool) {
             if (comparison)

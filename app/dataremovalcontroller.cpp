@@ -66,13 +66,16 @@ void DataRemovalController::openDialog(const QString &username)
 void DataRemovalController::compare(const Account &account)
 {
     m_comparison = m_queue.run(
-        [paths = m_paths, id = account.id,
-         credentials = m_sessions.session()->credentials(), decorator = m_sessions.session()->transportDecorator()](JobPromise &promise) {
-            return compareWithServer(paths.databasePath(), daybookSchema(), id, credentials,
-                                     TrustedCertificates(paths.certificatesPath()), [&promise](qint64 count) {
-                                         promise.addResult(JobProgress{count});
-                                         return !promise.isCanceled();
-                                     }, decorator);
+        [paths = m_paths, id = account.id, credentials = m_sessions.session()->credentials(),
+         decorator = m_sessions.session()->transportDecorator()](JobPromise &promise) {
+            return compareWithServer(
+                paths.databasePath(), daybookSchema(), id, credentials,
+                TrustedCertificates(paths.certificatesPath()),
+                [&promise](qint64 count) {
+                    promise.addResult(JobProgress{count});
+                    return !promise.isCanceled();
+                },
+                decorator);
         },
         [this, account](const Result<ServerComparison> &comparison, bool isCanceled) {
             if (isCanceled || !m_dialog)

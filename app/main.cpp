@@ -46,7 +46,7 @@ struct Options
 {
     QString dataFolder;
     std::optional<ScenarioOptions> scenario;
-    QString reportRequest;  ///< Empty unless a report is requested instead of the window.
+    QString reportRequest; ///< Empty unless a report is requested instead of the window.
 };
 
 /// Parses the command line. Prints an error and returns nothing if it is invalid. `--help` and `--version`
@@ -60,10 +60,18 @@ std::optional<Options> parseOptions()
     parser.addOption({QStringLiteral("data"),
                       QStringLiteral("Use DIR as the data folder instead of the default."),
                       QStringLiteral("DIR")});
-    parser.addOption({QStringLiteral("scenario"), QStringLiteral("Run the sync scenario NAME, or all, on a throwaway profile and server. Needs no display."), QStringLiteral("NAME")});
-    parser.addOption({QStringLiteral("watch"), QStringLiteral("Show the scenario in a window, at reading speed.")});
-    parser.addOption({QStringLiteral("screenshot"), QStringLiteral("Save the window at the end of the scenario to FILE."), QStringLiteral("FILE")});
-    QCommandLineOption tourOption(QStringLiteral("guided-tour"), {}, QStringLiteral("FILE")); // From version 0.1
+    parser.addOption(
+        {QStringLiteral("scenario"),
+         QStringLiteral(
+             "Run the sync scenario NAME, or all, on a throwaway profile and server. Needs no display."),
+         QStringLiteral("NAME")});
+    parser.addOption(
+        {QStringLiteral("watch"), QStringLiteral("Show the scenario in a window, at reading speed.")});
+    parser.addOption({QStringLiteral("screenshot"),
+                      QStringLiteral("Save the window at the end of the scenario to FILE."),
+                      QStringLiteral("FILE")});
+    QCommandLineOption tourOption(QStringLiteral("guided-tour"), {},
+                                  QStringLiteral("FILE")); // From version 0.1
     tourOption.setFlags(QCommandLineOption::HiddenFromHelp);
     parser.addOption(tourOption);
     parser.addOption({QStringLiteral("report"),
@@ -84,7 +92,9 @@ std::optional<Options> parseOptions()
     if (parser.isSet(tourOption)) {
         options.scenario = {QStringLiteral("lost-response"), parser.value(tourOption)};
     } else if (parser.isSet(QStringLiteral("scenario"))) {
-        options.scenario = {parser.value(QStringLiteral("scenario")), parser.value(QStringLiteral("screenshot")), parser.isSet(QStringLiteral("watch"))};
+        options.scenario = {parser.value(QStringLiteral("scenario")),
+                            parser.value(QStringLiteral("screenshot")),
+                            parser.isSet(QStringLiteral("watch"))};
     } else if (parser.isSet(QStringLiteral("watch")) || parser.isSet(QStringLiteral("screenshot"))) {
         printError(QStringLiteral("--watch and --screenshot require --scenario; try --help"));
         return std::nullopt;
@@ -96,9 +106,11 @@ std::optional<Options> parseOptions()
 void hideUnwatchedScenario(int argc, char **argv)
 {
     const auto hasOption = [&](const char *name) {
-        return std::any_of(argv + 1, argv + argc, [name](const char *argument) { return QByteArray(argument).split('=').first() == name; });
+        return std::any_of(argv + 1, argv + argc, [name](const char *argument) {
+            return QByteArray(argument).split('=').first() == name;
+        });
     };
-    if (!hasOption("--scenario") || hasOption("--watch"))
+    if ((!hasOption("--scenario") && !hasOption("--guided-tour")) || hasOption("--watch"))
         return;
     qputenv("QT_QPA_PLATFORM", "offscreen");
     qunsetenv("QT_QPA_PLATFORMTHEME"); // The GTK theme requires a display.
@@ -179,7 +191,7 @@ int main(int argc, char **argv)
     QApplication::setDesktopFileName(QStringLiteral("org.daybook.Daybook"));
     QApplication::setApplicationVersion(QStringLiteral(DAYBOOK_VERSION));
     hideUnwatchedScenario(argc, argv);
- if (!hasDisplay()) {
+    if (!hasDisplay()) {
         const QCoreApplication app(argc, argv);
         if (!parseOptions())
             return exitUsage;
@@ -201,8 +213,8 @@ int main(int argc, char **argv)
     // The main window decides when to quit: another open window must not delay the exit, and hiding to the
     // tray must not cause it.
     QApplication::setQuitOnLastWindowClosed(false);
- if (options->scenario)
- return playScenarios(*options->scenario, termination);
+    if (options->scenario)
+        return playScenarios(*options->scenario, termination);
     for (;;) {
         const Result<int> result = runApplication(paths, termination);
         if (result && *result != Application::recoveryExitCode)

@@ -16,7 +16,8 @@ SessionController::SessionController(ProfilePaths paths, Preferences &preference
       m_clock(clock),
       m_random(random),
       m_faultInjector(clock),
- m_authClient(createNetworkTransport(TrustedCertificates(m_paths.certificatesPath()), m_faultInjector.decorator())),
+      m_authClient(createNetworkTransport(TrustedCertificates(m_paths.certificatesPath()),
+                                          m_faultInjector.decorator())),
       m_workingOffline(preferences.isWorkingOffline())
 {
     connect(&m_authClient, &AuthClient::failed, this, [this](const Error &error) {
@@ -279,8 +280,8 @@ Result<void> SessionController::openSession(const Account &account, const Creden
 CredentialScope SessionController::credentialScope(const Account &account, bool keepSessionInFile)
 {
     if (m_sharedCredentials)
- return *m_sharedCredentials;
- auto &cache = m_tokenCaches[{account.serverOrigin, account.serverAccountId}];
+        return *m_sharedCredentials;
+    auto &cache = m_tokenCaches[{account.serverOrigin, account.serverAccountId}];
     if (!cache)
         cache = std::make_shared<TokenMemory>();
     return {m_paths.path(), account.serverOrigin, account.serverAccountId, keepSessionInFile, cache};

@@ -35,8 +35,8 @@ public:
 
     /// Returns the faults and the traffic log of the current account. Both are cleared when it is closed.
     FaultInjector &faultInjector() { return m_faultInjector; }
-    /// Makes this profile use the session in \p credentials, which belongs to another profile of the same account.
-    /// Call this before openCurrent(), and do not sign in or out afterward.
+    /// Makes this profile use the session in \p credentials, which belongs to another profile of the same
+    /// account. Call this before openCurrent(), and do not sign in or out afterward.
     void shareCredentials(const CredentialScope &credentials) { m_sharedCredentials = credentials; }
 
     /// Starts signing in. On success, the previous account is signed out as by signOut().

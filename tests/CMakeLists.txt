@@ -3,7 +3,7 @@ find_package(rapidcheck REQUIRED)
 find_package(SQLite3 REQUIRED)
 include(support/TestGroup.cmake)
 
-daybook_test_group(core FOLDERS sync/core sync/record models/entry models/io models/statistics models/tracker
+daybook_test_group(core FOLDERS sync/core sync/inspection sync/record models/entry models/io models/statistics models/tracker
   LINK daybook_io LABELS asan)
 daybook_test_group(protocol FOLDERS sync/protocol LINK daybook_entry daybook_protocol rapidcheck LABELS asan)
 daybook_test_group(store
@@ -120,6 +120,8 @@ set_tests_properties(tst_service tst_sessions PROPERTIES ENVIRONMENT_MODIFICATIO
 
 daybook_rapidcheck_parameters("max_success=10" tst_importer)
 daybook_rapidcheck_parameters("max_success=60 max_size=12" tst_idempotencyproperties tst_idempotencyproperties_postgresql)
+
+add_test(NAME scenarios COMMAND daybook --data ${CMAKE_CURRENT_BINARY_DIR}/config --scenario all)
 
 add_test(NAME packaging COMMAND ${CMAKE_SOURCE_DIR}/resources/packaging/check ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 

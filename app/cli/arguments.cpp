@@ -608,21 +608,27 @@ void ArgumentParser::addSyncCommands()
 
     addCommand("status", runStatus, "Show the account and its queue", {"--json"});
 
-    command = addCommand("queue", runQueue, "List the unfinished operations in queue order", {"--json", "--state retry_waiting --all", "--finished"});
+    command = addCommand("queue", runQueue, "List the unfinished operations in queue order",
+                         {"--json", "--state retry_waiting --all", "--finished"});
     Choices<OperationState> states;
     for (const OperationState state : allOperationStates) {
         if (isUnfinished(state))
             states.push_back({name(state).data(), state});
     }
-    CLI::Option *state = addChoiceOption(command, "--state", "STATE", "State", m_arguments.operationState, states);
-    command->add_flag("--finished", m_arguments.listsFinished, "List finished operations, newest first")->excludes(state);
-    CLI::Option *limit = addOption(command, "--limit", "N", "List at most N operations (default: 50)", m_arguments.limit, parsePositive);
+    CLI::Option *state =
+        addChoiceOption(command, "--state", "STATE", "State", m_arguments.operationState, states);
+    command->add_flag("--finished", m_arguments.listsFinished, "List finished operations, newest first")
+        ->excludes(state);
+    CLI::Option *limit = addOption(command, "--limit", "N", "List at most N operations (default: 50)",
+                                   m_arguments.limit, parsePositive);
     command->add_flag("--all", m_arguments.all, "List all matching operations")->excludes(limit);
 
-    command = addCommand("watch", runWatch, "Print the state changes of operations as they happen", {"--json", "--timeout 60"},
+    command = addCommand("watch", runWatch, "Print the state changes of operations as they happen",
+                         {"--json", "--timeout 60"},
                          "Reports what other processes do, and does not sync. With --json, each line is\n"
                          "one object. Press Ctrl+C to stop.");
-    addOption(command, "--timeout", "SECONDS", "Stop after this time", m_arguments.watchSeconds, parsePositive);
+    addOption(command, "--timeout", "SECONDS", "Stop after this time", m_arguments.watchSeconds,
+              parsePositive);
 
     command =
         addCommand("retry", runRetry, "Queue a rejected change again", {"3f2a", "--all --cause FORBIDDEN"});

@@ -37,7 +37,7 @@ Result<QStringList> reportTrackerKeys(const TrackerList &trackers, const QString
 Result<QByteArray> renderPdfReport(const ProfilePaths &paths, const QJsonObject &request)
 {
     const QString program = findProgram(u"daybook"_s);
-if (program.isEmpty())
+    if (program.isEmpty())
         return Error{
             ErrorKind::NotFound,
             u"A PDF file requires the desktop application. Install daybook, or export a CSV file."_s};

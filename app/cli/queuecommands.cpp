@@ -25,13 +25,16 @@ constexpr int watchIntervalMs = 50;
 
 std::optional<Instant> nextRetryTime(const Operation &operation)
 {
-    return operation.backoffStartedAt ? std::optional(*operation.backoffStartedAt + operation.backoffDuration) : std::nullopt;
+    return operation.backoffStartedAt ? std::optional(*operation.backoffStartedAt + operation.backoffDuration)
+                                      : std::nullopt;
 }
 
 /// Returns the members that `queue` and `watch` print. They contain no values or notes.
 QJsonObject queueRowJson(const Operation &operation)
 {
-    const auto timeOrNull = [](const std::optional<Instant> &time) { return time ? QJsonValue(formatInstant(*time)) : QJsonValue(); };
+    const auto timeOrNull = [](const std::optional<Instant> &time) {
+        return time ? QJsonValue(formatInstant(*time)) : QJsonValue();
+    };
     QJsonObject json = toJson(operation, {});
     json.remove(u"attempts"_s);
     json[u"attemptCount"_s] = operation.attemptCount;
@@ -45,7 +48,10 @@ QJsonObject queueRowJson(const Operation &operation)
 
 QString queueRowText(const Operation &operation)
 {
-    QString text = u"%1  %2  %3  %4/%5  attempts: %6"_s.arg(operation.id.toString(), QString(name(operation.state)).leftJustified(16), QString(name(operation.type)), toSingleLine(operation.collection.name), operation.recordId.toString(), QString::number(operation.attemptCount));
+    QString text = u"%1  %2  %3  %4/%5  attempts: %6"_s.arg(
+        operation.id.toString(), QString(name(operation.state)).leftJustified(16),
+        QString(name(operation.type)), toSingleLine(operation.collection.name), operation.recordId.toString(),
+        QString::number(operation.attemptCount));
     if (operation.leaseExpiresAt)
         text += u"  leased until "_s + formatInstant(*operation.leaseExpiresAt);
     if (const auto retryAt = nextRetryTime(operation))
@@ -62,7 +68,11 @@ QString queueRowText(const Operation &operation)
 class QueueWatcher
 {
 public:
-    QueueWatcher(const CommandContext &context, Connection &connection) : m_context(context), m_connection(connection) {}
+    QueueWatcher(const CommandContext &context, Connection &connection)
+        : m_context(context),
+          m_connection(connection)
+    {
+    }
 
     Result<void> poll()
     {
@@ -78,7 +88,8 @@ public:
             m_known.clear();
             m_lastSequence = lastSequence;
             print(u"account"_s, {{u"username"_s, account.username}, {u"server"_s, account.serverOrigin}},
-                  u"watching %1\n"_s.arg(account.isLocalOnly() ? u"no account"_s : toSingleLine(account.username)));
+                  u"watching %1\n"_s.arg(account.isLocalOnly() ? u"no account"_s
+                                                               : toSingleLine(account.username)));
         }
         TRY_ASSIGN(const auto rows, listing.progress(std::exchange(m_lastSequence, lastSequence)));
         Known current;
@@ -101,13 +112,15 @@ public:
 private:
     using Known = std::map<qint64, QueueListing::Progress>;
 
-    Result<void> printChange(const QueueListing &listing, qint64 sequence, const std::optional<QueueListing::Progress> &before, bool skipsAttempts)
+    Result<void> printChange(const QueueListing &listing, qint64 sequence,
+                             const std::optional<QueueListing::Progress> &before, bool skipsAttempts)
     {
         TRY_ASSIGN(const auto operation, listing.operationAt(sequence));
         if (!operation)
             return {};
         // The attempt that was in flight before has not been printed yet.
-        const int printedCount = before ? before->attemptCount - (before->state == OperationState::Sending ? 1 : 0) : 0;
+        const int printedCount =
+            before ? before->attemptCount - (before->state == OperationState::Sending ? 1 : 0) : 0;
         if (!skipsAttempts && operation->attemptCount > printedCount) {
             TRY_ASSIGN(const auto attempts, AttemptLog(m_connection, *m_account).attemptsOf(*operation));
             for (const Attempt &attempt : attempts) {
@@ -116,7 +129,8 @@ private:
                 QJsonObject json = toJson(attempt);
                 json[u"operationId"_s] = operation->id.toString();
                 json[u"recordId"_s] = operation->recordId.toString();
-                print(u"attempt"_s, json, operation->id.toString() + u"  "_s + toText(attempt).trimmed() + u'\n');
+                print(u"attempt"_s, json,
+                      operation->id.toString() + u"  "_s + toText(attempt).trimmed() + u'\n');
             }
         }
         QJsonObject json = queueRowJson(*operation);
@@ -151,8 +165,12 @@ Result<ExitCode> runQueue(const CommandContext &context)
     TRY_ASSIGN(const Account account, AccountRepository(*connection).current());
     TRY_ASSIGN(const QueueSummary summary, queueSummary(*connection, account.id, context.clock.now()));
     const QueueListing listing(*connection, daybookSchema(), account.id);
-    const int limit = arguments.all ? std::numeric_limits<int>::max() - 1 : std::min(arguments.limit.value_or(defaultListedOperations), std::numeric_limits<int>::max() - 1);
-    TRY_ASSIGN(auto operations, arguments.listsFinished ? listing.recentlyFinished(limit + 1) : listing.unfinished(arguments.operationState, limit + 1));
+    const int limit = arguments.all ? std::numeric_limits<int>::max() - 1
+                                    : std::min(arguments.limit.value_or(defaultListedOperations),
+                                               std::numeric_limits<int>::max() - 1);
+    TRY_ASSIGN(auto operations, arguments.listsFinished
+                                    ? listing.recentlyFinished(limit + 1)
+                                    : listing.unfinished(arguments.operationState, limit + 1));
     const bool hasMore = operations.size() > limit;
     if (hasMore)
         operations.removeLast();
@@ -165,7 +183,8 @@ Result<ExitCode> runQueue(const CommandContext &context)
     }
     if (hasMore)
         text += u"There are more operations. Use --limit or --all to list them.\n"_s;
-    context.console.printResult({{u"operations"_s, array}, {u"hasMore"_s, hasMore}, {u"queue"_s, toJson(summary)}}, text);
+    context.console.printResult(
+        {{u"operations"_s, array}, {u"hasMore"_s, hasMore}, {u"queue"_s, toJson(summary)}}, text);
     return ExitCode::Success;
 }
 
@@ -174,7 +193,8 @@ Result<ExitCode> runWatch(const CommandContext &context)
     TRY_ASSIGN(const auto connection, openDatabase(context.paths.databasePath(), daybookSchema()));
     QueueWatcher watcher(context, *connection);
     const std::optional<int> seconds = context.arguments.watchSeconds;
-    const QDeadlineTimer deadline = seconds ? QDeadlineTimer(std::chrono::seconds(*seconds)) : QDeadlineTimer::Forever;
+    const QDeadlineTimer deadline =
+        seconds ? QDeadlineTimer(std::chrono::seconds(*seconds)) : QDeadlineTimer::Forever;
     for (;;) {
         TRY(watcher.poll());
         // checkStandardOutputAtExit() reports a failed write.

@@ -46,7 +46,7 @@ Result<SyncRun> syncOnce(const CommandContext &context)
     std::optional<Error> storeError;
     std::optional<ServiceStatus> finalStatus;
     bool needsRetry = false; // A late request reaches the server only after its retry.
- QEventLoop loop;
+    QEventLoop loop;
     FaultInjector faultInjector(context.clock);
     faultInjector.setFaults(context.arguments.faults);
     SyncService service(
@@ -76,12 +76,13 @@ Result<SyncRun> syncOnce(const CommandContext &context)
     });
     QObject::connect(&faultInjector, &FaultInjector::faultHit, &loop, [&](const FaultHit &hit) {
         run.faultHits.append(toJson(hit));
- needsRetry |= hit.fault == Fault{Fault::Kind::Late}.toText();
+        needsRetry |= hit.fault == Fault{Fault::Kind::Late}.toText();
         context.console.printDiagnostic(toLine(hit));
     });
     QObject::connect(&service, &SyncService::storeFailed, &loop,
                      [&](const Error &error) { storeError = error; });
-    QObject::connect(&service, &SyncService::idle, &loop, [&] { std::exchange(needsRetry, false) ? service.syncNow() : stop(); });
+    QObject::connect(&service, &SyncService::idle, &loop,
+                     [&] { std::exchange(needsRetry, false) ? service.syncNow() : stop(); });
     QObject::connect(&service, &SyncService::stopped, &loop, &QEventLoop::quit);
     QTimer::singleShot(std::chrono::seconds(context.arguments.timeoutSeconds), &loop, stop);
     showProgress({});
@@ -90,7 +91,8 @@ Result<SyncRun> syncOnce(const CommandContext &context)
     loop.exec();
 
     if (!context.arguments.faults.isEmpty() && run.faultHits.isEmpty())
-        context.console.printWarning(u"No request was affected by a fault. Check the options on= and record=."_s);
+        context.console.printWarning(
+            u"No request was affected by a fault. Check the options on= and record=."_s);
     context.notifyDataChanged();
     if (storeError)
         return *storeError;

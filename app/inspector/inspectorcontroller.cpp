@@ -48,7 +48,8 @@ Result<QueuePage> readQueuePage(const QString &databasePath, AccountId account, 
     }
     if (!request.record)
         return page;
-    TRY_ASSIGN(const auto related, OperationQueue(*connection, daybookSchema(), account).operationsOf(*request.record));
+    TRY_ASSIGN(const auto related,
+               OperationQueue(*connection, daybookSchema(), account).operationsOf(*request.record));
     for (const Operation &operation : related) {
         if (std::ranges::count(page.operations, operation.sequence, &Operation::sequence) == 0)
             page.operations.append(operation);
@@ -58,7 +59,8 @@ Result<QueuePage> readQueuePage(const QString &databasePath, AccountId account, 
 
 } // namespace
 
-InspectorController::InspectorController(ProfilePaths paths, FaultInjector &injector, MainWindow &window, QObject *parent)
+InspectorController::InspectorController(ProfilePaths paths, FaultInjector &injector, MainWindow &window,
+                                         QObject *parent)
     : QObject(parent),
       m_paths(std::move(paths)),
       m_injector(injector),
@@ -94,8 +96,10 @@ void InspectorController::connectInspector()
 {
     m_inspector = &m_window.inspector();
     connect(m_inspector, &SyncInspector::shown, this, &InspectorController::scheduleRefresh);
-    connect(m_inspector, &SyncInspector::secondDeviceRequested, this, &InspectorController::secondDeviceRequested);
-    connect(m_inspector, &SyncInspector::singleSteppingRequested, this, [this](bool enabled) { m_session->setSingleStepping(enabled); });
+    connect(m_inspector, &SyncInspector::secondDeviceRequested, this,
+            &InspectorController::secondDeviceRequested);
+    connect(m_inspector, &SyncInspector::singleSteppingRequested, this,
+            [this](bool enabled) { m_session->setSingleStepping(enabled); });
     connect(m_inspector, &SyncInspector::stepRequested, this, [this] {
         if (SyncService *service = m_session->service())
             service->step();
@@ -107,9 +111,11 @@ void InspectorController::connectInspector()
         else
             m_window.requestFailed(record.error());
     });
-    connect(&m_injector.log(), &TrafficLog::changed, this, &InspectorController::scheduleRefresh, Qt::QueuedConnection);
+    connect(&m_injector.log(), &TrafficLog::changed, this, &InspectorController::scheduleRefresh,
+            Qt::QueuedConnection);
     connect(&m_inspector->traffic(), &TrafficView::clearRequested, &m_injector.log(), &TrafficLog::clear);
-    connect(&m_inspector->traffic(), &TrafficView::exportRequested, this, &InspectorController::exportTraffic);
+    connect(&m_inspector->traffic(), &TrafficView::exportRequested, this,
+            &InspectorController::exportTraffic);
 
     ScenariosView &scenarios = m_inspector->scenarios();
     scenarios.setScenarios(scenarioInfos());
@@ -140,14 +146,17 @@ void InspectorController::connectFaults()
 void InspectorController::connectDiagnostics()
 {
     DiagnosticsView &view = m_inspector->diagnostics();
-    connect(&view, &DiagnosticsView::metricsRequested, this, [this] { m_diagnostics.loadMetrics(diagnosticsContext()); });
+    connect(&view, &DiagnosticsView::metricsRequested, this,
+            [this] { m_diagnostics.loadMetrics(diagnosticsContext()); });
     connect(&view, &DiagnosticsView::verifyRequested, &m_diagnostics, &Diagnostics::verify);
-    connect(&view, &DiagnosticsView::saveReportRequested, this, [this](const QString &path) { m_diagnostics.saveReport(diagnosticsContext(), path); });
+    connect(&view, &DiagnosticsView::saveReportRequested, this,
+            [this](const QString &path) { m_diagnostics.saveReport(diagnosticsContext(), path); });
     connect(&m_diagnostics, &Diagnostics::metricsLoaded, &view, &DiagnosticsView::setMetrics);
     connect(&m_diagnostics, &Diagnostics::verified, &view, &DiagnosticsView::setVerificationResult);
     connect(&m_diagnostics, &Diagnostics::corruptionDetected, this, &InspectorController::corruptionDetected);
     connect(&m_diagnostics, &Diagnostics::reportSaved, &view, &DiagnosticsView::showReportSaved);
-    connect(&m_diagnostics, &Diagnostics::failed, &view, [&view](const Error &error) { view.showError(diagnosticsErrorText(error)); });
+    connect(&m_diagnostics, &Diagnostics::failed, &view,
+            [&view](const Error &error) { view.showError(diagnosticsErrorText(error)); });
 }
 
 void InspectorController::scheduleRefresh()
@@ -164,24 +173,29 @@ void InspectorController::refresh()
     m_inspector->traffic().setExchanges(m_injector.log().exchanges());
     QElapsedTimer timer;
     timer.start();
-    m_refreshQueue.run(
-        [path = m_paths.databasePath(), account = m_session->account().id, request = m_inspector->queue().request()](JobPromise &) { return readQueuePage(path, account, request); },
-        [this, timer](const Result<QueuePage> &page, bool) {
-            m_cooldown.start(std::max(Milliseconds(timer.elapsed()) * refreshCooldownFactor, minRefreshCooldown));
-            if (page)
-                m_inspector->queue().setOperations(page->operations, page->hasMore);
-            else
-                m_window.showWarning(diagnosticsErrorText(page.error()));
-        });
+    m_refreshQueue.run([path = m_paths.databasePath(), account = m_session->account().id,
+                        request = m_inspector->queue().request()](
+                           JobPromise &) { return readQueuePage(path, account, request); },
+                       [this, timer](const Result<QueuePage> &page, bool) {
+                           m_cooldown.start(std::max(Milliseconds(timer.elapsed()) * refreshCooldownFactor,
+                                                     minRefreshCooldown));
+                           if (page)
+                               m_inspector->queue().setOperations(page->operations, page->hasMore);
+                           else
+                               m_window.showWarning(diagnosticsErrorText(page.error()));
+                       });
 }
 
 void InspectorController::exportTraffic(const QString &path, HarContent content)
 {
     m_exportQueue.run(
-        [path, content, exchanges = m_injector.log().exchanges()](JobPromise &) { return writeExportFile(path, toHar(exchanges, content), ExistingFile::Replace); },
+        [path, content, exchanges = m_injector.log().exchanges()](JobPromise &) {
+            return writeExportFile(path, toHar(exchanges, content), ExistingFile::Replace);
+        },
         [this, path](const Result<void> &written, bool) {
             if (written)
-                m_window.showSuccess(tr("The traffic was exported to %1.").arg(QDir::toNativeSeparators(path)));
+                m_window.showSuccess(
+                    tr("The traffic was exported to %1.").arg(QDir::toNativeSeparators(path)));
             else
                 m_window.showWarning(errorText(written.error()));
         });
@@ -189,7 +203,8 @@ void InspectorController::exportTraffic(const QString &path, HarContent content)
 
 Diagnostics::Context InspectorController::diagnosticsContext() const
 {
-    return {m_session->account().id, m_session->service() ? m_session->service()->status().clockOffset : std::nullopt};
+    return {m_session->account().id,
+            m_session->service() ? m_session->service()->status().clockOffset : std::nullopt};
 }
 
 } // namespace daybook

@@ -24,7 +24,8 @@ class InspectorController final : public QObject
 
 public:
     /// \p injector and \p window must outlive the controller.
-    InspectorController(ProfilePaths paths, FaultInjector &injector, MainWindow &window, QObject *parent = nullptr);
+    InspectorController(ProfilePaths paths, FaultInjector &injector, MainWindow &window,
+                        QObject *parent = nullptr);
 
     /// Abandons the jobs of the previous session. Pass null before the session is destroyed.
     void setSession(AccountSession *session);

@@ -9,7 +9,11 @@ namespace daybook {
 
 using namespace Qt::StringLiterals;
 
-ScenarioLauncher::ScenarioLauncher(QString dataFolder, QObject *parent) : QObject(parent), m_dataFolder(std::move(dataFolder)) {}
+ScenarioLauncher::ScenarioLauncher(QString dataFolder, QObject *parent)
+    : QObject(parent),
+      m_dataFolder(std::move(dataFolder))
+{
+}
 
 ScenarioLauncher::~ScenarioLauncher()
 {
@@ -32,7 +36,8 @@ void ScenarioLauncher::start(const QString &name)
     process->setObjectName(name);
     const auto report = [this, process, name, output = std::make_shared<QByteArray>()] {
         if (process->error() == QProcess::FailedToStart) {
-            Q_EMIT runChanged(name, Failed, tr("Cannot start %1: %2").arg(process->program(), process->errorString()));
+            Q_EMIT runChanged(name, Failed,
+                              tr("Cannot start %1: %2").arg(process->program(), process->errorString()));
             return process->deleteLater();
         }
         *output += process->readAll();
@@ -52,7 +57,8 @@ void ScenarioLauncher::start(const QString &name)
     connect(process, &QProcess::finished, process, &QObject::deleteLater);
     process->setProcessChannelMode(QProcess::ForwardedErrorChannel);
     terminateWithParent(*process);
-    process->start(findProgram(u"daybook"_s), {u"--data"_s, m_dataFolder, u"--scenario"_s, name, u"--watch"_s});
+    process->start(findProgram(u"daybook"_s),
+                   {u"--data"_s, m_dataFolder, u"--scenario"_s, name, u"--watch"_s});
 }
 
 } // namespace daybook

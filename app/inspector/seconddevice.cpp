@@ -42,12 +42,15 @@ void SecondDevice::close()
 Result<void> SecondDevice::createApplication(const AccountSession &session)
 {
     TRY(setCurrentAccount(m_paths, session.account()));
-    QFile::copy(m_certificatesPath, m_paths.certificatesPath()); // Exists only if the user trusts a certificate.
+    QFile::copy(m_certificatesPath,
+                m_paths.certificatesPath()); // Exists only if the user trusts a certificate.
     m_application = std::make_unique<Application>(m_paths);
     m_application->sessions().shareCredentials(session.credentials());
     connect(m_application.get(), &Application::unsyncedCountUpdated, this, &SecondDevice::setUnsyncedCount);
     connect(&m_application->window(), &MainWindow::closed, this, &SecondDevice::close, Qt::QueuedConnection);
-    return m_application->startTemporary(tr("Second Device"), tr("This is a second device of your account. Its changes sync to your real account. Its temporary profile is deleted when you close this window."));
+    return m_application->startTemporary(
+        tr("Second Device"), tr("This is a second device of your account. Its changes sync to your real "
+                                "account. Its temporary profile is deleted when you close this window."));
 }
 
 void SecondDevice::setUnsyncedCount(qint64 count)

@@ -14,8 +14,8 @@ class Application;
 
 /// Runs a second window on a temporary profile of the current account, with its own database and queue.
 ///
-/// The window shares the session of the main window, so it needs no password. The profile is a subfolder of the
-/// data folder, and is deleted when the window closes. Lives on the GUI thread.
+/// The window shares the session of the main window, so it needs no password. The profile is a subfolder of
+/// the data folder, and is deleted when the window closes. Lives on the GUI thread.
 class SecondDevice final : public QObject
 {
     Q_OBJECT
@@ -27,7 +27,8 @@ public:
 
     /// Opens the window for the account of \p session, or activates it if it is open.
     Result<void> open(const AccountSession &session);
-    /// Closes the window without asking, and deletes the profile even if a crashed process has left it behind.
+    /// Closes the window without asking, and deletes the profile even if a crashed process has left it
+    /// behind.
     void close();
 
     Application *application() { return m_application.get(); } ///< Null while the window is closed.

@@ -19,12 +19,12 @@ bool hasDisplay();
 /// Returns false if Qt would alter the command-line \p argument while decoding it. Unix requires UTF-8.
 bool isDecodableArgument(const char *argument);
 
-/// Returns the path of the Daybook program \p name, next to this program or in the search path. Returns an empty
-/// string if it is not installed.
+/// Returns the path of the Daybook program \p name, next to this program or in the search path. Returns an
+/// empty string if it is not installed.
 QString findProgram(const QString &name);
 
-/// Makes \p process receive SIGTERM when the calling thread ends, even after a crash. Call this before starting
-/// the process. Does nothing on systems other than Linux.
+/// Makes \p process receive SIGTERM when the calling thread ends, even after a crash. Call this before
+/// starting the process. Does nothing on systems other than Linux.
 void terminateWithParent(QProcess &process);
 
 /// Returns true if \p stream is a terminal. Always false on systems other than Unix.

@@ -53,13 +53,15 @@ ScenarioRun::~ScenarioRun()
 Result<void> ScenarioRun::start(const QString &title, const QString &expectation)
 {
     if (!m_folder.isValid())
-        return scenarioFailure(tr("Cannot create a folder in %1: %2").arg(QDir::tempPath(), m_folder.errorString()));
+        return scenarioFailure(
+            tr("Cannot create a folder in %1: %2").arg(QDir::tempPath(), m_folder.errorString()));
     qputenv(sessionFolderVariable, QFile::encodeName(filePath(u"sessions"_s)));
     TRY(startServer());
     m_application = std::make_unique<Application>(m_paths);
     MainWindow &window = m_application->window();
     connect(&window, &MainWindow::closed, this, &ScenarioRun::stop);
-    window.resize(m_isWatched ? scenarioWindowSize.boundedTo(window.screen()->availableSize()) : scenarioWindowSize);
+    window.resize(m_isWatched ? scenarioWindowSize.boundedTo(window.screen()->availableSize())
+                              : scenarioWindowSize);
     TRY(m_application->startTemporary(tr("Scenario: %1").arg(title), expectation));
     window.setInspectorVisible(true);
     TRY(signIn(scenarioUsername));
@@ -89,17 +91,22 @@ Result<void> ScenarioRun::compareWithServer(const QStringList &values)
     session().setFaults({});
     session().setSingleStepping(false);
     TRY(waitUntilSynced());
-    TRY_ASSIGN(const ServerComparison comparison, daybook::compareWithServer(m_paths.databasePath(), daybookSchema(), session().account().id, session().credentials(), TrustedCertificates()));
+    TRY_ASSIGN(const ServerComparison comparison,
+               daybook::compareWithServer(m_paths.databasePath(), daybookSchema(), session().account().id,
+                                          session().credentials(), TrustedCertificates()));
     if (!comparison.differences.isEmpty())
-        return scenarioFailure(tr("The client and the server differ in %Ln record(s).", nullptr, static_cast<int>(comparison.differences.size())));
+        return scenarioFailure(tr("The client and the server differ in %Ln record(s).", nullptr,
+                                  static_cast<int>(comparison.differences.size())));
     TRY_ASSIGN(const QStringList found, serverValues());
     if (found != values)
-        return scenarioFailure(tr("The server has the values %1 instead of %2.").arg(found.join(u", "_s), values.join(u", "_s)));
+        return scenarioFailure(
+            tr("The server has the values %1 instead of %2.").arg(found.join(u", "_s), values.join(u", "_s)));
     TRY_ASSIGN(const auto connection, openDatabase(m_paths.databasePath(), daybookSchema()));
     TRY_ASSIGN(const IntegrityReport report, checkIntegrity(*connection, daybookSchema()));
     if (!report.isClean())
         return scenarioFailure(report.violations.first().detail);
-    printScenarioLine(u"  ✓ "_s + tr("Both have the same entries, each exactly once: %1").arg(found.join(u", "_s)));
+    printScenarioLine(u"  ✓ "_s +
+                      tr("Both have the same entries, each exactly once: %1").arg(found.join(u", "_s)));
     return {};
 }
 
@@ -113,7 +120,9 @@ Result<void> ScenarioRun::conclude(const QString &text, const QString &screensho
     TRY(sleep(700ms)); // The window limits the rate of its updates.
     QDir().mkpath(QFileInfo(screenshotPath).absolutePath());
     if (!m_application->window().grab().save(screenshotPath))
-        return scenarioFailure(tr("Cannot write the screenshot to %1. Choose a writable path that ends in “.png”.").arg(screenshotPath));
+        return scenarioFailure(
+            tr("Cannot write the screenshot to %1. Choose a writable path that ends in “.png”.")
+                .arg(screenshotPath));
     printScenarioLine(tr("Screenshot: %1").arg(screenshotPath));
     return {};
 }
@@ -129,11 +138,13 @@ Result<void> ScenarioRun::signIn(const QString &username)
     SessionController &sessions = m_application->sessions();
     std::optional<Error> error;
     const QObject context;
-    connect(&sessions, &SessionController::signInFailed, &context, [&error](const Error &failure) { error = failure; });
+    connect(&sessions, &SessionController::signInFailed, &context,
+            [&error](const Error &failure) { error = failure; });
     // Signing up again with the same password succeeds.
     sessions.signUp(m_serverUrl.toString(), username, m_password, {}, true);
     TRY(waitUntil(tr("The account is signed in."), [&] {
-        return error || (session().account().username == username && session().service()->status().isPullComplete);
+        return error ||
+               (session().account().username == username && session().service()->status().isPullComplete);
     }));
     m_application->window().showPage({Destination::Page::AllEntries});
     return error ? Result<void>(*error) : Result<void>();
@@ -146,29 +157,33 @@ void ScenarioRun::setFault(const QString &fault)
 
 Result<void> ScenarioRun::pause()
 {
-    // The worker could otherwise lease a new entry before it handles the queued request to pause.
-    bool isIdle = false;
-    const QObject context;
     TRY(waitUntilSynced());
-    connect(session().service(), &SyncService::idle, &context, [&isIdle] { isIdle = true; });
     session().setSingleStepping(true);
-    return waitUntil(tr("Syncing is paused."), [&] { return isIdle; });
+    // Pausing ends the long poll. Until then, the worker could still lease a new entry.
+    return waitUntil(tr("Syncing is paused."),
+                     [this] { return !session().service()->status().isPullComplete; });
 }
 
 void ScenarioRun::step() { session().service()->step(); }
 
 Result<RecordId> ScenarioRun::addEntry(const QString &value)
 {
-    TRY_ASSIGN(const Decimal number, Decimal::fromString(value));
-    return session().store().addEntry({number, OffsetDateTime{m_application->clock().now(), QDateTime::currentDateTime().offsetFromUtc() / 60}, tr("Weight"), {}});
+    TRY_ASSIGN(const Decimal number, Decimal::fromUserText(value, QLocale::c()));
+    return session().store().addEntry(
+        {number,
+         OffsetDateTime{m_application->clock().now(),
+                        std::chrono::minutes(QDateTime::currentDateTime().offsetFromUtc() / 60)},
+         tr("Weight"),
+         {}});
 }
 
 Result<void> ScenarioRun::editEntry(const RecordId &id, const QString &value)
 {
     TRY_ASSIGN(const Entry entry, session().store().entry(id));
     EntryFields fields = entry.fields;
-    TRY_ASSIGN(fields.value, Decimal::fromString(value));
-    return session().store().update({id, entry.fields, entry.server ? std::optional(entry.server->version) : std::nullopt, fields});
+    TRY_ASSIGN(fields.value, Decimal::fromUserText(value, QLocale::c()));
+    return session().store().update(
+        {id, entry.fields, entry.server ? std::optional(entry.server->version) : std::nullopt, fields});
 }
 
 bool ScenarioRun::hasState(const RecordId &id, SyncState state)
@@ -189,7 +204,8 @@ Result<void> ScenarioRun::waitUntilSynced()
 QList<HttpExchange> ScenarioRun::exchanges(RequestPurpose::Kind kind)
 {
     QList<HttpExchange> found = m_application->sessions().faultInjector().log().exchanges();
-    found.removeIf([kind](const HttpExchange &exchange) { return exchange.purpose.kind != kind || !exchange.duration; });
+    found.removeIf(
+        [kind](const HttpExchange &exchange) { return exchange.purpose.kind != kind || !exchange.duration; });
     return found;
 }
 
@@ -197,14 +213,18 @@ Result<TransportReply> ScenarioRun::send(const Operation &operation)
 {
     std::optional<QString> token;
     CredentialStore credentials(session().credentials());
-    credentials.load([&token](const Result<std::optional<TokenPair>> &tokens) { token = tokens && *tokens ? (*tokens)->accessToken : QString(); });
+    credentials.load([&token](const Result<std::optional<TokenPair>> &tokens) {
+        token = tokens && *tokens ? (*tokens)->accessToken : QString();
+    });
     TRY(waitUntil(tr("The account is signed in."), [&] { return token.has_value(); }));
 
     TransportRequest request = operationRequest(session().account(), operation, *token);
     request.purpose = {RequestPurpose::Kind::Push, {operation.id}, {operation.recordId}};
     std::optional<TransportReply> reply;
-    const auto transport = createNetworkTransport(TrustedCertificates(), m_application->sessions().faultInjector().decorator());
-    const auto call = transport->send(request, [&reply](const TransportReply &received) { reply = received; });
+    const auto transport =
+        createNetworkTransport(TrustedCertificates(), m_application->sessions().faultInjector().decorator());
+    const auto call =
+        transport->send(request, [&reply](const TransportReply &received) { reply = received; });
     TRY(waitUntil(tr("The server responds."), [&] { return reply.has_value(); }));
     return *reply;
 }
@@ -212,7 +232,8 @@ Result<TransportReply> ScenarioRun::send(const Operation &operation)
 Result<QStringList> ScenarioRun::serverValues()
 {
     QMap<RecordId, QString> values;
-    ChangeFeedReader feed(session().account(), daybookSchema(), session().credentials(), std::make_unique<NetworkTransport>(), [this](qint64) { return !m_isStopped; });
+    ChangeFeedReader feed(session().account(), daybookSchema(), session().credentials(),
+                          std::make_unique<NetworkTransport>(), [this](qint64) { return !m_isStopped; });
     TRY(feed.read({}, [&values](const RemoteChange &change) {
         if (change.deleted)
             values.remove(change.record.id);
@@ -233,7 +254,8 @@ Result<QProcess *> ScenarioRun::startCli(const QStringList &arguments)
 Result<void> ScenarioRun::runOnOtherDevice(const QStringList &arguments)
 {
     if (!std::exchange(m_isOtherDeviceSignedIn, true))
-        TRY(runOnOtherDevice({u"sign-in"_s, u"--server"_s, m_serverUrl.toString(), u"--username"_s, scenarioUsername}));
+        TRY(runOnOtherDevice(
+            {u"sign-in"_s, u"--server"_s, m_serverUrl.toString(), u"--username"_s, scenarioUsername}));
     return runProgram(u"daybook-cli"_s, arguments + QStringList{u"--data"_s, filePath(u"other-device"_s)});
 }
 
@@ -245,10 +267,15 @@ Result<void> ScenarioRun::runServerCommand(const QStringList &arguments)
 /// The server listens on 127.0.0.2, where no outgoing connection can take its port during a restart.
 Result<void> ScenarioRun::startServer()
 {
-    TRY_ASSIGN(m_server, startProgram(u"daybook-server"_s, {u"serve"_s, databaseOption(), u"--registration=open"_s, u"--listen=127.0.0.2:%1"_s.arg(m_serverUrl.port(0))}));
-    TRY(waitUntil(tr("The server starts."), [this] { return m_server->canReadLine() || m_server->state() == QProcess::NotRunning; }));
+    TRY_ASSIGN(m_server,
+               startProgram(u"daybook-server"_s, {u"serve"_s, databaseOption(), u"--registration=open"_s,
+                                                  u"--listen=127.0.0.2:%1"_s.arg(m_serverUrl.port(0))}));
+    TRY(waitUntil(tr("The server starts."),
+                  [this] { return m_server->canReadLine() || m_server->state() == QProcess::NotRunning; }));
     if (!m_server->canReadLine())
-        return scenarioFailure(tr("%1 failed: %2").arg(m_server->program(), QString::fromUtf8(m_server->readAllStandardError()).trimmed()));
+        return scenarioFailure(
+            tr("%1 failed: %2")
+                .arg(m_server->program(), QString::fromUtf8(m_server->readAllStandardError()).trimmed()));
     m_serverUrl = QUrl(QString::fromLatin1(m_server->readLine().trimmed().split(' ').last()));
     return {};
 }
@@ -285,7 +312,8 @@ Result<QProcess *> ScenarioRun::startProgram(const QString &name, const QStringL
 {
     const QString program = findProgram(name);
     if (program.isEmpty())
-        return scenarioFailure(tr("This scenario needs the program %1. Install it, and run the scenario again.").arg(name));
+        return scenarioFailure(
+            tr("This scenario needs the program %1. Install it, and run the scenario again.").arg(name));
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     for (const QString &variable : environment.keys()) {
         if (variable.startsWith("DAYBOOK_SERVER_"_L1)) // The settings of a real server
@@ -308,13 +336,15 @@ Result<void> ScenarioRun::runProgram(const QString &name, const QStringList &arg
     TRY_ASSIGN(QProcess *const process, startProgram(name, arguments));
     TRY(waitForExit(*process));
     if (process->exitStatus() != QProcess::NormalExit || process->exitCode() != 0)
-        return scenarioFailure(tr("%1 failed: %2").arg(name, QString::fromUtf8(process->readAllStandardError()).trimmed()));
+        return scenarioFailure(
+            tr("%1 failed: %2").arg(name, QString::fromUtf8(process->readAllStandardError()).trimmed()));
     return {};
 }
 
 Result<void> ScenarioRun::waitForExit(QProcess &process)
 {
-    return waitUntil(tr("%1 exits.").arg(process.program()), [&process] { return process.state() == QProcess::NotRunning; });
+    return waitUntil(tr("%1 exits.").arg(process.program()),
+                     [&process] { return process.state() == QProcess::NotRunning; });
 }
 
 Result<void> ScenarioRun::terminate(QProcess &process)
@@ -323,6 +353,9 @@ Result<void> ScenarioRun::terminate(QProcess &process)
     return waitForExit(process);
 }
 
-QString ScenarioRun::databaseOption() const { return u"--database=sqlite://"_s + filePath(u"server.sqlite"_s); }
+QString ScenarioRun::databaseOption() const
+{
+    return u"--database=sqlite://"_s + filePath(u"server.sqlite"_s);
+}
 
 } // namespace daybook

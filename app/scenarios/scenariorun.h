@@ -9,9 +9,9 @@ namespace daybook {
 
 /// The throwaway server, profile and window of one scenario, and the actions that a scenario can take.
 ///
-/// Functions that return a Result wait in a local event loop, so a scenario is sequential code. They fail with
-/// a translated message after a timeout, and with ErrorKind::Stale after stop(). The destructor ends the server
-/// and deletes all files.
+/// Functions that return a Result wait in a local event loop, so a scenario is sequential code. They fail
+/// with a translated message after a timeout, and with ErrorKind::Stale after stop(). The destructor ends the
+/// server and deletes all files.
 class ScenarioRun final : public QObject
 {
     Q_OBJECT
@@ -30,8 +30,8 @@ public:
     Result<void> announce(const QString &text);
     /// Waits until \p condition is true, which \p text describes, and prints the text.
     Result<void> expect(const QString &text, const std::function<bool()> &condition);
-    /// Ends all faults, waits for the queue to drain, and checks that the database is intact and that it and the
-    /// server both have exactly one entry for each of \p values.
+    /// Ends all faults, waits for the queue to drain, and checks that the database is intact and that it and
+    /// the server both have exactly one entry for each of \p values.
     Result<void> compareWithServer(const QStringList &values);
     /// Shows \p text in the window, and saves a picture of the window to \p path unless that is empty.
     Result<void> conclude(const QString &text, const QString &screenshotPath);

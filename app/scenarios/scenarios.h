@@ -24,9 +24,9 @@ QList<ScenarioInfo> scenarioInfos();
 
 /// Runs the scenarios that \p options selects, and prints their steps and results to standard output.
 ///
-/// Call this in the main thread instead of QApplication::exec(). It changes the environment of the process, so
-/// that no session reaches the user's keychain.
-/// \returns true if all scenarios have passed. Fails with InvalidArgument if the name is unknown.
+/// Call this in the main thread instead of QApplication::exec(). It changes the environment of the process,
+/// so that no session reaches the user's keychain. \returns true if all scenarios have passed. Fails with
+/// InvalidArgument if the name is unknown.
 Result<bool> runScenarios(const ScenarioOptions &options, const TerminationSignals &termination);
 
 } // namespace daybook

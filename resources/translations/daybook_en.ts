@@ -410,6 +410,13 @@
             <numerusform>This device has %Ln unsynced entries for the address %1. If the server has moved from there, choose Account &gt; Change Server Address and confirm the current address.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln unsynced change(s) in a temporary profile will be lost.</source>
+        <translation>
+            <numerusform>%Ln unsynced change in a temporary profile will be lost.</numerusform>
+            <numerusform>%Ln unsynced changes in a temporary profile will be lost.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>daybook::OverviewPage</name>
@@ -455,6 +462,16 @@
         <translation>
             <numerusform>%Ln record restored.</numerusform>
             <numerusform>%Ln records restored.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::ScenarioRun</name>
+    <message numerus="yes">
+        <source>The client and the server differ in %Ln record(s).</source>
+        <translation>
+            <numerusform>The client and the server differ in %Ln record.</numerusform>
+            <numerusform>The client and the server differ in %Ln records.</numerusform>
         </translation>
     </message>
 </context>
@@ -622,6 +639,23 @@ Select a single entry to see its sync details.</numerusform>
         <translation>
             <numerusform>%n decimal</numerusform>
             <numerusform>%n decimals</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::TrafficModel</name>
+    <message numerus="yes">
+        <source>%Ln key(s)</source>
+        <translation>
+            <numerusform>%Ln key</numerusform>
+            <numerusform>%Ln keys</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The server returned its stored response for %Ln operation(s).</source>
+        <translation>
+            <numerusform>The server returned its stored response for %Ln operation.</numerusform>
+            <numerusform>The server returned its stored response for %Ln operations.</numerusform>
         </translation>
     </message>
 </context>

@@ -573,6 +573,10 @@
         <source>Setting “%1”</source>
         <translation>설정 “%1”</translation>
     </message>
+    <message>
+        <source>Record in “%1”</source>
+        <translation>“%1”의 레코드</translation>
+    </message>
 </context>
 <context>
     <name>EntryValidation</name>
@@ -820,20 +824,8 @@
 <context>
     <name>FaultText</name>
     <message>
-        <source>Slow network</source>
-        <translation>느린 네트워크</translation>
-    </message>
-    <message>
         <source>too many requests</source>
         <translation>요청 한도 초과</translation>
-    </message>
-    <message>
-        <source>every request</source>
-        <translation>모든 요청</translation>
-    </message>
-    <message>
-        <source>seed %1</source>
-        <translation>시드 %1</translation>
     </message>
     <message>
         <source>, </source>
@@ -858,14 +850,6 @@
     <message>
         <source>Response never ends</source>
         <translation>끝나지 않는 응답</translation>
-    </message>
-    <message>
-        <source>Response delayed by %1 ms</source>
-        <translation>응답 %1ms 지연</translation>
-    </message>
-    <message>
-        <source>Error response</source>
-        <translation>오류 응답</translation>
     </message>
     <message>
         <source>HTTP %1</source>
@@ -928,6 +912,54 @@
         <translation>
             <numerusform>%Ln회 남음</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Response delayed by %L1 ms</source>
+        <translation>응답 %L1ms 지연</translation>
+    </message>
+    <message>
+        <source>Request duplicated</source>
+        <translation>요청 중복</translation>
+    </message>
+    <message>
+        <source>Request arrives after its retry</source>
+        <translation>요청이 재시도보다 늦게 도착</translation>
+    </message>
+    <message>
+        <source>Network offline</source>
+        <translation>네트워크 끊김</translation>
+    </message>
+    <message>
+        <source>Pushes</source>
+        <translation>푸시</translation>
+    </message>
+    <message>
+        <source>Batches</source>
+        <translation>일괄 요청</translation>
+    </message>
+    <message>
+        <source>Pulls</source>
+        <translation>풀</translation>
+    </message>
+    <message>
+        <source>Receipts</source>
+        <translation>처리 결과 확인</translation>
+    </message>
+    <message>
+        <source>Token refreshes</source>
+        <translation>토큰 갱신</translation>
+    </message>
+    <message>
+        <source>All traffic</source>
+        <translation>모든 트래픽</translation>
+    </message>
+    <message>
+        <source>record %1</source>
+        <translation>레코드 %1</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1 (%2)</translation>
     </message>
 </context>
 <context>
@@ -1261,10 +1293,6 @@
         <translation>선택한 기록을 삭제합니다</translation>
     </message>
     <message>
-        <source>&amp;Diagnostics…</source>
-        <translation>진단(&amp;D)…</translation>
-    </message>
-    <message>
         <source>Sign in to a sync server</source>
         <translation>동기화 서버에 로그인합니다</translation>
     </message>
@@ -1455,18 +1483,6 @@
     <message>
         <source>Stop syncing until this option is turned off</source>
         <translation>이 옵션을 끌 때까지 동기화를 중지합니다</translation>
-    </message>
-    <message>
-        <source>Network &amp;Lab…</source>
-        <translation>네트워크 실험실(&amp;L)…</translation>
-    </message>
-    <message>
-        <source>Simulate network faults to test syncing</source>
-        <translation>네트워크 장애를 재현하여 동기화를 시험합니다</translation>
-    </message>
-    <message>
-        <source>Show sync statistics and check the database</source>
-        <translation>동기화 통계를 표시하고 데이터베이스를 검사합니다</translation>
     </message>
     <message>
         <source>Sign &amp;In…</source>
@@ -1661,10 +1677,6 @@
         <translation>오류(&amp;E)</translation>
     </message>
     <message>
-        <source>Network Lab</source>
-        <translation>네트워크 실험실</translation>
-    </message>
-    <message>
         <source>Sidebar</source>
         <translation>사이드바</translation>
     </message>
@@ -1675,6 +1687,18 @@
     <message>
         <source>&amp;Tracker</source>
         <translation>트래커(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Sync Ins&amp;pector</source>
+        <translation>동기화 검사기(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Watch the queue and the traffic, and simulate network faults</source>
+        <translation>대기열과 트래픽을 확인하고 네트워크 장애를 시뮬레이션합니다</translation>
+    </message>
+    <message>
+        <source>Sync Inspector</source>
+        <translation>동기화 검사기</translation>
     </message>
 </context>
 <context>
@@ -2132,6 +2156,273 @@
     </message>
 </context>
 <context>
+    <name>Scenario</name>
+    <message>
+        <source>The server has stored the entry.</source>
+        <translation>서버가 기록을 저장했습니다.</translation>
+    </message>
+    <message>
+        <source>The server recognizes the key and replays its response.</source>
+        <translation>서버가 키를 인식하고 저장된 응답을 재전송합니다.</translation>
+    </message>
+    <message>
+        <source>The network goes down, and three entries are saved.</source>
+        <translation>네트워크가 끊긴 상태에서 기록 세 개를 저장합니다.</translation>
+    </message>
+    <message>
+        <source>The window reports the outage, and all three entries wait in the queue.</source>
+        <translation>창에 연결 끊김이 표시되고 세 기록이 모두 대기열에 남아 있습니다.</translation>
+    </message>
+    <message>
+        <source>The network comes back.</source>
+        <translation>네트워크가 복구됩니다.</translation>
+    </message>
+    <message>
+        <source>The queue drains.</source>
+        <translation>대기열의 작업이 모두 전송됩니다.</translation>
+    </message>
+    <message>
+        <source>An entry is saved while syncing is paused.</source>
+        <translation>동기화를 일시 중지한 상태에서 기록을 저장합니다.</translation>
+    </message>
+    <message>
+        <source>The request is sent, and its response is lost.</source>
+        <translation>요청을 전송하지만 응답이 유실됩니다.</translation>
+    </message>
+    <message>
+        <source>The client does not know whether the entry has arrived.</source>
+        <translation>클라이언트는 기록이 도착했는지 알 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>The client retries with the same idempotency key.</source>
+        <translation>클라이언트가 같은 멱등성 키로 재시도합니다.</translation>
+    </message>
+    <message>
+        <source>An entry is saved. Another process sends it and waits for the response.</source>
+        <translation>기록을 저장합니다. 다른 프로세스가 기록을 전송하고 응답을 기다립니다.</translation>
+    </message>
+    <message>
+        <source>The process is killed.</source>
+        <translation>프로세스를 강제 종료합니다.</translation>
+    </message>
+    <message>
+        <source>The operation is still leased by the dead process.</source>
+        <translation>종료된 프로세스가 아직 작업을 점유하고 있습니다.</translation>
+    </message>
+    <message>
+        <source>Syncing resumes, reclaims the lease and retries.</source>
+        <translation>동기화를 재개하여 점유를 회수하고 재시도합니다.</translation>
+    </message>
+    <message>
+        <source>An entry is saved, and the network delivers its request twice at once.</source>
+        <translation>기록을 저장하고, 네트워크가 그 요청을 동시에 두 번 전달합니다.</translation>
+    </message>
+    <message>
+        <source>The server executes exactly one of the requests.</source>
+        <translation>서버가 요청 중 정확히 하나만 실행합니다.</translation>
+    </message>
+    <message>
+        <source>An entry is saved and synced.</source>
+        <translation>기록을 저장하고 동기화합니다.</translation>
+    </message>
+    <message>
+        <source>A faulty client sends the same key with the value 99.9.</source>
+        <translation>결함이 있는 클라이언트가 같은 키로 값 99.9를 전송합니다.</translation>
+    </message>
+    <message>
+        <source>The server responds with 409 IDEMPOTENCY_KEY_REUSED.</source>
+        <translation>서버가 409 IDEMPOTENCY_KEY_REUSED로 응답합니다.</translation>
+    </message>
+    <message>
+        <source>An entry is saved, and the response is 429 with Retry-After: 2.</source>
+        <translation>기록을 저장하고, Retry-After: 2가 포함된 429 응답을 받습니다.</translation>
+    </message>
+    <message>
+        <source>The client retries by itself.</source>
+        <translation>클라이언트가 자동으로 재시도합니다.</translation>
+    </message>
+    <message>
+        <source>The client has waited for at least 2 seconds.</source>
+        <translation>클라이언트가 2초 이상 기다렸습니다.</translation>
+    </message>
+    <message>
+        <source>An entry with the value 724 is saved, and the response is 422.</source>
+        <translation>값이 724인 기록을 저장하고 422 응답을 받습니다.</translation>
+    </message>
+    <message>
+        <source>The entry is kept and shows an error.</source>
+        <translation>기록이 유지되고 오류가 표시됩니다.</translation>
+    </message>
+    <message>
+        <source>The user corrects the value to 72.4.</source>
+        <translation>사용자가 값을 72.4로 수정합니다.</translation>
+    </message>
+    <message>
+        <source>The correction is sent with a new key.</source>
+        <translation>수정 사항이 새 키로 전송됩니다.</translation>
+    </message>
+    <message>
+        <source>An entry is saved, and the response is 401 TOKEN_EXPIRED.</source>
+        <translation>기록을 저장하고 401 TOKEN_EXPIRED 응답을 받습니다.</translation>
+    </message>
+    <message>
+        <source>The client refreshes its tokens once.</source>
+        <translation>클라이언트가 토큰을 한 번 갱신합니다.</translation>
+    </message>
+    <message>
+        <source>An entry is saved, and the response to its request does not arrive.</source>
+        <translation>기록을 저장하지만 요청에 대한 응답이 오지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The user signs out, and another user signs in.</source>
+        <translation>사용자가 로그아웃하고 다른 사용자가 로그인합니다.</translation>
+    </message>
+    <message>
+        <source>The other account has no entries, here or on the server.</source>
+        <translation>다른 계정에는 이 기기와 서버 모두에 기록이 없습니다.</translation>
+    </message>
+    <message>
+        <source>The first user signs in again, and the client retries.</source>
+        <translation>첫 번째 사용자가 다시 로그인하고 클라이언트가 재시도합니다.</translation>
+    </message>
+    <message>
+        <source>This device changes the value to 73.5 while paused. Another device syncs 71.9.</source>
+        <translation>이 기기는 일시 중지 상태에서 값을 73.5로 바꿉니다. 다른 기기는 71.9를 동기화합니다.</translation>
+    </message>
+    <message>
+        <source>Syncing resumes.</source>
+        <translation>동기화를 재개합니다.</translation>
+    </message>
+    <message>
+        <source>The entry is in conflict.</source>
+        <translation>기록이 충돌 상태입니다.</translation>
+    </message>
+    <message>
+        <source>The server has refused to overwrite the newer version.</source>
+        <translation>서버가 더 새로운 버전을 덮어쓰는 요청을 거부했습니다.</translation>
+    </message>
+    <message>
+        <source>The user keeps the value of this device.</source>
+        <translation>사용자가 이 기기의 값을 유지합니다.</translation>
+    </message>
+    <message>
+        <source>One entry is synced before a backup of the server, and one after it.</source>
+        <translation>서버 백업 전과 후에 기록을 하나씩 동기화합니다.</translation>
+    </message>
+    <message>
+        <source>The server is restored from the backup.</source>
+        <translation>서버를 백업에서 복원합니다.</translation>
+    </message>
+    <message>
+        <source>The server has lost the second entry.</source>
+        <translation>서버에서 두 번째 기록이 사라졌습니다.</translation>
+    </message>
+    <message>
+        <source>The client detects the rollback and uploads the lost entry again.</source>
+        <translation>클라이언트가 롤백을 감지하고 사라진 기록을 다시 업로드합니다.</translation>
+    </message>
+    <message>
+        <source>Offline and reconnect</source>
+        <translation>오프라인과 재연결</translation>
+    </message>
+    <message>
+        <source>Three entries are saved without a network. They wait in the queue, and sync when the network comes back.</source>
+        <translation>네트워크 없이 기록 세 개를 저장합니다. 기록은 대기열에 남아 있다가 네트워크가 복구되면 동기화됩니다.</translation>
+    </message>
+    <message>
+        <source>Lost response and replay</source>
+        <translation>응답 유실과 재전송</translation>
+    </message>
+    <message>
+        <source>The server stores an entry, but its response is lost. The retry has the same key, so the server replays the response and creates no duplicate.</source>
+        <translation>서버가 기록을 저장하지만 응답이 유실됩니다. 재시도의 키가 같으므로 서버는 응답을 재전송하고 중복을 만들지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Crash while sending</source>
+        <translation>전송 중 비정상 종료</translation>
+    </message>
+    <message>
+        <source>A process is killed after the server has stored its entry. The client reclaims the lease and retries, and the server replays the response.</source>
+        <translation>서버가 기록을 저장한 후 프로세스가 강제 종료됩니다. 클라이언트는 점유를 회수하여 재시도하고 서버는 응답을 재전송합니다.</translation>
+    </message>
+    <message>
+        <source>Same key twice at once</source>
+        <translation>같은 키를 동시에 두 번 전송</translation>
+    </message>
+    <message>
+        <source>The server receives two copies of a request at once. It executes one, and responds to the other with a replay or with 409 OPERATION_IN_PROGRESS.</source>
+        <translation>서버가 같은 요청 두 개를 동시에 받습니다. 하나는 실행하고, 다른 하나에는 저장된 응답 또는 409 OPERATION_IN_PROGRESS로 응답합니다.</translation>
+    </message>
+    <message>
+        <source>Same key with another payload</source>
+        <translation>같은 키로 다른 내용 전송</translation>
+    </message>
+    <message>
+        <source>A used idempotency key is sent with another value. The server rejects the request and keeps the original entry.</source>
+        <translation>이미 사용한 멱등성 키를 다른 값과 함께 전송합니다. 서버는 요청을 거부하고 원래 기록을 유지합니다.</translation>
+    </message>
+    <message>
+        <source>429 with Retry-After</source>
+        <translation>Retry-After가 있는 429</translation>
+    </message>
+    <message>
+        <source>A request is rejected with 429. The client waits as long as Retry-After demands, and then retries.</source>
+        <translation>요청이 429로 거부됩니다. 클라이언트는 Retry-After에 지정된 시간만큼 기다린 후 재시도합니다.</translation>
+    </message>
+    <message>
+        <source>Rejection and correction</source>
+        <translation>거부와 수정</translation>
+    </message>
+    <message>
+        <source>An entry is rejected permanently. The client keeps it and does not retry. A correction replaces the rejected operation.</source>
+        <translation>기록이 영구적으로 거부됩니다. 클라이언트는 기록을 유지하고 재시도하지 않습니다. 수정 사항이 거부된 작업을 대체합니다.</translation>
+    </message>
+    <message>
+        <source>Expired token</source>
+        <translation>만료된 토큰</translation>
+    </message>
+    <message>
+        <source>A request is rejected with 401. The client refreshes its tokens and retries without asking the user.</source>
+        <translation>요청이 401로 거부됩니다. 클라이언트는 사용자에게 묻지 않고 토큰을 갱신한 후 재시도합니다.</translation>
+    </message>
+    <message>
+        <source>Sign-out while sending</source>
+        <translation>전송 중 로그아웃</translation>
+    </message>
+    <message>
+        <source>The user signs out while a request is in flight. The entry never appears in another account, and is confirmed after the next sign-in.</source>
+        <translation>요청을 전송하는 중에 사용자가 로그아웃합니다. 기록은 다른 계정에 표시되지 않으며 다음 로그인 후에 확인됩니다.</translation>
+    </message>
+    <message>
+        <source>Edit conflict</source>
+        <translation>편집 충돌</translation>
+    </message>
+    <message>
+        <source>Two devices change the same value. The later request is rejected with 412, and the user chooses which value to keep.</source>
+        <translation>두 기기가 같은 값을 변경합니다. 나중 요청은 412로 거부되고 사용자가 유지할 값을 선택합니다.</translation>
+    </message>
+    <message>
+        <source>Server rollback</source>
+        <translation>서버 롤백</translation>
+    </message>
+    <message>
+        <source>The server is restored from a backup that lacks a synced entry. The client notices the loss and uploads the entry again.</source>
+        <translation>동기화된 기록이 없는 백업에서 서버를 복원합니다. 클라이언트는 손실을 감지하고 기록을 다시 업로드합니다.</translation>
+    </message>
+    <message>
+        <source>The scenario has passed.</source>
+        <translation>시나리오를 통과했습니다.</translation>
+    </message>
+    <message>
+        <source>The scenario has failed. %1</source>
+        <translation>시나리오가 실패했습니다. %1</translation>
+    </message>
+    <message>
+        <source>The scenario was stopped.</source>
+        <translation>시나리오가 중지되었습니다.</translation>
+    </message>
+</context>
+<context>
     <name>SeriesBuilder</name>
     <message>
         <source>Blood Pressure</source>
@@ -2267,6 +2558,14 @@
     <message>
         <source>The restore may have been meant to bring it back. Choose whether to delete the entry again or keep it.</source>
         <translation>이 기록을 되살리려고 복원했을 수도 있습니다. 기록을 다시 삭제할지 유지할지 선택하세요.</translation>
+    </message>
+    <message>
+        <source>syncing is paused in the Sync Inspector</source>
+        <translation>동기화 검사기에서 동기화를 일시 중지했습니다</translation>
+    </message>
+    <message>
+        <source>Click Step or Resume.</source>
+        <translation>한 단계 또는 재개를 클릭하세요.</translation>
     </message>
 </context>
 <context>
@@ -2639,10 +2938,6 @@ Last error: %2</source>
 <context>
     <name>daybook::BackupController</name>
     <message>
-        <source>The daily snapshot was not saved because the database is damaged. Choose Sync &gt; Diagnostics and click Verify.</source>
-        <translation>데이터베이스가 손상되어 일일 스냅샷을 저장하지 못했습니다. 동기화 &gt; 진단을 선택하고 검사를 클릭하세요.</translation>
-    </message>
-    <message>
         <source>The daily snapshot was not saved. Check the free space and the permissions of %1.</source>
         <translation>일일 스냅샷을 저장하지 못했습니다. 여유 공간과 %1 폴더의 권한을 확인하세요.</translation>
     </message>
@@ -2667,6 +2962,10 @@ Last error: %2</source>
         <translation>
             <numerusform>레코드 %Ln개를 %1 파일에 백업했습니다.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The daily snapshot was not saved because the database is damaged. Choose Sync &gt; Sync Inspector, open Diagnostics and click Verify.</source>
+        <translation>데이터베이스가 손상되어 일일 스냅샷을 저장하지 못했습니다. 동기화 &gt; 동기화 검사기에서 진단을 열고 검사를 클릭하세요.</translation>
     </message>
 </context>
 <context>
@@ -3294,10 +3593,6 @@ Last error: %2</source>
 <context>
     <name>daybook::DiagnosticsView</name>
     <message>
-        <source>&amp;Verify</source>
-        <translation>검사(&amp;V)</translation>
-    </message>
-    <message>
         <source>Value</source>
         <translation>값</translation>
     </message>
@@ -3306,20 +3601,8 @@ Last error: %2</source>
         <translation>복사</translation>
     </message>
     <message>
-        <source>&amp;Refresh</source>
-        <translation>새로 고침(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>닫기(&amp;C)</translation>
-    </message>
-    <message>
         <source>Verifying…</source>
         <translation>검사 중…</translation>
-    </message>
-    <message>
-        <source>Diagnostics</source>
-        <translation>진단</translation>
     </message>
     <message>
         <source>Metrics</source>
@@ -3350,10 +3633,6 @@ Last error: %2</source>
         <translation>지표와 문제를 파일로 저장합니다. 보고서에는 값, 메모, 인증 정보가 포함되지 않습니다.</translation>
     </message>
     <message>
-        <source>&amp;Save Report…</source>
-        <translation>보고서 저장(&amp;S)…</translation>
-    </message>
-    <message>
         <source>Loading…</source>
         <translation>불러오는 중…</translation>
     </message>
@@ -3376,6 +3655,18 @@ Last error: %2</source>
     <message>
         <source>The report was saved to %1.</source>
         <translation>보고서를 %1에 저장했습니다.</translation>
+    </message>
+    <message>
+        <source>Refresh</source>
+        <translation>새로 고침</translation>
+    </message>
+    <message>
+        <source>Verify</source>
+        <translation>검사</translation>
+    </message>
+    <message>
+        <source>Save Report…</source>
+        <translation>보고서 저장…</translation>
     </message>
 </context>
 <context>
@@ -3874,14 +4165,6 @@ Sign in to sync your entries with other devices.</source>
 <context>
     <name>daybook::FaultBanner</name>
     <message>
-        <source>Remove All</source>
-        <translation>모두 제거</translation>
-    </message>
-    <message>
-        <source>Remove all network faults</source>
-        <translation>모든 네트워크 장애 제거</translation>
-    </message>
-    <message>
         <source>Active network faults: %1</source>
         <translation>적용 중인 네트워크 장애: %1</translation>
     </message>
@@ -3889,138 +4172,112 @@ Sign in to sync your entries with other devices.</source>
         <source>; </source>
         <translation>; </translation>
     </message>
+    <message>
+        <source>Syncing is paused in the Sync Inspector.</source>
+        <translation>동기화 검사기에서 동기화를 일시 중지했습니다.</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>재개</translation>
+    </message>
+    <message>
+        <source>Remove Faults and Resume</source>
+        <translation>장애 제거 후 재개</translation>
+    </message>
+    <message>
+        <source>Remove Faults</source>
+        <translation>장애 제거</translation>
+    </message>
 </context>
 <context>
-    <name>daybook::FaultEditor</name>
+    <name>daybook::FaultsView</name>
     <message>
-        <source>Fault</source>
-        <translation>장애 유형</translation>
+        <source>Offline</source>
+        <translation>오프라인</translation>
     </message>
     <message>
-        <source>Retry-After in seconds</source>
-        <translation>Retry-After(초)</translation>
+        <source>Lose Next Response</source>
+        <translation>다음 응답 유실</translation>
     </message>
     <message>
-        <source>Delay in milliseconds</source>
-        <translation>지연 시간(밀리초)</translation>
+        <source>Reject Next</source>
+        <translation>다음 요청 거부</translation>
+    </message>
+    <message>
+        <source>Slow</source>
+        <translation>느림</translation>
+    </message>
+    <message>
+        <source>Random</source>
+        <translation>무작위</translation>
+    </message>
+    <message>
+        <source>Effect</source>
+        <translation>동작</translation>
+    </message>
+    <message>
+        <source>Affected requests</source>
+        <translation>대상 요청</translation>
     </message>
     <message>
         <source>Frequency</source>
         <translation>빈도</translation>
     </message>
     <message>
-        <source>Number of times</source>
-        <translation>횟수</translation>
+        <source>Remove</source>
+        <translation>제거</translation>
     </message>
     <message>
-        <source>Percentage of requests</source>
-        <translation>요청 비율</translation>
+        <source>Remove the selected faults (Delete)</source>
+        <translation>선택한 장애 제거(Delete)</translation>
     </message>
     <message>
-        <source>Seed</source>
-        <translation>시드</translation>
-    </message>
-    <message>
-        <source> s</source>
-        <translation>초</translation>
-    </message>
-    <message>
-        <source>Not set</source>
-        <translation>설정 안 함</translation>
-    </message>
-    <message>
-        <source> ms</source>
-        <translation>ms</translation>
-    </message>
-    <message>
-        <source> times</source>
-        <translation>회</translation>
-    </message>
-    <message>
-        <source>%</source>
-        <translation>%</translation>
-    </message>
-    <message>
-        <source>The same seed produces the same sequence of faults.</source>
-        <translation>시드가 같으면 같은 순서로 장애가 발생합니다.</translation>
-    </message>
-    <message>
-        <source>The equivalent command-line option</source>
-        <translation>동일한 명령줄 옵션</translation>
-    </message>
-    <message>
-        <source>%1 (%2)</source>
-        <translation>%1 (%2)</translation>
+        <source>Selected record</source>
+        <translation>선택한 레코드</translation>
     </message>
     <message>
         <source>Once</source>
         <translation>한 번</translation>
     </message>
     <message>
-        <source>Several times</source>
-        <translation>여러 번</translation>
-    </message>
-    <message>
-        <source>Always</source>
-        <translation>항상</translation>
+        <source>Three times</source>
+        <translation>세 번</translation>
     </message>
     <message>
         <source>Randomly</source>
         <translation>무작위</translation>
     </message>
     <message>
-        <source>Retry &amp;after:</source>
-        <translation>재시도 대기(&amp;A):</translation>
-    </message>
-    <message>
-        <source>&amp;Delay:</source>
-        <translation>지연(&amp;D):</translation>
-    </message>
-    <message>
-        <source>S&amp;eed:</source>
-        <translation>시드(&amp;E):</translation>
-    </message>
-    <message>
-        <source>Fa&amp;ult:</source>
-        <translation>장애 유형(&amp;U):</translation>
-    </message>
-    <message>
-        <source>Ho&amp;w often:</source>
-        <translation>빈도(&amp;W):</translation>
-    </message>
-    <message>
-        <source>E&amp;nable</source>
-        <translation>적용(&amp;N)</translation>
-    </message>
-</context>
-<context>
-    <name>daybook::FaultLogModel</name>
-    <message>
-        <source>Time</source>
-        <translation>시간</translation>
-    </message>
-    <message>
-        <source>Request</source>
-        <translation>요청</translation>
+        <source>Always</source>
+        <translation>항상</translation>
     </message>
     <message>
         <source>Fault</source>
-        <translation>장애 유형</translation>
+        <translation>장애</translation>
     </message>
     <message>
-        <source>Operation</source>
-        <translation>작업</translation>
-    </message>
-</context>
-<context>
-    <name>daybook::FaultLogView</name>
-    <message>
-        <source>Request history</source>
-        <translation>요청 내역</translation>
+        <source>The fault in the syntax of “daybook-cli sync --fault”. You can edit it.</source>
+        <translation>“daybook-cli sync --fault” 구문으로 나타낸 장애입니다. 직접 편집할 수 있습니다.</translation>
     </message>
     <message>
-        <source>Entry requests that are affected by a fault appear here.</source>
-        <translation>장애의 영향을 받은 기록 요청이 여기에 표시됩니다.</translation>
+        <source>Add</source>
+        <translation>추가</translation>
+    </message>
+    <message>
+        <source>Activate this fault</source>
+        <translation>이 장애를 적용합니다</translation>
+    </message>
+    <message>
+        <source>Active faults</source>
+        <translation>적용 중인 장애</translation>
+    </message>
+    <message>
+        <source>No active faults</source>
+        <translation>적용 중인 장애 없음</translation>
+    </message>
+    <message>
+        <source>The fault is invalid: %1.</source>
+        <translation>장애가 올바르지 않습니다: %1.</translation>
     </message>
 </context>
 <context>
@@ -4434,6 +4691,13 @@ Sign in to sync your entries with other devices.</source>
     </message>
 </context>
 <context>
+    <name>daybook::InspectorController</name>
+    <message>
+        <source>The traffic was exported to %1.</source>
+        <translation>트래픽을 %1 파일로 내보냈습니다.</translation>
+    </message>
+</context>
+<context>
     <name>daybook::InvalidRecordsBanner</name>
     <message>
         <source>Show Details</source>
@@ -4505,10 +4769,6 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>Sign &amp;Out</source>
         <translation>로그아웃(&amp;O)</translation>
-    </message>
-    <message>
-        <source>You are still signed in because Daybook could not check for unsynced changes. Use Sync &gt; Diagnostics to check the database.</source>
-        <translation>동기화되지 않은 변경 사항이 있는지 확인할 수 없어 로그아웃하지 않았습니다. 동기화 &gt; 진단에서 데이터베이스를 검사하세요.</translation>
     </message>
     <message>
         <source>The entry was saved, but the current filter hides it.</source>
@@ -4586,112 +4846,19 @@ Sign in to sync your entries with other devices.</source>
         <source>Sign in now? Switching to another account discards unsaved input.</source>
         <translation>지금 로그인할까요? 다른 계정으로 전환하면 저장하지 않은 입력이 사라집니다.</translation>
     </message>
-</context>
-<context>
-    <name>daybook::NetworkLabDialog</name>
-    <message>
-        <source>Lose Next Re&amp;quest</source>
-        <translation>다음 요청 유실(&amp;Q)</translation>
+    <message numerus="yes">
+        <source>%Ln unsynced change(s) in a temporary profile will be lost.</source>
+        <translation>
+            <numerusform>임시 프로필에서 동기화되지 않은 변경 사항 %Ln개가 사라집니다.</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Lose Next Res&amp;ponse</source>
-        <translation>다음 응답 유실(&amp;P)</translation>
+        <source>A temporary profile cannot sign in. Sign in from the main window.</source>
+        <translation>임시 프로필에서는 로그인할 수 없습니다. 기본 창에서 로그인하세요.</translation>
     </message>
     <message>
-        <source>Reject Ne&amp;xt (422)</source>
-        <translation>다음 요청 거부(422)(&amp;X)</translation>
-    </message>
-    <message>
-        <source>&amp;Slow Network (1 s)</source>
-        <translation>느린 네트워크(1초)(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Cap&amp;tive Portal</source>
-        <translation>캡티브 포털(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Random Faults (&amp;30%)</source>
-        <translation>무작위 장애(&amp;30%)</translation>
-    </message>
-    <message>
-        <source>Work &amp;Offline</source>
-        <translation>오프라인으로 작업(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Re&amp;move</source>
-        <translation>제거(&amp;M)</translation>
-    </message>
-    <message>
-        <source>Remove A&amp;ll</source>
-        <translation>모두 제거(&amp;L)</translation>
-    </message>
-    <message>
-        <source>No requests are sent while you work offline.</source>
-        <translation>오프라인으로 작업하는 동안에는 요청을 전송하지 않습니다.</translation>
-    </message>
-    <message>
-        <source>Presets</source>
-        <translation>프리셋</translation>
-    </message>
-    <message>
-        <source>Custom Fault</source>
-        <translation>사용자 지정 장애</translation>
-    </message>
-    <message>
-        <source>%1 (%2)</source>
-        <translation>%1 (%2)</translation>
-    </message>
-    <message>
-        <source>Remove the selected faults (Delete)</source>
-        <translation>선택한 장애 제거(Delete)</translation>
-    </message>
-    <message>
-        <source>Remove all network faults</source>
-        <translation>모든 네트워크 장애 제거</translation>
-    </message>
-    <message>
-        <source>Active &amp;Faults</source>
-        <translation>적용 중인 장애(&amp;F)</translation>
-    </message>
-    <message>
-        <source>Active faults</source>
-        <translation>적용 중인 장애</translation>
-    </message>
-    <message>
-        <source>Effect</source>
-        <translation>동작</translation>
-    </message>
-    <message>
-        <source>Command-Line Option</source>
-        <translation>명령줄 옵션</translation>
-    </message>
-    <message>
-        <source>No active faults</source>
-        <translation>적용 중인 장애 없음</translation>
-    </message>
-    <message>
-        <source>&amp;Copy</source>
-        <translation>복사(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Copy the selected rows, or all rows if none is selected</source>
-        <translation>선택한 행을 복사합니다. 선택한 행이 없으면 모두 복사합니다</translation>
-    </message>
-    <message>
-        <source>Clea&amp;r</source>
-        <translation>지우기(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Clear the list of requests</source>
-        <translation>요청 목록을 지웁니다</translation>
-    </message>
-    <message>
-        <source>Request &amp;History</source>
-        <translation>요청 내역(&amp;H)</translation>
-    </message>
-    <message>
-        <source>Network Lab</source>
-        <translation>네트워크 실험실</translation>
+        <source>You are still signed in because Daybook could not check for unsynced changes. Check the database in the Diagnostics tab of the Sync Inspector.</source>
+        <translation>동기화되지 않은 변경 사항을 확인할 수 없어 로그인 상태가 유지됩니다. 동기화 검사기의 진단 탭에서 데이터베이스를 검사하세요.</translation>
     </message>
 </context>
 <context>
@@ -4790,6 +4957,117 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>Go to Month…</source>
         <translation>월로 이동…</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::QueueModel</name>
+    <message>
+        <source>Record</source>
+        <translation>레코드</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>유형</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <extracomment>The idempotency key of an operation.</extracomment>
+        <translation>키</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>상태</translation>
+    </message>
+    <message>
+        <source>Attempts</source>
+        <translation>시도</translation>
+    </message>
+    <message>
+        <source>Lease</source>
+        <translation>점유</translation>
+    </message>
+    <message>
+        <source>Next Retry</source>
+        <translation>다음 재시도</translation>
+    </message>
+    <message>
+        <source>Canceling</source>
+        <translation>취소 중</translation>
+    </message>
+    <message>
+        <source>Due</source>
+        <translation>곧</translation>
+    </message>
+    <message>
+        <source>%1
+Record %2 in the collection “%3”</source>
+        <translation>%1
+“%3” 컬렉션의 레코드 %2</translation>
+    </message>
+    <message>
+        <source>Idempotency key: %1</source>
+        <translation>멱등성 키: %1</translation>
+    </message>
+    <message>
+        <source>%1
+Last error: %2 %3</source>
+        <translation>%1
+마지막 오류: %2 %3</translation>
+    </message>
+    <message>
+        <source>Leased by process %1 until %2</source>
+        <translation>프로세스 %1에서 %2까지 점유</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::QueueView</name>
+    <message>
+        <source>Retry</source>
+        <translation>다시 시도</translation>
+    </message>
+    <message>
+        <source>Send the selected operation again now</source>
+        <translation>선택한 작업을 지금 다시 전송합니다</translation>
+    </message>
+    <message>
+        <source>Discard…</source>
+        <translation>폐기…</translation>
+    </message>
+    <message>
+        <source>Discard all unsynced changes of the selected operation’s record</source>
+        <translation>선택한 작업의 레코드에서 동기화되지 않은 변경 사항을 모두 폐기합니다</translation>
+    </message>
+    <message>
+        <source>No operations</source>
+        <translation>작업 없음</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>상태</translation>
+    </message>
+    <message>
+        <source>All States</source>
+        <translation>모든 상태</translation>
+    </message>
+    <message>
+        <source>Queue</source>
+        <translation>대기열</translation>
+    </message>
+    <message>
+        <source>Copy Idempotency Key</source>
+        <translation>멱등성 키 복사</translation>
+    </message>
+    <message>
+        <source>Copy Record ID</source>
+        <translation>레코드 ID 복사</translation>
+    </message>
+    <message>
+        <source>%1: %L2</source>
+        <translation>%1: %L2</translation>
+    </message>
+    <message>
+        <source>The queue is empty.</source>
+        <translation>대기열이 비어 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -5137,6 +5415,133 @@ Sign in to sync your entries with other devices.</source>
     </message>
 </context>
 <context>
+    <name>daybook::ScenarioLauncher</name>
+    <message>
+        <source>Cannot start %1: %2</source>
+        <translation>%1 프로그램을 시작할 수 없습니다: %2</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::ScenarioRun</name>
+    <message>
+        <source>Cannot create a folder in %1: %2</source>
+        <translation>%1에 폴더를 만들 수 없습니다: %2</translation>
+    </message>
+    <message>
+        <source>Scenario: %1</source>
+        <translation>시나리오: %1</translation>
+    </message>
+    <message>
+        <source>Comparing the client with the server.</source>
+        <translation>클라이언트와 서버를 비교합니다.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The client and the server differ in %Ln record(s).</source>
+        <translation>
+            <numerusform>클라이언트와 서버에서 레코드 %Ln개가 서로 다릅니다.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The server has the values %1 instead of %2.</source>
+        <translation>서버의 값이 예상과 다릅니다. 실제: %1, 예상: %2.</translation>
+    </message>
+    <message>
+        <source>Both have the same entries, each exactly once: %1</source>
+        <translation>양쪽에 같은 기록이 정확히 한 번씩 있습니다: %1</translation>
+    </message>
+    <message>
+        <source>Cannot write the screenshot to %1. Choose a writable path that ends in “.png”.</source>
+        <translation>스크린샷을 %1에 저장할 수 없습니다. “.png”로 끝나고 쓰기가 가능한 경로를 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Screenshot: %1</source>
+        <translation>스크린샷: %1</translation>
+    </message>
+    <message>
+        <source>The account is signed in.</source>
+        <translation>계정에 로그인되어 있습니다.</translation>
+    </message>
+    <message>
+        <source>Syncing is paused.</source>
+        <translation>동기화가 일시 중지되었습니다.</translation>
+    </message>
+    <message>
+        <source>Weight</source>
+        <translation>체중</translation>
+    </message>
+    <message>
+        <source>All changes are synced.</source>
+        <translation>모든 변경 사항이 동기화되었습니다.</translation>
+    </message>
+    <message>
+        <source>The server responds.</source>
+        <translation>서버가 응답합니다.</translation>
+    </message>
+    <message>
+        <source>The server starts.</source>
+        <translation>서버가 시작됩니다.</translation>
+    </message>
+    <message>
+        <source>%1 failed: %2</source>
+        <translation>%1 실패: %2</translation>
+    </message>
+    <message>
+        <source>This did not happen: %1</source>
+        <translation>다음 조건이 충족되지 않았습니다: %1</translation>
+    </message>
+    <message>
+        <source>The scenario was stopped.</source>
+        <translation>시나리오가 중지되었습니다.</translation>
+    </message>
+    <message>
+        <source>This scenario needs the program %1. Install it, and run the scenario again.</source>
+        <translation>이 시나리오에는 %1 프로그램이 필요합니다. 설치한 후 시나리오를 다시 실행하세요.</translation>
+    </message>
+    <message>
+        <source>%1 exits.</source>
+        <translation>%1 프로그램이 종료됩니다.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::ScenariosView</name>
+    <message>
+        <source>Scenarios</source>
+        <translation>시나리오</translation>
+    </message>
+    <message>
+        <source>Expectation and output</source>
+        <translation>예상 결과와 출력</translation>
+    </message>
+    <message>
+        <source>Each scenario opens its own window, on a throwaway profile and server. Your data is not touched. Select a scenario to see what to expect.</source>
+        <translation>각 시나리오는 일회용 프로필과 서버를 사용하는 별도의 창에서 실행되며 내 데이터는 변경하지 않습니다. 예상 결과를 보려면 시나리오를 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>실행</translation>
+    </message>
+    <message>
+        <source>Run “%1”</source>
+        <translation>“%1” 실행</translation>
+    </message>
+    <message>
+        <source>Running</source>
+        <translation>실행 중</translation>
+    </message>
+    <message>
+        <source>Passed</source>
+        <translation>통과</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>실패</translation>
+    </message>
+    <message>
+        <source>Stopped</source>
+        <translation>중지됨</translation>
+    </message>
+</context>
+<context>
     <name>daybook::SearchField</name>
     <message>
         <source>Search</source>
@@ -5145,6 +5550,17 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>Show only entries that contain these words (Ctrl+F)</source>
         <translation>이 단어가 포함된 기록만 표시합니다 (Ctrl+F)</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::SecondDevice</name>
+    <message>
+        <source>Second Device</source>
+        <translation>두 번째 기기</translation>
+    </message>
+    <message>
+        <source>This is a second device of your account. Its changes sync to your real account. Its temporary profile is deleted when you close this window.</source>
+        <translation>내 계정의 두 번째 기기입니다. 변경 사항은 실제 계정에 동기화됩니다. 이 창을 닫으면 임시 프로필이 삭제됩니다.</translation>
     </message>
 </context>
 <context>
@@ -5753,6 +6169,53 @@ Select a single entry to see its sync details.</source>
     </message>
 </context>
 <context>
+    <name>daybook::SyncInspector</name>
+    <message>
+        <source>Sync Inspector</source>
+        <translation>동기화 검사기</translation>
+    </message>
+    <message>
+        <source>Traffic</source>
+        <translation>트래픽</translation>
+    </message>
+    <message>
+        <source>Faults</source>
+        <translation>장애</translation>
+    </message>
+    <message>
+        <source>Scenarios</source>
+        <translation>시나리오</translation>
+    </message>
+    <message>
+        <source>Diagnostics</source>
+        <translation>진단</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>일시 중지</translation>
+    </message>
+    <message>
+        <source>Send requests only when you click Step</source>
+        <translation>한 단계를 클릭할 때만 요청을 전송합니다</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>한 단계</translation>
+    </message>
+    <message>
+        <source>Send the next request now</source>
+        <translation>다음 요청을 지금 전송합니다</translation>
+    </message>
+    <message>
+        <source>Open Second Device</source>
+        <translation>두 번째 기기 열기</translation>
+    </message>
+    <message>
+        <source>Open this account in a second window, on a temporary profile</source>
+        <translation>임시 프로필을 사용하는 두 번째 창에서 이 계정을 엽니다</translation>
+    </message>
+</context>
+<context>
     <name>daybook::SyncStatusBar</name>
     <message>
         <source>Online</source>
@@ -6344,6 +6807,143 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>The minimum is above the maximum. Correct or clear one of them.</source>
         <translation>최솟값이 최댓값보다 큽니다. 둘 중 하나를 고치거나 지우세요.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::TrafficModel</name>
+    <message>
+        <source>Time</source>
+        <translation>시간</translation>
+    </message>
+    <message>
+        <source>Request</source>
+        <translation>요청</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <extracomment>The idempotency key of an operation.</extracomment>
+        <translation>키</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>상태</translation>
+    </message>
+    <message>
+        <source>%1 replayed</source>
+        <translation>%1 재전송됨</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>소요 시간</translation>
+    </message>
+    <message>
+        <source>Fault</source>
+        <translation>장애</translation>
+    </message>
+    <message>
+        <source>In flight</source>
+        <translation>진행 중</translation>
+    </message>
+    <message>
+        <source>Aborted</source>
+        <translation>중단됨</translation>
+    </message>
+    <message>
+        <source>No response</source>
+        <translation>응답 없음</translation>
+    </message>
+    <message>
+        <source>%1 lost</source>
+        <extracomment>%1 is an HTTP status that the server sent, but that the client did not receive.</extracomment>
+        <translation>%1 유실됨</translation>
+    </message>
+    <message>
+        <source>%1 (copy)</source>
+        <extracomment>%1 is a fault that has sent a second copy of a request.</extracomment>
+        <translation>%1(사본)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s)</source>
+        <translation>
+            <numerusform>키 %Ln개</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>… Export the traffic to see the whole body.</source>
+        <translation>… 전체 본문을 보려면 트래픽을 내보내세요.</translation>
+    </message>
+    <message>
+        <source>Fault: %1</source>
+        <translation>장애: %1</translation>
+    </message>
+    <message>
+        <source>Error: %1</source>
+        <translation>오류: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>The server returned its stored response for %Ln operation(s).</source>
+        <translation>
+            <numerusform>서버가 작업 %Ln개에 대해 저장된 응답을 반환했습니다.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::TrafficView</name>
+    <message>
+        <source>No requests</source>
+        <translation>요청 없음</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>세부 정보</translation>
+    </message>
+    <message>
+        <source>Show the headers and bodies of the selected request</source>
+        <translation>선택한 요청의 헤더와 본문을 표시합니다</translation>
+    </message>
+    <message>
+        <source>Export values and notes</source>
+        <translation>값과 메모도 내보내기</translation>
+    </message>
+    <message>
+        <source>Traffic</source>
+        <translation>트래픽</translation>
+    </message>
+    <message>
+        <source>Headers and bodies</source>
+        <translation>헤더와 본문</translation>
+    </message>
+    <message>
+        <source>Select a request.</source>
+        <translation>요청을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Tokens and passwords are never exported.</source>
+        <translation>토큰과 비밀번호는 내보내지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Clear</source>
+        <translation>지우기</translation>
+    </message>
+    <message>
+        <source>Clear the list of requests</source>
+        <translation>요청 목록을 지웁니다</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>내보내기…</translation>
+    </message>
+    <message>
+        <source>Save all requests as an HTTP Archive (HAR)</source>
+        <translation>모든 요청을 HTTP 아카이브(HAR)로 저장합니다</translation>
+    </message>
+    <message>
+        <source>Export Traffic</source>
+        <translation>트래픽 내보내기</translation>
+    </message>
+    <message>
+        <source>HTTP Archives (*.har)</source>
+        <translation>HTTP 아카이브 (*.har)</translation>
     </message>
 </context>
 <context>

@@ -65,10 +65,10 @@ Result<ChangePage> ChangeFeedReader::fetchPage(const QString &cursor)
         std::optional<TransportReply> reply;
         const auto call =
             m_transport->sendForAccount(changesRequest(m_account, m_schema, cursor, {}, m_token->accessToken),
-                                       [this, &reply](const TransportReply &received) {
-                                           reply = received;
-                                           m_loop.quit();
-                                       });
+                                        [this, &reply](const TransportReply &received) {
+                                            reply = received;
+                                            m_loop.quit();
+                                        });
         TRY(waitUntil([&reply] { return reply.has_value(); }));
         if (auto page = parseChangePage(m_schema, *reply)) {
             m_tokenProvider.markAccepted(m_token->accessToken);

@@ -42,7 +42,8 @@ int Pusher::freeSlots() const
 
 bool Pusher::isBatchingEnabled() const
 {
-    return !m_isSingleStepping && m_stateMachine.phase() == SyncPhase::Sending && m_transport.supportsBatches();
+    return !m_isSingleStepping && m_stateMachine.phase() == SyncPhase::Sending &&
+           m_transport.supportsBatches();
 }
 
 Result<bool> Pusher::start(const QString &accessToken, AttemptTrigger trigger, ChangedRecords &changed)
@@ -51,8 +52,9 @@ Result<bool> Pusher::start(const QString &accessToken, AttemptTrigger trigger, C
     bool hasLeased = false;
     bool leaseAsBatch = isBatchingEnabled();
     for (int slotCount = freeSlots(); slotCount > 0; slotCount = freeSlots()) {
-        TRY_ASSIGN(const auto leased, leaseAsBatch ? m_store.leaseBatch(m_batchSize, m_trigger)
-                                                   : m_store.lease(m_isSingleStepping ? 1 : slotCount, m_trigger));
+        TRY_ASSIGN(const auto leased, leaseAsBatch
+                                          ? m_store.leaseBatch(m_batchSize, m_trigger)
+                                          : m_store.lease(m_isSingleStepping ? 1 : slotCount, m_trigger));
         changed += leased.changed;
         hasLeased |= !leased.leases.isEmpty();
         distribute(leased.leases, accessToken);
@@ -97,10 +99,10 @@ void Pusher::send(Request request)
     }
     const Account &account = m_store.account();
     const Operation &first = request.leases.constFirst().operation;
-    TransportRequest message =
-        request.leases.size() > 1 ? batchRequest(account, request.leases, request.accessToken)
-        : request.isReceipt       ? receiptRequest(account, first.id, request.accessToken)
-                                  : operationRequest(account, first, request.accessToken);
+    TransportRequest message = request.leases.size() > 1
+                                   ? batchRequest(account, request.leases, request.accessToken)
+                               : request.isReceipt ? receiptRequest(account, first.id, request.accessToken)
+                                                   : operationRequest(account, first, request.accessToken);
     for (const Lease &lease : std::as_const(request.leases)) {
         message.purpose.operations.append(lease.operation.id);
         message.purpose.records.append(lease.operation.recordId);

@@ -176,11 +176,13 @@ private:
 Result<ServerComparison> compareWithServer(const QString &databasePath, const Schema &schema,
                                            AccountId account, const CredentialScope &credentials,
                                            const TrustedCertificates &certificates,
-                                           const ComparisonProgress &onProgress, const TransportDecorator &decorator)
+                                           const ComparisonProgress &onProgress,
+                                           const TransportDecorator &decorator)
 {
     TRY_ASSIGN(const auto connection, openDatabase(databasePath, schema));
     TRY_ASSIGN(const Account owner, AccountRepository(*connection).byId(account));
-    ChangeFeedReader feed(owner, schema, credentials, createNetworkTransport(certificates, decorator), onProgress);
+    ChangeFeedReader feed(owner, schema, credentials, createNetworkTransport(certificates, decorator),
+                          onProgress);
     return FeedComparer(*connection, schema, account, feed).run();
 }
 

@@ -26,6 +26,7 @@ using ComparisonProgress = std::function<bool(qint64 receivedCount)>;
 Result<ServerComparison> compareWithServer(const QString &databasePath, const Schema &schema,
                                            AccountId account, const CredentialScope &credentials,
                                            const TrustedCertificates &certificates,
-                                           const ComparisonProgress &onProgress = {}, const TransportDecorator &decorator = {});
+                                           const ComparisonProgress &onProgress = {},
+                                           const TransportDecorator &decorator = {});
 
 } // namespace daybook

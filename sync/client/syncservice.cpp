@@ -73,10 +73,12 @@ void SyncService::WorkerHost::open()
 std::unique_ptr<SyncWorker> SyncService::WorkerHost::createWorker(std::unique_ptr<SyncStore> store)
 {
     const auto createTransport = [this] {
-        return createNetworkTransport(m_configuration.trustedCertificates, m_configuration.transportDecorator);
+        return createNetworkTransport(m_configuration.trustedCertificates,
+                                      m_configuration.transportDecorator);
     };
     return std::make_unique<SyncWorker>(SyncWorker::Dependencies{
-        std::move(store), createTransport(), createTransport(), createTransport(), m_configuration.tokenStoreFactory(), std::make_unique<EventLoopTimer>(),
+        std::move(store), createTransport(), createTransport(), createTransport(),
+        m_configuration.tokenStoreFactory(), std::make_unique<EventLoopTimer>(),
         std::make_unique<EventLoopTimer>(), m_clock, m_random, m_configuration.longPollTimeout});
 }
 

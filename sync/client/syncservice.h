@@ -37,7 +37,8 @@ public:
         Milliseconds reopenDelay = storeRetryInterval; ///< delay before retrying to open the database
         std::chrono::seconds longPollTimeout{};        ///< zero disables long polling
         TrustedCertificates trustedCertificates{};
-        /// If set, called in the sync thread to wrap each of the transports for pushes, pulls and token refreshes.
+        /// If set, called in the sync thread to wrap each of the transports for pushes, pulls and token
+        /// refreshes.
         TransportDecorator transportDecorator{};
     };
 
@@ -55,11 +56,11 @@ public:
     void syncNow();
     /// Suspends or resumes syncing. Going offline aborts the requests in flight.
     void setWorkingOffline(bool offline);
-    /// Pauses or resumes syncing for a test. While \p enabled is true, only step() starts a request. Requests in
-    /// flight continue, except for a long poll.
+    /// Pauses or resumes syncing for a test. While \p enabled is true, only step() starts a request. Requests
+    /// in flight continue, except for a long poll.
     void setSingleStepping(bool enabled);
-    /// Works like syncNow(), but starts only one request while single-stepping: a token refresh if one is needed,
-    /// otherwise the next operation, otherwise a pull.
+    /// Works like syncNow(), but starts only one request while single-stepping: a token refresh if one is
+    /// needed, otherwise the next operation, otherwise a pull.
     void step();
     /// Reloads the tokens and resumes syncing after the user has signed in again.
     void resumeAfterSignIn();

@@ -88,7 +88,6 @@ void SyncWorker::setSingleStepping(bool enabled)
     m_pusher.setSingleStepping(enabled);
     if (!m_puller.isFetching()) // A long poll would deliver changes at any time.
         m_puller.restart();
-    m_isIdleSignalPending = true;
     run();
 }
 
@@ -224,7 +223,8 @@ bool SyncWorker::canPull() const
 {
     const SyncPhase phase = m_stateMachine.phase();
     const bool isBusy = phase == SyncPhase::Probing ? !m_pusher.isIdle() : phase == SyncPhase::Sending;
-    return mayStartRequest() && (m_pullsDuringBackoff || (maxRequestsInFlight(phase) > 0 && (!isBusy || m_puller.isOverdue())));
+    return mayStartRequest() &&
+           (m_pullsDuringBackoff || (maxRequestsInFlight(phase) > 0 && (!isBusy || m_puller.isOverdue())));
 }
 
 void SyncWorker::handlePullOutcome(const RequestOutcome &outcome)

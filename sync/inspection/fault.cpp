@@ -17,7 +17,9 @@ constexpr qint64 maxFaultHits = 1'000'000;
 constexpr qint64 maxFaultSeed = std::numeric_limits<qint64>::max();
 
 /// Indexed by Fault::Kind. A name is followed by the placeholder of its parameter, if it has one.
-constexpr std::array faultKindNames = {"lose-request", "lose-reply", "cut-reply", "endless-reply", "latency=MS", "status=CODE", "html", "mix", "duplicate", "late", "offline"};
+constexpr std::array faultKindNames = {"lose-request", "lose-reply",  "cut-reply", "endless-reply",
+                                       "latency=MS",   "status=CODE", "html",      "mix",
+                                       "duplicate",    "late",        "offline"};
 /// Indexed by Fault::Target.
 constexpr std::array faultTargetNames = {"push", "batch", "pull", "receipts", "refresh", "all"};
 
@@ -36,8 +38,8 @@ QString listChoices(const Choices &choices)
 /// the server treats a repeated token refresh as the replacement of the tokens that the client has received.
 bool requiresOperations(const Fault &fault)
 {
-    return fault.kind == Fault::Kind::Duplicate || fault.kind == Fault::Kind::Late || fault.corruptsIfMatch() ||
-           !fault.record.isEmpty();
+    return fault.kind == Fault::Kind::Duplicate || fault.kind == Fault::Kind::Late ||
+           fault.corruptsIfMatch() || !fault.record.isEmpty();
 }
 
 Error invalidFaultError(const QString &detail) { return {ErrorKind::InvalidArgument, detail}; }
@@ -77,7 +79,8 @@ Result<void> applyFaultParameter(Fault &fault, const FaultOption &option)
     }
     fault.status = option.value.toInt();
     if (std::ranges::find(Fault::statuses, fault.status) == Fault::statuses.end())
-        return invalidFaultError(QStringLiteral("status \"%1\" cannot be simulated; use %2").arg(option.value, listChoices(Fault::statuses)));
+        return invalidFaultError(QStringLiteral("status \"%1\" cannot be simulated; use %2")
+                                     .arg(option.value, listChoices(Fault::statuses)));
     return {};
 }
 
@@ -95,14 +98,17 @@ Result<Fault> parseFaultKind(QStringView text)
             TRY(applyFaultParameter(fault, kind));
         return fault;
     }
-    return invalidFaultError(QStringLiteral("unknown fault \"%1\"; use %2").arg(text, listChoices(faultKindNames)));
+    return invalidFaultError(
+        QStringLiteral("unknown fault \"%1\"; use %2").arg(text, listChoices(faultKindNames)));
 }
 
 Result<void> applyFaultTarget(Fault &fault, QStringView text)
 {
-    const auto *name = std::ranges::find_if(faultTargetNames, [text](const char *candidate) { return text == QLatin1StringView(candidate); });
+    const auto *name = std::ranges::find_if(
+        faultTargetNames, [text](const char *candidate) { return text == QLatin1StringView(candidate); });
     if (name == faultTargetNames.end())
-        return invalidFaultError(QStringLiteral("unknown target \"%1\"; use %2").arg(text, listChoices(faultTargetNames)));
+        return invalidFaultError(
+            QStringLiteral("unknown target \"%1\"; use %2").arg(text, listChoices(faultTargetNames)));
     fault.target = static_cast<Fault::Target>(name - faultTargetNames.begin());
     return {};
 }
@@ -112,7 +118,9 @@ Result<void> applyFaultRecord(Fault &fault, QStringView text)
     static const QRegularExpression idPart(QStringLiteral(R"(\A[0-9a-f-]{4,36}\z)"));
     fault.record = text.toString().toLower();
     if (!idPart.match(fault.record).hasMatch())
-        return invalidFaultError(QStringLiteral("record must be an id, or at least 4 characters from its start or end, not \"%1\"").arg(text));
+        return invalidFaultError(
+            QStringLiteral("record must be an id, or at least 4 characters from its start or end, not \"%1\"")
+                .arg(text));
     return {};
 }
 
@@ -120,10 +128,12 @@ Result<void> checkFaultTarget(const Fault &fault)
 {
     using enum Fault::Target;
     const Fault::Target target = fault.effectiveTarget();
-    if (!requiresOperations(fault) || (target != Pull && target != Refresh && !(target == Receipts && fault.corruptsIfMatch())))
+    if (!requiresOperations(fault) ||
+        (target != Pull && target != Refresh && !(target == Receipts && fault.corruptsIfMatch())))
         return {};
-    return invalidFaultError(QStringLiteral("\"%1\" can affect no request; use on=push, on=batch%2 or on=all")
-        .arg(fault.toText(), QLatin1StringView(fault.corruptsIfMatch() ? "" : ", on=receipts")));
+    return invalidFaultError(
+        QStringLiteral("\"%1\" can affect no request; use on=push, on=batch%2 or on=all")
+            .arg(fault.toText(), QLatin1StringView(fault.corruptsIfMatch() ? "" : ", on=receipts")));
 }
 
 Result<void> applyFaultOption(Fault &fault, QStringView text)
@@ -149,9 +159,10 @@ Result<void> applyFaultOption(Fault &fault, QStringView text)
         !fault.corruptsIfMatch())
         return readNumber(0, maxRetryAfterSeconds,
                           [&](qint64 seconds) { fault.retryAfter = std::chrono::seconds(seconds); });
-    return invalidFaultError(QStringLiteral("invalid option \"%1\"; use on=TARGET, record=ID, times=N, percent=P, seed=N "
-                                            "or, with a status other than 412, retry-after=S")
-                                 .arg(text.toString()));
+    return invalidFaultError(
+        QStringLiteral("invalid option \"%1\"; use on=TARGET, record=ID, times=N, percent=P, seed=N "
+                       "or, with a status other than 412, retry-after=S")
+            .arg(text.toString()));
 }
 
 } // namespace
@@ -168,7 +179,7 @@ Result<Fault> Fault::fromText(const QString &text)
         TRY(applyFaultOption(fault, parts[i]));
         seen.append(name);
     }
- TRY(checkFaultTarget(fault));
+    TRY(checkFaultTarget(fault));
     return fault;
 }
 
@@ -182,7 +193,8 @@ QString Fault::toText() const
     if (retryAfter)
         text += QStringLiteral(",retry-after=%1").arg(retryAfter->count());
     if (target)
-        text += QStringLiteral(",on=%1").arg(QLatin1StringView(faultTargetNames.at(static_cast<size_t>(*target))));
+        text += QStringLiteral(",on=%1").arg(
+            QLatin1StringView(faultTargetNames.at(static_cast<size_t>(*target))));
     if (!record.isEmpty())
         text += QStringLiteral(",record=%1").arg(record);
     if (remainingHits >= 0)
@@ -194,11 +206,15 @@ QString Fault::toText() const
     return text;
 }
 
-Fault::Target Fault::effectiveTarget() const { return target.value_or(kind == Kind::Offline ? Target::All : Target::Push); }
+Fault::Target Fault::effectiveTarget() const
+{
+    return target.value_or(kind == Kind::Offline ? Target::All : Target::Push);
+}
 
 bool Fault::appliesTo(const RequestPurpose &purpose) const
 {
-    if (requiresOperations(*this) && std::ranges::none_of(purpose.records, [this](const RecordId &id) { return appliesTo(id); }))
+    if (requiresOperations(*this) &&
+        std::ranges::none_of(purpose.records, [this](const RecordId &id) { return appliesTo(id); }))
         return false;
     using Request = RequestPurpose::Kind;
     switch (effectiveTarget()) {

@@ -19,7 +19,8 @@ QJsonValue withoutUserData(const QJsonValue &value)
     static const QStringList protocolMembers =
         u"baseVersion body changeNumber changes clientEntryId code collection current deleted detail "
         "differingFields entryId errors expiresIn hasMore id ifMatch method nextCursor operationId "
-        "operationType operations path pointer results retryable schemaVersion state status version"_s.split(u' ');
+        "operationType operations path pointer results retryable schemaVersion state status version"_s.split(
+            u' ');
     if (value.isArray()) {
         QJsonArray array;
         for (const QJsonValueConstRef element : value.toArray())
@@ -65,9 +66,12 @@ QJsonObject harMessage(const HttpMessage &message, const QString &bodyMember, Ha
     QJsonObject body{{u"mimeType"_s, mediaType}, {u"text"_s, harBodyText(message.body, content)}};
     if (bodyMember == "content"_L1)
         body[u"size"_s] = message.body.size();
-    return {{u"httpVersion"_s, u"HTTP/1.1"_s}, {u"cookies"_s, QJsonArray()},
-            {u"headers"_s, headers},           {u"headersSize"_s, -1},
-            {u"bodySize"_s, message.body.size()}, {bodyMember, body}};
+    return {{u"httpVersion"_s, u"HTTP/1.1"_s},
+            {u"cookies"_s, QJsonArray()},
+            {u"headers"_s, headers},
+            {u"headersSize"_s, -1},
+            {u"bodySize"_s, message.body.size()},
+            {bodyMember, body}};
 }
 
 QJsonObject harEntry(const HttpExchange &exchange, HarContent content)

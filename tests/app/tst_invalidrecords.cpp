@@ -4,6 +4,8 @@
 #include "tests/app/windowdriver.h"
 #include "tests/support/testing.h"
 #include "ui/diagnostics/invalidrecordsbanner.h"
+#include "ui/inspector/diagnosticsview.h"
+#include "ui/inspector/syncinspector.h"
 
 #include <QTemporaryDir>
 #include <QTreeWidget>
@@ -37,8 +39,8 @@ private Q_SLOTS:
         WAIT_VERIFY(banner->isVisible());
 
         banner->findChild<QPushButton *>()->click();
-        QVERIFY(application.window().diagnostics().isVisible());
-        const auto *tree = application.window().diagnostics().findChild<QTreeWidget *>();
+        QVERIFY(application.window().inspector().diagnostics().isVisible());
+        const auto *tree = application.window().inspector().diagnostics().findChild<QTreeWidget *>();
         WAIT_COMPARE(tree->findItems(u"Label is too long"_s, Qt::MatchRecursive).size(), 1);
     }
 };

@@ -21,10 +21,16 @@ struct Scale
     qint64 pushedOperations = 5'000;
     int requests = 10'000;
     qint64 pendingOperations = 1'000;
+    qint64 inspectedOperations = 100'000;
 
     static Scale quick()
     {
-        return {300, {1'000, 10'000, 100'000}, 9, {1'000, 10'000}, 100, 1'000, 10'000, 10'000, 1'000, 2'000};
+        return {300,    {1'000, 10'000, 100'000},
+                9,      {1'000, 10'000},
+                100,    1'000,
+                10'000, 10'000,
+                1'000,  2'000,
+                1'000,  10'000};
     }
 };
 

@@ -75,6 +75,18 @@ Result<QList<ReportRow>> measureSync(const QString &description, const QDir &fol
     return stallRows(description, stalls);
 }
 
+Result<QList<ReportRow>> measureInspector(const QDir &folder, qint64 queued)
+{
+    TRY_ASSIGN(const auto testbed, Testbed::create(folder));
+    TRY(testbed->sync()); // Creates the account.
+    TRY(fillQueue(testbed->databasePath(), queued));
+    TRY_ASSIGN(const auto stalls, measureStalls({QStringLiteral("inspect"), testbed->dataFolder(),
+                                                 testbed->server().url().toString(), sampleUsername},
+                                                samplePassword));
+    return stallRows(QStringLiteral("browse and push %L1 operations in the Sync Inspector").arg(queued),
+                     stalls);
+}
+
 Result<QList<ReportRow>> measureImportStalls(const QString &folder, qint64 rowCount)
 {
     const QString path = folder + QStringLiteral("/rows.csv");
@@ -100,7 +112,8 @@ Result<QList<ReportRow>> measureResponsiveness(const QDir &folder, const Scale &
                            folder, 0, scale.pulledEntries));
     TRY_ASSIGN(const auto importRows, measureImportStalls(dataFolder, scale.importedRows));
     QDir(dataFolder).removeRecursively();
-    return listRows + pushRows + pullRows + importRows;
+    TRY_ASSIGN(const auto inspectorRows, measureInspector(folder, scale.inspectedOperations));
+    return listRows + pushRows + pullRows + importRows + inspectorRows;
 }
 
 } // namespace daybook

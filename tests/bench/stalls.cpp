@@ -1,10 +1,10 @@
 // Usage: daybook-bench-stalls search|sort|scroll|statistics FOLDER
 //        daybook-bench-stalls import FOLDER FILE
-//        daybook-bench-stalls drain FOLDER URL USERNAME < PASSWORD
+//        daybook-bench-stalls drain|inspect FOLDER URL USERNAME < PASSWORD
 //
 // Drives the main window and prints the median, 99th percentile and maximum event loop stall in milliseconds.
 
-#include "app/accountsession.h"
+#include "app/application.h"
 #include "app/jobs/importexportjob.h"
 #include "app/jobs/statisticsloader.h"
 #include "app/profile/profilepaths.h"
@@ -15,6 +15,7 @@
 #include "sync/store/database.h"
 #include "tests/bench/eventloopmonitor.h"
 #include "tests/bench/syncrunner.h"
+#include "ui/inspector/inspectortable.h"
 #include "ui/mainwindow/mainwindow.h"
 #include "ui/pages/periodselector.h"
 
@@ -259,6 +260,50 @@ int runDrain(WindowFixture &fixture, const QStringList &arguments)
     return exitCode != 0 ? exitCode : printResult(monitor);
 }
 
+/// Runs the whole application with the Sync Inspector open. Scrolls through the queue and selects operations
+/// while syncing is paused, and then waits until the queue is empty.
+int runInspect(const QStringList &arguments)
+{
+    constexpr int browsingSteps = 30;
+    qputenv(sessionFolderVariable, QFile::encodeName(arguments.at(2)));
+    Application application{ProfilePaths(arguments.at(2))};
+    if (const auto started = application.start(); !started)
+        return fail(started.error());
+    MainWindow &window = application.window();
+    window.resize(1280, 800);
+    window.showPage({Destination::Page::AllEntries});
+    window.setInspectorVisible(true);
+    AccountSession &session = *application.sessions().session();
+    session.setSingleStepping(true);
+
+    EventLoopMonitor monitor;
+    QTimer steps;
+    int step = 0;
+    auto *table = window.findChild<InspectorTable *>(QStringLiteral("queueTable"));
+    QObject::connect(&steps, &QTimer::timeout, &application, [&] {
+        if (step < browsingSteps)
+            table->setCurrentIndex(table->model()->index(table->model()->rowCount() - 1, 0));
+        else if (step == browsingSteps)
+            session.setSingleStepping(false);
+        ++step;
+    });
+    QObject::connect(&application, &Application::unsyncedCountUpdated, &application, [](qint64 count) {
+        if (count == 0)
+            QApplication::exit();
+    });
+    QObject::connect(&application.sessions(), &SessionController::signInFailed, &application,
+                     [](const Error &error) { QApplication::exit(fail(error)); });
+    QObject::connect(&application.sessions(), &SessionController::signedIn, &application, [&] {
+        QTimer::singleShot(startupDelay, &application, [&] {
+            monitor.start();
+            steps.start(keyInterval);
+        });
+    });
+    application.sessions().signIn(arguments.at(3), arguments.at(4), QTextStream(stdin).readLine(), true);
+    const int exitCode = QApplication::exec();
+    return exitCode != 0 ? exitCode : printResult(monitor);
+}
+
 } // namespace
 
 int main(int argc, char **argv)
@@ -266,6 +311,8 @@ int main(int argc, char **argv)
     const QApplication application(argc, argv);
     const QStringList arguments = QApplication::arguments();
     const QString command = arguments.value(1);
+    if (command == QLatin1String("inspect") && arguments.size() == 5)
+        return runInspect(arguments);
     WindowFixture fixture(arguments.value(2));
     if (command == QLatin1String("drain") && arguments.size() == 5)
         return runDrain(fixture, arguments);
@@ -275,7 +322,7 @@ int main(int argc, char **argv)
                        command != QLatin1String("scroll") && command != QLatin1String("statistics"))))
         return fail({ErrorKind::InvalidArgument,
                      QStringLiteral("usage: daybook-bench-stalls search|sort|scroll|statistics "
-                                    "FOLDER | import FOLDER FILE | drain FOLDER URL "
+                                    "FOLDER | import FOLDER FILE | drain|inspect FOLDER URL "
                                     "USERNAME")});
     if (const auto shown = fixture.showCurrent(); !shown)
         return fail(shown.error());

@@ -13,7 +13,8 @@ class TestDesktopProcess : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void completesGuidedTour();
+    void scenarioLeavesProfileUntouched_data();
+    void scenarioLeavesProfileUntouched();
     void syncsEntriesAddedByCli();
     void recordsStartupTrigger();
     void followsAccountSwitchByCli();
@@ -30,21 +31,38 @@ constexpr int timeoutMs = 30'000;
 
 } // namespace
 
-void TestDesktopProcess::completesGuidedTour()
+void TestDesktopProcess::scenarioLeavesProfileUntouched_data()
+{
+    QTest::addColumn<QStringList>("options");
+    QTest::newRow("scenario") << QStringLiteral("--scenario lost-response --screenshot").split(u' ');
+    QTest::newRow("option of version 0.1") << QStringList{QStringLiteral("--guided-tour")};
+}
+
+void TestDesktopProcess::scenarioLeavesProfileUntouched()
 {
     const SystemFixture fixture;
     QVERIFY(fixture.isReady());
-    const QString screenshot = fixture.path(QStringLiteral("pictures/tour.png"));
-    const auto tour = fixture.client.startApp({QStringLiteral("--guided-tour"), screenshot});
-    QVERIFY(tour->waitForFinished(timeoutMs));
-    const QByteArray output = tour->readAllStandardOutput();
-    QVERIFY2(tour->exitStatus() == QProcess::NormalExit && tour->exitCode() == 0, output);
-    QVERIFY2(output.contains("3 entries on the server, 1 of them replayed."), output);
-    QVERIFY2(output.contains(screenshot.toUtf8()), output);
-    QVERIFY(QImage(screenshot).width() >= 640);
-    QCOMPARE(fixture.serverEntries().size(), 3);
-    const ProcessResult verifyResult = fixture.client.runCli({QStringLiteral("verify")});
-    QVERIFY2(verifyResult.exitCode == 0, verifyResult.description());
+    const QString screenshot = fixture.path(QStringLiteral("pictures/scenario.png"));
+    Installation client = fixture.client;
+    client.unsetEnvironment(QStringLiteral("DISPLAY"));
+    client.setEnvironment(QStringLiteral("DAYBOOK_SERVER_TLS_CERT"), QStringLiteral("/of/a/real/server"));
+    client.setEnvironment(QStringLiteral("TMPDIR"), fixture.path(QStringLiteral("temporary")));
+    QVERIFY(QDir().mkpath(fixture.path(QStringLiteral("temporary"))));
+    const QString id = fixture.addEntry(QStringLiteral("1"));
+    const QJsonObject session = client.storedSession();
+    QFETCH(const QStringList, options);
+
+    const auto app = client.startApp(options + QStringList{screenshot});
+    QVERIFY(app->waitForFinished(timeoutMs));
+    const QByteArray output = app->readAllStandardOutput();
+    QVERIFY2(app->exitStatus() == QProcess::NormalExit && app->exitCode() == 0, output);
+    QVERIFY2(output.endsWith(screenshot.toUtf8() + "\nPASS lost-response\n"), output);
+    QCOMPARE(QImage(screenshot).size(), QSize(1280, 800));
+    QCOMPARE(fixture.syncState(id), QStringLiteral("waiting"));
+    QCOMPARE(client.storedSession(), session);
+    QVERIFY(fixture.serverEntries().isEmpty());
+    QCOMPARE(QDir(fixture.path(QStringLiteral("temporary"))).entryList({QStringLiteral("daybook*")}),
+             QStringList());
 }
 
 void TestDesktopProcess::syncsEntriesAddedByCli()
@@ -161,6 +179,8 @@ void TestDesktopProcess::rejectsInvalidInput_data()
     QTest::addColumn<QByteArray>("expectedText");
     QTest::newRow("unknown option") << QStringList{QStringLiteral("--frobnicate")} << false << 2
                                     << QByteArray("frobnicate");
+    QTest::newRow("unknown scenario") << QStringList{QStringLiteral("--scenario=meteor")} << false << 2
+                                      << QByteArray("offline, lost-response");
     QTest::newRow("operand") << QStringList{QStringLiteral("frobnicate")} << false << 2
                              << QByteArray("frobnicate");
     QTest::newRow("folder cannot be created") << QStringList() << true << 1 << QByteArray("data");

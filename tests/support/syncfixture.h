@@ -163,7 +163,8 @@ public:
         const auto remaining = timer->remainingTime();
         if (remaining && *remaining <= std::chrono::minutes(1))
             return;
-        const bool needsUserAction = status.connection == ServiceStatus::Connection::SignInNeeded ||
+        const bool needsUserAction = isSingleStepping ||
+                                     status.connection == ServiceStatus::Connection::SignInNeeded ||
                                      status.connection == ServiceStatus::Connection::Paused ||
                                      status.connection == ServiceStatus::Connection::WorkingOffline;
         const QString sql = QStringLiteral("SELECT count(*) FROM offline_operations WHERE account_id = ? "
@@ -209,6 +210,7 @@ public:
     FakeTimer *timer = nullptr;
     ServiceStatus status;
     int idleCount = 0;
+    bool isSingleStepping = false; ///< Set this if the worker needs no timer because it is paused.
 
 private:
     void respondToAll(FakeTransport &network, const RequestHandler &handler)

@@ -7,14 +7,15 @@
 #include "ui/conflict/conflictdialog.h"
 #include "ui/diagnostics/comparisondialog.h"
 #include "ui/diagnostics/databaseerrordialog.h"
-#include "ui/inspector/diagnosticsview.h"
 #include "ui/editor/entryeditdialog.h"
 #include "ui/help/aboutdialog.h"
 #include "ui/help/userguidewindow.h"
 #include "ui/importexport/importdialog.h"
 #include "ui/importexport/importexportcontroller.h"
+#include "ui/inspector/diagnosticsview.h"
+#include "ui/inspector/scenariosview.h"
+#include "ui/inspector/syncinspector.h"
 #include "ui/mainwindow/dialogcontroller.h"
-#include "ui/networklab/networklabdialog.h"
 #include "ui/presentation/translations.h"
 #include "ui/settings/settingsdialog.h"
 #include "ui/trackers/trackeractions.h"
@@ -266,17 +267,21 @@ private Q_SLOTS:
             (new DatabaseErrorDialog({ErrorKind::StoreCorrupt, {}}, QStringLiteral("/data"), &f.window))
                 ->open();
         });
-        add("network lab", NetworkLabDialog::staticMetaObject, [](WindowFixture &f) {
-            f.window.networkLab().addLogEntry(f.clock.now(), QStringLiteral("POST"), {},
-                                              QStringLiteral("html"));
-            f.window.networkLab().show();
-        });
-        add("diagnostics", DiagnosticsView::staticMetaObject, [](WindowFixture &f) {
-            f.window.diagnostics().show();
-            f.window.diagnostics().setMetrics({{QStringLiteral("Group"), QStringLiteral("Label"), {}, {}}});
-            f.window.diagnostics().setVerificationResult(
-                {false, QStringLiteral("Found"), {QStringLiteral("Invariant 1")}});
-        });
+        for (const char *tab : {"0", "1", "2", "3"}) {
+            add(QByteArray("sync inspector, tab ") + tab, SyncInspector::staticMetaObject,
+                [tab](WindowFixture &f) {
+                    SyncInspector &inspector = f.window.inspector();
+                    inspector.setFloating(true);
+                    inspector.showTab(static_cast<SyncInspector::Tab>(*tab - '0'));
+                    inspector.scenarios().setScenarios(
+                        {{QStringLiteral("name"), QStringLiteral("Title"), {}}});
+                    inspector.diagnostics().setMetrics(
+                        {{QStringLiteral("Group"), QStringLiteral("Label"), {}, {}}});
+                    inspector.diagnostics().setVerificationResult(
+                        {false, QStringLiteral("Found"), {QStringLiteral("Invariant 1")}});
+                    inspector.show();
+                });
+        }
     }
 
     void meetsAccessibilityRules()
@@ -297,7 +302,7 @@ private Q_SLOTS:
         fixture.select(0);
         fixture.window.requestFailed({ErrorKind::StoreBusy, {}});
         open(fixture);
-        const QList<QDialog *> opened = visibleDialogs(fixture.window);
+        const QList<QWidget *> opened = visibleWindows(fixture.window);
         QWidget &window = opened.isEmpty() ? static_cast<QWidget &>(fixture.window) : *opened.first();
         QTEST(QByteArray(window.metaObject()->className()), "className");
         window.activateWindow();
@@ -326,10 +331,10 @@ private:
         dialogs(fixture).signInDialog()->showError(QStringLiteral("Wrong"));
     }
 
-    static QList<QDialog *> visibleDialogs(const QWidget &window)
+    static QList<QWidget *> visibleWindows(const QWidget &window)
     {
-        QList<QDialog *> visible = window.findChildren<QDialog *>();
-        visible.removeIf([](const QDialog *dialog) { return !dialog->isVisible(); });
+        QList<QWidget *> visible = window.findChildren<QWidget *>();
+        visible.removeIf([](const QWidget *child) { return !child->isWindow() || !child->isVisible(); });
         return visible;
     }
 };

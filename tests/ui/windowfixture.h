@@ -73,7 +73,7 @@ public:
         using namespace std::chrono_literals;
         ViewState viewState = signedInState();
         viewState.isBusy = true;
-        viewState.faults = {QStringLiteral("lose-reply"), QStringLiteral("latency=1000")};
+        viewState.faults = {{Fault::Kind::LoseReply}, {Fault::Kind::Latency, 1000ms}};
         viewState.queue.pending = viewState.queue.conflict = 99;
         viewState.queue.oldestQueuedAt = clock.now() - 5min;
         viewState.entryCounts = {9999, 999, 99};

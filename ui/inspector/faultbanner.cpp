@@ -34,7 +34,9 @@ void FaultBanner::setViewState(const ViewState &viewState)
         m_text->setText(text);
         m_text->setToolTip(text);
         setAccessibleName(text);
-        m_button->setText(descriptions.isEmpty() ? tr("Resume") : viewState.isSingleStepping ? tr("Remove Faults and Resume") : tr("Remove Faults"));
+        m_button->setText(descriptions.isEmpty()       ? tr("Resume")
+                          : viewState.isSingleStepping ? tr("Remove Faults and Resume")
+                                                       : tr("Remove Faults"));
     }
     setVisible(!sentences.isEmpty());
 }

@@ -9,8 +9,8 @@ namespace daybook {
 
 struct ViewState;
 
-/// A banner that is visible while any fault is active or syncing is paused, so that a test is not mistaken for a
-/// real network problem.
+/// A banner that is visible while any fault is active or syncing is paused, so that a test is not mistaken
+/// for a real network problem.
 class FaultBanner final : public Banner
 {
     Q_OBJECT

@@ -38,8 +38,25 @@ constexpr std::array faultPresets = {
 };
 
 constexpr std::array offeredFaultEffects = {
-    "lose-request", "lose-reply", "cut-reply", "endless-reply", "duplicate", "late", "offline", "latency=1000", "html", "mix",
-    "status=401", "status=403", "status=409", "status=412", "status=413", "status=422", "status=429,retry-after=5", "status=500", "status=503,retry-after=5",
+    "lose-request",
+    "lose-reply",
+    "cut-reply",
+    "endless-reply",
+    "duplicate",
+    "late",
+    "offline",
+    "latency=1000",
+    "html",
+    "mix",
+    "status=401",
+    "status=403",
+    "status=409",
+    "status=412",
+    "status=413",
+    "status=422",
+    "status=429,retry-after=5",
+    "status=500",
+    "status=503,retry-after=5",
 };
 
 /// The target combo box has an item for each Fault::Target, followed by this item.
@@ -82,8 +99,10 @@ FaultsView::FaultsView(QWidget *parent)
     connect(m_faultEdit, &QLineEdit::returnPressed, this, [this] { addFault(m_faultEdit->text()); });
     connect(m_faultEdit, &QLineEdit::textChanged, m_error, &InlineMessage::clear);
     connect(m_removeButton, &QPushButton::clicked, this, &FaultsView::removeSelected);
-    connect(new QShortcut(QKeySequence::Delete, m_list, nullptr, nullptr, Qt::WidgetShortcut), &QShortcut::activated, this, &FaultsView::removeSelected);
-    connect(m_list, &QTreeWidget::itemSelectionChanged, this, [this] { m_removeButton->setEnabled(!m_list->selectedItems().isEmpty()); });
+    connect(new QShortcut(QKeySequence::Delete, m_list, nullptr, nullptr, Qt::WidgetShortcut),
+            &QShortcut::activated, this, &FaultsView::removeSelected);
+    connect(m_list, &QTreeWidget::itemSelectionChanged, this,
+            [this] { m_removeButton->setEnabled(!m_list->selectedItems().isEmpty()); });
 }
 
 QLayout *FaultsView::createPresetButtons()
@@ -176,7 +195,9 @@ void FaultsView::setFaults(const QList<Fault> &faults)
 void FaultsView::setSelectedRecord(const std::optional<RecordId> &id)
 {
     m_selectedRecord = id;
-    qobject_cast<QStandardItemModel *>(m_target->model())->item(selectedRecordIndex)->setEnabled(id.has_value());
+    qobject_cast<QStandardItemModel *>(m_target->model())
+        ->item(selectedRecordIndex)
+        ->setEnabled(id.has_value());
     if (m_target->currentIndex() != selectedRecordIndex)
         return;
     if (!id)
@@ -186,7 +207,8 @@ void FaultsView::setSelectedRecord(const std::optional<RecordId> &id)
 
 void FaultsView::updateFaultText()
 {
-    Fault fault = Fault::fromText(m_effect->currentData().toString() + m_frequency->currentData().toString()).value();
+    Fault fault =
+        Fault::fromText(m_effect->currentData().toString() + m_frequency->currentData().toString()).value();
     const auto target = static_cast<Fault::Target>(m_target->currentIndex());
     if (m_target->currentIndex() == selectedRecordIndex)
         fault.record = m_selectedRecord.value_or(RecordId()).toString();

@@ -40,12 +40,9 @@ constexpr std::array faultKindInfos = {
 
 /// Indexed by Fault::Target.
 constexpr std::array faultTargetTexts = {
-    QT_TRANSLATE_NOOP("FaultText", "Pushes"),
-    QT_TRANSLATE_NOOP("FaultText", "Batches"),
-    QT_TRANSLATE_NOOP("FaultText", "Pulls"),
-    QT_TRANSLATE_NOOP("FaultText", "Receipts"),
-    QT_TRANSLATE_NOOP("FaultText", "Token refreshes"),
-    QT_TRANSLATE_NOOP("FaultText", "All traffic"),
+    QT_TRANSLATE_NOOP("FaultText", "Pushes"),          QT_TRANSLATE_NOOP("FaultText", "Batches"),
+    QT_TRANSLATE_NOOP("FaultText", "Pulls"),           QT_TRANSLATE_NOOP("FaultText", "Receipts"),
+    QT_TRANSLATE_NOOP("FaultText", "Token refreshes"), QT_TRANSLATE_NOOP("FaultText", "All traffic"),
 };
 
 struct FaultStatusInfo
@@ -71,7 +68,9 @@ QString faultStatusText(const Fault &fault)
     if (fault.status == 409 && fault.retryAfter)
         return FaultText::tr("409: operation in progress");
     const auto *row = std::ranges::find(faultStatusInfos, fault.status, &FaultStatusInfo::status);
-    return row == faultStatusInfos.end() ? QString::number(fault.status) : FaultText::tr("%1: %2").arg(fault.status).arg(FaultText::tr(row->text));
+    return row == faultStatusInfos.end()
+               ? QString::number(fault.status)
+               : FaultText::tr("%1: %2").arg(fault.status).arg(FaultText::tr(row->text));
 }
 
 } // namespace
@@ -83,10 +82,14 @@ QString faultEffectText(const Fault &fault)
         text = text.arg(fault.latency.count());
     if (fault.kind == Fault::Kind::Status)
         text = text.arg(faultStatusText(fault));
-    return fault.retryAfter ? FaultText::tr("%1, retry after %2 s").arg(text).arg(fault.retryAfter->count()) : text;
+    return fault.retryAfter ? FaultText::tr("%1, retry after %2 s").arg(text).arg(fault.retryAfter->count())
+                            : text;
 }
 
-QString faultTargetText(Fault::Target target) { return FaultText::tr(faultTargetTexts.at(static_cast<size_t>(target))); }
+QString faultTargetText(Fault::Target target)
+{
+    return FaultText::tr(faultTargetTexts.at(static_cast<size_t>(target)));
+}
 
 QString faultDescription(const Fault &fault)
 {

@@ -21,9 +21,15 @@ void InspectorModel::setRelatedIds(const QSet<QUuid> &ids)
         Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, columnCount() - 1));
 }
 
-int InspectorModel::rowCount(const QModelIndex &parent) const { return parent.isValid() ? 0 : static_cast<int>(m_keys.size()); }
+int InspectorModel::rowCount(const QModelIndex &parent) const
+{
+    return parent.isValid() ? 0 : static_cast<int>(m_keys.size());
+}
 
-int InspectorModel::columnCount(const QModelIndex &parent) const { return parent.isValid() ? 0 : static_cast<int>(m_columns.size()); }
+int InspectorModel::columnCount(const QModelIndex &parent) const
+{
+    return parent.isValid() ? 0 : static_cast<int>(m_columns.size());
+}
 
 QVariant InspectorModel::data(const QModelIndex &index, int role) const
 {
@@ -32,7 +38,8 @@ QVariant InspectorModel::data(const QModelIndex &index, int role) const
         tint.setAlphaF(0.16F);
         return tint;
     }
-    if (role == Qt::FontRole && m_columns.at(index.column()).typicalValue.isEmpty() && isRelated(index.row())) {
+    if (role == Qt::FontRole && m_columns.at(index.column()).typicalValue.isEmpty() &&
+        isRelated(index.row())) {
         QFont font; // Color must not be the only cue.
         font.setBold(true);
         return font;
@@ -45,7 +52,8 @@ QVariant InspectorModel::data(const QModelIndex &index, int role) const
 
 QVariant InspectorModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
-    return orientation == Qt::Horizontal && role == Qt::DisplayRole ? m_columns.at(section).title : QVariant();
+    return orientation == Qt::Horizontal && role == Qt::DisplayRole ? m_columns.at(section).title
+                                                                    : QVariant();
 }
 
 void InspectorModel::replaceRows(const QList<qint64> &keys, const std::function<void()> &assign)

@@ -18,7 +18,8 @@ InspectorTable::InspectorTable(InspectorModel &model, const QString &placeholder
     header()->setStretchLastSection(false);
     header()->setSectionsMovable(false);
     for (int column = 0; column < model.columnCount(); ++column) {
-        const int valueWidth = fontMetrics().horizontalAdvance(model.columns().at(column).typicalValue + QLatin1StringView("MM"));
+        const int valueWidth = fontMetrics().horizontalAdvance(model.columns().at(column).typicalValue +
+                                                               QLatin1StringView("MM"));
         const int titleWidth = fontMetrics().horizontalAdvance(model.columns().at(column).title + u'M');
         setColumnWidth(column, std::max(valueWidth - fontMetrics().averageCharWidth(), titleWidth));
     }
@@ -35,7 +36,7 @@ void InspectorTable::highlight(const QSet<QUuid> &ids)
 {
     clearSelection();
     m_model.setRelatedIds(ids);
- scrollToRelated();
+    scrollToRelated();
 }
 
 void InspectorTable::scrollToRelated()
@@ -52,7 +53,8 @@ void InspectorTable::resizeEvent(QResizeEvent *event)
     QTreeView::resizeEvent(event);
     for (int column = 0; column < m_model.columnCount(); ++column) {
         if (m_model.columns().at(column).typicalValue.isEmpty())
-            setColumnWidth(column, std::max(fontMetrics().averageCharWidth() * 16, columnWidth(column) + viewport()->width() - header()->length()));
+            setColumnWidth(column, std::max(fontMetrics().averageCharWidth() * 16,
+                                            columnWidth(column) + viewport()->width() - header()->length()));
     }
 }
 

@@ -15,26 +15,30 @@ namespace {
 
 QList<InspectorModel::Column> queueColumns()
 {
-    return {{QueueModel::tr("Record"), {}},
-            {QueueModel::tr("Type"), operationTypeText(OperationType::Create)},
-            //: The idempotency key of an operation.
-            {QueueModel::tr("Key"), QStringLiteral("00000000")},
-            {QueueModel::tr("State"), operationStateText(OperationState::RetryWaiting) + QLatin1StringView("MM")},
-            {QueueModel::tr("Attempts"), QStringLiteral("0")},
-            {QueueModel::tr("Lease"), durationText(std::chrono::seconds(59))},
-            {QueueModel::tr("Next Retry"), durationText(std::chrono::seconds(59))}};
+    return {
+        {QueueModel::tr("Record"), {}},
+        {QueueModel::tr("Type"), operationTypeText(OperationType::Create)},
+        //: The idempotency key of an operation.
+        {QueueModel::tr("Key"), QStringLiteral("00000000")},
+        {QueueModel::tr("State"), operationStateText(OperationState::RetryWaiting) + QLatin1StringView("MM")},
+        {QueueModel::tr("Attempts"), QStringLiteral("0")},
+        {QueueModel::tr("Lease"), durationText(std::chrono::seconds(59))},
+        {QueueModel::tr("Next Retry"), durationText(std::chrono::seconds(59))}};
 }
 
 } // namespace
 
-QueueModel::QueueModel(const Clock &clock, QObject *parent) : InspectorModel(queueColumns(), parent), m_clock(clock) {}
+QueueModel::QueueModel(const Clock &clock, QObject *parent)
+    : InspectorModel(queueColumns(), parent),
+      m_clock(clock)
+{
+}
 
-void QueueModel::setOperations(const QList<Operation> &operations, bool hasMore)
+void QueueModel::setOperations(const QList<Operation> &operations)
 {
     QList<qint64> keys;
     for (const Operation &operation : operations)
         keys.append(operation.sequence);
-    m_hasMore = hasMore;
     replaceRows(keys, [&] { m_operations = operations; });
 }
 
@@ -42,12 +46,6 @@ bool QueueModel::isRelated(int row) const
 {
     const Operation &operation = operationAt(row);
     return relatedIds().contains(operation.id.uuid()) || relatedIds().contains(operation.recordId.uuid());
-}
-
-void QueueModel::fetchMore(const QModelIndex &)
-{
-    if (std::exchange(m_hasMore, false))
-        Q_EMIT moreRequested();
 }
 
 QVariant QueueModel::cell(int row, int column, int role) const
@@ -64,7 +62,8 @@ QVariant QueueModel::cell(int row, int column, int role) const
         return {};
     if (!isFinished)
         return badgeIcon(deriveSyncStatus({&operation, 1}, false).state);
-    return operation.state == OperationState::Done ? badgeIcon(SyncState::Synced) : themedIcon(QLatin1StringView("close"), Severity::Muted);
+    return operation.state == OperationState::Done ? badgeIcon(SyncState::Synced)
+                                                   : themedIcon(QLatin1StringView("close"), Severity::Muted);
 }
 
 QString QueueModel::text(const Operation &operation, int column) const
@@ -77,9 +76,12 @@ QString QueueModel::text(const Operation &operation, int column) const
     case TypeColumn: return operationTypeText(operation.type);
     case KeyColumn: return shortIdText(operation.id.uuid());
     case StateColumn:
-        return operation.cancelRequested && isUnfinished(operation.state) ? tr("Canceling") : operationStateText(operation.state);
+        return operation.cancelRequested && isUnfinished(operation.state)
+                   ? tr("Canceling")
+                   : operationStateText(operation.state);
     case AttemptsColumn: return QLocale().toString(operation.attemptCount);
-    case LeaseColumn: return operation.leaseExpiresAt ? durationText(*operation.leaseExpiresAt - m_clock.now()) : QString();
+    case LeaseColumn:
+        return operation.leaseExpiresAt ? durationText(*operation.leaseExpiresAt - m_clock.now()) : QString();
     default: break;
     }
     if (!operation.backoffStartedAt)
@@ -91,13 +93,17 @@ QString QueueModel::text(const Operation &operation, int column) const
 QVariant QueueModel::toolTip(const Operation &operation, int column) const
 {
     if (column == RecordColumn)
-        return tr("%1\nRecord %2 in the collection “%3”").arg(text(operation, column), operation.recordId.toString(), operation.collection.name);
+        return tr("%1\nRecord %2 in the collection “%3”")
+            .arg(text(operation, column), operation.recordId.toString(), operation.collection.name);
     if (column == KeyColumn)
         return tr("Idempotency key: %1").arg(operation.id.toString());
     if (column == StateColumn && !operation.lastErrorCode.isEmpty())
-        return tr("%1\nLast error: %2 %3").arg(text(operation, column), operation.lastErrorCode, operation.lastErrorDetail);
+        return tr("%1\nLast error: %2 %3")
+            .arg(text(operation, column), operation.lastErrorCode, operation.lastErrorDetail);
     if (column == LeaseColumn && operation.leaseExpiresAt)
-        return tr("Leased by process %1 until %2").arg(operation.leaseOwner.section(u'/', 0, 0), preciseTimeText(*operation.leaseExpiresAt, m_clock.now()));
+        return tr("Leased by process %1 until %2")
+            .arg(operation.leaseOwner.section(u'/', 0, 0),
+                 preciseTimeText(*operation.leaseExpiresAt, m_clock.now()));
     return {};
 }
 

@@ -12,23 +12,25 @@ class QueueModel final : public InspectorModel
     Q_OBJECT
 
 public:
-    enum ColumnIndex { RecordColumn, TypeColumn, KeyColumn, StateColumn, AttemptsColumn, LeaseColumn, RetryColumn };
+    enum ColumnIndex {
+        RecordColumn,
+        TypeColumn,
+        KeyColumn,
+        StateColumn,
+        AttemptsColumn,
+        LeaseColumn,
+        RetryColumn
+    };
 
     /// \p clock must outlive the model.
     explicit QueueModel(const Clock &clock, QObject *parent = nullptr);
 
-    /// Replaces the rows. If \p hasMore is true, scrolling to the end emits moreRequested().
-    void setOperations(const QList<Operation> &operations, bool hasMore);
+    void setOperations(const QList<Operation> &operations);
     const Operation &operationAt(int row) const { return m_operations.at(row); }
     /// Sets the names and units with which later rows describe their entries.
     void setTrackers(const TrackerList &trackers) { m_trackers = trackers; }
 
     bool isRelated(int row) const override;
-    bool canFetchMore(const QModelIndex &parent) const override { return m_hasMore && !parent.isValid(); }
-    void fetchMore(const QModelIndex &parent) override;
-
-Q_SIGNALS:
-    void moreRequested();
 
 protected:
     QVariant cell(int row, int column, int role) const override;
@@ -40,7 +42,6 @@ private:
     const Clock &m_clock;
     TrackerList m_trackers;
     QList<Operation> m_operations;
-    bool m_hasMore = false;
 };
 
 } // namespace daybook

@@ -11,6 +11,7 @@
 #include <QGuiApplication>
 #include <QLabel>
 #include <QPushButton>
+#include <QScrollBar>
 #include <QTimer>
 
 namespace daybook {
@@ -22,28 +23,38 @@ QueueView::QueueView(const Clock &clock, QWidget *parent)
       m_model(clock),
       m_stateFilter(new QComboBox),
       m_counts(createElidedLabel(u"queueCountsLabel"_s)),
-      m_retryButton(createIconButton("sync-now"_L1, tr("Retry"), tr("Send the selected operation again now"))),
-      m_discardButton(createIconButton("discard"_L1, tr("Discard…"), tr("Discard all unsynced changes of the selected operation’s record"))),
+      m_retryButton(
+          createIconButton("sync-now"_L1, tr("Retry"), tr("Send the selected operation again now"))),
+      m_discardButton(
+          createIconButton("discard"_L1, tr("Discard…"),
+                           tr("Discard all unsynced changes of the selected operation’s record"))),
       m_table(new InspectorTable(m_model, tr("No operations"), this))
 {
     setupUi();
     updateButtons();
     connect(m_stateFilter, &QComboBox::currentIndexChanged, this, [this](int index) {
-        m_request.state = index > 0 ? std::optional(allOperationStates.at(static_cast<size_t>(index) - 1)) : std::nullopt;
+        m_request.state =
+            index > 0 ? std::optional(allOperationStates.at(static_cast<size_t>(index) - 1)) : std::nullopt;
         m_request.limit = QueueRequest::pageSize;
         Q_EMIT requestChanged();
     });
-    connect(&m_model, &QueueModel::moreRequested, this, [this] {
+    // QTreeView calls QAbstractItemModel::fetchMore() after every layout change, which would load all rows.
+    connect(m_table->verticalScrollBar(), &QScrollBar::valueChanged, this, [this](int value) {
+        if (value < m_table->verticalScrollBar()->maximum() || !std::exchange(m_hasMore, false))
+            return;
         m_request.limit += QueueRequest::pageSize;
         Q_EMIT requestChanged();
     });
-    connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, &QueueView::updateButtons);
+    connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
+            &QueueView::updateButtons);
     connect(m_table, &InspectorTable::rowSelected, this, [this](int row) {
         m_model.setRelatedIds({});
         Q_EMIT operationSelected(m_model.operationAt(row));
     });
-    connect(m_retryButton, &QPushButton::clicked, this, [this] { Q_EMIT retryRequested(selectedOperation().value().recordId); });
-    connect(m_discardButton, &QPushButton::clicked, this, [this] { Q_EMIT discardRequested(selectedOperation().value().recordId); });
+    connect(m_retryButton, &QPushButton::clicked, this,
+            [this] { Q_EMIT retryRequested(selectedOperation().value().recordId); });
+    connect(m_discardButton, &QPushButton::clicked, this,
+            [this] { Q_EMIT discardRequested(selectedOperation().value().recordId); });
 
     auto *countdown = new QTimer(this);
     countdown->callOnTimeout(m_table->viewport(), qOverload<>(&QWidget::update));
@@ -91,7 +102,8 @@ void QueueView::setupUi()
 
 void QueueView::setOperations(const QList<Operation> &operations, bool hasMore)
 {
-    m_model.setOperations(operations, hasMore);
+    m_model.setOperations(operations);
+    m_hasMore = hasMore;
     if (std::exchange(m_isRecordRequested, false))
         m_table->scrollToRelated();
     updateButtons();
@@ -99,7 +111,8 @@ void QueueView::setOperations(const QList<Operation> &operations, bool hasMore)
 
 void QueueView::setSummary(const QueueSummary &summary)
 {
-    const std::array counts = {summary.pending, summary.sending, summary.retryWaiting, summary.permanentFailed, summary.conflict, summary.quarantined};
+    const std::array counts = {summary.pending,         summary.sending,  summary.retryWaiting,
+                               summary.permanentFailed, summary.conflict, summary.quarantined};
     QStringList texts;
     for (size_t i = 0; i < counts.size(); ++i) {
         if (counts.at(i) > 0)

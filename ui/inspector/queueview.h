@@ -34,7 +34,7 @@ public:
 
     const QueueRequest &request() const { return m_request; }
     void setTrackers(const TrackerList &trackers) { m_model.setTrackers(trackers); }
-    /// Replaces the rows. See QueueModel::setOperations().
+    /// Replaces the rows. If \p hasMore is true, scrolling to the end requests another page.
     void setOperations(const QList<Operation> &operations, bool hasMore);
     void setSummary(const QueueSummary &summary);
     /// Highlights the operations that refer to \p ids, and requests all operations of \p record.
@@ -60,6 +60,7 @@ private:
     QPushButton *m_retryButton;
     QPushButton *m_discardButton;
     InspectorTable *m_table;
+    bool m_hasMore = false;
     bool m_isRecordRequested = false; ///< the next rows have the operations of a newly highlighted record
 };
 

@@ -20,7 +20,10 @@ enum ScenarioRole { ScenarioNameRole = Qt::UserRole, ScenarioTextRole };
 
 } // namespace
 
-ScenariosView::ScenariosView(QWidget *parent) : QWidget(parent), m_list(new QTreeWidget), m_text(new QPlainTextEdit)
+ScenariosView::ScenariosView(QWidget *parent)
+    : QWidget(parent),
+      m_list(new QTreeWidget),
+      m_text(new QPlainTextEdit)
 {
     m_list->setObjectName(u"scenarioList"_s);
     m_list->setAccessibleName(tr("Scenarios"));
@@ -34,7 +37,8 @@ ScenariosView::ScenariosView(QWidget *parent) : QWidget(parent), m_list(new QTre
     m_text->setObjectName(u"scenarioText"_s);
     m_text->setAccessibleName(tr("Expectation and output"));
     m_text->setReadOnly(true);
-    m_text->setPlaceholderText(tr("Each scenario opens its own window, on a throwaway profile and server. Your data is not touched. Select a scenario to see what to expect."));
+    m_text->setPlaceholderText(tr("Each scenario opens its own window, on a throwaway profile and server. "
+                                  "Your data is not touched. Select a scenario to see what to expect."));
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(0, 4, 0, 0);
     row->addWidget(m_list, 1);
@@ -42,10 +46,11 @@ ScenariosView::ScenariosView(QWidget *parent) : QWidget(parent), m_list(new QTre
     connect(m_list, &QTreeWidget::currentItemChanged, this, &ScenariosView::updateText);
     // Some styles emit itemActivated() for a single click, which must only select a scenario.
     for (const Qt::Key key : {Qt::Key_Return, Qt::Key_Enter}) {
-        connect(new QShortcut(key, m_list, nullptr, nullptr, Qt::WidgetShortcut), &QShortcut::activated, this, [this] {
-            if (const QTreeWidgetItem *item = m_list->currentItem())
-                Q_EMIT runRequested(item->data(ScenarioTitleColumn, ScenarioNameRole).toString());
-        });
+        connect(new QShortcut(key, m_list, nullptr, nullptr, Qt::WidgetShortcut), &QShortcut::activated, this,
+                [this] {
+                    if (const QTreeWidgetItem *item = m_list->currentItem())
+                        Q_EMIT runRequested(item->data(ScenarioTitleColumn, ScenarioNameRole).toString());
+                });
     }
 }
 
@@ -73,10 +78,11 @@ void ScenariosView::setScenarios(const QList<ScenarioInfo> &scenarios)
 void ScenariosView::setRun(const QString &name, Status status, const QString &output)
 {
     // Indexed by Status.
-    const std::array<std::pair<QString, QIcon>, 4> labels = {{{tr("Running"), themedIcon("waiting"_L1, Severity::Information)},
-                                                             {tr("Passed"), themedIcon("synced"_L1, Severity::Information)},
-                                                             {tr("Failed"), themedIcon("needs-attention"_L1, Severity::Error)},
-                                                             {tr("Stopped"), themedIcon("interrupted"_L1, Severity::Muted)}}};
+    const std::array<std::pair<QString, QIcon>, 4> labels = {
+        {{tr("Running"), themedIcon("waiting"_L1, Severity::Information)},
+         {tr("Passed"), themedIcon("synced"_L1, Severity::Information)},
+         {tr("Failed"), themedIcon("needs-attention"_L1, Severity::Error)},
+         {tr("Stopped"), themedIcon("interrupted"_L1, Severity::Muted)}}};
     for (QTreeWidgetItemIterator it(m_list); *it; ++it) {
         QTreeWidgetItem *item = *it;
         if (item->data(ScenarioTitleColumn, ScenarioNameRole) != name)

@@ -40,7 +40,8 @@ SyncInspector::SyncInspector(const Clock &clock, QWidget *parent)
     connect(m_traffic, &TrafficView::requestSelected, this, [this](const RequestPurpose &purpose) {
         QSet<QUuid> ids;
         for (qsizetype i = 0; i < purpose.records.size(); ++i) // A pull has records, but no operations.
-            ids.insert(i < purpose.operations.size() ? purpose.operations[i].uuid() : purpose.records[i].uuid());
+            ids.insert(i < purpose.operations.size() ? purpose.operations[i].uuid()
+                                                     : purpose.records[i].uuid());
         m_queue->highlight(ids, ids.isEmpty() ? std::nullopt : std::optional(purpose.records.first()));
         selectRecords(purpose.records);
     });
@@ -93,11 +94,13 @@ QWidget *SyncInspector::createToolBar()
     auto *bar = new QWidget;
     auto *row = new QHBoxLayout(bar);
     row->setContentsMargins(0, 0, 0, 0);
-    const auto addButton = [&](const QString &name, QLatin1StringView icon, const QString &text, const QString &toolTip, const QKeySequence &key) {
+    const auto addButton = [&](const QString &name, QLatin1StringView icon, const QString &text,
+                               const QString &toolTip, const QKeySequence &key) {
         auto *action = new QAction(themedIcon(icon), text, this);
         action->setObjectName(name);
         action->setShortcut(key);
-        action->setToolTip(key.isEmpty() ? toolTip : u"%1 (%2)"_s.arg(toolTip, key.toString(QKeySequence::NativeText)));
+        action->setToolTip(key.isEmpty() ? toolTip
+                                         : u"%1 (%2)"_s.arg(toolTip, key.toString(QKeySequence::NativeText)));
         auto *button = new QToolButton;
         button->setDefaultAction(action);
         button->setAutoRaise(true);
@@ -105,11 +108,14 @@ QWidget *SyncInspector::createToolBar()
         row->addWidget(button);
         return action;
     };
-    m_pauseAction = addButton(u"pauseSyncAction"_s, "pause"_L1, tr("Pause"), tr("Send requests only when you click Step"), Qt::Key_F7);
+    m_pauseAction = addButton(u"pauseSyncAction"_s, "pause"_L1, tr("Pause"),
+                              tr("Send requests only when you click Step"), Qt::Key_F7);
     m_pauseAction->setCheckable(true);
-    m_stepAction = addButton(u"stepSyncAction"_s, "step"_L1, tr("Step"), tr("Send the next request now"), Qt::Key_F8);
+    m_stepAction =
+        addButton(u"stepSyncAction"_s, "step"_L1, tr("Step"), tr("Send the next request now"), Qt::Key_F8);
     row->addStretch();
-    m_secondDeviceAction = addButton(u"secondDeviceAction"_s, "second-device"_L1, tr("Open Second Device"), tr("Open this account in a second window, on a temporary profile"), {});
+    m_secondDeviceAction = addButton(u"secondDeviceAction"_s, "second-device"_L1, tr("Open Second Device"),
+                                     tr("Open this account in a second window, on a temporary profile"), {});
     connect(m_pauseAction, &QAction::triggered, this, &SyncInspector::singleSteppingRequested);
     connect(m_stepAction, &QAction::triggered, this, &SyncInspector::stepRequested);
     connect(m_secondDeviceAction, &QAction::triggered, this, &SyncInspector::secondDeviceRequested);
@@ -127,7 +133,8 @@ void SyncInspector::setViewState(const ViewState &viewState)
     m_faults->setEnabled(hasServer);
     m_pauseAction->setEnabled(hasServer);
     m_pauseAction->setChecked(viewState.isSingleStepping);
-    m_stepAction->setEnabled(viewState.isSingleStepping && viewState.connection != WorkingOffline && viewState.connection != SignInNeeded);
+    m_stepAction->setEnabled(viewState.isSingleStepping && viewState.connection != WorkingOffline &&
+                             viewState.connection != SignInNeeded);
     m_secondDeviceAction->setEnabled(hasServer && !viewState.isTemporaryProfile);
 }
 

@@ -37,7 +37,8 @@ QString exchangeStatusText(const HttpExchange &exchange)
     //: %1 is an HTTP status that the server sent, but that the client did not receive.
     if (!exchange.error.isEmpty())
         return TrafficModel::tr("%1 lost").arg(exchange.status);
-    return exchange.replayedCount > 0 ? TrafficModel::tr("%1 replayed").arg(exchange.status) : QString::number(exchange.status);
+    return exchange.replayedCount > 0 ? TrafficModel::tr("%1 replayed").arg(exchange.status)
+                                      : QString::number(exchange.status);
 }
 
 QIcon exchangeIcon(const HttpExchange &exchange)
@@ -48,7 +49,8 @@ QIcon exchangeIcon(const HttpExchange &exchange)
         return themedIcon("unreachable"_L1, Severity::Warning);
     if (exchange.replayedCount > 0)
         return themedIcon("replayed"_L1, Severity::Information);
-    return exchange.status < 300 ? themedIcon("synced"_L1, Severity::Muted) : themedIcon("needs-attention"_L1, Severity::Error);
+    return exchange.status < 300 ? themedIcon("synced"_L1, Severity::Muted)
+                                 : themedIcon("needs-attention"_L1, Severity::Error);
 }
 
 QString exchangeFaultText(const HttpExchange &exchange)
@@ -78,7 +80,8 @@ QString httpMessageText(const HttpMessage &message)
     const QString body = QString::fromUtf8(json.isNull() ? message.body + '\n' : json.toJson());
     if (body.size() <= maxShownBodyLength)
         return text + u'\n' + body;
-    return text + u'\n' + body.left(maxShownBodyLength) + u'\n' + TrafficModel::tr("… Export the traffic to see the whole body.") + u'\n';
+    return text + u'\n' + body.left(maxShownBodyLength) + u'\n' +
+           TrafficModel::tr("… Export the traffic to see the whole body.") + u'\n';
 }
 
 } // namespace
@@ -102,15 +105,19 @@ QString TrafficModel::detailsText(int row) const
     if (!exchange.error.isEmpty())
         summary << tr("Error: %1").arg(exchange.error);
     if (exchange.replayedCount > 0)
-        summary << tr("The server returned its stored response for %Ln operation(s).", nullptr, static_cast<int>(exchange.replayedCount));
-    return u"→ %1 %2\n%3\n← %4\n%5"_s.arg(QString::fromLatin1(exchange.method), exchange.url.toString(), httpMessageText(exchange.request), summary.join(u" · "_s), httpMessageText(exchange.response));
+        summary << tr("The server returned its stored response for %Ln operation(s).", nullptr,
+                      static_cast<int>(exchange.replayedCount));
+    return u"→ %1 %2\n%3\n← %4\n%5"_s.arg(QString::fromLatin1(exchange.method), exchange.url.toString(),
+                                          httpMessageText(exchange.request), summary.join(u" · "_s),
+                                          httpMessageText(exchange.response));
 }
 
 bool TrafficModel::isRelated(int row) const
 {
     const RequestPurpose &purpose = exchangeAt(row).purpose;
     const auto isRelatedId = [this](const auto &id) { return relatedIds().contains(id.uuid()); };
-    return !relatedIds().isEmpty() && (std::ranges::any_of(purpose.operations, isRelatedId) || std::ranges::any_of(purpose.records, isRelatedId));
+    return !relatedIds().isEmpty() && (std::ranges::any_of(purpose.operations, isRelatedId) ||
+                                       std::ranges::any_of(purpose.records, isRelatedId));
 }
 
 QVariant TrafficModel::cell(int row, int column, int role) const
@@ -124,8 +131,13 @@ QVariant TrafficModel::cell(int row, int column, int role) const
     if (role != Qt::DisplayRole && !isToolTip)
         return {};
     switch (column) {
-    case TimeColumn: return toUtcDateTime(exchange.startedAt).toLocalTime().toString(isToolTip ? u"yyyy-MM-dd HH:mm:ss.zzz" : u"HH:mm:ss");
-    case RequestColumn: return QString::fromLatin1(exchange.method) + u' ' + (isToolTip ? exchange.url.toString() : exchange.url.path());
+    case TimeColumn:
+        return toUtcDateTime(exchange.startedAt)
+            .toLocalTime()
+            .toString(isToolTip ? u"yyyy-MM-dd HH:mm:ss.zzz" : u"HH:mm:ss");
+    case RequestColumn:
+        return QString::fromLatin1(exchange.method) + u' ' +
+               (isToolTip ? exchange.url.toString() : exchange.url.path());
     case KeyColumn: return exchangeKeyText(exchange.purpose);
     case StatusColumn: return exchangeStatusText(exchange);
     case DurationColumn: return exchange.duration ? preciseDurationText(*exchange.duration) : QString();

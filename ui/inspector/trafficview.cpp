@@ -20,7 +20,8 @@ TrafficView::TrafficView(QWidget *parent)
     : QWidget(parent),
       m_table(new InspectorTable(m_model, tr("No requests"))),
       m_details(new QPlainTextEdit),
-      m_detailsButton(createIconButton("search"_L1, tr("Details"), tr("Show the headers and bodies of the selected request"))),
+      m_detailsButton(createIconButton("search"_L1, tr("Details"),
+                                       tr("Show the headers and bodies of the selected request"))),
       m_includeValues(new QCheckBox(tr("Export values and notes")))
 {
     setupUi();
@@ -32,7 +33,8 @@ TrafficView::TrafficView(QWidget *parent)
         m_model.setRelatedIds(operations);
         Q_EMIT requestSelected(purpose);
     });
-    connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, &TrafficView::updateDetails);
+    connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
+            &TrafficView::updateDetails);
     connect(m_table, &QTreeView::activated, this, [this] { m_detailsButton->setChecked(true); });
     connect(m_detailsButton, &QPushButton::toggled, this, [this](bool checked) {
         m_details->setVisible(checked);
@@ -58,7 +60,8 @@ void TrafficView::setupUi()
     QPushButton *clearButton = createIconButton("delete"_L1, tr("Clear"), tr("Clear the list of requests"));
     clearButton->setObjectName(u"clearTrafficButton"_s);
     connect(clearButton, &QPushButton::clicked, this, &TrafficView::clearRequested);
-    QPushButton *exportButton = createIconButton("save-report"_L1, tr("Export…"), tr("Save all requests as an HTTP Archive (HAR)"));
+    QPushButton *exportButton =
+        createIconButton("save-report"_L1, tr("Export…"), tr("Save all requests as an HTTP Archive (HAR)"));
     exportButton->setObjectName(u"exportTrafficButton"_s);
     connect(exportButton, &QPushButton::clicked, this, &TrafficView::chooseExportFile);
 
@@ -96,7 +99,9 @@ void TrafficView::highlight(const QSet<QUuid> &ids) { m_table->highlight(ids); }
 void TrafficView::updateDetails()
 {
     const int row = m_details->isHidden() ? -1 : m_table->selectedRow();
-    const auto shown = row < 0 ? std::pair(qint64(0), false) : std::pair(m_model.exchangeAt(row).number, m_model.exchangeAt(row).duration.has_value());
+    const auto shown =
+        row < 0 ? std::pair(qint64(0), false)
+                : std::pair(m_model.exchangeAt(row).number, m_model.exchangeAt(row).duration.has_value());
     if (std::exchange(m_shownExchange, shown) != shown)
         m_details->setPlainText(row < 0 ? QString() : m_model.detailsText(row));
 }

@@ -1,8 +1,8 @@
 #include "ui/mainwindow/bannerarea.h"
 
 #include "ui/diagnostics/invalidrecordsbanner.h"
-#include "ui/mainwindow/mainwindowactions.h"
 #include "ui/inspector/faultbanner.h"
+#include "ui/mainwindow/mainwindowactions.h"
 #include "ui/widgets/accessibility.h"
 #include "ui/widgets/banner.h"
 #include "ui/widgets/inlinemessage.h"
@@ -19,7 +19,7 @@ namespace daybook {
 BannerArea::BannerArea(const MainWindowActions &actions, QWidget *parent)
     : QWidget(parent),
       m_profileLabel(createWrappingLabel()),
-m_problemLabel(createWrappingLabel()),
+      m_problemLabel(createWrappingLabel()),
       m_problemButton(new QPushButton),
       m_faultBanner(new FaultBanner),
       m_invalidRecordsBanner(new InvalidRecordsBanner),
@@ -50,7 +50,8 @@ m_problemLabel(createWrappingLabel()),
         actions.pageAction(m_counts.needAttention > 0 ? Errors : Conflicts)->trigger();
     });
     connect(m_faultBanner, &FaultBanner::resetRequested, this, &BannerArea::inspectorResetRequested);
-    connect(m_invalidRecordsBanner, &InvalidRecordsBanner::detailsRequested, this, &BannerArea::diagnosticsRequested);
+    connect(m_invalidRecordsBanner, &InvalidRecordsBanner::detailsRequested, this,
+            &BannerArea::diagnosticsRequested);
 }
 
 Banner *BannerArea::addBanner(const char *name, const char *icon, QLabel *label, QWidget *button)

@@ -4,8 +4,6 @@
 #include "ui/account/signoutdialog.h"
 #include "ui/conflict/conflictdialog.h"
 #include "ui/details/syncdetailspanel.h"
-#include "ui/inspector/queueview.h"
-#include "ui/inspector/syncinspector.h"
 #include "ui/editor/entryeditdialog.h"
 #include "ui/editor/entryform.h"
 #include "ui/entries/columnlayout.h"
@@ -17,6 +15,8 @@
 #include "ui/help/aboutdialog.h"
 #include "ui/help/userguidewindow.h"
 #include "ui/importexport/importexportcontroller.h"
+#include "ui/inspector/queueview.h"
+#include "ui/inspector/syncinspector.h"
 #include "ui/mainwindow/bannerarea.h"
 #include "ui/mainwindow/dialogcontroller.h"
 #include "ui/mainwindow/statusbarbuttons.h"
@@ -133,8 +133,8 @@ void MainWindow::setEntryModel(EntryTableModel *model)
     if (!m_viewState.account.isLocalOnly())
         m_pages->entryPage().form().reset(); // The input belongs to the previous account.
     if (m_inspector)
- m_inspector->reset();
-m_browser->setEntryModel(nullptr);
+        m_inspector->reset();
+    m_browser->setEntryModel(nullptr);
     m_pages->reset();
     setTrackers({});
     m_browser->setEntryModel(model);
@@ -164,7 +164,7 @@ void MainWindow::setViewState(const ViewState &viewState)
     m_trayIcon->setViewState(viewState);
     m_notificationPolicy->setViewState(viewState);
     if (m_inspector)
- m_inspector->setViewState(viewState);
+        m_inspector->setViewState(viewState);
     dismissOutdatedConfirmation();
     if (SignOutDialog *dialog = m_dialogs->signOutDialog())
         dialog->setViewState(viewState);
@@ -176,8 +176,8 @@ void MainWindow::setTrackers(const TrackerList &trackers)
     m_trackerActions->setTrackers(trackers);
     m_dialogs->setTrackers(trackers);
     m_pages->setTrackers(trackers);
- if (m_inspector)
- m_inspector->queue().setTrackers(trackers);
+    if (m_inspector)
+        m_inspector->queue().setTrackers(trackers);
 }
 
 void MainWindow::setCalendar(const Calendar &calendar)
@@ -322,7 +322,8 @@ SyncInspector &MainWindow::inspector()
     m_inspector->queue().setTrackers(m_pages->trackers());
     if (const auto entry = m_browser->selectedEntry())
         m_inspector->setSelectedRecord(entry->id);
-    connect(m_inspector->toggleViewAction(), &QAction::toggled, m_actions.syncInspector, &QAction::setChecked);
+    connect(m_inspector->toggleViewAction(), &QAction::toggled, m_actions.syncInspector,
+            &QAction::setChecked);
     connect(m_browser, &EntryBrowser::detailsRequested, m_inspector, &SyncInspector::setSelectedRecord);
     connect(m_inspector, &SyncInspector::recordsSelected, this, &MainWindow::selectEntries);
     connect(&m_inspector->queue(), &QueueView::retryRequested, this, &MainWindow::retryRequested);
@@ -563,7 +564,7 @@ void MainWindow::connectActions()
     connect(m_actions.workOffline, &QAction::triggered, this, &MainWindow::workOfflineRequested);
     connect(m_actions.compareWithServer, &QAction::triggered, this, &MainWindow::comparisonRequested);
     connect(m_actions.syncInspector, &QAction::triggered, this, &MainWindow::setInspectorVisible);
-connect(m_actions.signIn, &QAction::triggered, this, [this] { signIn(m_viewState.account); });
+    connect(m_actions.signIn, &QAction::triggered, this, [this] { signIn(m_viewState.account); });
     connect(m_actions.switchAccount, &QAction::triggered, this, [this] { signIn({}); });
     connect(m_actions.changeServer, &QAction::triggered, this, [this] {
         confirmLeave(tr("Change the server address now?"), tr("&Change Address"),
@@ -580,8 +581,8 @@ connect(m_actions.signIn, &QAction::triggered, this, [this] { signIn(m_viewState
         if (!m_userGuide)
             m_userGuide = new UserGuideWindow(this);
         m_userGuide->show();
- m_userGuide->raise();
- m_userGuide->activateWindow();
+        m_userGuide->raise();
+        m_userGuide->activateWindow();
     });
     connect(m_actions.about, &QAction::triggered, this, [this] {
         auto *dialog = new AboutDialog(m_dataFolder, this);
@@ -839,8 +840,9 @@ void MainWindow::signOut()
     confirmLeave(tr("Sign out now?"), tr("Sign &Out"), [this] {
         Q_EMIT viewStateRequested();
         if (!m_viewState.isQueueKnown) {
-            m_message->showError(tr("You are still signed in because Daybook could not check for unsynced "
-                                    "changes. Check the database in the Diagnostics tab of the Sync Inspector."));
+            m_message->showError(
+                tr("You are still signed in because Daybook could not check for unsynced "
+                   "changes. Check the database in the Diagnostics tab of the Sync Inspector."));
             return;
         }
         openSignOutDialog();

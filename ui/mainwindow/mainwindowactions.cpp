@@ -141,7 +141,9 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
                                Qt::CTRL | Qt::SHIFT | Qt::Key_O)),
       compareWithServer(createAction(window, "verify", Menus::tr("Co&mpare with Server…"),
                                      Menus::tr("Check that the server has all synced entries"))),
-      syncInspector(createAction(window, "faults", Menus::tr("Sync Ins&pector"), Menus::tr("Watch the queue and the traffic, and simulate network faults"), Qt::CTRL | Qt::SHIFT | Qt::Key_I)),
+      syncInspector(createAction(window, "faults", Menus::tr("Sync Ins&pector"),
+                                 Menus::tr("Watch the queue and the traffic, and simulate network faults"),
+                                 Qt::CTRL | Qt::SHIFT | Qt::Key_L)),
       signIn(createAction(window, "sign-in", Menus::tr("Sign &In…"), Menus::tr("Sign in to a sync server"))),
       signOut(createAction(window, "sign-out", Menus::tr("Sign &Out…"),
                            Menus::tr("Sign out of the sync server"))),
@@ -167,7 +169,7 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
     workOffline->setCheckable(true);
     syncDetails->setCheckable(true);
     chart->setCheckable(true);
- syncInspector->setCheckable(true);
+    syncInspector->setCheckable(true);
     quit->setMenuRole(QAction::QuitRole);
     settings->setMenuRole(QAction::PreferencesRole);
     about->setMenuRole(QAction::AboutRole);
@@ -275,7 +277,7 @@ void MainWindowActions::updateForState(const ViewState &viewState)
     workOffline->setEnabled(hasServer);
     workOffline->setChecked(isOffline);
     compareWithServer->setEnabled(hasServer && !isOffline);
-        using enum Destination::Page;
+    using enum Destination::Page;
     for (const auto page : {NotSynced, Errors, Conflicts})
         pageAction(page)->setEnabled(hasServer);
     signIn->setVisible(!hasServer || !viewState.account.signedIn || needsSignIn);

@@ -38,7 +38,8 @@ QString connectionText(ViewState::Connection connection)
 
 QString connectionText(const ViewState &viewState)
 {
-    if (viewState.isSingleStepping && viewState.connection == ViewState::Connection::Online)
+    if (viewState.isSingleStepping && viewState.connection != ViewState::Connection::WorkingOffline &&
+        viewState.connection != ViewState::Connection::SignInNeeded)
         return connectionText(ViewState::Connection::Paused);
     return viewState.untrustedCertificate ? SyncStatusBar::tr("Certificate not trusted")
                                           : connectionText(viewState.connection);

@@ -131,10 +131,7 @@ QString settingValueText(const Fields &fields, const QLocale &locale)
 
 } // namespace
 
-bool holdsEntries(const Collection &collection)
-{
-    return collection.name == entryCollection().name;
-}
+bool holdsEntries(const Collection &collection) { return collection.name == entryCollection().name; }
 
 QStringList activeTrackerNames(const TrackerList &trackers)
 {

@@ -123,7 +123,10 @@ SyncBlocker syncBlockerFor(const ViewState &viewState)
     default: break;
     }
     if (viewState.isSingleStepping)
-        return {SyncBadge::tr("syncing is paused in the Sync Inspector"), SyncBadge::tr("Click Step or Resume."), {}, true};
+        return {SyncBadge::tr("syncing is paused in the Sync Inspector"),
+                SyncBadge::tr("Click Step or Resume."),
+                {},
+                true};
     if (viewState.queue.throttledUntil)
         return {SyncBadge::tr("the server requested a delay"), {}, viewState.queue.throttledUntil, false};
     if (viewState.connection == Offline)

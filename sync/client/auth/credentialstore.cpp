@@ -48,15 +48,21 @@ QString sessionKey(const CredentialScope &scope)
 QString sessionFolder()
 {
     const QString folder = qEnvironmentVariable(sessionFolderVariable);
-    return !folder.isEmpty() ? folder : QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation) + QStringLiteral("/daybook/sessions");
+    return !folder.isEmpty() ? folder
+                             : QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation) +
+                                   QStringLiteral("/daybook/sessions");
 }
 
 Keychain unavailableKeychain()
 {
     const auto fail = [](QObject *context, const QString &, const KeychainCallback &callback) {
-        QMetaObject::invokeMethod(context, [callback] { callback({}); }, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(
+            context, [callback] { callback({}); }, Qt::QueuedConnection);
     };
-    return {fail, [fail](QObject *context, const QString &key, const QByteArray &, const KeychainCallback &callback) { fail(context, key, callback); }, fail};
+    return {fail,
+            [fail](QObject *context, const QString &key, const QByteArray &,
+                   const KeychainCallback &callback) { fail(context, key, callback); },
+            fail};
 }
 
 } // namespace

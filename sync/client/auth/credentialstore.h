@@ -10,8 +10,8 @@
 
 namespace daybook {
 
-/// If this environment variable names a folder, CredentialStore keeps the tokens in files in that folder and never
-/// uses the keychain. This isolates tests from the user's sessions.
+/// If this environment variable names a folder, CredentialStore keeps the tokens in files in that folder and
+/// never uses the keychain. This isolates tests from the user's sessions.
 inline constexpr const char *sessionFolderVariable = "DAYBOOK_SESSION_FOLDER";
 
 /// Holds tokens that cannot be stored persistently. Thread-safe.

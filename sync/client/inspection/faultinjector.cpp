@@ -2,6 +2,7 @@
 
 #include "sync/client/inspection/faultreply.h"
 #include "sync/client/network/requestbuilder.h"
+#include "sync/client/retry/responseclassifier.h"
 #include "sync/protocol/batchmessages.h"
 #include "sync/protocol/endpoints.h"
 
@@ -70,9 +71,19 @@ std::optional<TransportReply> simulatedReply(const Fault &fault)
     case Fault::Kind::LoseRequest:
     case Fault::Kind::Late: return lostReply();
     case Fault::Kind::Html: return captivePortalReply();
-    case Fault::Kind::Status: return fault.corruptsIfMatch() ? std::nullopt : std::optional(injectedErrorReply(fault));
+    case Fault::Kind::Status:
+        return fault.corruptsIfMatch() ? std::nullopt : std::optional(injectedErrorReply(fault));
     default: return std::nullopt;
     }
+}
+
+/// Returns true if \p fault rejects a batch, and will also affect the smaller requests into which the client
+/// then splits it. Only the rejection of a single operation is final, so only that counts as a hit.
+bool onlySplitsBatch(const Fault &fault, const RequestPurpose &purpose)
+{
+    const std::optional<TransportReply> reply = simulatedReply(fault);
+    return purpose.kind == RequestPurpose::Kind::Batch && fault.target != Fault::Target::Batch && reply &&
+           classifyFailure(*reply, {}).kind == ClassifiedResponse::Kind::Rejected;
 }
 
 } // namespace
@@ -96,7 +107,8 @@ public:
         QList<TransportRequest> taken;
         lateRequests.removeIf([&](const TransportRequest &request) {
             const QList<OperationId> &operations = request.purpose.operations;
-            const bool isRetried = std::ranges::find_first_of(operations, retry.operations) != operations.end();
+            const bool isRetried =
+                std::ranges::find_first_of(operations, retry.operations) != operations.end();
             if (isRetried)
                 taken.append(request);
             return isRetried;
@@ -116,7 +128,8 @@ public:
 class FaultInjector::FaultyCall final : public TransportCall
 {
 public:
-    FaultyCall(FaultyTransport &transport, const TransportRequest &request, const QList<Fault> &faults, Transport::Handler handler)
+    FaultyCall(FaultyTransport &transport, const TransportRequest &request, const QList<Fault> &faults,
+               Transport::Handler handler)
         : m_transport(transport),
           m_recording(transport.injector.log(), request, faults, false),
           m_purpose(request.purpose),
@@ -135,7 +148,8 @@ public:
             deliverLater();
             return;
         }
-        m_call = m_transport.network->send(request, [this](const TransportReply &reply) { handleResponse(reply); });
+        m_call = m_transport.network->send(request,
+                                           [this](const TransportReply &reply) { handleResponse(reply); });
         if (m_failure.kind == Fault::Kind::Duplicate)
             sendCopy(request, m_failure);
     }
@@ -190,7 +204,8 @@ private:
 
     void deliverLater()
     {
-        const auto remainingTime = std::chrono::duration_cast<Milliseconds>(m_deadline.remainingTimeAsDuration());
+        const auto remainingTime =
+            std::chrono::duration_cast<Milliseconds>(m_deadline.remainingTimeAsDuration());
         if (m_latency > remainingTime)
             m_delivered = timeoutReply();
         QTimer::singleShot(std::min(m_latency, remainingTime), &m_context, [this] { deliver(); });
@@ -219,7 +234,8 @@ private:
     QObject m_context;         ///< destroying it cancels a pending delivery
 };
 
-std::unique_ptr<TransportCall> FaultInjector::FaultyTransport::send(const TransportRequest &request, Handler handler)
+std::unique_ptr<TransportCall> FaultInjector::FaultyTransport::send(const TransportRequest &request,
+                                                                    Handler handler)
 {
     TransportRequest altered = request;
     const QList<Fault> faults = injector.consumeFaults(altered);
@@ -250,7 +266,8 @@ void FaultInjector::setFaults(const QList<Fault> &faults)
     m_activeFaults.clear();
     for (const Fault &fault : faults)
         m_activeFaults.push_back({fault, std::mt19937_64(fault.seed)});
-    std::ranges::stable_partition(m_activeFaults, [](const ActiveFault &active) { return active.fault.kind == Fault::Kind::Offline; });
+    std::ranges::stable_partition(
+        m_activeFaults, [](const ActiveFault &active) { return active.fault.kind == Fault::Kind::Offline; });
 }
 
 /// Returns the effects of the faults that trigger for \p request. A fault may alter \p request.
@@ -279,7 +296,8 @@ QList<Fault> FaultInjector::consumeFaults(TransportRequest &request)
 bool FaultInjector::tryTrigger(ActiveFault &active, TransportRequest &request)
 {
     Fault &fault = active.fault;
-    if (!fault.appliesTo(request.purpose) || (fault.percent < 100 && active.generator() % 100 >= static_cast<quint64>(fault.percent)))
+    if (!fault.appliesTo(request.purpose) ||
+        (fault.percent < 100 && active.generator() % 100 >= static_cast<quint64>(fault.percent)))
         return false;
     const qsizetype affectedCount = active.affectedIds.size();
     if (fault.corruptsIfMatch()) {
@@ -288,9 +306,10 @@ bool FaultInjector::tryTrigger(ActiveFault &active, TransportRequest &request)
         for (const OperationId &id : std::as_const(request.purpose.operations))
             active.affectedIds.insert(id.uuid());
     }
-    if ((fault.corruptsIfMatch() || fault.kind == Fault::Kind::Late) && active.affectedIds.size() == affectedCount)
+    if ((fault.corruptsIfMatch() || fault.kind == Fault::Kind::Late) &&
+        active.affectedIds.size() == affectedCount)
         return false;
-    if (fault.remainingHits > 0)
+    if (fault.remainingHits > 0 && !onlySplitsBatch(fault, request.purpose))
         --fault.remainingHits;
     return true;
 }
@@ -301,7 +320,8 @@ bool FaultInjector::isDisconnected(const RequestPurpose &purpose) const
     const QMutexLocker locker(&m_mutex);
     return std::ranges::any_of(m_activeFaults, [&purpose](const ActiveFault &active) {
         const Fault &fault = active.fault;
-        return fault.kind == Fault::Kind::Offline && fault.percent == 100 && fault.remainingHits < 0 && fault.appliesTo(purpose);
+        return fault.kind == Fault::Kind::Offline && fault.percent == 100 && fault.remainingHits < 0 &&
+               fault.appliesTo(purpose);
     });
 }
 

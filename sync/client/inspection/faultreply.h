@@ -1,7 +1,7 @@
 #pragma once
 
-#include "sync/inspection/fault.h"
 #include "sync/client/network/transport.h"
+#include "sync/inspection/fault.h"
 
 namespace daybook {
 

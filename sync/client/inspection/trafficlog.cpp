@@ -18,16 +18,18 @@ bool isSessionRequest(const RequestPurpose &purpose)
     return purpose.kind == RequestPurpose::Kind::Refresh || purpose.kind == RequestPurpose::Kind::Account;
 }
 
-/// Redacts the tokens and passwords in the body of a session message. Any body other than a JSON object is
-/// redacted completely, because the error page of a proxy can quote the request.
+/// Redacts the body of a session message, except for the JSON members that are known to be harmless. Secrets
+/// can appear anywhere else, because the error response of a proxy can quote the request.
 QByteArray redactedSessionBody(const QByteArray &body)
 {
+    static const QStringList harmlessMembers =
+        u"account accountId code deviceName displayName expiresIn retryable status title tokenType type username"_s
+            .split(u' ');
     QJsonObject object = QJsonDocument::fromJson(body).object();
     if (object.isEmpty())
         return body.isEmpty() ? body : QByteArray(redactedText);
     for (auto member = object.begin(); member != object.end(); ++member) {
-        if (member.key().endsWith("token"_L1, Qt::CaseInsensitive) ||
-            member.key().endsWith("password"_L1, Qt::CaseInsensitive))
+        if (!harmlessMembers.contains(member.key()))
             *member = QLatin1StringView(redactedText);
     }
     return QJsonDocument(object).toJson(QJsonDocument::Compact);

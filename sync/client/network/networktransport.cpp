@@ -51,7 +51,8 @@ void NetworkTransport::deliverNext()
         job->deliver();
 }
 
-std::unique_ptr<Transport> createNetworkTransport(const TrustedCertificates &trusted, const TransportDecorator &decorator)
+std::unique_ptr<Transport> createNetworkTransport(const TrustedCertificates &trusted,
+                                                  const TransportDecorator &decorator)
 {
     std::unique_ptr<Transport> transport = std::make_unique<NetworkTransport>(trusted);
     return decorator ? decorator(std::move(transport)) : std::move(transport);

@@ -36,6 +36,7 @@ private:
 };
 
 /// Creates a NetworkTransport, and wraps it with \p decorator if that is set.
-std::unique_ptr<Transport> createNetworkTransport(const TrustedCertificates &trusted, const TransportDecorator &decorator);
+std::unique_ptr<Transport> createNetworkTransport(const TrustedCertificates &trusted,
+                                                  const TransportDecorator &decorator);
 
 } // namespace daybook

@@ -163,7 +163,8 @@ TransportRequest signInRequest(const QString &serverOrigin, const QString &usern
 
 TransportRequest refreshRequest(const QString &serverOrigin, const QString &refreshToken)
 {
-    TransportRequest result = jsonPostRequest(serverOrigin, path::sessionRefresh, encodeRefresh(refreshToken));
+    TransportRequest result =
+        jsonPostRequest(serverOrigin, path::sessionRefresh, encodeRefresh(refreshToken));
     result.purpose.kind = RequestPurpose::Kind::Refresh;
     return result;
 }

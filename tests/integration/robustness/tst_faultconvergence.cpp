@@ -1,6 +1,6 @@
 #include "tests/integration/robustness/inprocesssystem.h"
 #include "tests/support/testing.h"
-#include "tests/sync/client/network/faultfixture.h"
+#include "tests/sync/client/inspection/faultfixture.h"
 
 namespace daybook::tst_faultconvergence {
 
@@ -13,8 +13,10 @@ TransportReply sendThrough(FaultFixture &lab, InProcessSystem &system, Transport
 {
     request.timeout = 5ms; // An endless response lasts until the deadline.
     lab.send(request);
-    if (lab.network.inFlightCount() > 0)
-        lab.network.respondToLast(system.forward(lab.network.lastRequest()));
+    for (size_t i = 0; i < lab.network.requestCount(); ++i) { // Includes the copies that a fault sends.
+        if (lab.network.isInFlight(i))
+            lab.network.respond(i, system.forward(lab.network.request(i)));
+    }
     if (!QTest::qWaitFor([&] { return !lab.replies.isEmpty(); }, testTimeoutMs))
         qFatal("The faulty transport delivered no response.");
     return lab.replies.takeLast();
@@ -32,8 +34,21 @@ private Q_SLOTS:
     void clientAndServerAgreeAfterFault_data()
     {
         QTest::addColumn<Fault>("injected");
-        QByteArrayList faults = {"lose-request", "lose-reply", "cut-reply", "endless-reply",
-                                 "latency=1",    "html",       "mix",       "status=409,retry-after=1"};
+        QByteArrayList faults = {"lose-request",
+                                 "lose-reply",
+                                 "cut-reply",
+                                 "endless-reply",
+                                 "latency=1",
+                                 "html",
+                                 "mix",
+                                 "status=409,retry-after=1",
+                                 "duplicate",
+                                 "late",
+                                 "offline",
+                                 "duplicate,on=receipts",
+                                 "late,on=receipts",
+                                 "lose-reply,on=receipts",
+                                 "status=422,on=receipts"};
         for (int status = 400; status < 600; ++status)
             faults.append("status=" + QByteArray::number(status));
         for (const QByteArray &text : std::as_const(faults)) {

@@ -1,4 +1,3 @@
-#include "sync/client/inspection/faultinjector.h"
 #include "tests/support/batchreply.h"
 #include "tests/support/syncfixture.h"
 #include "tests/support/testing.h"
@@ -273,17 +272,41 @@ private Q_SLOTS:
         QCOMPARE(fixture().status.lastErrorCode, clientcode::serverTooOld);
     }
 
-    /// A fault must affect exactly one operation.
-    void faultInjectionDisablesBatches()
+    void stepsOneRequestAtATime()
     {
-        auto transport = std::make_unique<FakeTransport>();
-        transport->isBatchingEnabled = true;
-        FaultInjector injector(fixture().clock);
-        const auto network = injector.decorator()(std::move(transport));
-        injector.setFaults({Fault{Fault::Kind::LoseReply}});
-        QVERIFY(!network->supportsBatches());
-        injector.setFaults({});
-        QVERIFY(network->supportsBatches());
+        start();
+        fixture().serve();
+        fixture().worker->setSingleStepping(true);
+        fixture().isSingleStepping = true;
+        fixture().addEntries(20);
+        fixture().worker->wake(AttemptTrigger::NewOperation);
+        fixture().worker->syncNow();
+        const auto requestCounts = [this] {
+            fixture().serve();
+            return QList{fixture().transport->requestCount(), fixture().sessionTransport->requestCount(),
+                         fixture().pullTransport->inFlightCount()};
+        };
+        QCOMPARE(requestCounts(), (QList<size_t>{0, 0, 0}));
+        QVERIFY(!fixture().status.nextAttemptAt);
+
+        fixture().worker->step();
+        fixture().transport->respondToLast(problemReply(401, "TOKEN_EXPIRED"));
+        QCOMPARE(requestCounts(), (QList<size_t>{1, 0, 0}));
+        fixture().worker->step();
+        QCOMPARE(requestCounts(), (QList<size_t>{1, 1, 0}));
+        const size_t pullCount = fixture().pullTransport->requestCount();
+        for (size_t step = 1; step <= 21; ++step) {
+            fixture().worker->step();
+            QCOMPARE(requestCounts(), (QList<size_t>{1 + std::min<size_t>(step, 20), 1, 0}));
+            QCOMPARE(fixture().pullTransport->requestCount(), pullCount + (step == 21 ? 1 : 0));
+        }
+
+        m_requestSizes.clear();
+        fixture().addEntries(50);
+        fixture().worker->setSingleStepping(false);
+        fixture().serve();
+        QCOMPARE(fixture().summary().unfinished(), 0);
+        QVERIFY(m_requestSizes.last() > 1);
     }
 
     void stopsBatchingWhileQueueDrains()

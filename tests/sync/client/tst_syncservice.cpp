@@ -159,7 +159,7 @@ private Q_SLOTS:
         addEntry(server);
         FaultInjector injector(m_clock);
         SyncService::Configuration faulty = configuration();
-        faulty.pushDecorator = injector.decorator();
+        faulty.transportDecorator = injector.decorator();
         injector.setFaults({Fault::fromText(QStringLiteral("status=422")).value()});
         SyncService service(faulty);
         QSignalSpy idle(&service, &SyncService::idle);
@@ -184,7 +184,7 @@ private Q_SLOTS:
         addEntry(server);
         FaultInjector injector(m_clock);
         SyncService::Configuration faulty = configuration();
-        faulty.pushDecorator = injector.decorator();
+        faulty.transportDecorator = injector.decorator();
         const Fault fault = Fault::fromText(QStringLiteral("status=422,times=2")).value();
         injector.setFaults({fault});
         SyncService service(faulty);
@@ -209,7 +209,7 @@ private Q_SLOTS:
         addEntry(server);
         FaultInjector injector(m_clock);
         SyncService::Configuration faulty = configuration();
-        faulty.pushDecorator = injector.decorator();
+        faulty.transportDecorator = injector.decorator();
         injector.setFaults({Fault::fromText(QStringLiteral("status=422")).value()});
         SyncService service(faulty);
         QSignalSpy hits(&injector, &FaultInjector::faultHit);

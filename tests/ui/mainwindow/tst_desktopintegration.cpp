@@ -2,7 +2,6 @@
 #include "models/items/entrycolumns.h"
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
-#include "ui/inspector/diagnosticsview.h"
 #include "ui/entries/columnlayout.h"
 #include "ui/importexport/importexportcontroller.h"
 #include "ui/mainwindow/syncstatusbar.h"
@@ -145,12 +144,14 @@ private Q_SLOTS:
         QVERIFY(notificationSpy.last().first().value<Notification>() == Notification::Conflict &&
                 notificationSpy.last()[1] == QString());
 
-        window().diagnostics().show(); // Activating any window withdraws the notifications.
-        window().diagnostics().activateWindow();
+        QWidget other;
+        other.show(); // Activating any window withdraws the notifications.
+        other.activateWindow();
         WAIT_COMPARE(notificationSpy.size(), 4);
         QVERIFY(notificationSpy.last().first().value<Notification>() == Notification::SignInAgain &&
                 notificationSpy.last()[1] == QString());
         window().restoreUiState({{QStringLiteral("notifies"), false}});
+        other.hide();
         hideAllWindows();
         viewState.queue.conflict = 1;
         window().setViewState(viewState);
@@ -243,7 +244,6 @@ private:
     }
     void hideAllWindows()
     {
-        window().diagnostics().hide();
         window().hide();
         QVERIFY(!QApplication::activeWindow());
     }

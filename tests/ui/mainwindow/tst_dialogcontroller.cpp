@@ -10,7 +10,6 @@
 #include "ui/help/userguidewindow.h"
 #include "ui/importexport/importdialog.h"
 #include "ui/importexport/importexportcontroller.h"
-#include "ui/networklab/networklabdialog.h"
 #include "ui/presentation/errortext.h"
 #include "ui/widgets/inlinemessage.h"
 
@@ -230,15 +229,6 @@ private Q_SLOTS:
         QTest::keyClick(box, Qt::Key_Return);
         WAIT_VERIFY(!box);
         QCOMPARE(moveSpy.size() + keepSpy.size() + trustSpy.size(), 0);
-    }
-
-    void closesNetworkLabAfterSignOut()
-    {
-        window().networkLab().show();
-        window().setViewState(WindowFixture::signedInState());
-        QVERIFY(window().networkLab().isVisible());
-        window().setViewState({}); // Network Lab requires an account.
-        QVERIFY(!window().networkLab().isVisible());
     }
 
     void confirmsQuitWithUnsavedInput()

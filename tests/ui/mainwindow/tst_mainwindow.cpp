@@ -4,13 +4,12 @@
 #include "tests/ui/windowfixture.h"
 #include "ui/account/signindialog.h"
 #include "ui/details/syncdetailspanel.h"
-#include "ui/inspector/diagnosticsview.h"
 #include "ui/editor/entryeditdialog.h"
 #include "ui/editor/entryform.h"
-#include "ui/mainwindow/mainwindowactions.h"
 #include "ui/inspector/faultbanner.h"
 #include "ui/inspector/faulttext.h"
-#include "ui/networklab/networklabdialog.h"
+#include "ui/inspector/syncinspector.h"
+#include "ui/mainwindow/mainwindowactions.h"
 #include "ui/presentation/errortext.h"
 #include "ui/widgets/inlinemessage.h"
 
@@ -237,40 +236,30 @@ private Q_SLOTS:
 
     void faultBannerListsAndClearsFaults()
     {
-        QSignalSpy faultsSpy(&window(), &MainWindow::faultsRequested);
+        QSignalSpy faultsSpy(&window(), &MainWindow::inspectorResetRequested);
         auto *banner = window().findChild<FaultBanner *>();
         QVERIFY(!banner->isVisible());
         ViewState viewState = WindowFixture::signedInState();
-        viewState.faults = {QStringLiteral("lose-reply,times=1"), QStringLiteral("latency=500")};
+        viewState.faults = m_fixture->crowdedState().faults;
         window().setViewState(viewState);
         QVERIFY(banner->isVisible());
-        for (const QString &fault : std::as_const(viewState.faults))
+        for (const Fault &fault : std::as_const(viewState.faults))
             QVERIFY(banner->findChild<QLabel *>()->text().contains(faultDescription(fault)));
-        banner->findChild<QToolButton *>()->click();
+        banner->findChild<QAbstractButton *>()->click();
         QCOMPARE(faultsSpy.size(), 1);
-        QCOMPARE(faultsSpy.first().first().toStringList(), QStringList());
         QVERIFY(banner->isVisible()); // The banner stays until the view state changes.
         window().setViewState(WindowFixture::signedInState());
         QVERIFY(!banner->isVisible());
     }
 
-    void forwardsNetworkLabRequests()
+    void inspectorActionFollowsDock()
     {
-        QSignalSpy faultsSpy(&window(), &MainWindow::faultsRequested);
-        QSignalSpy offlineSpy(&window(), &MainWindow::workOfflineRequested);
+        window().resize(1280, 800);
         QTest::keyClick(&window(), Qt::Key_L, Qt::ControlModifier | Qt::ShiftModifier);
-        NetworkLabDialog &lab = window().networkLab();
-        QVERIFY(lab.isVisible() && !lab.isModal());
-        Q_EMIT lab.faultsRequested({QStringLiteral("html")});
-        Q_EMIT lab.workOfflineRequested(true);
-        QCOMPARE(faultsSpy.size(), 1);
-        QCOMPARE(offlineSpy.size(), 1);
-    }
-
-    void diagnosticsDialogIsModeless()
-    {
-        QTest::keyClick(&window(), Qt::Key_D, Qt::ControlModifier | Qt::ShiftModifier);
-        QVERIFY(window().diagnostics().isVisible() && !window().diagnostics().isModal());
+        QVERIFY(window().inspector().isVisible() && !window().inspector().isFloating());
+        QCOMPARE(window().size(), QSize(1280, 800));
+        window().inspector().close();
+        QVERIFY(!m_fixture->action("syncInspectorAction").isChecked());
     }
 
     void forwardsChangedSettings()

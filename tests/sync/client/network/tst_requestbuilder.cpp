@@ -46,7 +46,7 @@ private Q_SLOTS:
     void buildsOperationRequests();
     void addressesOtherCollections();
     void attemptsDifferOnlyInToken();
-    void buildsReadAndCancelRequests();
+    void buildsCancelAndPullRequests();
     void buildsSessionRequests();
     void urlsContainNoSecrets();
 };
@@ -111,15 +111,9 @@ void TestRequestBuilder::attemptsDifferOnlyInToken()
     QCOMPARE(first.url, second.url);
 }
 
-void TestRequestBuilder::buildsReadAndCancelRequests()
+void TestRequestBuilder::buildsCancelAndPullRequests()
 {
     const Operation operation = makeTestOperation(OperationType::Create);
-    const TransportRequest entry = readRecordRequest(account(), entryCollection(), operation.recordId, token);
-    QCOMPARE(entry.method, QByteArray("GET"));
-    QCOMPARE(entry.url.path(), QString::fromLatin1("/v1/entries/" + entryId));
-    QCOMPARE(headerValue(entry, "Authorization"), QByteArray("Bearer access-1"));
-    QCOMPARE(headerValue(entry, "Idempotency-Key"), QByteArray());
-
     Operation canceledOperation = operation;
     canceledOperation.cancelRequested = true;
     const TransportRequest receipt = operationRequest(account(), canceledOperation, token);

@@ -1,5 +1,6 @@
+#include "sync/protocol/batchmessages.h"
 #include "tests/support/testing.h"
-#include "tests/sync/client/network/faultfixture.h"
+#include "tests/sync/client/inspection/faultfixture.h"
 
 #include <QSet>
 
@@ -11,8 +12,8 @@ class TestFaultHits : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void affectsOnlyOperations_data();
-    void affectsOnlyOperations();
+    void affectsOnlyItsTarget_data();
+    void affectsOnlyItsTarget();
     void stopsAfterHitLimit();
     void replacesFaults();
     void sameSeedHitsSameRequests_data();
@@ -21,31 +22,41 @@ private Q_SLOTS:
     void mixInjectsEveryKind();
     void reportsEveryHit();
     void corruptsIfMatchOncePerEntry();
+    void corruptsIfMatchOfOneRecordInBatch();
 };
 
-void TestFaultHits::affectsOnlyOperations_data()
+void TestFaultHits::affectsOnlyItsTarget_data()
 {
-    QTest::addColumn<bool>("hasKey");
-    QTest::addColumn<bool>("hit");
-    QTest::newRow("/v1/entries") << true << true;
-    QTest::newRow("/v1/entries/11111111-1111-4111-8111-111111111111") << true << true;
-    QTest::newRow("/v1/collections/tasks/records") << true << true;
-    QTest::newRow("/v1/receipts") << true << false;
-    QTest::newRow("/daybook/v1/receipts") << true << false;
-    QTest::newRow("/v1/batch") << false << false;
-    QTest::newRow("/v1/sessions") << false << false;
+    QTest::addColumn<QString>("expected");
+    const auto row = [](const char *fault, const char *kinds) {
+        QTest::newRow(fault) << QString::fromLatin1(kinds);
+    };
+    row("html", "push batch");
+    row("html,on=push", "push batch");
+    row("html,on=batch", "batch");
+    row("html,on=pull", "pull");
+    row("html,on=receipts", "receipt");
+    row("html,on=refresh", "refresh");
+    row("html,on=all", "push batch receipt pull refresh account");
+    row("offline", "push batch receipt pull refresh account");
+    row("offline,on=pull", "pull");
+    row("duplicate,on=all", "push batch receipt");
+    row("html,record=ABCD", "push batch");
+    row("html,on=all,record=9876", "push batch receipt");
+    row("html,on=all,record=4111", "");
 }
 
-void TestFaultHits::affectsOnlyOperations()
+void TestFaultHits::affectsOnlyItsTarget()
 {
-    QFETCH(const bool, hasKey);
-    QFETCH(const bool, hit);
-    FaultFixture fixture({parseFault("lose-request")});
-    TransportRequest request = requestTo(QString::fromLatin1(QTest::currentDataTag()));
-    if (!hasKey)
-        request.headers.clear();
-    fixture.send(request);
-    QCOMPARE(fixture.network.requestCount(), hit ? 0U : 1U);
+    FaultFixture fixture({parseFault(QTest::currentDataTag())});
+    const QStringList kinds = QStringLiteral("push batch receipt pull refresh account").split(u' ');
+    QStringList affected;
+    for (int kind = 0; kind < kinds.size(); ++kind) {
+        fixture.send(requestOfKind(static_cast<RequestPurpose::Kind>(kind)));
+        if (!std::exchange(fixture.hits, {}).isEmpty())
+            affected << kinds[kind];
+    }
+    QTEST(affected.join(u' '), "expected");
 }
 
 void TestFaultHits::stopsAfterHitLimit()
@@ -142,7 +153,7 @@ void TestFaultHits::reportsEveryHit()
     QCOMPARE(fixture.hits[1].request, QStringLiteral("POST /v1/entries/x"));
     QCOMPARE(fixture.hits[1].operationId, QStringLiteral("key"));
     fixture.hits.clear();
-    fixture.send(QStringLiteral("/v1/receipts"));
+    fixture.send(requestOfKind(RequestPurpose::Kind::Receipt));
     QVERIFY(fixture.hits.isEmpty());
 }
 
@@ -152,6 +163,7 @@ void TestFaultHits::corruptsIfMatchOncePerEntry()
     FaultFixture fixture({parseFault("status=412,times=3")});
     const auto put = [&fixture](const char *path) {
         TransportRequest update = requestTo(QString::fromLatin1(path));
+        update.purpose.records = {RecordId::derived({}, path)};
         update.headers.emplaceBack("If-Match", "\"3\"");
         fixture.send(update);
         return headerValue(fixture.network.lastRequest(), "If-Match");
@@ -162,6 +174,19 @@ void TestFaultHits::corruptsIfMatchOncePerEntry()
     QCOMPARE(fixture.injector.faults(), QList{parseFault("status=412,times=1")});
     fixture.injector.setFaults({parseFault("status=412")});
     QCOMPARE(put("/v1/entries/x"), QByteArray("\"0\""));
+}
+
+void TestFaultHits::corruptsIfMatchOfOneRecordInBatch()
+{
+    FaultFixture fixture({parseFault("status=412,record=abcd")});
+    std::vector<BatchOperation> operations(
+        2, {QStringLiteral("key"), "PUT", "/v1/entries/x", "\"3\"", R"({"value":1.50})"});
+    TransportRequest batch = requestOfKind(RequestPurpose::Kind::Batch);
+    batch.purpose.records.prepend(RecordId());
+    batch.body = encodeBatch(operations);
+    fixture.send(batch);
+    operations[1].ifMatch = "\"0\"";
+    QCOMPARE(fixture.network.lastRequest().body, encodeBatch(operations));
 }
 
 DAYBOOK_TEST(TestFaultHits)

@@ -1,7 +1,7 @@
 #include "sync/client/network/networktransport.h"
 #include "tests/support/scriptedserver.h"
 #include "tests/support/testing.h"
-#include "tests/sync/client/network/faultfixture.h"
+#include "tests/sync/client/inspection/faultfixture.h"
 
 #include <QTimer>
 
@@ -30,6 +30,9 @@ private Q_SLOTS:
     void delaysReplies();
     void latencyRespectsTimeout();
     void destroyingCallCancelsDelivery();
+    void duplicatesRequest();
+    void sendsLateRequestAfterItsRetry();
+    void outageEndsRequestsInFlightAndOverridesOtherFaults();
 };
 
 void TestFaultInjection::losesRequests()
@@ -250,6 +253,50 @@ void TestFaultInjection::destroyingCallCancelsDelivery()
     laterFixture.network.respondToLast(problemReply(403, "FORBIDDEN"));
     WAIT_COMPARE(laterFixture.replies.size(), 1); // The canceled replies would have arrived earlier.
     QVERIFY(fixture.replies.isEmpty());
+}
+
+void TestFaultInjection::duplicatesRequest()
+{
+    FaultFixture fixture({parseFault("duplicate")});
+    fixture.send();
+    QCOMPARE(fixture.network.inFlightCount(), 2U);
+    QCOMPARE(fixture.network.request(1).headers, fixture.network.request(0).headers);
+    fixture.network.respond(0, serverReply(201));
+    QVERIFY(fixture.replies.isEmpty()); // The copy must not be aborted.
+    fixture.network.respond(1, serverReply(409));
+    QCOMPARE(fixture.replies.size(), 1);
+    QCOMPARE(fixture.replies[0].status, 201);
+    QVERIFY(fixture.exchanges()[1].isCopy && fixture.exchanges()[1].status == 409);
+}
+
+void TestFaultInjection::sendsLateRequestAfterItsRetry()
+{
+    FaultFixture fixture({parseFault("late")});
+    fixture.send(QStringLiteral("/original"));
+    WAIT_COMPARE(fixture.replies.size(), 1);
+    QCOMPARE(fixture.lastResponseKind(), Kind::Unknown);
+    fixture.send(requestOfKind(RequestPurpose::Kind::Pull));
+    fixture.network.respondToLast(serverReply(200));
+    fixture.send(QStringLiteral("/retry"));
+    QCOMPARE(fixture.network.requestCount(), 2U);
+    fixture.network.respondToLast(serverReply(201));
+    QCOMPARE(fixture.network.lastRequest().url.path(), QStringLiteral("/original"));
+    fixture.network.respondToLast(serverReply(409));
+    QCOMPARE(fixture.replies.last().status, 201);
+}
+
+void TestFaultInjection::outageEndsRequestsInFlightAndOverridesOtherFaults()
+{
+    FaultFixture fixture(QList<Fault>{});
+    fixture.send();
+    fixture.injector.setFaults({parseFault("lose-reply,times=1"), parseFault("offline")});
+    fixture.network.respondToLast(serverReply(201));
+    QCOMPARE(fixture.lastResponseKind(), Kind::Unknown);
+    fixture.send();
+    WAIT_COMPARE(fixture.replies.size(), 2);
+    QCOMPARE(fixture.lastResponseKind(), Kind::NotReachable);
+    QCOMPARE(fixture.network.requestCount(), 1U);
+    QCOMPARE(fixture.injector.faults().size(), 2);
 }
 
 DAYBOOK_TEST(TestFaultInjection)

@@ -9,6 +9,9 @@ namespace daybook {
 
 inline Fault parseFault(const char *text) { return Fault::fromText(QString::fromLatin1(text)).value(); }
 
+inline const RecordId faultTestRecord(QUuid("{abcd1111-1111-4111-8111-111111119876}"));
+
+/// Returns a push of one operation on faultTestRecord.
 inline TransportRequest requestTo(const QString &path)
 {
     TransportRequest request;
@@ -16,6 +19,17 @@ inline TransportRequest requestTo(const QString &path)
     request.url = QUrl(QStringLiteral("http://server") + path);
     request.headers = {{"Content-Type", "application/json"}, {"Idempotency-Key", "key"}};
     request.body = "{}";
+    request.purpose = {RequestPurpose::Kind::Push, {OperationId(faultTestRecord.uuid())}, {faultTestRecord}};
+    return request;
+}
+
+inline TransportRequest requestOfKind(RequestPurpose::Kind kind)
+{
+    using enum RequestPurpose::Kind;
+    TransportRequest request = requestTo({});
+    request.purpose.kind = kind;
+    if (kind != Push && kind != Batch && kind != Receipt)
+        request.purpose = {kind};
     return request;
 }
 
@@ -47,6 +61,7 @@ struct FaultFixture
         calls.push_back(
             transport->send(request, [this](const TransportReply &reply) { replies.append(reply); }));
     }
+    QList<HttpExchange> exchanges() { return injector.log().exchanges(); }
     QStringList hitFaults() const
     {
         QStringList texts;

@@ -38,6 +38,10 @@ void TestFault::parsesFault_data()
     QTest::newRow("cut-reply,seed=7,percent=1") << Fault{.kind = Kind::CutReply, .percent = 1, .seed = 7};
     QTest::newRow("endless-reply,percent=100") << Fault{.kind = Kind::EndlessReply};
     QTest::newRow("status=412,times=2") << Fault{.kind = Kind::Status, .status = 412, .remainingHits = 2};
+    QTest::newRow("offline") << Fault{.kind = Kind::Offline};
+    QTest::newRow("late,on=batch") << Fault{.kind = Kind::Late, .target = Fault::Target::Batch};
+    QTest::newRow("duplicate,record=3F2A")
+        << Fault{.kind = Kind::Duplicate, .record = QStringLiteral("3f2a")};
     QTest::newRow("mix") << Fault{.kind = Kind::Mix, .seed = 1};
     QTest::newRow("mix,percent=30,times=5,seed=9223372036854775807")
         << Fault{.kind = Kind::Mix, .remainingHits = 5, .percent = 30, .seed = 9'223'372'036'854'775'807};
@@ -58,7 +62,11 @@ void TestFault::roundTripsThroughText()
     const QList<int> statuses = {400, 401, 403, 404, 409, 410, 412, 413, 422, 429, 500, 502, 503, 504};
     for (int i = 0; i < 2000; ++i) {
         Fault fault;
-        fault.kind = static_cast<Fault::Kind>(randomBelow(8));
+        fault.kind = static_cast<Fault::Kind>(randomBelow(11));
+        if (randomBelow(2) == 0)
+            fault.target = randomBelow(2) == 0 ? Fault::Target::Batch : Fault::Target::All;
+        if (randomBelow(2) == 0)
+            fault.record = RecordId::random(random).toString();
         if (fault.kind == Fault::Kind::Latency)
             fault.latency = Milliseconds(1 + randomBelow(600'000));
         if (fault.kind == Fault::Kind::Status)
@@ -87,6 +95,13 @@ void TestFault::rejectsInvalidFault_data()
     row("", "\"\"");
     row("lose", "\"lose\"");
     row("lose-request=1", "\"lose-request=1\"");
+    row("meteor", "mix, duplicate, late or offline");
+    row("status=418", "415, 422");
+    row("html,on=upload", "push, batch, pull, receipts, refresh or all");
+    row("html,record=xyz", "\"xyz\"");
+    row("html,on=pull,record=3f2a", "on=push");
+    row("duplicate,on=refresh", "on=push");
+    row("status=412,on=receipts", "on=push");
     row("html,", "\"\"");
     row("latency", "latency");
     row("latency=", "latency");
