@@ -111,7 +111,7 @@ void Application::connectInspector()
         if (const auto opened = m_secondDevice.open(*m_sessions.session()); !opened)
             m_window.requestFailed(opened.error());
     });
-    connect(&m_secondDevice, &SecondDevice::unsyncedCountChanged, this, &Application::updateViewState);
+    connect(&m_secondDevice, &SecondDevice::stateChanged, this, &Application::updateViewState);
     connect(&m_sessions, &SessionController::signedIn, this, [this] {
         if (Application *second = m_secondDevice.application()) // It shares the renewed session.
             second->sessions().session()->reload();
@@ -198,7 +198,6 @@ void Application::updateViewState()
         if (const auto count = m_sessions.session()->store().awaitingResponseCount())
             state.unacknowledgedCount = *count;
     m_window.setViewState(state);
-    Q_EMIT unsyncedCountUpdated(state.queue.unfinished());
 }
 
 void Application::setTheme(Theme theme)

@@ -50,10 +50,6 @@ public:
     SecondDevice &secondDevice() { return m_secondDevice; }
     const Clock &clock() const { return m_clock; }
 
-Q_SIGNALS:
-    /// Emitted with the number of unfinished operations whenever the window's state is updated.
-    void unsyncedCountUpdated(qint64 count);
-
 private:
     void connectControllers();
     void connectPreferences();

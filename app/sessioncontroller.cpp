@@ -218,7 +218,11 @@ Result<void> SessionController::scheduleRemoval(const Account &account, bool isL
 
 void SessionController::endSession(const Account &account)
 {
-    auto *job = new SignOutJob(m_paths, account, credentialScope(account), this);
+    // The faults of the closed account still apply, but the request must not enter the next account's log.
+    auto *injector = new FaultInjector(m_clock);
+    injector->setFaults(std::exchange(m_closedAccountFaults, {}));
+    auto *job = new SignOutJob(m_paths, account, credentialScope(account), injector->decorator(), this);
+    injector->setParent(job);
     connect(job, &SignOutJob::finished, job, [this, job](const SignOutJob::Outcome &outcome) {
         if (!outcome.removal)
             Q_EMIT tokenRemovalFailed();
@@ -260,6 +264,7 @@ Result<void> SessionController::openSession(const Account &account, const Creden
     const Account previous = m_session ? m_session->account() : Account();
     m_session = std::move(session); // Destroys the previous session before the new one sends a request.
     if (!previous.isLocalOnly()) {
+        m_closedAccountFaults = m_faultInjector.faults();
         m_faultInjector.setFaults({});
         m_faultInjector.log().clear();
     }

@@ -102,6 +102,7 @@ private:
     Clock &m_clock;
     Random &m_random;
     FaultInjector m_faultInjector;
+    QList<Fault> m_closedAccountFaults; ///< For endSession().
     AuthClient m_authClient;
     std::optional<CredentialScope> m_sharedCredentials;
     std::unique_ptr<CredentialStore> m_credentials;

@@ -81,8 +81,12 @@ Result<SyncRun> syncOnce(const CommandContext &context)
     });
     QObject::connect(&service, &SyncService::storeFailed, &loop,
                      [&](const Error &error) { storeError = error; });
-    QObject::connect(&service, &SyncService::idle, &loop,
-                     [&] { std::exchange(needsRetry, false) ? service.syncNow() : stop(); });
+    QObject::connect(&service, &SyncService::idle, &loop, [&] {
+        if (std::exchange(needsRetry, false))
+            service.syncNow();
+        else
+            stop();
+    });
     QObject::connect(&service, &SyncService::stopped, &loop, &QEventLoop::quit);
     QTimer::singleShot(std::chrono::seconds(context.arguments.timeoutSeconds), &loop, stop);
     showProgress({});

@@ -6,10 +6,7 @@
 
 namespace daybook {
 
-SecondDevice::SecondDevice(const ProfilePaths &paths, QObject *parent)
-    : QObject(parent),
-      m_certificatesPath(paths.certificatesPath()),
-      m_paths(paths.path() + QStringLiteral("/second-device"))
+SecondDevice::SecondDevice(ProfilePaths paths, QObject *parent) : QObject(parent), m_paths(std::move(paths))
 {
 }
 
@@ -33,30 +30,33 @@ Result<void> SecondDevice::open(const AccountSession &session)
 void SecondDevice::close()
 {
     m_application.reset();
-    // ProfilePaths resolves symbolic links, which must not redirect the removal to another folder.
-    if (m_paths.path() == QFileInfo(m_certificatesPath).path() + QLatin1StringView("/second-device"))
-        QDir(m_paths.path()).removeRecursively();
-    setUnsyncedCount(0);
+    if (!QFile::remove(m_paths.secondDevicePath())) // Removes a symbolic link without following it.
+        QDir(m_paths.secondDevicePath()).removeRecursively();
+    Q_EMIT stateChanged();
+}
+
+qint64 SecondDevice::unsyncedCount() const
+{
+    return m_application ? m_application->sessions().session()->viewState().queue.unfinished() : 0;
 }
 
 Result<void> SecondDevice::createApplication(const AccountSession &session)
 {
-    TRY(setCurrentAccount(m_paths, session.account()));
-    QFile::copy(m_certificatesPath,
-                m_paths.certificatesPath()); // Exists only if the user trusts a certificate.
-    m_application = std::make_unique<Application>(m_paths);
+    const ProfilePaths profile(m_paths.secondDevicePath() + u'/' +
+                               QString::number(session.account().id.key()));
+    TRY(setCurrentAccount(profile, session.account()));
+    // The file exists only if the user has trusted a certificate.
+    QFile::copy(m_paths.certificatesPath(), profile.certificatesPath());
+    m_application = std::make_unique<Application>(profile);
     m_application->sessions().shareCredentials(session.credentials());
-    connect(m_application.get(), &Application::unsyncedCountUpdated, this, &SecondDevice::setUnsyncedCount);
+    connect(&m_application->sessions(), &SessionController::sessionOpened, this, [this] {
+        connect(m_application->sessions().session(), &AccountSession::viewStateChanged, this,
+                &SecondDevice::stateChanged);
+    });
     connect(&m_application->window(), &MainWindow::closed, this, &SecondDevice::close, Qt::QueuedConnection);
     return m_application->startTemporary(
         tr("Second Device"), tr("This is a second device of your account. Its changes sync to your real "
                                 "account. Its temporary profile is deleted when you close this window."));
-}
-
-void SecondDevice::setUnsyncedCount(qint64 count)
-{
-    if (std::exchange(m_unsyncedCount, count) != count)
-        Q_EMIT unsyncedCountChanged();
 }
 
 } // namespace daybook

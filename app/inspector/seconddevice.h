@@ -22,7 +22,7 @@ class SecondDevice final : public QObject
 
 public:
     /// \p paths is the profile of the main window.
-    explicit SecondDevice(const ProfilePaths &paths, QObject *parent = nullptr);
+    explicit SecondDevice(ProfilePaths paths, QObject *parent = nullptr);
     ~SecondDevice() override;
 
     /// Opens the window for the account of \p session, or activates it if it is open.
@@ -33,19 +33,16 @@ public:
 
     Application *application() { return m_application.get(); } ///< Null while the window is closed.
     /// Returns the number of changes that close() would lose.
-    qint64 unsyncedCount() const { return m_unsyncedCount; }
+    qint64 unsyncedCount() const;
 
 Q_SIGNALS:
-    void unsyncedCountChanged();
+    void stateChanged(); ///< Emitted when unsyncedCount() may have changed.
 
 private:
     Result<void> createApplication(const AccountSession &session);
-    void setUnsyncedCount(qint64 count);
 
-    QString m_certificatesPath;
     ProfilePaths m_paths;
     std::unique_ptr<Application> m_application;
-    qint64 m_unsyncedCount = 0;
 };
 
 } // namespace daybook

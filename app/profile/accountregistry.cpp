@@ -19,6 +19,8 @@
 
 #include <algorithm>
 
+#include <QDir>
+
 namespace daybook {
 
 namespace {
@@ -129,8 +131,13 @@ Result<void> finishRemovals(const ProfilePaths &paths)
     // If the database cannot be opened, finishPendingRemovals() reports the error.
     if (const auto connection = openDatabase(paths.databasePath(), daybookSchema())) {
         TRY_ASSIGN(const auto pending, AccountRepository(**connection).pendingRemovals());
-        for (const Account &account : pending)
+        for (const Account &account : pending) {
             TRY(SavedImportOptions(paths, account.id).removeAll());
+            // A crash can leave the profile of a second device behind.
+            if (QDir folder(paths.secondDevicePath() + u'/' + QString::number(account.id.key()));
+                !folder.removeRecursively())
+                return Error{ErrorKind::StoreReadOnly, QStringLiteral("cannot remove %1").arg(folder.path())};
+        }
     }
     return finishPendingRemovals(paths.databasePath(), daybookSchema());
 }

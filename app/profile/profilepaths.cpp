@@ -27,6 +27,8 @@ QString ProfilePaths::databasePath() const { return m_path + QStringLiteral("/da
 
 QString ProfilePaths::certificatesPath() const { return m_path + QStringLiteral("/certificates.ini"); }
 
+QString ProfilePaths::secondDevicePath() const { return m_path + QStringLiteral("/second-device"); }
+
 QString ProfilePaths::socketName() const
 {
     const QByteArray hash =

@@ -16,6 +16,9 @@ public:
     const QString &path() const { return m_path; }
     QString databasePath() const;
     QString certificatesPath() const; ///< the file used by TrustedCertificates
+    /// Returns the folder for the temporary profile of a second device. The profile is in a subfolder whose
+    /// name is AccountId::key().
+    QString secondDevicePath() const;
     /// Returns the name of the single-instance socket. The name is a short hash, because the length of a
     /// socket path is limited.
     QString socketName() const;

@@ -1,15 +1,17 @@
 #include "app/profile/signoutjob.h"
 
 #include "app/profile/accountregistry.h"
+#include "sync/client/network/networktransport.h"
 
 namespace daybook {
 
-SignOutJob::SignOutJob(ProfilePaths paths, Account account, const CredentialScope &scope, QObject *parent)
+SignOutJob::SignOutJob(ProfilePaths paths, Account account, const CredentialScope &scope,
+                       const TransportDecorator &decorator, QObject *parent)
     : QObject(parent),
       m_paths(std::move(paths)),
       m_account(std::move(account)),
       m_credentials(scope),
-      m_authClient(TrustedCertificates(m_paths.certificatesPath()))
+      m_authClient(createNetworkTransport(TrustedCertificates(m_paths.certificatesPath()), decorator))
 {
     connect(&m_authClient, &AuthClient::signedOut, this, [this] {
         m_outcome.isRevoked = true;

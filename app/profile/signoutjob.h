@@ -28,7 +28,9 @@ public:
         bool isRevoked = false; ///< True if the server confirmed that the tokens are no longer valid.
     };
 
-    SignOutJob(ProfilePaths paths, Account account, const CredentialScope &scope, QObject *parent = nullptr);
+    /// \p decorator wraps the transport if it is set.
+    SignOutJob(ProfilePaths paths, Account account, const CredentialScope &scope,
+               const TransportDecorator &decorator = {}, QObject *parent = nullptr);
 
     void start();
     const Account &account() const { return m_account; }

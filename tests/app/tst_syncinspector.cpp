@@ -219,6 +219,29 @@ private Q_SLOTS:
         QVERIFY(!m_application->secondDevice().application() && !QFile::exists(secondDeviceFolder()));
     }
 
+    void outageAlsoAffectsSignOut()
+    {
+        const QSignalSpy failures(&m_application->sessions(), &SessionController::revocationFailed);
+        addFault(u"offline"_s);
+        driver().signOut();
+        WAIT_COMPARE(failures.size(), 1);
+        QVERIFY(injector().log().exchanges().isEmpty());
+    }
+
+    void removesProfileOfSecondDeviceAfterCrash()
+    {
+        const AccountId id = session().account().id;
+        m_application.reset();
+        const QString leftover = secondDeviceFolder() + u'/' + QString::number(id.key());
+        QVERIFY(QDir().mkpath(leftover));
+        QVERIFY(scheduleRemoval(paths(), id, true) && finishRemovals(paths()));
+        QVERIFY(!QFile::exists(leftover));
+
+        QVERIFY(QDir().mkpath(leftover));
+        QVERIFY(Application(paths()).start());
+        QVERIFY(!QFile::exists(secondDeviceFolder()));
+    }
+
     void secondDeviceCausesConflict()
     {
         const RecordId id = add(u"original"_s);
@@ -246,9 +269,9 @@ private Q_SLOTS:
         driver().trigger("secondDeviceAction");
         Application &second = *m_application->secondDevice().application();
         WindowDriver(second).setWorkingOffline(true);
-        addEntry(second, u"unsynced"_s);
-        WAIT_COMPARE(m_application->secondDevice().unsyncedCount(), 1);
-        for (Application *application : {&second, m_application.get()}) {
+        for (Application *application : {m_application.get(), &second}) {
+            // The question must not depend on the throttled update of the window.
+            QVERIFY(second.sessions().session()->store().addEntry({}));
             QVERIFY(!application->window().close());
             WindowDriver(*application).clickMessageBoxButton(QMessageBox::RejectRole);
         }
@@ -265,7 +288,7 @@ private Q_SLOTS:
 
 private:
     ProfilePaths paths() const { return ProfilePaths(m_folder->filePath(u"data"_s)); }
-    QString secondDeviceFolder() const { return paths().path() + u"/second-device"_s; }
+    QString secondDeviceFolder() const { return paths().secondDevicePath(); }
     WindowDriver driver() const { return WindowDriver(*m_application); }
     MainWindow &window() const { return m_application->window(); }
     AccountSession &session() const { return *m_application->sessions().session(); }

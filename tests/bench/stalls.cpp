@@ -20,6 +20,7 @@
 #include "ui/pages/periodselector.h"
 
 #include <QApplication>
+#include <QFile>
 #include <QScrollBar>
 #include <QTableView>
 #include <QTextStream>
@@ -285,11 +286,9 @@ int runInspect(const QStringList &arguments)
             table->setCurrentIndex(table->model()->index(table->model()->rowCount() - 1, 0));
         else if (step == browsingSteps)
             session.setSingleStepping(false);
-        ++step;
-    });
-    QObject::connect(&application, &Application::unsyncedCountUpdated, &application, [](qint64 count) {
-        if (count == 0)
+        else if (const auto queue = session.store().queueSummary(); queue && queue->unfinished() == 0)
             QApplication::exit();
+        ++step;
     });
     QObject::connect(&application.sessions(), &SessionController::signInFailed, &application,
                      [](const Error &error) { QApplication::exit(fail(error)); });

@@ -14,6 +14,7 @@ InspectorTable::InspectorTable(InspectorModel &model, const QString &placeholder
     setModel(&model);
     setRootIsDecorated(false);
     setUniformRowHeights(true);
+    setTextElideMode(Qt::ElideMiddle); // Keeps the value of a record and the id in a path visible.
     setAllColumnsShowFocus(true);
     header()->setStretchLastSection(false);
     header()->setSectionsMovable(false);

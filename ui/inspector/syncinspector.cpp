@@ -84,7 +84,7 @@ void SyncInspector::setupUi()
     m_splitter->setHandleWidth(10);
     m_splitter->addWidget(queuePane);
     m_splitter->addWidget(m_tabs);
-    m_splitter->setSizes({10'000, 10'000});
+    m_splitter->setSizes({10'800, 9'200});
     m_splitter->setContentsMargins(6, 0, 6, 6);
     setWidget(m_splitter);
 }

@@ -775,6 +775,7 @@ void MainWindow::exportEntries()
 bool MainWindow::confirmLeave(const QString &question, const QString &acceptText,
                               const std::function<void()> &onAccepted, bool discardsInput)
 {
+    Q_EMIT viewStateRequested(); // Updates are throttled, so the last state may be outdated.
     const QString warning = m_isSessionEnding ? QString() : pendingWorkWarning(discardsInput);
     if (warning.isEmpty()) {
         onAccepted();

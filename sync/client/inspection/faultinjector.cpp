@@ -194,7 +194,8 @@ private:
 
     void finishRequest()
     {
-        if (--m_unfinishedCount > 0)
+        --m_unfinishedCount;
+        if (m_unfinishedCount > 0)
             return;
         if (m_latency > 0ms)
             deliverLater();
