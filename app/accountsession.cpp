@@ -40,6 +40,28 @@ void wakeOnNetworkChange(SyncService &service)
                      });
 }
 
+/// Reads the parts of the view state that are in the database. The time grows with the length of the queue.
+ViewState readStoreState(const RecordStore &store)
+{
+    ViewState state;
+    if (const auto summary = store.queueSummary())
+        state.queue = *summary;
+    else
+        state.lastErrorCode = QStringLiteral("STORE_FAILED");
+    state.isQueueKnown = state.lastErrorCode.isEmpty();
+    if (const auto counts = store.recordCounts())
+        state.entryCounts = *counts;
+    if (state.entryCounts.needAttention > 0) {
+        if (const auto causes = store.failureGroups())
+            state.failureGroups = *causes;
+    }
+    if (const auto hasPulled = store.hasPulled())
+        state.hasPulled = *hasPulled;
+    if (const auto invalidRecords = store.invalidRecords())
+        state.invalidRecordCount = invalidRecords->size();
+    return state;
+}
+
 } // namespace
 
 Result<std::unique_ptr<AccountSession>> AccountSession::open(const ProfilePaths &paths,
@@ -48,22 +70,24 @@ Result<std::unique_ptr<AccountSession>> AccountSession::open(const ProfilePaths 
                                                              Random &random)
 {
     TRY_ASSIGN(auto store, EntryStore::open(paths.databasePath(), account.id, clock, random));
-    return std::unique_ptr<AccountSession>(new AccountSession(std::move(store), credentials, clock));
+    return std::unique_ptr<AccountSession>(
+        new AccountSession(paths.databasePath(), std::move(store), credentials, clock));
 }
 
-AccountSession::AccountSession(std::unique_ptr<EntryStore> store, CredentialScope credentials,
-                               const Clock &clock)
-    : m_credentials(std::move(credentials)),
+AccountSession::AccountSession(QString databasePath, std::unique_ptr<EntryStore> store,
+                               CredentialScope credentials, const Clock &clock)
+    : m_databasePath(std::move(databasePath)),
+      m_credentials(std::move(credentials)),
       m_store(std::move(store)),
       m_model(std::make_unique<EntryTableModel>(*m_store, clock))
 {
     m_viewStateTimer.setSingleShot(true);
     m_viewStateTimer.setInterval(viewStateInterval);
-    connect(&m_viewStateTimer, &QTimer::timeout, this, &AccountSession::viewStateChanged);
+    connect(&m_viewStateTimer, &QTimer::timeout, this, &AccountSession::updateViewStateInBackground);
     connect(m_store.get(), &EntryStore::recordsChanged, this, &AccountSession::recordsChanged);
     connect(this, &AccountSession::recordsChanged, m_model.get(), &EntryTableModel::recordsChanged);
-    connect(this, &AccountSession::recordsChanged, this, &AccountSession::scheduleViewStateChanged);
-    connect(m_store.get(), &EntryStore::undoStateChanged, this, &AccountSession::viewStateChanged);
+    connect(this, &AccountSession::recordsChanged, this, &AccountSession::scheduleViewStateUpdate);
+    connect(m_store.get(), &EntryStore::undoStateChanged, this, &AccountSession::updateViewState);
 }
 
 AccountSession::~AccountSession() = default;
@@ -84,9 +108,9 @@ void AccountSession::startService(const ProfilePaths &paths, bool workingOffline
     configuration.transportDecorator = transportDecorator();
     m_service = std::make_unique<SyncService>(configuration);
     connect(m_service.get(), &SyncService::recordsChanged, this, &AccountSession::recordsChanged);
-    connect(m_service.get(), &SyncService::statusChanged, this, &AccountSession::scheduleViewStateChanged);
+    connect(m_service.get(), &SyncService::statusChanged, this, &AccountSession::scheduleViewStateUpdate);
     connect(m_service.get(), &SyncService::storeFailed, this, &AccountSession::storeFailed);
-    connect(&injector, &FaultInjector::faultHit, this, &AccountSession::scheduleViewStateChanged);
+    connect(&injector, &FaultInjector::faultHit, this, &AccountSession::scheduleViewStateUpdate);
     connect(m_store.get(), &EntryStore::operationQueued, m_service.get(),
             [service = m_service.get()] { service->wake(AttemptTrigger::NewOperation); });
     wakeOnNetworkChange(*m_service);
@@ -95,26 +119,13 @@ void AccountSession::startService(const ProfilePaths &paths, bool workingOffline
     m_service->start();
 }
 
-ViewState AccountSession::viewState() const
+ViewState AccountSession::viewState() const { return withSessionState(readStoreState(*m_store)); }
+
+/// Adds the state of the undo stack and the sync service to \p state.
+ViewState AccountSession::withSessionState(ViewState state) const
 {
-    ViewState state;
     state.account = m_store->account();
     state.connection = ViewState::Connection::NoAccount;
-    if (const auto summary = m_store->queueSummary())
-        state.queue = *summary;
-    else
-        state.lastErrorCode = QStringLiteral("STORE_FAILED");
-    state.isQueueKnown = state.lastErrorCode.isEmpty();
-    if (const auto counts = m_store->recordCounts())
-        state.entryCounts = *counts;
-    if (state.entryCounts.needAttention > 0) {
-        if (const auto causes = m_store->failureGroups())
-            state.failureGroups = *causes;
-    }
-    if (const auto hasPulled = m_store->hasPulled())
-        state.hasPulled = *hasPulled;
-    if (const auto invalidRecords = m_store->invalidRecords())
-        state.invalidRecordCount = invalidRecords->size();
     state.undo = m_store->undoState();
     state.nextAttemptAt = state.queue.nextAttemptAt;
     if (!m_service)
@@ -147,7 +158,7 @@ void AccountSession::setFaults(const QList<Fault> &faults)
     else if (!faults.isEmpty() && faults.first().appliesTo(RequestPurpose{RequestPurpose::Kind::Pull}))
         m_service->wake(
             AttemptTrigger::Reconnected); // Replaces the long poll, which the new fault has missed.
-    Q_EMIT viewStateChanged();
+    updateViewState();
 }
 
 void AccountSession::setSingleStepping(bool enabled)
@@ -155,7 +166,7 @@ void AccountSession::setSingleStepping(bool enabled)
     if (!m_service || std::exchange(m_isSingleStepping, enabled) == enabled)
         return;
     m_service->setSingleStepping(enabled);
-    Q_EMIT viewStateChanged();
+    updateViewState();
 }
 
 TransportDecorator AccountSession::transportDecorator() const
@@ -163,7 +174,30 @@ TransportDecorator AccountSession::transportDecorator() const
     return m_faultInjector ? m_faultInjector->decorator() : TransportDecorator();
 }
 
-void AccountSession::scheduleViewStateChanged()
+void AccountSession::updateViewState()
+{
+    m_viewStateReader.abandonAll(); // Its result would be older.
+    Q_EMIT viewStateChanged(viewState());
+}
+
+void AccountSession::updateViewStateInBackground()
+{
+    if (m_viewStateReader.isBusy())
+        return m_viewStateTimer.start();
+    m_viewStateReader.run(
+        [path = m_databasePath, id = account().id](JobPromise &) -> Result<ViewState> {
+            SystemClock clock;
+            SystemRandom random;
+            TRY_ASSIGN(const auto store, EntryStore::open(path, id, clock, random));
+            return readStoreState(*store);
+        },
+        [this](const Result<ViewState> &state, bool) {
+            // The open connection may still work if a new one cannot be opened.
+            Q_EMIT viewStateChanged(state ? withSessionState(*state) : viewState());
+        });
+}
+
+void AccountSession::scheduleViewStateUpdate()
 {
     if (!m_viewStateTimer.isActive())
         m_viewStateTimer.start();
@@ -176,7 +210,7 @@ void AccountSession::reload(AttemptTrigger trigger)
         m_service->resumeAfterSignIn(); // Another process may have signed in.
     else if (m_service)
         m_service->wake(trigger);
-    scheduleViewStateChanged();
+    scheduleViewStateUpdate();
 }
 
 } // namespace daybook

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "app/jobs/jobqueue.h"
 #include "app/profile/profilepaths.h"
 #include "models/items/entrytablemodel.h"
 #include "models/store/entrystore.h"
@@ -58,13 +59,20 @@ public:
 Q_SIGNALS:
     /// Emitted for changes by the user and by the sync service.
     void recordsChanged(const QList<daybook::RecordId> &ids);
-    void viewStateChanged();
+    /// Emitted immediately after a user action. Changes by the sync service are read in the background and
+    /// reported at most ten times per second.
+    void viewStateChanged(const daybook::ViewState &state);
     void storeFailed(const daybook::Error &error); ///< Emitted if the sync service cannot use the database.
 
 private:
-    AccountSession(std::unique_ptr<EntryStore> store, CredentialScope credentials, const Clock &clock);
-    void scheduleViewStateChanged();
+    AccountSession(QString databasePath, std::unique_ptr<EntryStore> store, CredentialScope credentials,
+                   const Clock &clock);
+    ViewState withSessionState(ViewState state) const;
+    void updateViewState();
+    void updateViewStateInBackground();
+    void scheduleViewStateUpdate();
 
+    QString m_databasePath;
     CredentialScope m_credentials;
     std::unique_ptr<EntryStore> m_store;
     std::unique_ptr<EntryTableModel> m_model;
@@ -72,6 +80,7 @@ private:
     bool m_isSingleStepping = false;
     std::unique_ptr<SyncService> m_service;
     QTimer m_viewStateTimer; ///< Limits the rate of viewStateChanged() while the queue drains.
+    JobQueue m_viewStateReader;
 };
 
 } // namespace daybook

@@ -139,7 +139,7 @@ void Application::connectSingleInstance()
 void Application::attachSession()
 {
     AccountSession *session = m_sessions.session();
-    connect(session, &AccountSession::viewStateChanged, this, &Application::updateViewState);
+    connect(session, &AccountSession::viewStateChanged, this, &Application::showViewState);
     connect(session, &AccountSession::storeFailed, &m_window, &MainWindow::syncFailed);
     connect(session, &AccountSession::storeFailed, this, &Application::offerRecovery);
     connect(&session->model(), &EntryTableModel::readFailed, this, &Application::offerRecovery);
@@ -186,9 +186,11 @@ void Application::offerRecovery(const Error &error)
     dialog->open();
 }
 
-void Application::updateViewState()
+void Application::updateViewState() { showViewState(m_sessions.session()->viewState()); }
+
+/// Adds the state of the controllers to \p state, which describes the session, and passes it to the window.
+void Application::showViewState(ViewState state)
 {
-    ViewState state = m_sessions.session()->viewState();
     state.localEntryCount = m_accounts.localEntryCount();
     state.hasReplacedEntries = m_accounts.hasReplacedEntries();
     state.isBulkEditRunning = m_entries.isBulkEditRunning();

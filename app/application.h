@@ -61,6 +61,7 @@ private:
     void attachSession();
     void detachSession();
     void updateViewState();
+    void showViewState(ViewState state);
     void setTheme(Theme theme);
     void showError(const Error &error);
     void offerRecovery(const Error &error);

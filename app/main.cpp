@@ -102,7 +102,7 @@ std::optional<Options> parseOptions()
     return options;
 }
 
-/// Selects the offscreen platform for a scenario that nobody watches. Call this before QApplication exists.
+/// Selects the offscreen platform for --scenario without --watch. Call this before QApplication exists.
 void hideUnwatchedScenario(int argc, char **argv)
 {
     const auto hasOption = [&](const char *name) {

@@ -625,7 +625,7 @@ void ArgumentParser::addSyncCommands()
 
     command = addCommand("watch", runWatch, "Print the state changes of operations as they happen",
                          {"--json", "--timeout 60"},
-                         "Reports what other processes do, and does not sync. With --json, each line is\n"
+                         "Reports changes by other processes, and does not sync. With --json, each line is\n"
                          "one object. Press Ctrl+C to stop.");
     addOption(command, "--timeout", "SECONDS", "Stop after this time", m_arguments.watchSeconds,
               parsePositive);

@@ -67,8 +67,7 @@ public:
         CredentialScope credentials;
         TRY_ASSIGN(auto session, AccountSession::open(m_folder, account, credentials, m_clock, m_random));
         m_session = std::move(session);
-        connect(m_session.get(), &AccountSession::viewStateChanged, this,
-                [this] { m_window.setViewState(m_session->viewState()); });
+        connect(m_session.get(), &AccountSession::viewStateChanged, &m_window, &MainWindow::setViewState);
         connect(m_session.get(), &AccountSession::recordsChanged, &m_loader,
                 &StatisticsLoader::scheduleReload);
         m_loader.setAccount(account.id);
@@ -286,9 +285,11 @@ int runInspect(const QStringList &arguments)
             table->setCurrentIndex(table->model()->index(table->model()->rowCount() - 1, 0));
         else if (step == browsingSteps)
             session.setSingleStepping(false);
-        else if (const auto queue = session.store().queueSummary(); queue && queue->unfinished() == 0)
-            QApplication::exit();
         ++step;
+    });
+    QObject::connect(&session, &AccountSession::viewStateChanged, &application, [](const ViewState &state) {
+        if (state.isQueueKnown && state.queue.unfinished() == 0)
+            QApplication::exit();
     });
     QObject::connect(&application.sessions(), &SessionController::signInFailed, &application,
                      [](const Error &error) { QApplication::exit(fail(error)); });

@@ -29,7 +29,7 @@ public:
 
 Q_SIGNALS:
     void addRequested(const daybook::Fault &fault);
-    /// The active fault may have fewer remaining hits than \p fault by now.
+    /// The active fault may have fewer remaining hits than \p fault.
     void removeRequested(const daybook::Fault &fault);
 
 private:

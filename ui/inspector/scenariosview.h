@@ -12,7 +12,7 @@ struct ScenarioInfo
 {
     QString name;        ///< the argument of `daybook --scenario`
     QString title;       ///< translated
-    QString expectation; ///< translated sentences that say what happens and what to expect
+    QString expectation; ///< translated sentences with the steps and the expected result
 };
 
 /// Lists the scenarios with a Run button for each, and shows their expectation and output.

@@ -12,7 +12,7 @@ namespace daybook::tst_trafficlog {
 
 using namespace Qt::StringLiterals;
 
-/// Tests what the traffic log records, and its export as an HTTP Archive.
+/// Tests the contents of the traffic log, and its export as an HTTP Archive.
 class TestTrafficLog : public QObject
 {
     Q_OBJECT
