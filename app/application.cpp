@@ -4,6 +4,7 @@
 #include "ui/presentation/errortext.h"
 
 #include <QCoreApplication>
+#include <QFileInfo>
 
 #include <utility>
 
@@ -48,7 +49,6 @@ Result<void> Application::start()
     m_window.show();
     m_accounts.startMaintenance();
     m_backups.startSnapshots();
-    m_secondDevice.close(); // Removes a profile that a crash has left behind.
     return {};
 }
 
@@ -107,10 +107,7 @@ void Application::connectInspector()
         m_isRecoveryOffered = false; // The user ran the check, so offer recovery again.
         offerRecovery(error);
     });
-    connect(&m_inspector, &InspectorController::secondDeviceRequested, this, [this] {
-        if (const auto opened = m_secondDevice.open(*m_sessions.session()); !opened)
-            m_window.requestFailed(opened.error());
-    });
+    connect(&m_inspector, &InspectorController::secondDeviceRequested, this, &Application::openSecondDevice);
     connect(&m_secondDevice, &SecondDevice::stateChanged, this, &Application::updateViewState);
     connect(&m_sessions, &SessionController::signedIn, this, [this] {
         if (Application *second = m_secondDevice.application()) // It shares the renewed session.
@@ -150,13 +147,21 @@ void Application::attachSession()
     m_comparison.setSession(session);
     m_accounts.updateLocalEntryCount();
     m_inspector.setSession(session);
+    // A remaining profile may have unsynced changes. Its window opens after the main window.
+    if (QFileInfo::exists(m_paths.secondDevicePath(session->account().id)))
+        QTimer::singleShot(0, session, [this] { openSecondDevice(); });
+}
+
+void Application::openSecondDevice()
+{
+    if (const auto opened = m_secondDevice.open(*m_sessions.session()); !opened)
+        m_window.requestFailed(opened.error());
 }
 
 /// Abandons the session's background jobs, so that their results cannot reach the next account.
 void Application::detachSession()
 {
-    if (m_secondDevice.application())
-        m_secondDevice.close();
+    m_secondDevice.close();
     m_trackers.setSession(nullptr);
     m_reports.setStore(nullptr);
     m_inspector.setSession(nullptr);
@@ -195,7 +200,7 @@ void Application::showViewState(ViewState state)
     state.hasReplacedEntries = m_accounts.hasReplacedEntries();
     state.isBulkEditRunning = m_entries.isBulkEditRunning();
     state.isTemporaryProfile = m_isTemporary;
-    state.temporaryUnsyncedCount = m_isTemporary ? state.queue.unfinished() : m_secondDevice.unsyncedCount();
+    state.secondDeviceUnsyncedCount = m_secondDevice.unsyncedCount();
     if (m_window.isSigningOut())
         if (const auto count = m_sessions.session()->store().awaitingResponseCount())
             state.unacknowledgedCount = *count;

@@ -60,6 +60,7 @@ private:
 
     void attachSession();
     void detachSession();
+    void openSecondDevice();
     void updateViewState();
     void showViewState(ViewState state);
     void setTheme(Theme theme);

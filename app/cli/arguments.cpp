@@ -57,9 +57,10 @@ constexpr const char *faultHelp = R"(Faults:
   endless-reply  The response does not end within the 30 s timeout
   latency=MS     The response is delayed by MS milliseconds
   status=CODE[,retry-after=S]
-                 The request is rejected with this HTTP status. 412 simulates
-                 one concurrent edit per entry. 404, 410, 425, 502 and 504
-                 simulate a gateway error and are retried.
+                 The client receives this HTTP status. For 412, the server
+                 rejects an invalid version, once per record. 404, 410, 425,
+                 502, 504, and 503 without retry-after, simulate a gateway
+                 error and are retried.
   html           A captive portal page replaces the response
   duplicate      The server receives the request twice at once
   late           The request seems lost, and arrives after its retry

@@ -13,8 +13,7 @@ SecondDevice::SecondDevice(ProfilePaths paths, QObject *parent) : QObject(parent
 SecondDevice::~SecondDevice()
 {
     blockSignals(true);
-    if (m_application)
-        close();
+    close();
 }
 
 Result<void> SecondDevice::open(const AccountSession &session)
@@ -23,15 +22,24 @@ Result<void> SecondDevice::open(const AccountSession &session)
     if (created)
         m_application->window().showAndActivate();
     else
-        close();
+        m_application.reset();
     return created;
 }
 
 void SecondDevice::close()
 {
+    if (m_application && unsyncedCount() == 0)
+        discard();
     m_application.reset();
-    if (!QFile::remove(m_paths.secondDevicePath())) // Removes a symbolic link without following it.
-        QDir(m_paths.secondDevicePath()).removeRecursively();
+}
+
+/// Closes the window and deletes its profile.
+void SecondDevice::discard()
+{
+    const QString path = m_paths.secondDevicePath(m_application->sessions().session()->account().id);
+    m_application.reset();
+    if (!QFile::remove(path)) // Removes a symbolic link without following it.
+        QDir(path).removeRecursively();
     Q_EMIT stateChanged();
 }
 
@@ -42,8 +50,7 @@ qint64 SecondDevice::unsyncedCount() const
 
 Result<void> SecondDevice::createApplication(const AccountSession &session)
 {
-    const ProfilePaths profile(m_paths.secondDevicePath() + u'/' +
-                               QString::number(session.account().id.key()));
+    const ProfilePaths profile(m_paths.secondDevicePath(session.account().id));
     TRY(setCurrentAccount(profile, session.account()));
     // The file exists only if the user has trusted a certificate.
     QFile::copy(m_paths.certificatesPath(), profile.certificatesPath());
@@ -53,7 +60,15 @@ Result<void> SecondDevice::createApplication(const AccountSession &session)
         connect(m_application->sessions().session(), &AccountSession::viewStateChanged, this,
                 &SecondDevice::stateChanged);
     });
-    connect(&m_application->window(), &MainWindow::closed, this, &SecondDevice::close, Qt::QueuedConnection);
+    MainWindow &window = m_application->window();
+    connect(
+        &window, &MainWindow::closed, this,
+        [this] {
+            if (m_application)
+                discard();
+        },
+        Qt::QueuedConnection);
+    window.resize(window.size() * 0.8); // Leaves a part of the main window visible.
     return m_application->startTemporary(
         tr("Second Device"), tr("This is a second device of your account. Its changes sync to your real "
                                 "account. Its temporary profile is deleted when you close this window."));

@@ -15,7 +15,8 @@ class Application;
 /// Runs a second window on a temporary profile of the current account, with its own database and queue.
 ///
 /// The window shares the session of the main window, so it needs no password. The profile is a subfolder of
-/// the data folder, and is deleted when the window closes. Lives on the GUI thread.
+/// the data folder. It is deleted with its unsynced changes only if the user closes this window and
+/// confirms the loss. Lives on the GUI thread.
 class SecondDevice final : public QObject
 {
     Q_OBJECT
@@ -25,14 +26,14 @@ public:
     explicit SecondDevice(ProfilePaths paths, QObject *parent = nullptr);
     ~SecondDevice() override;
 
-    /// Opens the window for the account of \p session, or activates it if it is open.
+    /// Opens the window for the account of \p session, or activates it if it is open. Reuses the profile if
+    /// close() or a crash has left it behind.
     Result<void> open(const AccountSession &session);
-    /// Closes the window without asking, and deletes the profile even if a crashed process has left it
-    /// behind.
+    /// Closes the window if it is open. Keeps the profile if it has unsynced changes.
     void close();
 
     Application *application() { return m_application.get(); } ///< Null while the window is closed.
-    /// Returns the number of changes that close() would lose.
+    /// Returns the number of unsynced changes in the window, or 0 if it is closed.
     qint64 unsyncedCount() const;
 
 Q_SIGNALS:
@@ -40,6 +41,7 @@ Q_SIGNALS:
 
 private:
     Result<void> createApplication(const AccountSession &session);
+    void discard();
 
     ProfilePaths m_paths;
     std::unique_ptr<Application> m_application;

@@ -133,9 +133,7 @@ Result<void> finishRemovals(const ProfilePaths &paths)
         TRY_ASSIGN(const auto pending, AccountRepository(**connection).pendingRemovals());
         for (const Account &account : pending) {
             TRY(SavedImportOptions(paths, account.id).removeAll());
-            // A crash can leave the profile of a second device behind.
-            if (QDir folder(paths.secondDevicePath() + u'/' + QString::number(account.id.key()));
-                !folder.removeRecursively())
+            if (QDir folder(paths.secondDevicePath(account.id)); !folder.removeRecursively())
                 return Error{ErrorKind::StoreReadOnly, QStringLiteral("cannot remove %1").arg(folder.path())};
         }
     }

@@ -27,7 +27,10 @@ QString ProfilePaths::databasePath() const { return m_path + QStringLiteral("/da
 
 QString ProfilePaths::certificatesPath() const { return m_path + QStringLiteral("/certificates.ini"); }
 
-QString ProfilePaths::secondDevicePath() const { return m_path + QStringLiteral("/second-device"); }
+QString ProfilePaths::secondDevicePath(AccountId account) const
+{
+    return m_path + QStringLiteral("/second-device-%1").arg(account.key());
+}
 
 QString ProfilePaths::socketName() const
 {

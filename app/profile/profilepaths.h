@@ -1,5 +1,7 @@
 #pragma once
 
+#include "sync/core/ids.h"
+
 #include <QString>
 
 namespace daybook {
@@ -16,9 +18,8 @@ public:
     const QString &path() const { return m_path; }
     QString databasePath() const;
     QString certificatesPath() const; ///< the file used by TrustedCertificates
-    /// Returns the folder for the temporary profile of a second device. The profile is in a subfolder whose
-    /// name is AccountId::key().
-    QString secondDevicePath() const;
+    /// Returns the folder with the temporary profile of the second device of \p account.
+    QString secondDevicePath(AccountId account) const;
     /// Returns the name of the single-instance socket. The name is a short hash, because the length of a
     /// socket path is limited.
     QString socketName() const;

@@ -12,7 +12,6 @@
 #include <QDeadlineTimer>
 #include <QEventLoop>
 #include <QPixmap>
-#include <QScreen>
 #include <QTextStream>
 
 namespace daybook {
@@ -60,8 +59,8 @@ Result<void> ScenarioRun::start(const QString &title, const QString &expectation
     m_application = std::make_unique<Application>(m_paths);
     MainWindow &window = m_application->window();
     connect(&window, &MainWindow::closed, this, &ScenarioRun::stop);
-    window.resize(m_isWatched ? scenarioWindowSize.boundedTo(window.screen()->availableSize())
-                              : scenarioWindowSize);
+    if (!m_isWatched) // The default size fits the screen.
+        window.resize(scenarioWindowSize);
     TRY(m_application->startTemporary(tr("Scenario: %1").arg(title), expectation));
     window.setInspectorVisible(true);
     TRY(signIn(scenarioUsername));
@@ -140,7 +139,7 @@ Result<void> ScenarioRun::signIn(const QString &username)
     const QObject context;
     connect(&sessions, &SessionController::signInFailed, &context,
             [&error](const Error &failure) { error = failure; });
-    // Signing up again with the same password succeeds.
+    // If the account exists and has this password, signUp() only signs in.
     sessions.signUp(m_serverUrl.toString(), username, m_password, {}, true);
     TRY(waitUntil(tr("The account is signed in."), [&] {
         return error ||

@@ -417,6 +417,13 @@
             <numerusform>%Ln unsynced changes in a temporary profile will be lost.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The second device has %Ln unsynced change(s).</source>
+        <translation>
+            <numerusform>The second device has %Ln unsynced change.</numerusform>
+            <numerusform>The second device has %Ln unsynced changes.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>daybook::OverviewPage</name>

@@ -4860,6 +4860,12 @@ Sign in to sync your entries with other devices.</source>
         <source>You are still signed in because Daybook could not check for unsynced changes. Check the database in the Diagnostics tab of the Sync Inspector.</source>
         <translation>동기화되지 않은 변경 사항을 확인할 수 없어 로그인 상태가 유지됩니다. 동기화 검사기의 진단 탭에서 데이터베이스를 검사하세요.</translation>
     </message>
+    <message numerus="yes">
+        <source>The second device has %Ln unsynced change(s).</source>
+        <translation>
+            <numerusform>두 번째 기기에 동기화되지 않은 변경 사항이 %Ln개 있습니다.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>daybook::NotificationPolicy</name>
@@ -6213,6 +6219,10 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>Open this account in a second window, on a temporary profile</source>
         <translation>임시 프로필을 사용하는 두 번째 창에서 이 계정을 엽니다</translation>
+    </message>
+    <message>
+        <source>Sign in to simulate network faults.</source>
+        <translation>네트워크 장애를 시뮬레이션하려면 로그인하세요.</translation>
     </message>
 </context>
 <context>

@@ -34,8 +34,8 @@ QString listChoices(const Choices &choices)
     return QStringLiteral("%1 or %2").arg(texts.join(QLatin1StringView(", ")), last);
 }
 
-/// Returns true if \p fault affects only requests that contain operations. A repeated pull has no effect, and
-/// the server treats a repeated token refresh as the replacement of the tokens that the client has received.
+/// Returns true if \p fault affects only requests that contain operations. This includes `duplicate` and
+/// `late`: a copy of a pull has no effect, and a copy of a token refresh would end the session.
 bool requiresOperations(const Fault &fault)
 {
     return fault.kind == Fault::Kind::Duplicate || fault.kind == Fault::Kind::Late ||
@@ -169,7 +169,9 @@ Result<void> applyFaultOption(Fault &fault, QStringView text)
 
 Result<Fault> Fault::fromText(const QString &text)
 {
-    const QList<QStringView> parts = QStringView(text).split(QLatin1Char(','));
+    QList<QStringView> parts = QStringView(text).split(QLatin1Char(','));
+    for (QStringView &part : parts)
+        part = part.trimmed();
     TRY_ASSIGN(Fault fault, parseFaultKind(parts.first()));
     QList<QStringView> seen;
     for (qsizetype i = 1; i < parts.size(); ++i) {

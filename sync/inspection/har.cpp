@@ -4,7 +4,9 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QRegularExpression>
 #include <QUrlQuery>
+#include <QUuid>
 
 namespace daybook {
 
@@ -46,6 +48,20 @@ QString harBodyText(const QByteArray &body, HarContent content)
         return u"[omitted]"_s;
     return QString::fromUtf8(
         QJsonDocument(withoutUserData(json.object()).toObject()).toJson(QJsonDocument::Compact));
+}
+
+/// Replaces each name-based UUID (RFC 9562, version 5) in \p json with a pseudonym. Such an id is a hash of
+/// user data, such as the name of a tracker, so a reader could use it to confirm a guess.
+QByteArray withoutNameBasedIds(const QByteArray &json)
+{
+    static const QRegularExpression pattern(
+        u"[0-9a-f]{8}-[0-9a-f]{4}-5[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}"_s);
+    const QUuid salt = QUuid::createUuid();
+    QByteArray result = json;
+    for (const QRegularExpressionMatch &match : pattern.globalMatch(QString::fromLatin1(json)))
+        result.replace(match.capturedStart(), match.capturedLength(),
+                       QUuid::createUuidV5(salt, match.captured()).toByteArray(QUuid::WithoutBraces));
+    return result;
 }
 
 QJsonObject harPair(const QString &name, const QString &value)
@@ -118,7 +134,8 @@ QByteArray toHar(const QList<HttpExchange> &exchanges, HarContent content)
     const QJsonObject creator{{u"name"_s, QCoreApplication::applicationName()},
                               {u"version"_s, QCoreApplication::applicationVersion()}};
     const QJsonObject log{{u"version"_s, u"1.2"_s}, {u"creator"_s, creator}, {u"entries"_s, entries}};
-    return QJsonDocument(QJsonObject{{u"log"_s, log}}).toJson();
+    const QByteArray json = QJsonDocument(QJsonObject{{u"log"_s, log}}).toJson();
+    return content == HarContent::Complete ? json : withoutNameBasedIds(json);
 }
 
 } // namespace daybook

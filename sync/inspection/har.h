@@ -6,7 +6,7 @@ namespace daybook {
 
 /// Selects how much of the bodies toHar() exports.
 enum class HarContent {
-    ProtocolOnly, ///< ids, versions and error codes; no values, notes or names
+    ProtocolOnly, ///< ids, versions and error codes; no values, notes, names or ids derived from them
     Complete,
 };
 

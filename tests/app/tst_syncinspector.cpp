@@ -11,6 +11,7 @@
 #include "ui/inspector/trafficview.h"
 #include "ui/widgets/inlinemessage.h"
 
+#include <QCheckBox>
 #include <QComboBox>
 #include <QTemporaryDir>
 #include <QTreeWidget>
@@ -35,6 +36,7 @@ private Q_SLOTS:
         QVERIFY(m_application->start());
         driver().signIn(m_server->url(), u"ana"_s, m_password);
         WAIT_VERIFY(isSynced(*m_application));
+        m_account = session().account().id;
         QVERIFY(!window().findChild<SyncInspector *>());
         driver().trigger("syncInspectorAction");
         QVERIFY(window().inspector().isVisible());
@@ -211,8 +213,10 @@ private Q_SLOTS:
         addFault(u"html"_s);
         driver().trigger("secondDeviceAction");
         WAIT_VERIFY(queue().rowCount() == 1 && !pushRows().isEmpty());
+        WindowDriver::click(window(), "includeValuesCheckBox");
         driver().signOut();
         QCOMPARE(queue().rowCount(), 0);
+        QVERIFY(!childNamed<QCheckBox>(window(), "includeValuesCheckBox")->isChecked());
         QCOMPARE(traffic().rowCount(), 0);
         QVERIFY(injector().log().exchanges().isEmpty() && injector().faults().isEmpty());
         QVERIFY(!window().findChild<FaultBanner *>()->isVisible());
@@ -228,17 +232,25 @@ private Q_SLOTS:
         QVERIFY(injector().log().exchanges().isEmpty());
     }
 
-    void removesProfileOfSecondDeviceAfterCrash()
+    void reopensSecondDeviceWithUnsyncedChanges()
     {
-        const AccountId id = session().account().id;
+        addUnsyncedEntryOnSecondDevice();
         m_application.reset();
-        const QString leftover = secondDeviceFolder() + u'/' + QString::number(id.key());
-        QVERIFY(QDir().mkpath(leftover));
-        QVERIFY(scheduleRemoval(paths(), id, true) && finishRemovals(paths()));
-        QVERIFY(!QFile::exists(leftover));
+        m_application = std::make_unique<Application>(paths());
+        QVERIFY(m_application->start());
+        WAIT_VERIFY(m_application->secondDevice().application());
+        WindowDriver(*m_application->secondDevice().application()).setWorkingOffline(false);
+        WAIT_COMPARE(storedNotes(*m_application), QStringList{u"unsynced"_s});
+    }
 
-        QVERIFY(QDir().mkpath(leftover));
-        QVERIFY(Application(paths()).start());
+    void hidesSecondDeviceAfterSignOutAndRemovesItWithAccount()
+    {
+        addUnsyncedEntryOnSecondDevice();
+        m_application->sessions().signOut();
+        QCoreApplication::processEvents();
+        QVERIFY(!m_application->secondDevice().application() && QFile::exists(secondDeviceFolder()));
+        m_application.reset();
+        QVERIFY(scheduleRemoval(paths(), m_account, true) && finishRemovals(paths()));
         QVERIFY(!QFile::exists(secondDeviceFolder()));
     }
 
@@ -288,7 +300,7 @@ private Q_SLOTS:
 
 private:
     ProfilePaths paths() const { return ProfilePaths(m_folder->filePath(u"data"_s)); }
-    QString secondDeviceFolder() const { return paths().secondDevicePath(); }
+    QString secondDeviceFolder() const { return paths().secondDevicePath(m_account); }
     WindowDriver driver() const { return WindowDriver(*m_application); }
     MainWindow &window() const { return m_application->window(); }
     AccountSession &session() const { return *m_application->sessions().session(); }
@@ -298,6 +310,14 @@ private:
     InspectorTable &trafficTable() const { return *childNamed<InspectorTable>(window(), "trafficTable"); }
     QueueModel &queue() const { return *qobject_cast<QueueModel *>(queueTable().model()); }
     TrafficModel &traffic() const { return *qobject_cast<TrafficModel *>(trafficTable().model()); }
+
+    void addUnsyncedEntryOnSecondDevice()
+    {
+        driver().trigger("secondDeviceAction");
+        Application &second = *m_application->secondDevice().application();
+        WindowDriver(second).setWorkingOffline(true);
+        addEntry(second, u"unsynced"_s);
+    }
 
     static bool isSynced(Application &application)
     {
@@ -353,6 +373,7 @@ private:
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<ServerProcess> m_server;
     std::unique_ptr<Application> m_application;
+    AccountId m_account;
 };
 
 DAYBOOK_TEST(TestSyncInspector)

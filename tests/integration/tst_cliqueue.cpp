@@ -86,6 +86,17 @@ private Q_SLOTS:
                  (QHash<QString, SystemFixture::ServerEntry>{{id, {1000, 1, false}}}));
     }
 
+    void gatewayErrorForOneRecordDoesNotBlockOthers()
+    {
+        const SystemFixture fixture;
+        QVERIFY(fixture.isReady());
+        const QString blocked = fixture.addEntry(u"1"_s);
+        const QStringList others{fixture.addEntry(u"2"_s), fixture.addEntry(u"3"_s)};
+        QCOMPARE(fixture.sync({u"--fault=status=503,record="_s + blocked}).exitCode, 3);
+        QCOMPARE(fixture.serverEntries().size(), others.size());
+        QVERIFY(!fixture.serverEntries().contains(blocked));
+    }
+
     void faultsReachPullsAndReceipts()
     {
         const SystemFixture fixture;

@@ -29,7 +29,7 @@ public:
 
 Q_SIGNALS:
     void addRequested(const daybook::Fault &fault);
-    /// The active fault may have fewer remaining hits than \p fault.
+    /// Requests the removal of \p fault. Requests may have reduced its remaining hits since it was listed.
     void removeRequested(const daybook::Fault &fault);
 
 private:

@@ -27,7 +27,7 @@ public:
 
     void setOperations(const QList<Operation> &operations);
     const Operation &operationAt(int row) const { return m_operations.at(row); }
-    /// Sets the names and units with which later rows describe their entries.
+    /// Sets the trackers whose names and units appear in the Record column. Does not repaint the rows.
     void setTrackers(const TrackerList &trackers) { m_trackers = trackers; }
 
     bool isRelated(int row) const override;

@@ -61,7 +61,8 @@ private:
     QPushButton *m_discardButton;
     InspectorTable *m_table;
     bool m_hasMore = false;
-    bool m_isRecordRequested = false; ///< the next rows have the operations of a newly highlighted record
+    /// True if the next setOperations() must scroll to the highlighted record.
+    bool m_isRecordRequested = false;
 };
 
 } // namespace daybook

@@ -131,6 +131,7 @@ void SyncInspector::setViewState(const ViewState &viewState)
     m_queue->setSummary(viewState.queue);
     m_faults->setFaults(viewState.faults);
     m_faults->setEnabled(hasServer);
+    m_faults->setToolTip(hasServer ? QString() : tr("Sign in to simulate network faults."));
     m_pauseAction->setEnabled(hasServer);
     m_pauseAction->setChecked(viewState.isSingleStepping);
     m_stepAction->setEnabled(viewState.isSingleStepping && viewState.connection != WorkingOffline &&
@@ -153,7 +154,7 @@ void SyncInspector::reset()
     closeFileDialogs(*this);
     setSelectedRecord({});
     m_queue->reset();
-    m_traffic->setExchanges({});
+    m_traffic->reset();
     m_diagnostics->setMetrics({});
 }
 

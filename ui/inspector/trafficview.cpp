@@ -39,8 +39,11 @@ TrafficView::TrafficView(QWidget *parent)
     connect(m_detailsButton, &QPushButton::toggled, this, [this](bool checked) {
         m_details->setVisible(checked);
         updateDetails();
-        m_table->scrollTo(m_model.index(m_table->selectedRow(), 0));
     });
+    // The table shrinks after this signal, so the scrolling is queued.
+    connect(
+        m_detailsButton, &QPushButton::toggled, this,
+        [this] { m_table->scrollTo(m_model.index(m_table->selectedRow(), 0)); }, Qt::QueuedConnection);
 }
 
 void TrafficView::setupUi()
@@ -94,6 +97,12 @@ void TrafficView::setExchanges(const QList<HttpExchange> &exchanges)
 }
 
 void TrafficView::highlight(const QSet<QUuid> &ids) { m_table->highlight(ids); }
+
+void TrafficView::reset()
+{
+    setExchanges({});
+    m_includeValues->setChecked(false);
+}
 
 /// Replaces the text only if it has changed, which preserves the scroll position.
 void TrafficView::updateDetails()

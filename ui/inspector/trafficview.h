@@ -25,6 +25,8 @@ public:
     void setExchanges(const QList<HttpExchange> &exchanges);
     /// Highlights the requests that refer to a record or an operation in \p ids.
     void highlight(const QSet<QUuid> &ids);
+    /// Removes all rows, and restores the default export option.
+    void reset();
 
 Q_SIGNALS:
     void requestSelected(const daybook::RequestPurpose &purpose);
@@ -41,7 +43,8 @@ private:
     QPlainTextEdit *m_details;
     QPushButton *m_detailsButton;
     QCheckBox *m_includeValues;
-    std::pair<qint64, bool> m_shownExchange; ///< the number in m_details, and whether it was finished
+    /// HttpExchange::number of the exchange in m_details, and whether that exchange had finished.
+    std::pair<qint64, bool> m_shownExchange;
 };
 
 } // namespace daybook

@@ -469,6 +469,8 @@ void MainWindow::closeEvent(QCloseEvent *event)
         Q_EMIT uiStateChanged();
         event->ignore();
         hide();
+    } else if (m_isSessionEnding && m_viewState.isTemporaryProfile) {
+        event->accept(); // Emitting closed() would delete the profile without a confirmation.
     } else {
         event->setAccepted(confirmQuit());
     }
@@ -795,7 +797,10 @@ QString MainWindow::pendingWorkWarning(bool discardsInput) const
     if (m_viewState.isBulkEditRunning)
         warnings << tr("A bulk change is still running. The remaining entries will not be changed.");
     warnings << m_importExport->pendingWorkWarning();
-    if (const auto count = static_cast<int>(m_viewState.temporaryUnsyncedCount); count > 0)
+    if (const auto count = static_cast<int>(m_viewState.secondDeviceUnsyncedCount); count > 0)
+        warnings << tr("The second device has %Ln unsynced change(s).", nullptr, count);
+    if (const auto count = static_cast<int>(m_viewState.queue.unfinished());
+        m_viewState.isTemporaryProfile && count > 0)
         warnings << tr("%Ln unsynced change(s) in a temporary profile will be lost.", nullptr, count);
     if (discardsInput &&
         (m_pages->hasUnsavedChanges() || (m_dialogs->editor() && m_dialogs->editor()->hasUnsavedChanges())))

@@ -47,11 +47,11 @@ struct ViewState
     UndoState undo;
     std::optional<Instant> lastSyncedAt;
     std::optional<Instant> nextAttemptAt;
-    QString lastErrorCode;             ///< Empty after a success.
-    QList<Fault> faults;               ///< The active simulated faults.
-    bool isSingleStepping = false;     ///< Syncing is paused in the Sync Inspector.
-    bool isTemporaryProfile = false;   ///< The window is a second device or runs a scenario.
-    qint64 temporaryUnsyncedCount = 0; ///< Changes in temporary profiles that closing the account would lose.
+    QString lastErrorCode;                ///< Empty after a success.
+    QList<Fault> faults;                  ///< The active simulated faults.
+    bool isSingleStepping = false;        ///< Syncing is paused in the Sync Inspector.
+    bool isTemporaryProfile = false;      ///< The window is a second device or runs a scenario.
+    qint64 secondDeviceUnsyncedCount = 0; ///< Unfinished operations in the window of the second device.
 
     /// Returns the number of deleted entries that a server restore has brought back.
     qint64 lostDeletionCount() const

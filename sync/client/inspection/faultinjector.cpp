@@ -290,10 +290,10 @@ QList<Fault> FaultInjector::consumeFaults(TransportRequest &request)
     return triggered;
 }
 
-/// Returns true and consumes one hit if \p active triggers for \p request.
+/// Returns true if \p active triggers for \p request, and counts the hit unless onlySplitsBatch() applies.
 ///
-/// Two faults depend on the client's next request, and must not affect that request too: `late` applies once
-/// per operation, and `status=412` once per record, because the client reacts with a new operation.
+/// `late` triggers once per operation, so that the retry reaches the server. `status=412` triggers once per
+/// record, so that the operation that follows the merge succeeds.
 bool FaultInjector::tryTrigger(ActiveFault &active, TransportRequest &request)
 {
     Fault &fault = active.fault;

@@ -38,6 +38,8 @@ std::optional<ProblemCode> injectedProblemCode(const Fault &fault)
 {
     if (fault.status == 409 && fault.retryAfter)
         return ProblemCode::OperationInProgress;
+    if (fault.status == 503 && !fault.retryAfter) // The server's own 503 always has Retry-After.
+        return std::nullopt;
     const auto it =
         std::find_if(injectedProblems.begin(), injectedProblems.end(),
                      [&](const InjectedProblem &candidate) { return candidate.status == fault.status; });

@@ -128,6 +128,19 @@ private Q_SLOTS:
         QVERIFY(!toHar({exchange}, HarContent::ProtocolOnly).contains("4711"));
     }
 
+    void exportReplacesNameBasedIds()
+    {
+        const QByteArray random = QUuid::createUuid().toByteArray(QUuid::WithoutBraces);
+        const QByteArray named = QUuid::createUuidV5({}, u"Glucose"_s).toByteArray(QUuid::WithoutBraces);
+        HttpExchange exchange;
+        exchange.url = QUrl(QString::fromLatin1("/v1/" + named));
+        exchange.request.headers = {{"Name", "한글 " + named}, {"Idempotency-Key", random}};
+        const QByteArray har = toHar({exchange}, HarContent::ProtocolOnly);
+        QVERIFY2(har.contains(random) && !har.contains(named), har);
+        QCOMPARE(har.count(har.mid(har.indexOf("/v1/") + 4, named.size())), 2);
+        QCOMPARE(toHar({exchange}, HarContent::Complete).count(named), 2);
+    }
+
     void exportHasRequiredHarMembers()
     {
         FaultFixture fixture({parseFault("lose-reply")});
