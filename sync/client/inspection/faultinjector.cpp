@@ -267,8 +267,10 @@ void FaultInjector::setFaults(const QList<Fault> &faults)
     m_activeFaults.clear();
     for (const Fault &fault : faults)
         m_activeFaults.push_back({fault, std::mt19937_64(fault.seed)});
-    std::ranges::stable_partition(
-        m_activeFaults, [](const ActiveFault &active) { return active.fault.kind == Fault::Kind::Offline; });
+    // Clang 14 cannot compile the std::ranges variant with libstdc++ 12.
+    std::stable_partition(m_activeFaults.begin(), m_activeFaults.end(), [](const ActiveFault &active) {
+        return active.fault.kind == Fault::Kind::Offline;
+    });
 }
 
 /// Returns the effects of the faults that trigger for \p request. A fault may alter \p request.
