@@ -64,7 +64,7 @@ TransportReply injectedErrorReply(const Fault &fault)
     if (const std::optional<ProblemCode> code = injectedProblemCode(fault)) {
         Problem problem;
         problem.code = *code;
-        problem.detail = QStringLiteral("simulated error");
+        problem.detail = QStringLiteral("an injected fault simulated HTTP status %1").arg(fault.status);
         reply.headers = {{header::protocol, protocolVersion}, {"Content-Type", problemMediaType}};
         reply.body = encodeProblem(problem);
     }
