@@ -113,6 +113,7 @@ add_library(daybook_client STATIC
   client/connectionmonitor.cpp client/connectionmonitor.h
   client/idlepurge.cpp client/idlepurge.h
   client/leaseowner.cpp client/leaseowner.h
+  client/ownchanges.cpp client/ownchanges.h
   client/puller.cpp client/puller.h
   client/pusher.cpp client/pusher.h
   client/requestoutcome.h
@@ -136,6 +137,7 @@ add_library(daybook_client STATIC
   client/network/transport.cpp client/network/transport.h
   client/network/trustedcertificates.cpp client/network/trustedcertificates.h
   client/retry/abstracttimer.h
+  client/retry/adaptivelimit.cpp client/retry/adaptivelimit.h
   client/retry/backoffstore.cpp client/retry/backoffstore.h
   client/retry/eventlooptimer.cpp client/retry/eventlooptimer.h
   client/retry/httpdate.cpp client/retry/httpdate.h

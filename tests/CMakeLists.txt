@@ -82,7 +82,7 @@ daybook_test_group(integration WIDGETS
 daybook_test_group(robustness WIDGETS
   FOLDERS integration/robustness
   SOURCES integration/robustness/httpsystem.cpp integration/robustness/inprocesssystem.cpp
-  LINK daybook_application daybook_service_fixture
+  LINK daybook_application daybook_service_fixture SQLite::SQLite3
   PROGRAMS daybook-server)
 if(NOT DAYBOOK_NOTIFICATIONS)
   list(APPEND excluded_tests tst_notifier)

@@ -36,8 +36,8 @@ constexpr qint64 maxCsvMegabytes = 256;
 constexpr double analysisShare = 0.2;
 /// A batch of this size holds the write lock for less than the duration of a frame.
 constexpr qsizetype importBatchSize = 200;
-/// Extends the time between batches beyond the millisecond at which other writers poll for the write lock.
-constexpr unsigned long importPauseMs = 1;
+/// Extends the time between batches beyond the interval at which other writers poll for the write lock.
+constexpr unsigned long importPauseMicroseconds = 250;
 
 SkippedRow invalidJsonRow(qint64 line, const QString &detail = {})
 {
@@ -276,7 +276,7 @@ private:
         for (qsizetype i = 0; i < m_writer.outcomes().size(); ++i)
             record(batch[i], m_writer.outcomes()[i]);
         if (m_request.writeEntries && *accepted > 0)
-            QThread::msleep(importPauseMs);
+            QThread::usleep(importPauseMicroseconds);
     }
 
     void record(const ImportedEntry &entry, ImportOutcome outcome)

@@ -13,7 +13,7 @@ namespace daybook {
 
 namespace {
 
-/// The minimum pause between batches. Other writers poll for the write lock every millisecond.
+/// The minimum pause between batches. Other writers poll for the write lock at least every millisecond.
 constexpr qint64 minBatchPauseMs = 3;
 
 Result<void> runBulkEdit(EntryStore &store, const BulkEditJob::Edit &edit, JobPromise &promise)

@@ -1,6 +1,8 @@
 #pragma once
 
+#include "sync/client/ownchanges.h"
 #include "sync/client/requestoutcome.h"
+#include "sync/client/retry/adaptivelimit.h"
 #include "sync/store/syncstore.h"
 
 namespace daybook {
@@ -18,14 +20,16 @@ public:
     static constexpr Milliseconds pollInterval = std::chrono::minutes(5);
 
     /// Constructs a puller that calls \p handler after each request. A zero \p longPollTimeout disables long
-    /// polling.
+    /// polling. If \p mayPrefetch returns true, the puller requests the next page before it stores a page.
     Puller(SyncStore &store, Transport &transport, const Clock &clock, std::chrono::seconds longPollTimeout,
-           RequestOutcome::Handler handler);
+           RequestOutcome::Handler handler, std::function<bool()> mayPrefetch);
     Q_DISABLE_COPY_MOVE(Puller)
 
     /// Requests the next page if a pull is due and no request is in flight. Fails if the position cannot be
     /// read.
     Result<void> fetch(const QString &accessToken);
+    /// Notes the changes that the \p push has made, so that the next pull can skip them.
+    void addOwnChanges(const RequestOutcome &push);
     void abort() { m_call.reset(); }
     /// Aborts the request in flight and makes a pull without long polling due immediately.
     void restart();
@@ -50,26 +54,40 @@ public:
     qint64 receivedCount() const { return m_isCatchingUp ? m_receivedCount : 0; }
 
 private:
-    void handleReply(const PullPosition &position, const QString &accessToken, const TransportReply &reply);
-    Result<ChangedRecords> processReply(const PullPosition &position, const TransportReply &reply,
+    struct Request
+    {
+        PullPosition position;
+        QString accessToken;
+        ChangeRange skipped;
+        bool isLongPoll = false;
+        Instant sentAt;
+        Milliseconds startedAt{}; ///< steady time
+    };
+
+    void send(const PullPosition &position, const QString &accessToken);
+    void handleReply(const Request &request, const TransportReply &reply);
+    Result<ChangedRecords> processReply(const Request &request, const TransportReply &reply,
                                         ClassifiedResponse &response);
+    Result<void> prefetch(const Request &request, const ChangePage &page);
     Result<ChangedRecords> handleRejection(const PullPosition &position, const TransportReply &reply,
                                            const ClassifiedResponse &response);
-    void markCaughtUp(bool hadChanges);
+    void markCaughtUp(const Request &request, bool hadChanges);
 
     SyncStore &m_store;
     Transport &m_transport;
     const Clock &m_clock;
     const std::chrono::seconds m_longPollTimeout;
     RequestOutcome::Handler m_handler;
+    std::function<bool()> m_mayPrefetch;
 
+    OwnChanges m_ownChanges;
+    AdaptiveLimit m_pageSize{maximumPageChanges};
     std::unique_ptr<TransportCall> m_call;
-    bool m_isLongPoll = false;  ///< applies to the latest request
-    bool m_isCatchingUp = true; ///< the server may have more pages
+    bool m_isLongPoll = false;       ///< applies to the latest request
+    bool m_isCatchingUp = true;      ///< the server may have more pages
+    bool m_isConnectionFast = false; ///< judging by the latest page
     qint64 m_receivedCount = 0;
-    Instant m_sentAt;
     // The following times are steady times.
-    Milliseconds m_requestStartedAt{};
     Milliseconds m_dueAt{};
     Milliseconds m_nextLongPollAt{};          ///< prevents a busy loop if a proxy drops every long poll
     std::optional<Milliseconds> m_caughtUpAt; ///< empty after scheduleNow()

@@ -53,7 +53,7 @@ Result<bool> Pusher::start(const QString &accessToken, AttemptTrigger trigger, C
     bool leaseAsBatch = isBatchingEnabled();
     for (int slotCount = freeSlots(); slotCount > 0; slotCount = freeSlots()) {
         TRY_ASSIGN(const auto leased, leaseAsBatch
-                                          ? m_store.leaseBatch(m_batchSize, m_trigger)
+                                          ? m_store.leaseBatch(m_batchSize.value(), m_trigger)
                                           : m_store.lease(m_isSingleStepping ? 1 : slotCount, m_trigger));
         changed += leased.changed;
         hasLeased |= !leased.leases.isEmpty();
@@ -108,6 +108,7 @@ void Pusher::send(Request request)
         message.purpose.records.append(lease.operation.recordId);
     }
     request.sentAt = m_clock.now();
+    request.startedAt = m_clock.steady();
     const HistoryPosition history = request.leases.constFirst().history;
     const auto slot = m_requests.insert(m_requests.end(), std::move(request));
     slot->call =
@@ -120,6 +121,7 @@ void Pusher::send(Request request)
 
 void Pusher::handleReply(const Request &request, const TransportReply &reply)
 {
+    const Milliseconds elapsed = m_clock.steady() - request.startedAt;
     const Operation &first = request.leases.first().operation;
     QList<ClassifiedResponse> responses;
     if (request.isReceipt) {
@@ -142,11 +144,12 @@ void Pusher::handleReply(const Request &request, const TransportReply &reply)
     });
     if (changed) {
         distribute(nextLeases, request.accessToken);
-        adjustBatchSize(responses, reply);
+        adjustBatchSize(responses, reply, elapsed);
     } else { // The operations remain leased and are sent again later. The server then replays its responses.
         responses.clear();
     }
-    m_handler({responses, reply, request.sentAt, request.accessToken, changed});
+    m_handler(
+        {responses, reply, request.sentAt, request.accessToken, changed, request.leases.first().history});
 }
 
 /// Stores the checkpoint of \p reply, or begins a repair. Must run in SyncStore::inTransaction().
@@ -202,7 +205,7 @@ Result<ChangedRecords> Pusher::commit(const QList<Lease> &leases, QList<Classifi
     changed += acknowledged;
     if (!isBatch || !isFullyAcknowledged || !isBatchingEnabled())
         return changed;
-    TRY_ASSIGN(const auto leased, m_store.leaseBatch(m_batchSize, m_trigger));
+    TRY_ASSIGN(const auto leased, m_store.leaseNextBatch(m_batchSize.value(), m_trigger));
     nextLeases = leased.leases;
     return changed + leased.changed;
 }
@@ -255,18 +258,15 @@ Result<ChangedRecords> Pusher::recordFailure(const Lease &lease, ClassifiedRespo
                                                                  : operationBackoff(step, m_random));
 }
 
-/// Halves the batch size after a batch is rejected or times out, and doubles it after a full batch succeeds.
-///
-/// Halving isolates an invalid operation, because only the rejection of a single request is final. It also
-/// adapts to slow connections and to the server's limit for the number of JSON values.
-void Pusher::adjustBatchSize(const QList<ClassifiedResponse> &responses, const TransportReply &reply)
+/// Halving a rejected batch isolates an invalid operation, because only the rejection of a single request is
+/// final. It also adapts to the server's limit for the number of JSON values.
+void Pusher::adjustBatchSize(const QList<ClassifiedResponse> &responses, const TransportReply &reply,
+                             Milliseconds elapsed)
 {
-    const int size = static_cast<int>(responses.size());
-    const bool timedOut = reply.status == 408 || reply.completion == TransportReply::Completion::NoReply;
-    if (responses.first().kind == Kind::BatchRejected || (timedOut && size > 1))
-        m_batchSize = std::clamp(size / 2, 1, m_batchSize);
-    else if (reply.status / 100 == 2 && size >= m_batchSize)
-        m_batchSize = std::min(2 * m_batchSize, maximumBatchOperations);
+    if (responses.first().kind == Kind::BatchRejected || (reply.mayHaveTimedOut() && responses.size() > 1))
+        m_batchSize.recordFailure(responses.size());
+    else if (reply.status / 100 == 2)
+        m_batchSize.recordSuccess(responses.size(), elapsed);
 }
 
 } // namespace daybook

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sync/client/requestoutcome.h"
+#include "sync/client/retry/adaptivelimit.h"
 #include "sync/client/syncstatemachine.h"
 #include "sync/store/syncstore.h"
 
@@ -39,6 +40,7 @@ private:
         QString accessToken;
         bool isReceipt = false; ///< asks for the outcome of an operation whose stored response has expired
         Instant sentAt = {};
+        Milliseconds startedAt = {}; ///< steady time
         std::unique_ptr<TransportCall> call = {};
     };
 
@@ -52,7 +54,8 @@ private:
     Result<ChangedRecords> commit(const QList<Lease> &leases, QList<ClassifiedResponse> &responses,
                                   QList<Lease> &nextLeases);
     Result<ChangedRecords> recordFailure(const Lease &lease, ClassifiedResponse &response, bool isInBatch);
-    void adjustBatchSize(const QList<ClassifiedResponse> &responses, const TransportReply &reply);
+    void adjustBatchSize(const QList<ClassifiedResponse> &responses, const TransportReply &reply,
+                         Milliseconds elapsed);
 
     SyncStore &m_store;
     Transport &m_transport;
@@ -63,7 +66,7 @@ private:
 
     std::list<Request> m_requests;                    ///< in flight
     AttemptTrigger m_trigger = AttemptTrigger::Start; ///< recorded for the next leases
-    int m_batchSize;                                  ///< see adjustBatchSize()
+    AdaptiveLimit m_batchSize;                        ///< see adjustBatchSize()
     bool m_isSingleStepping = false;
 };
 

@@ -15,6 +15,7 @@ struct RequestOutcome
     Instant sentAt; ///< for a long poll, the time at which the response arrived
     QString accessToken;
     Result<ChangedRecords> changed; ///< the changed records, or the error from the store
+    HistoryPosition history = {};   ///< at the time of the request
 
     /// Returns true if \p response, which is an element of `responses`, came from a Daybook server.
     bool isFromServer(const ClassifiedResponse &response) const

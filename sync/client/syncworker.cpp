@@ -25,8 +25,9 @@ SyncWorker::SyncWorker(Dependencies dependencies)
       m_backoffStore(m_store, m_stateMachine, m_dependencies.clock),
       m_pusher(m_store, *m_dependencies.pushTransport, m_stateMachine, m_dependencies.clock,
                m_dependencies.random, [this](const RequestOutcome &outcome) { handlePushOutcome(outcome); }),
-      m_puller(m_store, *m_dependencies.pullTransport, m_dependencies.clock, m_dependencies.longPollTimeout,
-               [this](const RequestOutcome &outcome) { handlePullOutcome(outcome); })
+      m_puller(
+          m_store, *m_dependencies.pullTransport, m_dependencies.clock, m_dependencies.longPollTimeout,
+          [this](const RequestOutcome &outcome) { handlePullOutcome(outcome); }, [this] { return canPull(); })
 {
     m_dependencies.timer->setCallback([this] { handleTimeout(); });
 }
@@ -184,6 +185,7 @@ Result<void> SyncWorker::updateRepairStatus()
 void SyncWorker::handlePushOutcome(const RequestOutcome &outcome)
 {
     emitChanges(outcome.changed);
+    m_puller.addOwnChanges(outcome);
     if (!outcome.responses.isEmpty())
         m_connectionMonitor.recordOutcome(outcome, now(), ConnectionMonitor::Direction::Push);
     for (const ClassifiedResponse &response : outcome.responses) {

@@ -230,14 +230,13 @@ Result<Decimal> Decimal::fromUserText(const QString &text, const QLocale &locale
 QString Decimal::toString() const
 {
     const qint64 magnitude = m_thousandths < 0 ? -m_thousandths : m_thousandths;
-    QString text = m_thousandths < 0 ? QStringLiteral("-") : QString();
-    text += QString::number(magnitude / 1000);
-    if (magnitude % 1000 == 0)
-        return text;
-    text += QLatin1Char('.') + QString::number(magnitude % 1000).rightJustified(3, QLatin1Char('0'));
-    while (text.endsWith(QLatin1Char('0')))
-        text.chop(1);
-    return text;
+    std::string text(m_thousandths < 0 ? 1 : 0, '-');
+    text += std::to_string(magnitude / 1000);
+    if (magnitude % 1000 != 0) {
+        text.append(1, '.').append(std::to_string(1000 + magnitude % 1000), 1); // Keeps leading zeros.
+        text.erase(text.find_last_not_of('0') + 1);
+    }
+    return QString::fromLatin1(text);
 }
 
 QString Decimal::toUserText(const QLocale &locale) const

@@ -1,5 +1,7 @@
 #include "sync/core/offsetdatetime.h"
 
+#include <QVarLengthArray>
+
 #include <optional>
 
 namespace daybook {
@@ -85,13 +87,16 @@ Error invalidRfc3339Error()
 
 constexpr qsizetype maxRfc3339Length = std::string_view("2026-01-13T09:10:00.123+09:00").size();
 
+/// Holds a timestamp while it is formatted.
+using TimestampBuffer = QVarLengthArray<char, maxRfc3339Length>;
+
 /// Appends \p prefix and \p number, padded with zeros to \p digits digits.
-void appendPadded(QString &text, const char *prefix, qint64 number, int digits)
+void appendPadded(TimestampBuffer &text, std::string_view prefix, qint64 number, int digits)
 {
-    text += QLatin1StringView(prefix);
-    text += QString(digits, QLatin1Char('0'));
-    for (auto digit = text.end(); number > 0 && digits > 0; number /= 10, --digits)
-        *--digit = QLatin1Char(static_cast<char>('0' + number % 10));
+    text.append(prefix.data(), std::ssize(prefix));
+    text.resize(text.size() + digits);
+    for (auto *digit = text.end(); digits > 0; number /= 10, --digits)
+        *--digit = static_cast<char>('0' + std::max<qint64>(number, 0) % 10);
 }
 
 } // namespace
@@ -132,8 +137,7 @@ QString OffsetDateTime::toRfc3339() const
     const auto days = floor<std::chrono::days>(local);
     const year_month_day date(days);
     const hh_mm_ss time(local - days);
-    QString text;
-    text.reserve(maxRfc3339Length);
+    TimestampBuffer text;
     appendPadded(text, "", static_cast<int>(date.year()), 4);
     appendPadded(text, "-", static_cast<unsigned>(date.month()), 2);
     appendPadded(text, "-", static_cast<unsigned>(date.day()), 2);
@@ -142,12 +146,13 @@ QString OffsetDateTime::toRfc3339() const
     appendPadded(text, ":", time.seconds().count(), 2);
     if (time.subseconds().count() != 0)
         appendPadded(text, ".", time.subseconds().count(), 3);
-    if (utcOffset == minutes(0))
-        return text + QLatin1Char('Z');
-    const minutes magnitude = abs(utcOffset);
-    appendPadded(text, utcOffset < minutes(0) ? "-" : "+", magnitude / hours(1), 2);
-    appendPadded(text, ":", (magnitude % hours(1)).count(), 2);
-    return text;
+    if (const minutes magnitude = abs(utcOffset); magnitude == minutes(0)) {
+        text.append('Z');
+    } else {
+        appendPadded(text, utcOffset < minutes(0) ? "-" : "+", magnitude / hours(1), 2);
+        appendPadded(text, ":", (magnitude % hours(1)).count(), 2);
+    }
+    return QString::fromLatin1(text.data(), text.size());
 }
 
 QDateTime OffsetDateTime::wallClock() const

@@ -17,13 +17,15 @@ constexpr QLatin1StringView path("path");
 constexpr QLatin1StringView ifMatch("ifMatch");
 constexpr QLatin1StringView headers("headers");
 constexpr QLatin1StringView content("body");
+constexpr QLatin1StringView fingerprintMember("fingerprint");
+constexpr QLatin1StringView serverIdMember("serverId");
 
 /// Returns a null string if the member is absent or null, and a non-null string otherwise.
 QString readNullableText(ObjectReader &members, QLatin1StringView name)
 {
     const QString text = members.optionalText(name);
     const JsonValue *value = members.any(name);
-    const bool isText = value && std::holds_alternative<QString>(value->content);
+    const bool isText = value && std::holds_alternative<JsonString>(value->content);
     return isText && text.isNull() ? QStringLiteral("") : text;
 }
 
@@ -67,15 +69,41 @@ QByteArray encodeBatchHeaders(const BatchResult &result)
     return writer.object();
 }
 
+QByteArray encodeResult(const BatchResult &result)
+{
+    const QByteArrayView jsonNull = "null";
+    JsonWriter writer;
+    result.operationId.isNull() ? writer.rawJson(operationId, jsonNull)
+                                : writer.text(operationId, result.operationId);
+    writer.number(member::status, result.status);
+    if (!result.confirmation)
+        return writer.rawJson(headers, encodeBatchHeaders(result))
+            .rawJson(content, result.body.isEmpty() ? jsonNull : result.body)
+            .object();
+    const auto &[version, changeNumber, fingerprint, serverId] = *result.confirmation;
+    writer.number(member::version, version).number(member::changeNumber, changeNumber);
+    writer.text(fingerprintMember, QString::fromLatin1(fingerprint.toHex()));
+    if (!serverId.isEmpty())
+        writer.text(serverIdMember, serverId);
+    return writer.object();
+}
+
 BatchResult readResult(ObjectReader &members)
 {
     BatchResult result;
     result.operationId = readNullableText(members, operationId);
     result.status = static_cast<int>(members.integer(member::status, 100, 599));
+    if (members.has(fingerprintMember)) {
+        result.confirmation = {members.integer(member::version, 1), members.integer(member::changeNumber, 1),
+                               QByteArray::fromHex(members.text(fingerprintMember).toLatin1()),
+                               members.optionalText(serverIdMember)};
+        return result;
+    }
     if (const JsonValue *object = members.object(headers)) {
         for (const JsonMember &line : std::get<JsonObject>(object->content))
-            if (const auto *text = std::get_if<QString>(&line.value.content))
-                result.headers.emplaceBack(line.name.toLatin1(), text->toLatin1());
+            if (const auto *text = std::get_if<JsonString>(&line.value.content))
+                result.headers.emplaceBack(QByteArray::fromStdString(line.name.utf8),
+                                           QByteArray::fromStdString(text->utf8));
     }
     result.body = readBody(members);
     return result;
@@ -118,16 +146,9 @@ Decoded<std::vector<BatchElement>> decodeBatch(const Schema &schema, const QByte
 
 QByteArray encodeBatchResults(const std::vector<BatchResult> &batch)
 {
-    const QByteArray jsonNull = "null";
     QList<QByteArray> elements;
     for (const BatchResult &result : batch)
-        elements.append(
-            JsonWriter()
-                .rawJson(operationId, result.operationId.isNull() ? jsonNull : jsonString(result.operationId))
-                .number(member::status, result.status)
-                .rawJson(headers, encodeBatchHeaders(result))
-                .rawJson(content, result.body.isEmpty() ? jsonNull : result.body)
-                .object());
+        elements.append(encodeResult(result));
     return JsonWriter().rawJson(results, jsonArray(elements)).object();
 }
 

@@ -35,6 +35,21 @@ QByteArray encodeBatch(const std::vector<BatchOperation> &operations);
 /// \p schema provides the name of the id member of its FlatEndpoint.
 Decoded<std::vector<BatchElement>> decodeBatch(const Schema &schema, const QByteArray &body);
 
+/// The size of BatchConfirmation::fingerprint in bytes.
+constexpr qsizetype shortFingerprintBytes = 8;
+
+/// Confirms that the server has just stored the content of an operation unchanged. See "Minimal results" in
+/// protocol.md.
+struct BatchConfirmation
+{
+    qint64 version = 0;
+    qint64 changeNumber = 0; ///< the position of the write in the change feed
+    QByteArray fingerprint;  ///< the start of the fingerprint of the request that the server received
+    QString serverId;        ///< only for a FlatEndpoint
+
+    bool operator==(const BatchConfirmation &) const = default;
+};
+
 /// The result of one operation in a batch. It has the same parts as a single response.
 struct BatchResult
 {
@@ -42,6 +57,7 @@ struct BatchResult
     int status = 0;
     QList<std::pair<QByteArray, QByteArray>> headers = {}; ///< includes Content-Type
     QByteArray body = {};                                  ///< JSON; empty if absent
+    std::optional<BatchConfirmation> confirmation = {};    ///< if set, replaces the headers and the body
 
     bool operator==(const BatchResult &) const = default;
 };

@@ -13,7 +13,6 @@ namespace {
 constexpr QLatin1StringView changes("changes");
 constexpr QLatin1StringView nextCursor("nextCursor");
 constexpr QLatin1StringView hasMore("hasMore");
-constexpr QLatin1StringView changeNumberMember("changeNumber");
 constexpr QLatin1StringView collectionMember("collection");
 
 RemoteChange readChange(const Schema &schema, const JsonValue &element)
@@ -28,8 +27,8 @@ RemoteChange readChange(const Schema &schema, const JsonValue &element)
     } else {
         change.record = readResource(members, change.collection);
     }
-    if (members.has(changeNumberMember))
-        change.changeNumber = members.integer(changeNumberMember, 1);
+    if (members.has(member::changeNumber))
+        change.changeNumber = members.integer(member::changeNumber, 1);
 
     if (!known) {
         change.error = QStringLiteral("the collection is unknown");
@@ -47,6 +46,15 @@ RemoteChange readChange(const Schema &schema, const JsonValue &element)
 
 } // namespace
 
+QString ChangeRange::toString() const { return QStringLiteral("%1-%2").arg(first).arg(last); }
+
+std::optional<ChangeRange> ChangeRange::fromString(const QString &text)
+{
+    const ChangeRange range{text.section(u'-', 0, 0).toLongLong(), text.section(u'-', 1).toLongLong()};
+    const bool isValid = range.first > 0 && range.first <= range.last && range.toString() == text;
+    return isValid ? std::optional(range) : std::nullopt;
+}
+
 QByteArray encodeChange(const RemoteChange &change)
 {
     JsonWriter writer;
@@ -58,7 +66,7 @@ QByteArray encodeChange(const RemoteChange &change)
     else
         writeResource(writer, change.collection, change.record);
     if (change.changeNumber > 0)
-        writer.number(changeNumberMember, change.changeNumber);
+        writer.number(member::changeNumber, change.changeNumber);
     return writer.boolean(member::deleted, change.deleted).object();
 }
 
@@ -78,7 +86,9 @@ std::optional<ChangePage> decodeChangePage(const Schema &schema, const QByteArra
 {
     return decodeResponse(body, [&schema](ObjectReader &members) {
         ChangePage page;
-        for (const JsonValue &element : members.array(changes))
+        const JsonArray &elements = members.array(changes);
+        page.changes.reserve(elements.size());
+        for (const JsonValue &element : elements)
             page.changes.push_back(readChange(schema, element));
         page.nextCursor = members.text(nextCursor);
         page.hasMore = members.boolean(hasMore);

@@ -6,6 +6,25 @@
 
 namespace daybook {
 
+/// The maximum number of changes in a page. Storing as many takes about half of a frame, so that a page does
+/// not delay a save.
+constexpr int maximumPageChanges = 1000;
+
+/// Consecutive change numbers of the feed, including both ends. The default range is empty.
+struct ChangeRange
+{
+    qint64 first = 1;
+    qint64 last = 0;
+
+    qint64 size() const { return last - first + 1; }
+    /// Returns the value of the query parameter `skip`, such as `41-140`.
+    QString toString() const;
+    /// Returns no value unless \p text is the result of toString() for a range that is not empty.
+    static std::optional<ChangeRange> fromString(const QString &text);
+
+    bool operator==(const ChangeRange &) const = default;
+};
+
 /// The current state of a record in the change feed.
 struct RemoteChange
 {

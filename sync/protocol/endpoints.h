@@ -46,9 +46,11 @@ inline constexpr const char *idempotencyKey = "Idempotency-Key";
 inline constexpr const char *idempotentReplayed = "Idempotent-Replayed";
 inline constexpr const char *idempotencyExpires = "Idempotency-Expires";
 inline constexpr const char *retryAfter = "Retry-After";
+inline constexpr const char *prefer = "Prefer"; ///< RFC 7240
 } // namespace header
 
 inline constexpr const char *protocolVersion = "1";
+inline constexpr const char *minimalPreference = "return=minimal";
 inline constexpr const char *jsonMediaType = "application/json";
 inline constexpr const char *problemMediaType = "application/problem+json";
 

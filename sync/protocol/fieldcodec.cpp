@@ -22,7 +22,9 @@ void canonicalize(JsonValue &value) // NOLINT(misc-no-recursion): readJson() lim
         for (JsonValue &element : *array)
             canonicalize(element);
     } else if (auto *object = std::get_if<JsonObject>(&value.content)) {
-        std::ranges::sort(*object, [](const JsonMember &a, const JsonMember &b) { return a.name < b.name; });
+        std::ranges::sort(*object, [](const JsonMember &a, const JsonMember &b) {
+            return a.name.toString() < b.name.toString();
+        });
         for (JsonMember &member : *object)
             canonicalize(member.value);
     }
@@ -34,11 +36,11 @@ FieldValue toFieldValue(const JsonValue &value, const FieldSpec *spec)
         return {};
     if (const auto *flag = std::get_if<bool>(&value.content))
         return *flag;
-    if (const auto *text = std::get_if<QString>(&value.content)) {
+    if (const auto *text = std::get_if<JsonString>(&value.content)) {
         if (spec && spec->type == FieldType::Time)
-            if (const auto time = OffsetDateTime::fromRfc3339(text->toStdString()))
+            if (const auto time = OffsetDateTime::fromRfc3339(text->utf8))
                 return *time;
-        return *text;
+        return text->toString();
     }
     if (const auto *number = std::get_if<JsonNumber>(&value.content))
         if (const auto decimal = Decimal::fromJsonNumber(number->text))
@@ -95,10 +97,10 @@ QByteArray encodeFieldValue(const FieldValue &value) { return std::visit(FieldSe
 
 QByteArray encodeFields(const Fields &fields)
 {
-    QByteArrayList members;
+    JsonWriter writer;
     for (const auto &[name, value] : fields)
-        members.append(jsonString(name) + ':' + encodeFieldValue(value));
-    return '{' + members.join(',') + '}';
+        writer.rawJson(name, encodeFieldValue(value));
+    return writer.object();
 }
 
 Result<Fields> fieldsFromJson(const Collection &collection, const JsonValue &object)
@@ -107,8 +109,10 @@ Result<Fields> fieldsFromJson(const Collection &collection, const JsonValue &obj
     if (!members)
         return Error{ErrorKind::InvalidArgument, u"the fields must be a JSON object"_s};
     Fields fields;
-    for (const JsonMember &member : *members)
-        fields.set(member.name, toFieldValue(member.value, collection.field(member.name)));
+    for (const JsonMember &member : *members) {
+        const QString name = member.name.toString();
+        fields.set(name, toFieldValue(member.value, collection.field(name)));
+    }
     return fields;
 }
 

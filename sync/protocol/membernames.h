@@ -9,5 +9,6 @@ inline constexpr QLatin1StringView deleted("deleted");
 inline constexpr QLatin1StringView fields("fields");
 inline constexpr QLatin1StringView status("status");
 inline constexpr QLatin1StringView version("version");
+inline constexpr QLatin1StringView changeNumber("changeNumber");
 
 } // namespace daybook::member

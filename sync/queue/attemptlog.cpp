@@ -6,6 +6,8 @@
 #include "sync/sql/statement.h"
 #include "sync/testhooks/failpoint.h"
 
+#include <map>
+
 namespace daybook {
 
 namespace {
@@ -81,19 +83,21 @@ Result<void> AttemptLog::finish(Transaction &, const Operation &operation, int n
 
 Result<void> AttemptLog::finish(Transaction &, const QList<Acknowledgment> &acknowledgments, Instant now)
 {
-    QJsonArray rows;
+    // The operations of a batch usually share these values, so that one statement updates all of them.
+    std::map<std::tuple<int, int, bool>, QJsonArray> groups;
     for (const auto &[lease, outcome, server] : acknowledgments)
-        rows.append(QJsonArray{lease.operation.sequence, outcome.httpStatus, outcome.replayed});
-    auto result = execute(m_connection,
-                          QStringLiteral("UPDATE operation_attempts SET finished_at = ?, result = ?, "
-                                         "http_status = status, replayed = was_replayed, charged = 1 "
-                                         "FROM (SELECT seq, attempt_count, item.value ->> 1 AS status, "
-                                         "item.value ->> 2 AS was_replayed FROM json_each(?) AS item "
-                                         "JOIN offline_operations ON seq = item.value ->> 0) "
-                                         "WHERE operation_seq = seq AND attempt_no = attempt_count"),
-                          now, AttemptResult::Acknowledged, rows);
+        groups[{lease.attemptNumber, outcome.httpStatus, outcome.replayed}].append(lease.operation.sequence);
+    for (const auto &[values, sequences] : groups) {
+        const auto &[number, status, replayed] = values;
+        TRY(execute(
+            m_connection,
+            QStringLiteral("UPDATE operation_attempts SET finished_at = ?, result = ?, http_status = ?, "
+                           "replayed = ?, charged = 1 WHERE attempt_no = ? "
+                           "AND operation_seq IN (SELECT value FROM json_each(?))"),
+            now, AttemptResult::Acknowledged, status, replayed, number, sequences));
+    }
     failpoint(Failpoint::AttemptClosed);
-    return result;
+    return {};
 }
 
 Result<QList<Attempt>> AttemptLog::attemptsOf(const Operation &operation) const

@@ -34,7 +34,7 @@ public:
     /// acknowledgment replaces LeaseExpired.
     Result<void> finish(Transaction &, const Operation &operation, int number, const AttemptOutcome &outcome,
                         Instant now);
-    /// Marks the latest attempt of each acknowledged operation as successful.
+    /// Marks the attempts of \p acknowledgments as successful. Their operations must still be leased.
     Result<void> finish(Transaction &, const QList<Acknowledgment> &acknowledgments, Instant now);
 
     Result<QList<Attempt>> attemptsOf(const Operation &operation) const; ///< oldest first

@@ -18,6 +18,7 @@ struct HistoryPosition
     bool isRepairing = false; ///< no operation may be sent until the latest repair has finished
     /// The number of changes that a repair has uploaded again, until the user has been notified.
     std::optional<qint64> reuploadedCount = {};
+    qint64 signInNumber = 0; ///< changes whenever the account signs in
 
     /// Returns the `checkpoints` that a response with the checkpoint \p current cannot have verified, because
     /// the server has started or stopped keeping a history.

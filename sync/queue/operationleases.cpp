@@ -43,18 +43,21 @@ Result<LeaseResult> OperationLeases::acquire(Transaction &transaction, int limit
     TRY_ASSIGN(const auto history, m_context.checkpoints.position());
     if (paused || history.isRepairing)
         return LeaseResult();
-    TRY_ASSIGN(const auto expired, recoverExpired(transaction, now));
-    TRY_ASSIGN(const auto orphaned, recoverFromDeadOwners(transaction));
-    const QSet<RecordId> recovered = expired + orphaned;
-    TRY_ASSIGN(const auto ready, m_context.queue.ready(now, limit));
+    QSet<RecordId> recovered;
+    if (selection != Selection::NextBatch) {
+        TRY_ASSIGN(const auto expired, recoverExpired(transaction, now));
+        TRY_ASSIGN(const auto orphaned, recoverFromDeadOwners(transaction));
+        recovered = expired + orphaned;
+    }
+    TRY_ASSIGN(auto ready, m_context.queue.ready(now, limit));
     QList<Operation> abandoned;
     QList<Operation> others;
     QSet<RecordId> changed = recovered;
-    for (const Operation &operation : ready) {
+    for (Operation &operation : ready) {
         // A proxy that rejects one operation would reject every batch that contains it.
         const bool needsOwnRequest =
             operation.cancelRequested || operation.lastErrorCode == clientcode::unexpectedReply;
-        if (selection == Selection::Batchable && needsOwnRequest)
+        if (selection != Selection::All && needsOwnRequest)
             continue;
         changed.insert(operation.recordId);
         if (!isReadable(operation)) {
@@ -64,12 +67,11 @@ Result<LeaseResult> OperationLeases::acquire(Transaction &transaction, int limit
             TRY(transition(transaction, operation, quarantined));
             continue;
         }
-        (recovered.contains(operation.recordId) ? abandoned : others).append(operation);
+        (recovered.contains(operation.recordId) ? abandoned : others).append(std::move(operation));
     }
-    TRY_ASSIGN(const auto reclaimed,
-               leaseOperations(transaction, abandoned, AttemptTrigger::LeaseRecovered, now));
-    TRY_ASSIGN(const auto acquired, leaseOperations(transaction, others, trigger, now));
-    QList<Lease> leases = reclaimed + acquired;
+    TRY_ASSIGN(auto leases, leaseOperations(transaction, abandoned, AttemptTrigger::LeaseRecovered, now));
+    TRY_ASSIGN(auto acquired, leaseOperations(transaction, others, trigger, now));
+    leases += std::move(acquired);
     for (Lease &lease : leases)
         lease.history = history;
     return LeaseResult{leases, changed.values()};
@@ -151,13 +153,14 @@ Result<QList<Lease>> OperationLeases::leaseOperations(Transaction &transaction,
     failpoint(Failpoint::OperationsMoved);
     TRY(m_context.records.setSending(transaction, operations));
     QList<Lease> leases;
+    leases.reserve(operations.size());
     for (const Operation &operation : operations) {
         Operation leased = withState(operation, OperationState::Sending);
         leased.leaseOwner = m_owner;
         leased.leaseExpiresAt = now + leaseDuration;
         leased.firstAttemptAt = operation.firstAttemptAt.value_or(now);
-        ++leased.attemptCount;
-        leases.append({leased, leased.attemptCount});
+        const int attemptNumber = ++leased.attemptCount;
+        leases.append({std::move(leased), attemptNumber});
     }
     return leases;
 }

@@ -82,6 +82,7 @@ Result<Operation> readOperation(const Schema &schema, const Statement &row)
     operation.collection = collection ? *collection : Collection{row.text(22)};
     if (!collection || !isKnownPayload(operation))
         return operation;
+    operation.payload = completePayload(operation, std::move(operation.payload));
     operation.fields = decodePayload(operation);
     QByteArray base = row.isNull(8) ? QByteArray() : row.bytes(8);
     operation.yieldsToServer = base == yieldsMarker;
@@ -167,8 +168,8 @@ Result<void> OperationQueue::append(Transaction &, const Operation &operation)
             "NOT EXISTS (SELECT 1 FROM offline_operations "
             "WHERE account_id = ? AND local_entity_id = ? AND state " SQL_IS_UNFINISHED "))"),
         operation.id, m_account, operation.collection.name, operation.recordId, operation.type,
-        operation.payloadVersion, operation.payload, operation.fingerprint, operation.baseVersion, base,
-        operation.state, operation.lastErrorCode, operation.createdAt, m_account, operation.recordId);
+        operation.payloadVersion, storedPayload(operation), operation.fingerprint, operation.baseVersion,
+        base, operation.state, operation.lastErrorCode, operation.createdAt, m_account, operation.recordId);
 }
 
 Result<void> OperationQueue::remove(Transaction &, const Operation &operation)
@@ -215,15 +216,19 @@ Result<void> OperationQueue::lease(Transaction &, const QList<Operation> &operat
     return {};
 }
 
-Result<void> OperationQueue::markDone(Transaction &, const QList<Operation> &operations, Instant now)
+Result<void> OperationQueue::markDone(Transaction &, const QList<Acknowledgment> &acknowledgments,
+                                      Instant now)
 {
+    QJsonArray sequences;
+    for (const Acknowledgment &acknowledgment : acknowledgments)
+        sequences.append(acknowledgment.lease.operation.sequence);
+    // NOT INDEXED makes SQLite look up the sequence numbers instead of scanning all leased operations.
     return execute(m_connection,
-                   QStringLiteral("UPDATE offline_operations SET state = ?, lease_owner = NULL, "
+                   QStringLiteral("UPDATE offline_operations NOT INDEXED SET state = ?, lease_owner = NULL, "
                                   "lease_expires_at = NULL, last_error_code = '', last_error_detail = '', "
-                                  "completed_at = ? WHERE account_id = ? AND state = ? "
-                                  "AND seq IN (SELECT value FROM json_each(?))"),
-                   OperationState::Done, now, m_account, OperationState::Sending,
-                   sequenceNumbers(operations));
+                                  "completed_at = ? WHERE account_id = ? AND state " SQL_IS_SENDING
+                                  " AND seq IN (SELECT value FROM json_each(?))"),
+                   OperationState::Done, now, m_account, sequences);
 }
 
 Result<void> OperationQueue::finishAll(Transaction &, const RecordId &id, OperationState state,

@@ -12,6 +12,7 @@ namespace daybook {
 class Connection;
 class Statement;
 class Transaction;
+struct Acknowledgment;
 
 /// Returns a copy of \p operation in \p state, with its lease and backoff cleared.
 Operation withState(Operation operation, OperationState state);
@@ -58,8 +59,8 @@ public:
     /// Leases \p operations to \p owner and increments their attempt counts. They must come from ready() in
     /// the same transaction.
     Result<void> lease(Transaction &, const QList<Operation> &operations, const QString &owner, Instant now);
-    /// Marks the leased \p operations as done.
-    Result<void> markDone(Transaction &, const QList<Operation> &operations, Instant now);
+    /// Marks the leased operations of \p acknowledgments as done.
+    Result<void> markDone(Transaction &, const QList<Acknowledgment> &acknowledgments, Instant now);
     /// Moves each unfinished operation of the record to \p state if canTransition() allows it. \p state must
     /// be Superseded or Discarded. \p successor may be a null id.
     Result<void> finishAll(Transaction &, const RecordId &id, OperationState state,

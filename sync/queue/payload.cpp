@@ -2,6 +2,7 @@
 
 #include "sync/protocol/fingerprint.h"
 #include "sync/protocol/messages.h"
+#include "sync/protocol/recordcodec.h"
 
 namespace daybook {
 
@@ -12,6 +13,18 @@ std::optional<Fields> requestFields(const Collection &collection, OperationType 
     const Decoded<RecordRequest> decoded = decodeRecordRequest(collection, type, body);
     const auto *request = std::get_if<RecordRequest>(&decoded);
     return request ? std::optional(request->fields) : std::nullopt;
+}
+
+QByteArray quotedIdMember(const Operation &operation)
+{
+    return '"' + idMember(operation.collection).toString().toLatin1() + '"';
+}
+
+/// Returns the text that follows the schema version in the body of a create.
+QByteArray idMemberText(const Operation &operation)
+{
+    return ',' + quotedIdMember(operation) + ":\"" +
+           operation.recordId.uuid().toByteArray(QUuid::WithoutBraces) + '"';
 }
 
 } // namespace
@@ -70,6 +83,22 @@ std::optional<Fields> decodePayload(const Operation &operation)
     if (operation.type == OperationType::Delete || !isKnownPayload(operation))
         return {};
     return requestFields(operation.collection, operation.type, operation.payload);
+}
+
+QByteArray storedPayload(const Operation &operation)
+{
+    const QByteArray shortened = QByteArray(operation.payload).replace(idMemberText(operation), "");
+    // The body is kept whole if its content also contains the name of the id member.
+    return completePayload(operation, shortened) == operation.payload ? shortened : operation.payload;
+}
+
+QByteArray completePayload(const Operation &operation, QByteArray stored)
+{
+    const qsizetype versionEnd = stored.indexOf(',');
+    if (operation.type == OperationType::Create && isKnownPayload(operation) && versionEnd > 0 &&
+        !stored.contains(quotedIdMember(operation)))
+        stored.insert(versionEnd, idMemberText(operation));
+    return stored;
 }
 
 /// A merge base has the form of the body of an update.

@@ -27,6 +27,12 @@ QByteArray expectedFingerprint(const Operation &operation);
 /// Decodes the payload of a create or an update. Returns no value for a deletion or an unreadable payload.
 std::optional<Fields> decodePayload(const Operation &operation);
 
+/// Returns the value of the column `payload_json`. It omits the record id of a create, which has its own
+/// column and would take a fifth of a typical row.
+QByteArray storedPayload(const Operation &operation);
+/// Returns the request body of \p operation for \p stored, the result of storedPayload() or a complete body.
+QByteArray completePayload(const Operation &operation, QByteArray stored);
+
 // Convert a merge base to and from the `base_json` column.
 QByteArray encodeBase(const Collection &collection, const Fields &base);
 std::optional<Fields> decodeBase(const Collection &collection, const QByteArray &json);

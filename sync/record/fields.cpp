@@ -1,6 +1,14 @@
 #include "sync/record/fields.h"
 
+#include <algorithm>
+
 namespace daybook {
+
+namespace {
+
+constexpr qsizetype typicalFieldCount = 6;
+
+} // namespace
 
 Fields::Fields(std::initializer_list<std::pair<QString, FieldValue>> values)
 {
@@ -11,16 +19,43 @@ Fields::Fields(std::initializer_list<std::pair<QString, FieldValue>> values)
 Fields &Fields::set(const QString &name, const FieldValue &value)
 {
     const auto *text = std::get_if<QString>(&value);
-    if (std::holds_alternative<std::monostate>(value) || (text && text->isEmpty()))
-        m_values.remove(name);
-    else
-        m_values.insert(name, value);
+    const bool isAbsent = std::holds_alternative<std::monostate>(value) || (text && text->isEmpty());
+    const auto next =
+        std::partition_point(begin(), end(), [&name](const auto &field) { return field.first < name; });
+    const qsizetype index = next - begin();
+    const bool exists = next != end() && next->first == name;
+    if (exists && isAbsent) {
+        m_values.removeAt(index);
+    } else if (exists) {
+        m_values.replace(index, {name, value});
+    } else if (!isAbsent) {
+        if (m_values.isEmpty())
+            m_values.reserve(typicalFieldCount);
+        m_values.insert(index, {name, value});
+    }
     return *this;
 }
 
-FieldValue Fields::value(const QString &name) const { return m_values.value(name); }
+const FieldValue *Fields::find(const QString &name) const
+{
+    const auto field =
+        std::find_if(begin(), end(), [&name](const auto &other) { return other.first == name; });
+    return field == end() ? nullptr : &field->second;
+}
 
-QStringList Fields::names() const { return m_values.keys(); }
+FieldValue Fields::value(const QString &name) const
+{
+    const FieldValue *field = find(name);
+    return field ? *field : FieldValue();
+}
+
+QStringList Fields::names() const
+{
+    QStringList names;
+    for (const auto &[name, value] : m_values)
+        names.append(name);
+    return names;
+}
 
 bool operator==(const Fields &a, const Fields &b) { return a.m_values == b.m_values; }
 

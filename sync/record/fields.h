@@ -3,6 +3,7 @@
 #include "sync/core/decimal.h"
 #include "sync/core/offsetdatetime.h"
 
+#include <QList>
 #include <QMap>
 #include <QString>
 #include <QStringList>
@@ -46,23 +47,25 @@ public:
     template<typename T>
     T get(const QString &name) const
     {
-        const auto field = m_values.constFind(name);
-        const T *typed = field == m_values.cend() ? nullptr : std::get_if<T>(&*field);
+        const T *typed = std::get_if<T>(find(name));
         return typed ? *typed : T();
     }
 
-    bool contains(const QString &name) const { return m_values.contains(name); }
+    bool contains(const QString &name) const { return find(name) != nullptr; }
     bool isEmpty() const { return m_values.isEmpty(); }
     QStringList names() const; ///< in ascending order
 
-    auto begin() const { return m_values.constKeyValueBegin(); }
-    auto end() const { return m_values.constKeyValueEnd(); }
+    auto begin() const { return m_values.cbegin(); }
+    auto end() const { return m_values.cend(); }
 
     /// Also compares the UTC offsets of times. See differingFields().
     friend bool operator==(const Fields &a, const Fields &b);
 
 private:
-    QMap<QString, FieldValue> m_values;
+    const FieldValue *find(const QString &name) const;
+
+    /// Sorted by name. A record has few fields, and a list needs one allocation for all of them.
+    QList<std::pair<QString, FieldValue>> m_values;
 };
 
 } // namespace daybook

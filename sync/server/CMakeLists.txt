@@ -23,6 +23,7 @@ add_library(daybook_server_core STATIC
   auth/ratelimiter.cpp auth/ratelimiter.h
   auth/sessionrepository.cpp auth/sessionrepository.h
   common/blockingqueue.h
+  common/compression.cpp common/compression.h
   common/crypto.cpp common/crypto.h
   common/metrics.cpp common/metrics.h
   common/onceresponder.h

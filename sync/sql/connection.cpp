@@ -194,12 +194,12 @@ Result<void> Connection::configure()
         return Error{ErrorKind::StoreUnavailable,
                      QStringLiteral("the file system does not support SQLite's WAL mode")};
     // SQLite's busy handler backs off and would keep missing the short gaps between the transactions of a
-    // draining queue. With a 1 ms timeout, Statement::execute() polls for the lock instead.
+    // draining queue. Statement::execute() polls for the lock instead.
     for (const auto &setting :
          {QStringLiteral("PRAGMA synchronous = FULL"), QStringLiteral("PRAGMA foreign_keys = ON"),
           QStringLiteral("PRAGMA fullfsync = ON"),     // Required for durability on macOS; ignored elsewhere.
           QStringLiteral("PRAGMA secure_delete = ON"), // Overwrites discarded data in free pages.
-          QStringLiteral("PRAGMA busy_timeout = 1")})
+          QStringLiteral("PRAGMA busy_timeout = 0")})
         TRY(execute(*this, setting));
     return {};
 }

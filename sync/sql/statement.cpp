@@ -24,7 +24,8 @@ QVariant toColumn(const QString &text)
 Statement::Statement(Connection &connection, const QString &sql)
     : m_connection(connection),
       m_sql(sql),
-      m_query(connection.takePrepared(sql))
+      m_query(connection.takePrepared(sql)),
+      m_boundCount(m_query.boundValues().size())
 {
 }
 
@@ -32,6 +33,15 @@ Statement::~Statement()
 {
     m_query.finish();
     m_connection.cachePrepared(m_sql, std::move(m_query));
+}
+
+/// A cached query keeps its values. Most of them repeat from row to row, and comparing a value is much faster
+/// than QSqlQuery::bindValue().
+void Statement::bindValue(int position, const QVariant &value)
+{
+    const QVariant bound = m_query.boundValue(position);
+    if (position >= m_boundCount || bound.metaType() != value.metaType() || bound != value)
+        m_query.bindValue(position, value);
 }
 
 /// Retries on SQLITE_BUSY until the busy timeout expires. The timeout drops to 1 s once thread interruption
@@ -52,6 +62,8 @@ bool Statement::execute()
         if (fromSqlError(m_query.lastError()).kind != ErrorKind::StoreBusy ||
             timer.hasExpired(timeout().count()))
             return false;
+        // A sync releases the lock for only a fraction of a millisecond between its transactions.
+        QThread::usleep(timer.hasExpired(100) ? 1000 : 50);
     }
     return true;
 }

@@ -68,13 +68,13 @@ public:
     void bind(const Values &...values)
     {
         int position = 0;
-        (m_query.bindValue(position++, toColumn(values)), ...);
+        (bindValue(position++, toColumn(values)), ...);
     }
 
     void bind(const QVariantList &values)
     {
         for (int position = 0; position < values.size(); ++position)
-            m_query.bindValue(position, values[position]);
+            bindValue(position, values[position]);
     }
 
     /// Executes a statement that returns no rows, and returns the number of changed rows.
@@ -103,11 +103,13 @@ public:
     }
 
 private:
+    void bindValue(int position, const QVariant &value);
     bool execute();
 
     Connection &m_connection;
     QString m_sql;
     QSqlQuery m_query;
+    qsizetype m_boundCount; ///< the number of values from the previous execution
     bool m_executed = false;
 };
 

@@ -121,7 +121,7 @@ QMap<QString, QString> CollectionTable::createIndexSql() const
 QVariantList CollectionTable::fieldValues(const Fields &fields) const
 {
     QVariantList values;
-    QStringList storedNames;
+    values.reserve(m_fieldColumns.size());
     for (const FieldSpec &field : m_collection.fields) {
         const FieldValue value = fields.value(field.name);
         // Another client may have written a value of another type. It is kept in extra_fields.
@@ -130,7 +130,6 @@ QVariantList CollectionTable::fieldValues(const Fields &fields) const
                           field.type == FieldType::Text ? toColumn(QString()) : QVariant());
             continue;
         }
-        storedNames.append(field.name);
         switch (field.type) {
         case FieldType::Text: values << toColumn(std::get<QString>(value)); break;
         case FieldType::Decimal: values << toColumn(std::get<Decimal>(value)); break;
@@ -144,7 +143,7 @@ QVariantList CollectionTable::fieldValues(const Fields &fields) const
     }
     Fields extra;
     for (const auto &[name, value] : fields)
-        if (!storedNames.contains(name))
+        if (const FieldSpec *field = m_collection.field(name); !field || !hasType(value, field->type))
             extra.set(name, value);
     values.append(extra.isEmpty() ? QVariant() : QString::fromUtf8(encodeFields(extra)));
     return values;

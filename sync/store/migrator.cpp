@@ -17,6 +17,8 @@ namespace daybook {
 
 namespace {
 
+constexpr int firstCheckpointsVersion = 10;
+
 enum class SchemaPart { Tables, Indexes };
 
 /// Executes the statements of \p part that contain \p filter.
@@ -62,6 +64,9 @@ Result<void> addCheckpoints(Connection &connection)
 
 Result<void> upgradeDatabase(Connection &connection, Transaction &transaction, const Schema &schema, int from)
 {
+    // Version 11 has the tables of version 10, which cannot read a payload without a record id.
+    if (from == firstCheckpointsVersion)
+        return connection.setUserVersion(latestSchemaVersion);
     TRY(from < firstCollectionsVersion
             ? upgradeLegacyDatabase(connection, transaction, schema, from, firstCollectionsVersion)
             : addCheckpoints(connection));

@@ -10,7 +10,7 @@
 namespace daybook {
 
 /// The `PRAGMA user_version` of a database that matches schema.sql.
-constexpr int latestSchemaVersion = 10;
+constexpr int latestSchemaVersion = 11;
 /// Earlier versions have other tables, which Schema::upgradeLegacy converts to those of schema.sql.
 constexpr int firstCollectionsVersion = 9;
 

@@ -19,6 +19,7 @@ struct PullPosition
 {
     QString cursor; ///< opaque; empty for the start of the feed
     HistoryPosition history = {};
+    bool hasInvalidRecords = false; ///< see InvalidRecord
 
     bool operator==(const PullPosition &) const = default;
 };

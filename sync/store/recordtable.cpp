@@ -29,6 +29,31 @@ QVariant serverFieldsColumn(const std::optional<ServerState> &server, const Fiel
     return server && server->fields != local ? QString::fromUtf8(encodeFields(server->fields)) : QVariant();
 }
 
+QString insertSql(const CollectionTable &table)
+{
+    return u"INSERT INTO %1 (server_serial, account_id, %2) VALUES (%3, ?%4)"_s.arg(
+        table.name(), table.recordColumns(), responseSerialSql, u", ?"_s.repeated(table.recordColumnCount()));
+}
+
+/// OR IGNORE skips the row if the table has the id, and also if the id becomes NULL because another table has
+/// it. INSERT with SELECT would be clearer, but builds a temporary table for each row.
+QString insertIfUnknownSql(const CollectionTable &table, const Schema &schema)
+{
+    QStringList otherTables = {u"record_tombstones"_s};
+    for (const Collection &collection : schema.collections)
+        if (collection.name != table.collection().name)
+            otherTables.append(u'"' + collection.name + u'"');
+    QString isUnknown = u"TRUE"_s;
+    for (const QString &other : std::as_const(otherTables))
+        isUnknown +=
+            u" AND NOT EXISTS (SELECT 1 FROM %1 WHERE account_id = @account AND local_id = @id)"_s.arg(other);
+    return u"INSERT OR IGNORE INTO %1 (deleted, sync_state, sync_error, server_serial, account_id, local_id, "
+           "server_id, version, %2) VALUES (0, 0, '', %3, @account, iif(%4, @id, NULL), nullif(?, ''), ?%5)"_s
+               .arg(table.name(), table.fieldColumns().join(", "_L1),
+                    QString(responseSerialSql).replace(u'?', "@account"_L1), isUnknown,
+                    u", ?"_s.repeated(table.fieldColumns().size()));
+}
+
 Result<RecordId> readRecordId(const Statement &row) { return row.id<RecordId>(0); }
 
 } // namespace
@@ -45,8 +70,11 @@ RecordTable::RecordTable(Connection &connection, const Schema &schema, AccountId
     : m_connection(connection),
       m_account(account)
 {
-    for (const Collection &collection : schema.collections)
-        m_tables.append(CollectionTable(collection));
+    for (const Collection &collection : schema.collections) {
+        const CollectionTable &added = m_tables.emplaceBack(collection);
+        m_insertSql[collection.name] = insertSql(added);
+        m_insertIfUnknownSql[collection.name] = insertIfUnknownSql(added, schema);
+    }
 }
 
 const CollectionTable &RecordTable::table(const Collection &collection) const
@@ -122,11 +150,15 @@ Result<void> RecordTable::insert(Transaction &, const Record &record)
                      server && server->deleted,
                      serverFieldsColumn(server, record.fields)} +
         target.fieldValues(record.fields);
-    return execute(
-        m_connection,
-        u"INSERT INTO %1 (server_serial, account_id, %2) VALUES (%3%4)"_s.arg(
-            target.name(), target.recordColumns(), responseSerialSql, u", ?"_s.repeated(values.size() - 1)),
-        values);
+    return execute(m_connection, m_insertSql.value(record.collection.name), values);
+}
+
+Result<bool> RecordTable::insertIfUnknown(Transaction &, const Collection &collection, const RecordId &id,
+                                          const ServerState &server)
+{
+    const QVariantList state = {toColumn(m_account), toColumn(id), toColumn(server.serverId), server.version};
+    return updateOne(m_connection, m_insertIfUnknownSql.value(collection.name),
+                     state + table(collection).fieldValues(server.fields));
 }
 
 Result<void> RecordTable::remove(Transaction &, const RecordId &id)
@@ -193,35 +225,32 @@ Result<bool> RecordTable::updateServerState(Transaction &transaction, const Reco
 Result<QSet<RecordId>> RecordTable::markSynced(Transaction &, const QList<Acknowledgment> &acknowledgments,
                                                qint64 unverifiedSerial)
 {
+    TRY_ASSIGN(const auto serial,
+               selectOne(m_connection, "SELECT "_L1 + responseSerialSql, readNumber, m_account));
     QSet<RecordId> syncedIds;
     for (const CollectionTable &target : std::as_const(m_tables)) {
-        QJsonArray rows;
-        for (const auto &[lease, outcome, server] : acknowledgments)
-            if (lease.operation.collection.name == target.collection().name)
-                rows.append(QJsonArray{lease.operation.sequence, lease.attemptNumber, server.version,
-                                       server.serverId, lease.operation.id.uuid().toString(QUuid::Id128)});
-        if (rows.isEmpty())
-            continue;
-        TRY_ASSIGN(
-            const auto ids,
-            selectAll(
-                m_connection,
-                u"UPDATE %1 AS record SET server_id = ifnull(nullif(known.server_id, ''), record.server_id), "
-                "version = known.version, server_fields = NULL, server_deleted = 0, server_serial = %2, "
-                "sync_state = 0, sync_error = '', next_attempt_at = NULL "
-                "FROM (SELECT local_entity_id, item.value ->> 2 AS version, item.value ->> 3 AS server_id "
-                "FROM json_each(?) AS item JOIN offline_operations ON seq = item.value ->> 0 "
-                "AND attempt_count = item.value ->> 1 AND lower(hex(operation_id)) = item.value ->> 4 "
-                "WHERE state " SQL_IS_SENDING " AND discard_wanted = 0) AS known "
-                "WHERE account_id = ? AND local_id = known.local_entity_id AND deleted = 0 "
-                "AND (record.version IS NULL OR (record.version < known.version AND record.server_serial < "
-                "?)) "
-                "AND NOT EXISTS (SELECT 1 FROM offline_operations AS other WHERE other.account_id = ? "
-                "AND other.local_entity_id = record.local_id AND other.state " SQL_IS_UNFINISHED
-                " AND other.state " SQL_IS_NOT_SENDING ") "
-                "RETURNING local_id"_s.arg(target.name(), responseSerialSql),
-                readRecordId, m_account, rows, m_account, unverifiedSerial, m_account));
-        syncedIds.unite(QSet(ids.begin(), ids.end()));
+        const QString sql = u"UPDATE %1 AS record SET server_id = ifnull(nullif(?, ''), server_id), version "
+                            u"= ?, server_serial = ?, "
+                            "server_fields = NULL, server_deleted = 0, sync_state = 0, sync_error = '', "
+                            "next_attempt_at = NULL "
+                            "WHERE account_id = ? AND local_id = ? AND deleted = 0 "
+                            "AND (version IS NULL OR (version < ? AND server_serial < ?)) "
+                            // The acknowledged attempt must match every unfinished operation of the record.
+                            "AND (SELECT min(operation_id = ? AND attempt_count = ? AND state " SQL_IS_SENDING
+                            " AND discard_wanted = 0) "
+                            "FROM offline_operations WHERE account_id = record.account_id AND "
+                            "local_entity_id = record.local_id "
+                            "AND state " SQL_IS_UNFINISHED ")"_s.arg(target.name());
+        for (const auto &[lease, outcome, server] : acknowledgments) {
+            const Operation &operation = lease.operation;
+            if (operation.collection.name != target.collection().name)
+                continue;
+            TRY_ASSIGN(const bool isSynced, updateOne(m_connection, sql, server.serverId, server.version,
+                                                      serial, m_account, operation.recordId, server.version,
+                                                      unverifiedSerial, operation.id, lease.attemptNumber));
+            if (isSynced)
+                syncedIds.insert(operation.recordId);
+        }
     }
     return syncedIds;
 }

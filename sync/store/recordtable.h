@@ -5,6 +5,7 @@
 #include "sync/record/record.h"
 #include "sync/store/collectiontable.h"
 
+#include <QHash>
 #include <QSet>
 
 namespace daybook {
@@ -48,6 +49,10 @@ public:
     Result<qint64> serverSerial(const Record &record) const;
 
     Result<void> insert(Transaction &, const Record &record);
+    /// Inserts a synced record with the state \p server, which must not be a tombstone. Takes one statement.
+    /// \returns false, and inserts nothing, if \p id belongs to a record or a tombstone.
+    Result<bool> insertIfUnknown(Transaction &, const Collection &collection, const RecordId &id,
+                                 const ServerState &server);
     Result<void> remove(Transaction &, const RecordId &id);
     /// Sets the state that the user sees and preserves the server state.
     Result<void> updateLocalState(Transaction &, const RecordId &id, const Fields &fields, bool deleted);
@@ -90,6 +95,9 @@ private:
     Connection &m_connection;
     QList<CollectionTable> m_tables;
     AccountId m_account;
+    // Building these statements would take longer than executing them.
+    QHash<QString, QString> m_insertSql;          ///< by collection name
+    QHash<QString, QString> m_insertIfUnknownSql; ///< by collection name
 };
 
 /// Returns true if \p server is the known server state of \p record plus nested fields. The known state lacks

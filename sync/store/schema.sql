@@ -65,7 +65,7 @@ CREATE TABLE offline_operations (
     local_entity_id BLOB NOT NULL, -- the RecordId
     operation_type INTEGER NOT NULL,
     payload_version INTEGER NOT NULL,
-    payload_json BLOB NOT NULL, -- the exact request body; empty for a deletion
+    payload_json BLOB NOT NULL, -- the request body (see storedPayload()); empty for a deletion
     payload_fingerprint BLOB NOT NULL,
     base_version INTEGER, -- If-Match
     base_json BLOB, -- the merge base

@@ -6,6 +6,7 @@
 #include "sync/queue/queuemetrics.h"
 #include "sync/queue/retention.h"
 #include "sync/sql/connection.h"
+#include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/accountrepository.h"
 #include "sync/store/mutations/changeapplier.h"
@@ -89,6 +90,8 @@ Result<std::unique_ptr<SyncStore>> SyncStore::open(const QString &databasePath, 
                                                    Random &random, DeadOwnerCheck isOwnerDead)
 {
     TRY_ASSIGN(auto context, StoreContext::open(databasePath, schema, account, clock, random));
+    // A statement that changes a whole batch keeps a journal, which SQLite would otherwise write to a file.
+    TRY(execute(*context->connection, QStringLiteral("PRAGMA temp_store = MEMORY")));
     TRY_ASSIGN(const auto installId, AccountRepository(*context->connection).installId());
     return std::unique_ptr<SyncStore>(new SyncStore(std::make_unique<Private>(
         std::move(context), installId + QLatin1Char('/') + leaseOwner, std::move(isOwnerDead))));
@@ -110,6 +113,11 @@ Result<LeaseResult> SyncStore::lease(int limit, AttemptTrigger trigger)
 Result<LeaseResult> SyncStore::leaseBatch(int limit, AttemptTrigger trigger)
 {
     return d->lease(limit, trigger, OperationLeases::Selection::Batchable);
+}
+
+Result<LeaseResult> SyncStore::leaseNextBatch(int limit, AttemptTrigger trigger)
+{
+    return d->lease(limit, trigger, OperationLeases::Selection::NextBatch);
 }
 
 Result<LeaseResult> SyncStore::Private::lease(int limit, AttemptTrigger trigger,

@@ -44,6 +44,8 @@ public:
     /// Works like lease(), but skips operations that need their own request: cancellations, and operations
     /// whose last response was unexpected.
     Result<LeaseResult> leaseBatch(int limit, AttemptTrigger trigger);
+    /// Works like leaseBatch(), but reclaims no leases. Use it to replace a batch that has just succeeded.
+    Result<LeaseResult> leaseNextBatch(int limit, AttemptTrigger trigger);
 
     /// Runs \p work in one transaction. All outcomes that it records and all leases that it acquires are
     /// committed atomically.

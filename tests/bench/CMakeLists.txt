@@ -13,6 +13,8 @@ add_executable(daybook-bench
   importbenchmark.cpp
   latencybenchmark.cpp
   leasebenchmark.cpp
+  linkbenchmark.cpp
+  longpollbenchmark.cpp
   main.cpp
   pullbenchmark.cpp
   pushbenchmark.cpp
@@ -23,6 +25,7 @@ add_executable(daybook-bench
   savebenchmark.cpp
   searchbenchmark.cpp
   serverbenchmark.cpp
+  slowlink.cpp slowlink.h
   startupbenchmark.cpp
   statisticsbenchmark.cpp
   storesetup.cpp storesetup.h
@@ -30,6 +33,7 @@ add_executable(daybook-bench
   testbed.cpp testbed.h)
 target_link_libraries(daybook-bench PRIVATE daybook_profile daybook_entrystore daybook_client daybook_programs daybook_server_core
   daybook_server_http daybook_server_process Qt6::Network SQLite::SQLite3)
+target_compile_definitions(daybook-bench PRIVATE DAYBOOK_PGBENCH_SCRIPT="${CMAKE_CURRENT_SOURCE_DIR}/operation.pgbench")
 
 # Helper executables that daybook-bench starts and measures as separate processes.
 add_executable(daybook-bench-launch launch.cpp)

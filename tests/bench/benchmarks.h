@@ -22,6 +22,7 @@ struct Scale
     int requests = 10'000;
     qint64 pendingOperations = 1'000;
     qint64 inspectedOperations = 100'000;
+    int pollingDevices = 5'000;
 
     static Scale quick()
     {
@@ -30,7 +31,8 @@ struct Scale
                 100,    1'000,
                 10'000, 10'000,
                 1'000,  2'000,
-                1'000,  10'000};
+                1'000,  10'000,
+                500};
     }
 };
 
@@ -50,5 +52,7 @@ Result<QList<ReportRow>> measureSearch(const QDir &folder, const Scale &scale); 
 Result<QList<ReportRow>> measureStatistics(const QDir &folder, const Scale &scale);      ///< P12
 Result<QList<ReportRow>> measureClientLatencies(const QDir &folder, const Scale &scale); ///< L1
 Result<QList<ReportRow>> measureServerLatencies(const QDir &folder, const Scale &scale); ///< L2
+Result<QList<ReportRow>> measureSlowLink(const QDir &folder, const Scale &scale);        ///< L3
+Result<QList<ReportRow>> measureLongPolls(const QDir &folder, const Scale &scale);       ///< L4
 
 } // namespace daybook

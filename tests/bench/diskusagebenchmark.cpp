@@ -38,8 +38,7 @@ Result<QList<ReportRow>> measureDiskUsage(const QDir &folder, const Scale &scale
     const QString prefix = QStringLiteral("bytes per entry, %L1 entries ").arg(count);
     return QList<ReportRow>{
         limitRow("P8", prefix + QStringLiteral("queued"), "B", queued, maxQueuedBytes),
-        ReportRow{QStringLiteral("P8"), prefix + QStringLiteral("just synced"), QStringLiteral("B"), synced,
-                  synced},
+        valueRow("P8", prefix + QStringLiteral("just synced"), "B", synced),
         limitRow("P8", prefix + QStringLiteral("after retention"), "B", retained, maxRetainedBytes),
     };
 }

@@ -1,5 +1,6 @@
 #include "tests/bench/httpload.h"
 
+#include "sync/protocol/endpoints.h"
 #include "tests/bench/report.h"
 
 #include <arpa/inet.h>
@@ -75,6 +76,25 @@ private:
 };
 
 } // namespace
+
+QByteArray postMessage(const QByteArray &path, const QByteArray &headers, const QByteArray &body)
+{
+    return "POST " + path + " HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n" + headers +
+           "Content-Length: " + QByteArray::number(body.size()) + "\r\n\r\n" + body;
+}
+
+QByteArray authenticationHeaders(const SessionResource &session)
+{
+    return "Authorization: Bearer " + session.accessToken.toLatin1() + "\r\n" + header::account + ": " +
+           session.account.accountId.toLatin1() + "\r\n";
+}
+
+QByteArray createRequest(const Operation &operation, const QByteArray &headers)
+{
+    return postMessage(path::records(operation.collection),
+                       headers + header::idempotencyKey + ": " + operation.id.toString().toLatin1() + "\r\n",
+                       operation.payload);
+}
 
 Result<LoadResult> generateLoad(const QList<quint16> &ports, int connections,
                                 const QList<QByteArray> &requests)

@@ -1,12 +1,20 @@
 #pragma once
 
 #include "sync/core/result.h"
+#include "sync/protocol/messages.h"
 #include "tests/bench/durations.h"
 
 #include <QByteArray>
 #include <QList>
 
 namespace daybook {
+
+/// Returns an HTTP request that posts the JSON \p body. Each line of \p headers must end with CRLF.
+QByteArray postMessage(const QByteArray &path, const QByteArray &headers, const QByteArray &body);
+/// Returns the header lines that authenticate a request with \p session.
+QByteArray authenticationHeaders(const SessionResource &session);
+/// Returns the HTTP request for \p operation, which must be a create.
+QByteArray createRequest(const Operation &operation, const QByteArray &headers);
 
 /// The timings of a load test.
 struct LoadResult

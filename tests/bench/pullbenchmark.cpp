@@ -7,7 +7,7 @@ namespace daybook {
 namespace {
 
 constexpr double pullGoal = 2;
-constexpr int pullRounds = 3;
+constexpr int pullRounds = 5;
 
 } // namespace
 

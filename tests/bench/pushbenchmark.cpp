@@ -17,7 +17,7 @@ constexpr double pushScalingGoal = 1.25;
 constexpr double clientMemoryGoal = 1.2;   ///< Memory must not grow with the queue.
 constexpr double maxSaveDuringPushMs = 16; ///< One frame.
 constexpr double maxWrittenKilobytes = 8;  ///< Per entry, on each side.
-constexpr int pushRounds = 3;
+constexpr int pushRounds = 7;
 
 /// The duration and the client's peak memory for each push.
 struct PushMeasurements

@@ -60,6 +60,11 @@ ReportRow comparisonRow(const char *benchmark, const QString &description, const
             goal};
 }
 
+ReportRow valueRow(const char *benchmark, const QString &description, const char *unit, double value)
+{
+    return {QLatin1StringView(benchmark), description, QLatin1StringView(unit), value, value};
+}
+
 ReportRow limitRow(const char *benchmark, const QString &description, const char *unit, double value,
                    double limit)
 {
@@ -127,6 +132,15 @@ QByteArray toJsonLine(qint64 count, double milliseconds, const Durations &durati
                            {QStringLiteral("p99"), rounded(durations.percentile(99))},
                            {QStringLiteral("peakMemoryBytes"), peakMemoryBytes()}};
     return QJsonDocument(line).toJson(QJsonDocument::Compact) + '\n';
+}
+
+double residentMegabytes(qint64 process)
+{
+    QFile file(QStringLiteral("/proc/%1/statm").arg(process));
+    if (!file.open(QIODevice::ReadOnly))
+        return 0;
+    constexpr double pagesPerMegabyte = 1e6 / 4096;
+    return file.readAll().split(' ').value(1).toDouble() / pagesPerMegabyte;
 }
 
 void print(const QString &text) { QTextStream(stdout) << text << Qt::flush; }

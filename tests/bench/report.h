@@ -30,6 +30,8 @@ struct ReportRow
 /// Returns a row that compares the median of \p measured with \p baseline.
 ReportRow comparisonRow(const char *benchmark, const QString &description, const char *unit,
                         const Durations &measured, double baseline, std::optional<double> goal);
+/// Returns a row with one value and no baseline.
+ReportRow valueRow(const char *benchmark, const QString &description, const char *unit, double value);
 /// Returns a row that compares one value with a fixed limit.
 ReportRow limitRow(const char *benchmark, const QString &description, const char *unit, double value,
                    double limit);
@@ -48,6 +50,9 @@ inline double elapsedMs(const QElapsedTimer &timer)
 {
     return static_cast<double>(timer.nsecsElapsed()) / 1e6;
 }
+
+/// Returns the resident set size of \p process, or 0 if it is unavailable.
+double residentMegabytes(qint64 process);
 
 /// Prints to standard output.
 void print(const QString &text);

@@ -11,11 +11,13 @@
 #include "tests/bench/reference.h"
 #include "tests/bench/samples.h"
 #include "tests/bench/storesetup.h"
+#include "tests/support/files.h"
 #include "tests/support/postgresqlserver.h"
 #include "tests/support/serverprocess.h"
 #include "tests/sync/server/rawclient.h"
 
-#include <QFile>
+#include <QRegularExpression>
+#include <QThread>
 
 #include <algorithm>
 #include <array>
@@ -31,34 +33,15 @@ constexpr double serverMemoryGoal = 1.2; ///< Memory must not grow with the requ
 constexpr int connections = 64;
 constexpr int serverRounds = 3;
 constexpr int userCount = connections;
-constexpr double processScalingGoal = 1;
+constexpr double pgbenchGoal = 2;
 const Error serverStartError{ErrorKind::Internal, QStringLiteral("cannot start the server")};
-
-QByteArray postMessage(const QByteArray &path, const QByteArray &headers, const QByteArray &body)
-{
-    return "POST " + path + " HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n" + headers +
-           "Content-Length: " + QByteArray::number(body.size()) + "\r\n\r\n" + body;
-}
-
-QList<Operation> makeSamples(int count)
-{
-    SystemRandom random;
-    const Instant now = SystemClock().now();
-    QList<Operation> samples;
-    for (int number = 0; number < count; ++number)
-        samples.append(sampleOperation(number, random, now));
-    return samples;
-}
 
 /// Returns one request per sample. The authentication \p headers are assigned round-robin.
 QList<QByteArray> requestsFor(const QList<Operation> &samples, const QList<QByteArray> &headers)
 {
     QList<QByteArray> requests;
     for (const Operation &sample : samples)
-        requests.append(postMessage(path::records(entryCollection()),
-                                    headers[requests.size() % headers.size()] + header::idempotencyKey +
-                                        ": " + sample.id.toString().toLatin1() + "\r\n",
-                                    sample.payload));
+        requests.append(createRequest(sample, headers[requests.size() % headers.size()]));
     return requests;
 }
 
@@ -70,8 +53,7 @@ Result<QByteArray> signIn(const QUrl &server, const QString &username = sampleUs
     const auto session = decodeSession(client.receive().body);
     if (!session)
         return Error{ErrorKind::Network, QStringLiteral("cannot sign in")};
-    return "Authorization: Bearer " + session->accessToken.toLatin1() + "\r\n" + header::account + ": " +
-           session->account.accountId.toLatin1() + "\r\n";
+    return authenticationHeaders(*session);
 }
 
 /// Measures the HTTP layer alone, with a handler that returns a fixed response.
@@ -122,6 +104,27 @@ Result<LoadResult> loadProcesses(const QString &database, int count, const QList
     return warmUpResult ? generateLoad(ports, connections, requests.mid(warmUpCount)) : warmUpResult;
 }
 
+/// Runs operation.pgbench \p count times on a copy of \p database, and returns the milliseconds taken. Uses
+/// as many connections as one server process has writers.
+Result<double> runPgbench(PostgresqlServer &postgresql, const QString &database, int count)
+{
+    const QString copy = postgresql.createDatabase(database);
+    postgresql.query(QStringLiteral("UPDATE token_pairs SET access_hash = sha256(int8send(session_id))"),
+                     copy.section(u'/', -1));
+    const int clients = std::clamp(2 * QThread::idealThreadCount(), 4, 32);
+    const QByteArray output = postgresql.run(
+        QStringLiteral("pgbench"),
+        {QStringLiteral("--no-vacuum"), QStringLiteral("--protocol=prepared"), QStringLiteral("--file=-"),
+         QStringLiteral("--client=%1").arg(clients), QStringLiteral("--jobs=%1").arg(clients),
+         QStringLiteral("--transactions=%1").arg(count / clients), copy},
+        fileContents(QStringLiteral(DAYBOOK_PGBENCH_SCRIPT)));
+    static const QRegularExpression ratePattern(QStringLiteral("tps = ([0-9.]+)"));
+    const double perSecond = ratePattern.match(QString::fromLatin1(output)).captured(1).toDouble();
+    if (perSecond <= 0)
+        return Error{ErrorKind::Internal, QStringLiteral("pgbench reported no rate")};
+    return count * 1000 / perSecond;
+}
+
 /// Counts the entries of all \p users by reading their change feeds.
 qsizetype countEntries(const QUrl &server, const QList<QByteArray> &users)
 {
@@ -136,15 +139,6 @@ qsizetype countEntries(const QUrl &server, const QList<QByteArray> &users)
         } while (page.hasMore);
     }
     return count;
-}
-
-double residentMegabytes(qint64 process)
-{
-    QFile file(QStringLiteral("/proc/%1/statm").arg(process));
-    if (!file.open(QIODevice::ReadOnly))
-        return 0;
-    constexpr double pagesPerMegabyte = 1e6 / 4096;
-    return file.readAll().split(' ').value(1).toDouble() / pagesPerMegabyte;
 }
 
 } // namespace
@@ -165,7 +159,7 @@ Result<QList<ReportRow>> measureServer(const QDir &folder, const Scale &scale)
     double memoryAfterFirstRound = 0;
     double memoryAfterLastRound = 0;
     for (int round = 0; round < serverRounds; ++round) {
-        const QList<Operation> samples = makeSamples(scale.requests);
+        const QList<Operation> samples = sampleOperations(scale.requests);
         const auto load = generateLoad({static_cast<quint16>(server.url().port())}, connections,
                                        requestsFor(samples, {headers}));
         const auto echoLoad = loadWithoutStorage(samples);
@@ -207,10 +201,14 @@ Result<QList<ReportRow>> measureServerScaling(const QDir &, const Scale &scale)
     server.terminate();
 
     std::map<int, Durations> loads = {{1, {}}, {2, {}}, {4, {}}}; // keyed by process count
+    const int measuredCount = scale.requests - scale.requests / 10;
+    Durations pgbenchRuns;
     for (int round = 0; round < serverRounds; ++round) {
+        TRY_ASSIGN(const double pgbenchMs, runPgbench(postgresql, database, measuredCount));
+        pgbenchRuns.add(pgbenchMs);
         for (auto &[processes, durations] : loads) {
-            TRY_ASSIGN(const auto load,
-                       loadProcesses(database, processes, requestsFor(makeSamples(scale.requests), users)));
+            TRY_ASSIGN(const auto load, loadProcesses(database, processes,
+                                                      requestsFor(sampleOperations(scale.requests), users)));
             durations.add(load.milliseconds);
         }
     }
@@ -218,14 +216,16 @@ Result<QList<ReportRow>> measureServerScaling(const QDir &, const Scale &scale)
         countEntries(server.url(), users) != qsizetype(loads.size()) * serverRounds * scale.requests ||
         server.run({QStringLiteral("check")}) != 0)
         return Error{ErrorKind::Internal, QStringLiteral("entries were lost or duplicated")};
-    QList<ReportRow> rows;
+    QList<ReportRow> rows = {
+        comparisonRow("P7", QStringLiteral("%L1 operations on PostgreSQL vs. pgbench").arg(measuredCount),
+                      "ms", loads[1], pgbenchRuns.median(), pgbenchGoal)};
     for (const int processes : {2, 4})
         rows.append({QStringLiteral("P7"),
                      QStringLiteral("%L1 operations, %2 processes on one PostgreSQL vs. one process")
-                         .arg(scale.requests - scale.requests / 10)
+                         .arg(measuredCount)
                          .arg(processes),
                      QStringLiteral("ms"), loads[processes].median(), loads[processes].percentile(99),
-                     loads[1].median(), processScalingGoal});
+                     loads[1].median()});
     return rows;
 }
 
@@ -243,7 +243,7 @@ Result<QList<ReportRow>> measureServerLatencies(const QDir &, const Scale &)
     };
 
     QByteArray longPoll = server::get("/v1/changes?wait=30", headers);
-    const QList<QByteArray> writes = requestsFor(makeSamples(10), {headers});
+    const QList<QByteArray> writes = requestsFor(sampleOperations(10), {headers});
     Durations wakeUps;
     for (const QByteArray &write : writes) {
         server::RawClient reader(server.url());

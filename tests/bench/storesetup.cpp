@@ -98,6 +98,16 @@ Operation sampleOperation(int number, Random &random, Instant now)
                          std::nullopt, random, now);
 }
 
+QList<Operation> sampleOperations(int count)
+{
+    SystemRandom random;
+    const Instant now = SystemClock().now();
+    QList<Operation> samples;
+    for (int number = 0; number < count; ++number)
+        samples.append(sampleOperation(number, random, now));
+    return samples;
+}
+
 Result<void> fillQueue(Connection &connection, AccountId account, qint64 count)
 {
     const Instant now = SystemClock().now();

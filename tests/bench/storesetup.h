@@ -24,6 +24,8 @@ Result<Durations> fillEntries(Connection &connection, AccountId account, qint64 
 
 /// Returns a create operation whose content is derived from \p number.
 Operation sampleOperation(int number, Random &random, Instant now);
+/// Returns the sample operations with the numbers 0 to \p count - 1.
+QList<Operation> sampleOperations(int count);
 
 /// Inserts \p count entries with pending create operations, in one transaction.
 Result<void> fillQueue(Connection &connection, AccountId account, qint64 count);

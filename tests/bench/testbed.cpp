@@ -9,7 +9,9 @@
 #include "tests/support/fakeclock.h"
 
 #include <QCoreApplication>
+#include <QEventLoop>
 #include <QJsonDocument>
+#include <QTimer>
 
 namespace daybook {
 
@@ -44,6 +46,7 @@ Result<std::unique_ptr<Testbed>> Testbed::create(const QDir &folder)
     if (!testbed->m_folder.isValid() || !testbed->m_server.addAccount(sampleUsername, samplePassword) ||
         !testbed->m_server.start())
         return Error{ErrorKind::Internal, QStringLiteral("cannot start the server")};
+    testbed->setServerUrl(testbed->m_server.url());
     return testbed;
 }
 
@@ -54,12 +57,16 @@ Result<SyncMeasurement> Testbed::sync(qint64 maxOperations, const std::function<
     QProcess client;
     client.start(QCoreApplication::applicationFilePath(),
                  {QStringLiteral("drain"), QStringLiteral("--data"), dataFolder(), QStringLiteral("--n"),
-                  QString::number(maxOperations), QStringLiteral("--server"), m_server.url().toString(),
+                  QString::number(maxOperations), QStringLiteral("--server"), m_serverUrl.toString(),
                   QStringLiteral("--username"), sampleUsername});
     client.write(samplePassword.toUtf8() + '\n');
     client.closeWriteChannel();
-    while (whileRunning && !client.waitForFinished(callbackIntervalMs) && client.state() == QProcess::Running)
-        TRY(whileRunning());
+    QEventLoop loop;
+    QTimer timer;
+    timer.callOnTimeout(&loop, &QEventLoop::quit);
+    timer.start(callbackIntervalMs);
+    for (loop.exec(); client.state() != QProcess::NotRunning; loop.exec())
+        TRY(whileRunning ? whileRunning() : Result<void>());
     TRY(waitForSuccess(client));
     const QJsonObject line = QJsonDocument::fromJson(client.readAllStandardOutput()).object();
     return SyncMeasurement{line.value(u"milliseconds").toDouble(), line.value(u"count").toDouble(),

@@ -25,11 +25,14 @@ public:
     const ServerProcess &server() const { return m_server; }
     QString dataFolder() const { return m_folder.filePath(QStringLiteral("data")); }
     QString databasePath() const;
+    /// Makes the device connect to \p url, such as a proxy, instead of directly to the server.
+    void setServerUrl(const QUrl &url) { m_serverUrl = url; }
 
     /// Syncs the device in a child process until it is idle, or until the server has acknowledged at least
     /// \p maxOperations operations if that is not 0.
     ///
-    /// If \p whileRunning is set, it is called every 20 ms until the process ends.
+    /// If \p whileRunning is set, it is called every 20 ms until the process ends. The event loop runs
+    /// meanwhile.
     Result<SyncMeasurement> sync(qint64 maxOperations = 0,
                                  const std::function<Result<void>()> &whileRunning = {});
     /// Adds \p count entries on the server. Afterward, the device has no data.
@@ -46,6 +49,7 @@ private:
 
     QTemporaryDir m_folder;
     ServerProcess m_server;
+    QUrl m_serverUrl;
 };
 
 } // namespace daybook

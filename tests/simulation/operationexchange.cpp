@@ -10,8 +10,11 @@ TransportReply findReply(const std::vector<BatchResult> &results, const QByteArr
 {
     TransportReply reply;
     for (const BatchResult &result : results) {
-        if (result.operationId.toLatin1() == key)
-            reply = serverReply(result.status, result.body, result.headers);
+        if (result.operationId.toLatin1() != key)
+            continue;
+        reply = serverReply(result.status, result.body, result.headers);
+        if (result.confirmation)
+            reply.headers.emplaceBack(header::idempotentReplayed, "false");
     }
     return reply;
 }

@@ -150,12 +150,15 @@ void PostgresqlServer::prepare(QProcess &process, const QString &program, const 
     });
 }
 
-QByteArray PostgresqlServer::run(const QString &program, const QStringList &arguments) const
+QByteArray PostgresqlServer::run(const QString &program, const QStringList &arguments,
+                                 const QByteArray &input) const
 {
     QProcess process;
     process.setProcessEnvironment(clientEnvironment());
     prepare(process, program, arguments);
     process.start();
+    process.write(input);
+    process.closeWriteChannel();
     if (!process.waitForFinished(postgresqlTimeoutMs) || process.exitCode() != 0)
         qFatal("%ls: %s", qUtf16Printable(program), process.readAllStandardError().constData());
     return process.readAllStandardOutput();

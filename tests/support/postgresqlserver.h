@@ -26,6 +26,8 @@ public:
     QProcessEnvironment clientEnvironment() const;
     /// Runs \p sql in \p database as a superuser, and returns one line per row. Aborts the test on failure.
     QByteArray query(const QString &sql, const QString &database = QStringLiteral("postgres")) const;
+    /// Runs the PostgreSQL tool \p program with \p input, and returns its output. Aborts the test on failure.
+    QByteArray run(const QString &program, const QStringList &arguments, const QByteArray &input = {}) const;
 
     /// Creates a database and returns its URL, which stays valid across restarts.
     ///
@@ -44,7 +46,6 @@ public:
 private:
     void changeFolderOwner() const;
     void prepare(QProcess &process, const QString &program, const QStringList &arguments) const;
-    QByteArray run(const QString &program, const QStringList &arguments) const;
     bool isReady() const;
     void shutDown(int signal);
 

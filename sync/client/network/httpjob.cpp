@@ -17,7 +17,8 @@ QNetworkRequest toNetworkRequest(const TransportRequest &request)
     QNetworkRequest result(request.url);
     for (const auto &[name, value] : request.headers)
         result.setRawHeader(name, value);
-    result.setRawHeader("Accept-Encoding", "identity"); // Compression would change the body and its ETag.
+    if (!request.acceptsCompression) // Without this header, Qt offers its codings and decodes the response.
+        result.setRawHeader("Accept-Encoding", "identity");
     result.setAttribute(QNetworkRequest::RedirectPolicyAttribute, QNetworkRequest::ManualRedirectPolicy);
     result.setAttribute(QNetworkRequest::Http2AllowedAttribute, false);
     result.setAttribute(QNetworkRequest::CacheLoadControlAttribute, QNetworkRequest::AlwaysNetwork);

@@ -10,9 +10,6 @@ namespace daybook {
 
 namespace {
 
-/// Keeps the transaction that applies a page short, so that it does not delay a concurrent save.
-constexpr int changesPerPage = 500;
-
 TransportRequest baseRequest(const QByteArray &method, const QString &origin, const QByteArray &path)
 {
     TransportRequest request;
@@ -109,6 +106,7 @@ TransportRequest batchRequest(const Account &account, const QList<Lease> &leases
         operations.push_back(requestParts(lease.operation));
     TransportRequest result = accountRequest(account, "POST", path::batch, accessToken);
     setBody(result, encodeBatch(operations));
+    result.headers.emplaceBack(header::prefer, minimalPreference);
     result.purpose.kind = RequestPurpose::Kind::Batch;
     return result;
 }
@@ -122,7 +120,8 @@ TransportRequest receiptRequest(const Account &account, const OperationId &id, c
 }
 
 TransportRequest changesRequest(const Account &account, const Schema &schema, const QString &cursor,
-                                std::chrono::seconds longPollTimeout, const QString &accessToken)
+                                std::chrono::seconds longPollTimeout, const QString &accessToken, int limit,
+                                ChangeRange skipped)
 {
     TransportRequest result = accountRequest(account, "GET", path::changes, accessToken);
     QStringList names;
@@ -130,10 +129,13 @@ TransportRequest changesRequest(const Account &account, const Schema &schema, co
         names.append(collection.name);
     QUrlQuery query;
     query.addQueryItem(QStringLiteral("cursor"), QString::fromLatin1(QUrl::toPercentEncoding(cursor)));
-    query.addQueryItem(QStringLiteral("limit"), QString::number(changesPerPage));
+    query.addQueryItem(QStringLiteral("limit"), QString::number(limit));
     query.addQueryItem(QStringLiteral("wait"), QString::number(longPollTimeout.count()));
     query.addQueryItem(QStringLiteral("collections"), names.join(QLatin1Char(',')));
+    if (skipped.size() > 0)
+        query.addQueryItem(QStringLiteral("skip"), skipped.toString());
     result.url.setQuery(query);
+    result.acceptsCompression = true;
     result.timeout = requestTimeout + longPollTimeout;
     result.purpose.kind = RequestPurpose::Kind::Pull;
     return result;

@@ -2,6 +2,7 @@
 
 #include "sync/client/network/transport.h"
 #include "sync/core/account.h"
+#include "sync/protocol/changemessages.h"
 #include "sync/queue/lease.h"
 
 namespace daybook {
@@ -22,9 +23,11 @@ TransportRequest receiptRequest(const Account &account, const OperationId &id, c
 /// Returns a `GET /v1/changes` request for all collections of \p schema. It starts at \p cursor, or at the
 /// beginning if \p cursor is empty.
 ///
-/// The request timeout is extended by \p longPollTimeout.
+/// The page has at most \p limit changes, and omits the change numbers in \p skipped. The request timeout is
+/// extended by \p longPollTimeout.
 TransportRequest changesRequest(const Account &account, const Schema &schema, const QString &cursor,
-                                std::chrono::seconds longPollTimeout, const QString &accessToken);
+                                std::chrono::seconds longPollTimeout, const QString &accessToken,
+                                int limit = maximumPageChanges, ChangeRange skipped = {});
 /// Returns \p request with the checkpoints of \p history, so that a server that has lost one of them refuses
 /// it. During a repair, a request for changes also asks for their change numbers.
 TransportRequest withHistory(TransportRequest request, const HistoryPosition &history);

@@ -29,6 +29,8 @@ struct TransportRequest
     QByteArray body;
     Milliseconds timeout = requestTimeout;
     RequestPurpose purpose{};
+    /// Allows a compressed response. Leave it false if the ETag matters, because a proxy may then change it.
+    bool acceptsCompression = false;
 
     /// Returns the value of the first header called \p name, ignoring case, or a null array if there is none.
     QByteArray header(const char *name) const;
@@ -54,6 +56,8 @@ struct TransportReply
     /// Returns the value of the header called \p name, ignoring case, or no value if it is missing or
     /// repeated.
     std::optional<QByteArray> header(const char *name) const;
+    /// Returns true if the request may have failed because the connection is too slow for its size.
+    bool mayHaveTimedOut() const { return status == 408 || completion == Completion::NoReply; }
 };
 
 /// Returns the reply for a request that timed out. It omits any partially received response.

@@ -343,6 +343,24 @@ TransportReply toTransportReply(const BatchResult &result, const TransportReply 
     return reply;
 }
 
+/// Classifies the \p result for \p operation in \p batchReply. \p result is null if it is missing.
+ClassifiedResponse classifyResult(const Operation &operation, const BatchResult *result,
+                                  const TransportReply &batchReply, Instant now)
+{
+    if (!result || !result->confirmation)
+        return classifyResponse(operation, result ? toTransportReply(*result, batchReply) : TransportReply(),
+                                now);
+    const auto &[version, changeNumber, fingerprint, serverId] = *result->confirmation;
+    if (!operation.fields || fingerprint != operation.fingerprint.left(shortFingerprintBytes) ||
+        !isPossibleSuccess(operation, result->status, version))
+        return unexpectedResponse(toTransportReply(*result, batchReply));
+    ClassifiedResponse response =
+        acknowledgedResponse(Kind::Acknowledged, {Completion::Complete, result->status, {}, {}, {}},
+                             ServerState{serverId, version, *operation.fields, false});
+    response.changeNumber = changeNumber;
+    return response;
+}
+
 /// Makes the operation retry in a smaller batch without backoff. This also applies to an operation that needs
 /// a receipt, because receipts are requested only for single requests.
 ClassifiedResponse asBatchRejected(ClassifiedResponse response)
@@ -417,9 +435,8 @@ QList<ClassifiedResponse> classifyBatch(const QList<Lease> &leases, const Transp
     responses.reserve(leases.size());
     bool hasProgress = false;
     for (const Lease &lease : leases) {
-        const BatchResult *result = resultsById.value(lease.operation.id.toString());
-        const ClassifiedResponse response = classifyResponse(
-            lease.operation, result ? toTransportReply(*result, reply) : TransportReply(), now);
+        const ClassifiedResponse response =
+            classifyResult(lease.operation, resultsById.value(lease.operation.id.toString()), reply, now);
         // The server defers the remaining operations if the records in earlier results fill the response.
         const bool isResponseFull = hasProgress && response.kind == Kind::DependencyFailed;
         hasProgress |= response.serverState.has_value();

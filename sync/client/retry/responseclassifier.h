@@ -37,6 +37,7 @@ struct ClassifiedResponse
     AttemptOutcome outcome;                 ///< recorded in the attempt log
     std::optional<ServerState> serverState; ///< for Acknowledged, AlreadyDeleted and Conflict
     std::optional<Milliseconds> retryAfter; ///< positive, at most 24 hours, without jitter
+    qint64 changeNumber = 0;                ///< the position of serverState in the change feed; 0 if unknown
     // The following members are set when the response is committed.
     RecordId recordId;      ///< null for a pull
     Milliseconds backoff{}; ///< for Throttled: how long the account pauses

@@ -15,6 +15,8 @@ namespace {
 using boost::json::error_code;
 using boost::json::string_view;
 
+constexpr std::size_t typicalMemberCount = 10;
+
 /// Builds a JsonValue from parser events. boost::json::basic_parser dictates the snake_case names.
 class TreeBuilder
 {
@@ -26,17 +28,19 @@ public:
 
     bool on_document_begin(error_code &) { return true; }
     bool on_document_end(error_code &) { return true; }
-    bool on_object_begin(error_code &) { return openContainer({JsonObject()}); }
+    bool on_object_begin(error_code &)
+    {
+        JsonObject object;
+        object.reserve(typicalMemberCount);
+        return openContainer({std::move(object)});
+    }
     bool on_object_end(std::size_t, error_code &) { return closeContainer(); }
     bool on_array_begin(error_code &) { return openContainer({JsonArray()}); }
     bool on_array_end(std::size_t, error_code &) { return closeContainer(); }
     bool on_key_part(string_view part, std::size_t, error_code &) { return appendPart(part); }
     bool on_key(string_view part, std::size_t, error_code &error);
     bool on_string_part(string_view part, std::size_t, error_code &) { return appendPart(part); }
-    bool on_string(string_view part, std::size_t, error_code &)
-    {
-        return appendPart(part) && add({takeText()});
-    }
+    bool on_string(string_view part, std::size_t, error_code &) { return add({JsonString{takeText(part)}}); }
     bool on_number_part(string_view part, error_code &) { return appendPart(part); }
     // Ignore the parsed numbers, which are rounded to 64 bits, and keep their text.
     bool on_int64(std::int64_t, string_view part, error_code &) { return addNumber(part); }
@@ -59,7 +63,7 @@ private:
     struct Container
     {
         JsonValue value;
-        QString name; ///< the key of the member that is being parsed
+        JsonString name; ///< the key of the member that is being parsed
     };
 
     bool openContainer(JsonValue empty)
@@ -82,14 +86,11 @@ private:
     }
 
     static bool hasDuplicateKey(const Container &object);
-    QString takeText();
+    std::string takeText(string_view lastPart);
 
-    bool addNumber(string_view part)
-    {
-        return appendPart(part) && add({JsonNumber{std::exchange(m_buffer, {})}});
-    }
+    bool addNumber(string_view part) { return add({JsonNumber{takeText(part)}}); }
 
-    bool add(JsonValue value);
+    bool add(JsonValue &&value);
 
     JsonValue m_root;
     std::vector<Container> m_stack;
@@ -98,15 +99,13 @@ private:
     int m_valueCount = 0;
 };
 
-/// Empties the buffer and returns its text. Avoids QString::fromUtf8(), which drops a leading U+FEFF as a
-/// byte order mark.
-QString TreeBuilder::takeText()
+/// Empties the buffer and returns its text, followed by \p lastPart.
+std::string TreeBuilder::takeText(string_view lastPart)
 {
-    using Flag = QStringDecoder::Flag;
-    QStringDecoder decoder(QStringDecoder::Utf8, Flag::Stateless | Flag::ConvertInitialBom);
-    QString text = decoder.decode(QByteArrayView(m_buffer));
-    m_buffer.clear();
-    return text;
+    if (m_buffer.empty())
+        return {lastPart.data(), lastPart.size()};
+    appendPart(lastPart);
+    return std::exchange(m_buffer, {});
 }
 
 /// Returns true if \p object already has a member with the current key.
@@ -114,29 +113,28 @@ bool TreeBuilder::hasDuplicateKey(const Container &object)
 {
     const auto &members = std::get<JsonObject>(object.value.content);
     return std::any_of(members.begin(), members.end(),
-                       [&object](const JsonMember &member) { return member.name == object.name; });
+                       [&object](const JsonMember &member) { return member.name.utf8 == object.name.utf8; });
 }
 
 bool TreeBuilder::on_key(string_view part, std::size_t, error_code &error)
 {
-    appendPart(part);
     Container &object = m_stack.back();
-    object.name = takeText();
+    object.name = {takeText(part)};
     if (!hasDuplicateKey(object))
         return true;
-    m_duplicateKey = object.name;
+    m_duplicateKey = object.name.toString();
     error = boost::json::error::syntax;
     return false;
 }
 
-bool TreeBuilder::add(JsonValue value)
+bool TreeBuilder::add(JsonValue &&value)
 {
     if (m_stack.empty())
         m_root = std::move(value);
     else if (auto *array = std::get_if<JsonArray>(&m_stack.back().value.content))
         array->push_back(std::move(value));
     else if (auto *object = std::get_if<JsonObject>(&m_stack.back().value.content))
-        object->push_back({m_stack.back().name, std::move(value)});
+        object->push_back({std::move(m_stack.back().name), std::move(value)});
     return ++m_valueCount <= maximumJsonValues;
 }
 
@@ -145,7 +143,7 @@ QString TreeBuilder::pointer() const
     QString pointer;
     for (const Container &container : m_stack) {
         const auto *array = std::get_if<JsonArray>(&container.value.content);
-        pointer += jsonPointerSegment(array ? QString::number(array->size()) : container.name);
+        pointer += jsonPointerSegment(array ? QString::number(array->size()) : container.name.toString());
     }
     return pointer;
 }
@@ -157,6 +155,14 @@ Problem malformedJsonProblem(const QString &detail)
 }
 
 } // namespace
+
+QString JsonString::toString() const
+{
+    using Flag = QStringDecoder::Flag;
+    if (!utf8.starts_with('\xEF'))
+        return QString::fromStdString(utf8);
+    return QStringDecoder(QStringDecoder::Utf8, Flag::Stateless | Flag::ConvertInitialBom).decode(utf8);
+}
 
 QString jsonPointerSegment(const QString &name)
 {

@@ -28,13 +28,22 @@ struct JsonNumber
     std::string text;
 };
 
+/// The unescaped content of a JSON string. Short strings need no allocation, unlike with QString.
+struct JsonString
+{
+    std::string utf8;
+
+    /// Converts the content. Unlike QString::fromUtf8(), keeps a leading U+FEFF.
+    QString toString() const;
+};
+
 using JsonArray = std::vector<JsonValue>;
 using JsonObject = std::vector<JsonMember>;
 
 /// A JSON value. Unlike QJsonValue, it preserves the digits of numbers and the order of members.
 struct JsonValue
 {
-    std::variant<std::nullptr_t, bool, JsonNumber, QString, JsonArray, JsonObject> content;
+    std::variant<std::nullptr_t, bool, JsonNumber, JsonString, JsonArray, JsonObject> content;
 
     bool isNull() const { return std::holds_alternative<std::nullptr_t>(content); }
 };
@@ -42,7 +51,7 @@ struct JsonValue
 /// A name and its value in a JSON object.
 struct JsonMember
 {
-    QString name;
+    JsonString name;
     JsonValue value;
 };
 

@@ -7,14 +7,15 @@
 #include <QList>
 #include <QString>
 
+#include <string>
+
 namespace daybook {
 
 struct JsonValue;
 
 /// Builds one compact JSON object.
 ///
-/// Members appear in call order, so the output is deterministic. Names are not escaped and must be plain
-/// ASCII.
+/// Members appear in call order, so the output is deterministic.
 class JsonWriter
 {
 public:
@@ -25,13 +26,15 @@ public:
     /// Adds \p value as an RFC 3339 timestamp in UTC.
     JsonWriter &time(QAnyStringView name, Instant value);
     /// Adds \p value, which must be serialized JSON.
-    JsonWriter &rawJson(QAnyStringView name, const QByteArray &value);
+    JsonWriter &rawJson(QAnyStringView name, QByteArrayView value);
 
     /// Returns the serialized object.
-    QByteArray object() const { return '{' + m_members + '}'; }
+    QByteArray object() const;
 
 private:
-    QByteArray m_members;
+    void beginMember(QAnyStringView name);
+
+    std::string m_text; ///< without the closing brace; empty if there are no members
 };
 
 /// Returns \p text as a quoted and escaped JSON string.

@@ -29,27 +29,38 @@ ObjectReader::ObjectReader(const JsonValue &value) : m_members(std::get_if<JsonO
         addError(QString(), QStringLiteral("must be an object"));
 }
 
-const JsonValue *ObjectReader::find(QAnyStringView name) const
+const JsonMember *ObjectReader::find(QAnyStringView name) const
 {
     if (!m_members)
         return nullptr;
     const auto member =
-        std::find_if(m_members->begin(), m_members->end(),
-                     [name](const JsonMember &candidate) { return QAnyStringView(candidate.name) == name; });
-    return member == m_members->end() ? nullptr : &member->value;
+        std::find_if(m_members->begin(), m_members->end(), [name](const JsonMember &candidate) {
+            const std::string &text = candidate.name.utf8;
+            return std::ssize(text) == name.size() && QLatin1StringView(text.data(), name.size()) == name;
+        });
+    return member == m_members->end() ? nullptr : &*member;
+}
+
+/// Returns the value of the member \p name, or null if it is absent, and marks the member as known.
+const JsonValue *ObjectReader::read(QAnyStringView name)
+{
+    const JsonMember *member = find(name);
+    if (!member)
+        return nullptr;
+    m_knownMembers.set(static_cast<std::size_t>(member - m_members->data()));
+    return &member->value;
 }
 
 bool ObjectReader::has(QAnyStringView name) const
 {
-    const JsonValue *value = find(name);
-    return value && !value->isNull();
+    const JsonMember *member = find(name);
+    return member && !member->value.isNull();
 }
 
 template<typename T>
 const T *ObjectReader::required(QAnyStringView name, QLatin1StringView typeName)
 {
-    m_knownNames.append(name);
-    const JsonValue *value = find(name);
+    const JsonValue *value = read(name);
     const T *content = value ? std::get_if<T>(&value->content) : nullptr;
     if (!content)
         reject(name, value ? QStringLiteral("must be %1").arg(typeName) : QStringLiteral("is required"));
@@ -58,30 +69,29 @@ const T *ObjectReader::required(QAnyStringView name, QLatin1StringView typeName)
 
 QString ObjectReader::text(QAnyStringView name, int maximumCodePoints)
 {
-    const QString *text = required<QString>(name, "a string"_L1);
-    if (!text)
+    const auto *string = required<JsonString>(name, "a string"_L1);
+    if (!string)
         return {};
-    if (const auto checked = checkText(*text, maximumCodePoints, name); !checked)
+    QString text = string->toString();
+    if (const auto checked = checkText(text, maximumCodePoints, name); !checked)
         reject(name, checked.error().detail);
-    return *text;
+    return text;
 }
 
 QString ObjectReader::text(QAnyStringView name, Result<void> (*validate)(const QString &))
 {
-    const QString *text = required<QString>(name, "a string"_L1);
-    if (!text)
+    const auto *string = required<JsonString>(name, "a string"_L1);
+    if (!string)
         return {};
-    if (const auto checked = validate(*text); !checked)
+    QString text = string->toString();
+    if (const auto checked = validate(text); !checked)
         reject(name, checked.error().detail);
-    return *text;
+    return text;
 }
 
 QString ObjectReader::optionalText(QAnyStringView name, int maximumCodePoints)
 {
-    if (has(name))
-        return text(name, maximumCodePoints);
-    m_knownNames.append(name);
-    return {};
+    return any(name) ? text(name, maximumCodePoints) : QString();
 }
 
 Decimal ObjectReader::decimal(QAnyStringView name)
@@ -98,10 +108,10 @@ Decimal ObjectReader::decimal(QAnyStringView name)
 
 OffsetDateTime ObjectReader::time(QAnyStringView name)
 {
-    const auto *text = required<QString>(name, "a string"_L1);
+    const auto *text = required<JsonString>(name, "a string"_L1);
     if (!text)
         return {};
-    const auto time = OffsetDateTime::fromRfc3339(text->toStdString());
+    const auto time = OffsetDateTime::fromRfc3339(text->utf8);
     if (time)
         return *time;
     reject(name, time.error().detail);
@@ -131,10 +141,10 @@ qint64 ObjectReader::integer(QAnyStringView name, qint64 minimum, qint64 maximum
 
 RecordId ObjectReader::recordId(QAnyStringView name)
 {
-    const auto *text = required<QString>(name, "a string"_L1);
+    const auto *text = required<JsonString>(name, "a string"_L1);
     if (!text)
         return {};
-    const auto id = RecordId::fromString(*text);
+    const auto id = RecordId::fromString(text->toString());
     if (!id)
         reject(name, QStringLiteral("must be a UUID, such as 4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12"));
     return id.value_or(RecordId());
@@ -142,7 +152,7 @@ RecordId ObjectReader::recordId(QAnyStringView name)
 
 const JsonValue *ObjectReader::object(QAnyStringView name)
 {
-    return required<JsonObject>(name, "an object"_L1) ? find(name) : nullptr;
+    return required<JsonObject>(name, "an object"_L1) ? read(name) : nullptr;
 }
 
 const JsonArray &ObjectReader::array(QAnyStringView name)
@@ -154,8 +164,8 @@ const JsonArray &ObjectReader::array(QAnyStringView name)
 
 const JsonValue *ObjectReader::any(QAnyStringView name)
 {
-    m_knownNames.append(name);
-    return has(name) ? find(name) : nullptr;
+    const JsonValue *value = read(name);
+    return value && !value->isNull() ? value : nullptr;
 }
 
 QList<int> ObjectReader::integers(QAnyStringView name)
@@ -176,8 +186,8 @@ QStringList ObjectReader::texts(QAnyStringView name)
 {
     QStringList texts;
     for (const JsonValue &element : array(name)) {
-        if (const auto *text = std::get_if<QString>(&element.content))
-            texts.append(*text);
+        if (const auto *text = std::get_if<JsonString>(&element.content))
+            texts.append(text->toString());
         else
             reject(name, QStringLiteral("must contain strings"));
     }
@@ -202,10 +212,9 @@ void ObjectReader::rejectUnknownMembers()
 {
     if (!m_members)
         return;
-    for (const JsonMember &member : *m_members)
-        if (std::find(m_knownNames.begin(), m_knownNames.end(), QAnyStringView(member.name)) ==
-            m_knownNames.end())
-            addError(jsonPointerSegment(member.name), QStringLiteral("is not a known member"));
+    for (std::size_t i = 0; i < m_members->size(); ++i)
+        if (!m_knownMembers.test(i))
+            reject((*m_members)[i].name.toString(), QStringLiteral("is not a known member"));
 }
 
 void ObjectReader::addError(const QString &pointer, const QString &detail)

@@ -4,6 +4,7 @@
 #include "sync/core/offsetdatetime.h"
 #include "sync/protocol/json/jsonreader.h"
 
+#include <bitset>
 #include <limits>
 #include <optional>
 #include <utility>
@@ -16,7 +17,7 @@ constexpr qint64 unlimitedInteger = std::numeric_limits<qint64>::max();
 /// Reads and validates the members of one JSON object.
 ///
 /// If a member is missing or invalid, the accessor records an error and returns a default value. Check
-/// isValid() after reading all members. The JsonValue and the member names must outlive the reader.
+/// isValid() after reading all members. Member names must be ASCII. The JsonValue must outlive the reader.
 class ObjectReader
 {
 public:
@@ -59,13 +60,14 @@ public:
     Problem problem() const;
 
 private:
-    const JsonValue *find(QAnyStringView name) const;
+    const JsonMember *find(QAnyStringView name) const;
+    const JsonValue *read(QAnyStringView name);
     template<typename T>
     const T *required(QAnyStringView name, QLatin1StringView typeName);
     void addError(const QString &pointer, const QString &detail);
 
     const JsonObject *m_members; ///< null if the value is not an object
-    QList<QAnyStringView> m_knownNames;
+    std::bitset<maximumJsonMembers> m_knownMembers;
     QList<ValidationError> m_errors;
     bool m_isSchemaUnsupported = false;
 };

@@ -80,6 +80,7 @@ Decoded<Batch> Batch::parse(const Schema &schema, const ServerRequest &request)
     if (const auto *problem = std::get_if<Problem>(&elements))
         return *problem;
     Batch batch;
+    batch.m_prefersMinimalResults = request.headerValues(header::prefer).contains(minimalPreference);
     for (const BatchElement &element : std::get<std::vector<BatchElement>>(elements))
         batch.m_elements.push_back(parseElement(schema, element));
     return batch;
@@ -106,59 +107,73 @@ Batch::Element Batch::parseElement(const Schema &schema, const BatchElement &ele
     return parsed;
 }
 
-ServerResponse Batch::execute(Transaction &transaction, IdempotencyGate &gate,
+ServerResponse Batch::execute(Transaction &transaction, const GateFactory &createGate,
                               const RateLimitCheck &checkRateLimit, const OperationObserver &observer) const
 {
-    std::vector<Element> elements = m_elements;
-    for (Element &element : elements)
-        if (auto rejection = checkRateLimit())
-            element.operation = std::move(*rejection);
+    std::vector<std::optional<ServerResponse>> rejections(m_elements.size());
+    std::generate(rejections.begin(), rejections.end(), checkRateLimit);
 
     // A savepoint for each operation is expensive, so it is used only after an attempt without them fails.
-    std::vector<ServerResponse> responses;
-    const auto executeDirectly = [&gate](const RecordOperation &operation,
-                                         const std::optional<Problem> &blocker) {
-        return gate.execute(operation, blocker);
+    std::vector<OperationResult> outcomes;
+    const auto executeDirectly = [&] {
+        IdempotencyGate gate = createGate();
+        outcomes = executeElements(rejections, std::bind_front(&IdempotencyGate::execute, &gate));
     };
     const auto executeInSavepoint = [&](const RecordOperation &operation,
                                         const std::optional<Problem> &blocker) {
-        ServerResponse response;
-        const auto failure = transaction.withSavepoint([&] { response = gate.execute(operation, blocker); });
-        return failure ? storageErrorResponse(TransactionExecutor::toOutcome(failure)) : response;
+        OperationResult outcome;
+        const auto failure =
+            transaction.withSavepoint([&] { outcome = createGate().execute(operation, blocker); });
+        return failure ? OperationResult{storageErrorResponse(TransactionExecutor::toOutcome(failure))}
+                       : outcome;
     };
-    if (transaction.withSavepoint([&] { responses = executeElements(elements, executeDirectly); }))
-        responses = executeElements(elements, executeInSavepoint);
+    if (transaction.withSavepoint(executeDirectly))
+        outcomes = executeElements(rejections, executeInSavepoint);
 
     std::vector<BatchResult> results;
     for (std::size_t i = 0; i < m_elements.size(); ++i) {
         if (const auto *operation = std::get_if<RecordOperation>(&m_elements[i].operation))
-            observer(operation->request.type, responses[i]);
-        results.push_back(toBatchResult(m_elements[i].operationId, responses[i]));
+            observer(operation->request.type, outcomes[i].response);
+        results.push_back(toResult(m_elements[i], outcomes[i]));
     }
     return jsonResponse(200, encodeBatchResults(results));
 }
 
-std::vector<ServerResponse> Batch::executeElements(const std::vector<Element> &elements,
-                                                   const OperationRunner &run)
+std::vector<OperationResult>
+Batch::executeElements(const std::vector<std::optional<ServerResponse>> &rejections,
+                       const OperationRunner &run) const
 {
-    std::vector<ServerResponse> responses;
+    std::vector<OperationResult> outcomes;
     QSet<RecordId> failedRecords;
     ResponseBudget budget;
-    for (const Element &element : elements) {
+    for (const Element &element : m_elements) {
         const auto *operation = std::get_if<RecordOperation>(&element.operation);
         if (budget.isExhausted())
-            responses.push_back(batchFullResponse());
+            outcomes.push_back({batchFullResponse()});
+        else if (const auto &rejection = rejections[outcomes.size()])
+            outcomes.push_back({*rejection});
         else if (operation == nullptr)
-            responses.push_back(std::get<ServerResponse>(element.operation));
+            outcomes.push_back({std::get<ServerResponse>(element.operation)});
         else if (failedRecords.contains(element.recordId))
-            responses.push_back(run(*operation, dependencyFailedProblem(*operation)));
+            outcomes.push_back(run(*operation, dependencyFailedProblem(*operation)));
         else
-            responses.push_back(run(*operation, std::nullopt));
-        if (responses.back().status >= 400)
+            outcomes.push_back(run(*operation, std::nullopt));
+        if (outcomes.back().response.status >= 400)
             failedRecords.insert(element.recordId);
-        budget.add(responses.back().body);
+        budget.add(outcomes.back().response.body);
     }
-    return responses;
+    return outcomes;
+}
+
+BatchResult Batch::toResult(const Element &element, const OperationResult &result) const
+{
+    if (!m_prefersMinimalResults || result.changeNumber == 0)
+        return toBatchResult(element.operationId, result.response);
+    const QByteArray &fingerprint = std::get<RecordOperation>(element.operation).fingerprint;
+    return {.operationId = element.operationId,
+            .status = result.response.status,
+            .confirmation = BatchConfirmation{result.version, result.changeNumber,
+                                              fingerprint.first(shortFingerprintBytes), result.serverId}};
 }
 
 ServerResponse Batch::respondToAll(const ServerResponse &response) const

@@ -13,6 +13,8 @@ namespace daybook::server {
 class Batch
 {
 public:
+    using GateFactory = std::function<IdempotencyGate()>;
+
     /// Counts one operation. Returns a 429 response if the account is over its limit.
     using RateLimitCheck = std::function<std::optional<ServerResponse>()>;
 
@@ -24,7 +26,7 @@ public:
     static Decoded<Batch> parse(const Schema &schema, const ServerRequest &request);
 
     /// Executes the operations in order. An internal error rolls back only the operation that caused it.
-    ServerResponse execute(Transaction &transaction, IdempotencyGate &gate,
+    ServerResponse execute(Transaction &transaction, const GateFactory &createGate,
                            const RateLimitCheck &checkRateLimit, const OperationObserver &observer) const;
     /// Returns a batch response with \p response as the result of every operation.
     ServerResponse respondToAll(const ServerResponse &response) const;
@@ -36,20 +38,23 @@ private:
     {
         QString operationId; ///< as sent by the client; null if missing
         RecordId recordId;
-        /// The parsed operation, or the error response if the element is invalid or over the rate limit.
+        /// The parsed operation, or the error response if the element is invalid.
         std::variant<RecordOperation, ServerResponse> operation;
     };
 
     /// Has the parameters of IdempotencyGate::execute().
     using OperationRunner =
-        std::function<ServerResponse(const RecordOperation &, const std::optional<Problem> &)>;
+        std::function<OperationResult(const RecordOperation &, const std::optional<Problem> &)>;
 
     static Element parseElement(const Schema &schema, const BatchElement &element);
-    /// Returns one response for each of \p elements, and calls \p run for the valid operations.
-    static std::vector<ServerResponse> executeElements(const std::vector<Element> &elements,
-                                                       const OperationRunner &run);
+    /// Returns one result for each element. Calls \p run for each valid operation that has no response in \p
+    /// rejections.
+    std::vector<OperationResult> executeElements(const std::vector<std::optional<ServerResponse>> &rejections,
+                                                 const OperationRunner &run) const;
+    BatchResult toResult(const Element &element, const OperationResult &result) const;
 
     std::vector<Element> m_elements;
+    bool m_prefersMinimalResults = false;
 };
 
 } // namespace daybook::server

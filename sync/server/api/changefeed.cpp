@@ -1,5 +1,6 @@
 #include "sync/server/api/changefeed.h"
 
+#include "sync/server/common/compression.h"
 #include "sync/server/common/onceresponder.h"
 #include "sync/server/common/response.h"
 #include "sync/server/records/changecursor.h"
@@ -11,7 +12,7 @@
 namespace daybook::server {
 namespace {
 
-constexpr int maxPageSize = 500;
+constexpr int defaultPageChanges = 500;
 constexpr int maxLongPollSeconds = 30;
 /// Limits the load, because every write makes each long poll of the account query again.
 constexpr qsizetype maxLongPollsPerAccount = 64;
@@ -50,8 +51,16 @@ Decoded<FeedRequest> parseFeedRequest(const ServerRequest &request)
         if (!query.cursor)
             return Problem{ProblemCode::InvalidCursor, QStringLiteral("The cursor is not valid.")};
     }
+    if (const QString skip = text("skip"); !skip.isEmpty()) {
+        const std::optional<ChangeRange> range = ChangeRange::fromString(skip);
+        if (!range)
+            return Problem{
+                ProblemCode::MalformedRequest,
+                QStringLiteral("The skip parameter must be a range of change numbers, such as 41-140.")};
+        query.skipped = *range;
+    }
     const auto limit = parseClampedNumber(
-        text("limit").isEmpty() ? QString::number(maxPageSize) : text("limit"), 1, maxPageSize);
+        text("limit").isEmpty() ? QString::number(defaultPageChanges) : text("limit"), 1, maximumPageChanges);
     const auto wait = parseClampedNumber(text("wait").isEmpty() ? QStringLiteral("0") : text("wait"), 0,
                                          maxLongPollSeconds);
     if (!limit || !wait)
@@ -187,7 +196,7 @@ void ChangeFeed::finish(const PollPointer &poll, ServerResponse response)
         const std::lock_guard lock(m_mutex);
         m_longPolls.remove(poll->accountId, poll);
     }
-    poll->responder.respond(std::move(response));
+    poll->responder.respond(compressed(std::move(response), poll->request));
 }
 
 bool ChangeFeed::canWait(const Poll &poll)

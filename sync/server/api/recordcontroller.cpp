@@ -90,7 +90,7 @@ void RecordController::handleOperation(OperationType type, const Route &route, c
             request, [problem = *problem] { return problemResponse(problem); }, std::move(respond));
     const auto operation = std::make_shared<RecordOperation>(std::get<RecordOperation>(std::move(parsed)));
     const auto execute = [this, operation](Transaction &transaction, const Actor &actor) {
-        return gate(transaction, actor).execute(*operation);
+        return gate(transaction, actor).execute(*operation).response;
     };
     ResponseCallback onCommitted = [operation, respond = std::move(respond)](ServerResponse response) {
         failpoint(Failpoint::ServerCommitted);
@@ -112,9 +112,9 @@ void RecordController::handleBatch(const ServerRequest &request, ResponseCallbac
     const auto results = std::make_shared<std::vector<std::pair<OperationType, ServerResponse>>>();
     const auto execute = [this, batch, results](Transaction &transaction, const Actor &actor) {
         results->clear(); // The transaction may be retried.
-        IdempotencyGate accountGate = gate(transaction, actor);
         return batch->execute(
-            transaction, accountGate, [&] { return m_authenticator.checkRateLimit(transaction, actor); },
+            transaction, [&] { return gate(transaction, actor); },
+            [&] { return m_authenticator.checkRateLimit(transaction, actor); },
             [&results](OperationType type, const ServerResponse &response) {
                 results->emplace_back(type, response);
             });

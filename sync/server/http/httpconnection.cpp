@@ -27,6 +27,16 @@ std::string_view bufferedInput(const boost::beast::flat_buffer &buffer)
     return {static_cast<const char *>(buffer.data().data()), buffer.size()};
 }
 
+/// Sends the TCP acknowledgment that the kernel would delay for 40 ms. A client that uses Nagle's algorithm
+/// (RFC 896), such as QNetworkAccessManager, holds back the end of a body until its header is acknowledged.
+void acknowledgeNow([[maybe_unused]] HttpStream::Socket &socket)
+{
+#ifdef TCP_QUICKACK
+    const int enabled = 1;
+    setsockopt(socket.native_handle(), IPPROTO_TCP, TCP_QUICKACK, &enabled, sizeof enabled);
+#endif
+}
+
 /// Keeps a connection alive until its response arrives. The member order matters: the connection's socket
 /// must be destroyed before the io_context.
 struct ResponseTarget
@@ -186,6 +196,7 @@ void HttpConnection::readBody()
         m_request.body = QByteArray::fromStdString(m_parser->get().body());
         return handle();
     }
+    acknowledgeNow(m_socket);
     receive(freeSpace, &HttpConnection::readBody);
 }
 

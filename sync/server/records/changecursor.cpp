@@ -74,8 +74,9 @@ Decoded<ChangePage> findChanges(Transaction &transaction, const Schema &schema, 
     ChangeCursor cursor = after.collectionsHash == start.collectionsHash ? after : start;
     ChangePage page;
     if (cursor.number < latest) {
-        const ChangedRecords changed = RecordRepository(transaction, schema, actor.id)
-                                           .changedAfter(cursor.number, collections, query.limit);
+        const ChangedRecords changed =
+            RecordRepository(transaction, schema, actor.id)
+                .changedAfter(cursor.number, query.skipped, collections, query.limit);
         for (const StoredRecord &record : changed.records)
             page.changes.push_back({record.collection,
                                     record.resource,

@@ -27,6 +27,7 @@ struct ChangeQuery
     /// Sorted and without duplicates. If empty, selects the collection with a FlatEndpoint.
     QStringList collections;
     std::optional<ChangeCursor> cursor; ///< empty to read from the start
+    ChangeRange skipped;                ///< changes that the client already has
     int limit = 0;
     bool withChangeNumbers = false;
 };

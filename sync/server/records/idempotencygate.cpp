@@ -71,12 +71,12 @@ IdempotencyGate::IdempotencyGate(Transaction &transaction, const Schema &schema,
 {
 }
 
-ServerResponse IdempotencyGate::execute(const RecordOperation &operation,
-                                        const std::optional<Problem> &blocker)
+OperationResult IdempotencyGate::execute(const RecordOperation &operation,
+                                         const std::optional<Problem> &blocker)
 {
     while (!claim(operation)) {
         if (const std::optional<IdempotencyRecord> record = find(operation.id))
-            return replay(operation, *record);
+            return {replay(operation, *record)};
         if (m_transaction.hasFailed())
             return {};
         // The record was purged between claim() and find(), so claim it again.
@@ -88,18 +88,19 @@ ServerResponse IdempotencyGate::execute(const RecordOperation &operation,
         problem = &*blocker;
     if (problem != nullptr) {
         releaseClaim(operation.id);
-        return problemResponse(*problem);
+        return {problemResponse(*problem)};
     }
     m_records.lock();
-    const Decoded<OperationResult> outcome = executeOperation(m_records, operation, m_now);
+    Decoded<OperationResult> outcome = executeOperation(m_records, operation, m_now);
     if (const auto *rejection = std::get_if<Problem>(&outcome)) {
         releaseClaim(operation.id);
-        return problemResponse(*rejection);
+        return {problemResponse(*rejection)};
     }
-    const auto &result = std::get<OperationResult>(outcome);
+    auto result = std::get<OperationResult>(std::move(outcome));
     complete(operation, result);
     failpoint(Failpoint::ServerBeforeCommit);
-    return withReplayHeaders(result.response, false, m_now + m_retention.response);
+    result.response = withReplayHeaders(std::move(result.response), false, m_now + m_retention.response);
+    return result;
 }
 
 // A running operation holds its claim. If the claim succeeds, the operation is neither complete nor running.
@@ -128,8 +129,12 @@ ServerResponse IdempotencyGate::withdraw(const QByteArray &operationId)
     return receipt(operationId);
 }
 
+/// Returns false if \p operation has a record. A single writer cannot race, so it writes the record only
+/// once, in complete().
 bool IdempotencyGate::claim(const RecordOperation &operation)
 {
+    if (!m_transaction.hasConcurrentWriters())
+        return !find(operation.id) && !m_transaction.hasFailed();
     return m_transaction.claim(
         "INSERT INTO idempotency_records (actor_id, operation_id, operation_type, fingerprint,"
         " record_id, created_at, response_expires_at, tombstone_expires_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?)"
@@ -168,12 +173,19 @@ void IdempotencyGate::releaseClaim(const QByteArray &operationId)
 
 void IdempotencyGate::complete(const RecordOperation &operation, const OperationResult &result)
 {
-    m_transaction.execute("UPDATE idempotency_records SET response_status = ?, response_headers = ?,"
-                          " response_body = ?, server_id = ?, record_version = ?"
-                          " WHERE actor_id = ? AND operation_id = ?",
-                          {result.response.status, serializeHeaders(result.response), result.response.body,
-                           packKey(result.serverId.toLatin1()), result.version, m_actorId,
-                           packKey(operation.id)});
+    m_transaction.execute(
+        "INSERT INTO idempotency_records (actor_id, operation_id, operation_type, fingerprint, record_id,"
+        " created_at, response_expires_at, tombstone_expires_at, response_status, response_headers,"
+        " response_body, server_id, record_version) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"
+        " ON CONFLICT (actor_id, operation_id) DO UPDATE SET response_status = excluded.response_status,"
+        " response_headers = excluded.response_headers, response_body = excluded.response_body,"
+        " server_id = excluded.server_id, record_version = excluded.record_version",
+        {m_actorId, packKey(operation.id), int(operation.request.type), operation.fingerprint,
+         packRecordId(operation.request.id), toEpochMilliseconds(m_now),
+         toEpochMilliseconds(m_now + m_retention.response),
+         toEpochMilliseconds(m_now + m_retention.tombstone), result.response.status,
+         serializeHeaders(result.response), result.response.body, packKey(result.serverId.toLatin1()),
+         result.version});
 }
 
 ServerResponse IdempotencyGate::replay(const RecordOperation &operation, const IdempotencyRecord &record)

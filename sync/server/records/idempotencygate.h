@@ -8,7 +8,8 @@ namespace daybook::server {
 ///
 /// The gate claims an idempotency record, executes the operation and stores the response, all in the caller's
 /// transaction. A retry with the same operation ID gets the stored response. If the transaction rolls back,
-/// no record remains.
+/// no record remains. Like a RecordRepository, the gate must be destroyed before its savepoint or transaction
+/// ends.
 class IdempotencyGate
 {
 public:
@@ -24,7 +25,7 @@ public:
 
     /// Executes \p operation, or replays its response if it has a record. If \p blocker is set, a new
     /// operation fails with that problem and leaves no record.
-    ServerResponse execute(const RecordOperation &operation, const std::optional<Problem> &blocker = {});
+    OperationResult execute(const RecordOperation &operation, const std::optional<Problem> &blocker = {});
     /// Returns 200 with the outcome of the operation, or 404 if it was not executed.
     ServerResponse receipt(const QByteArray &operationId);
     /// Like receipt(), but also reserves an unused \p operationId, so that a delayed request with it is

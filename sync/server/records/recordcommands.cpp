@@ -63,7 +63,9 @@ Decoded<OperationResult> createRecord(RecordRepository &records, const RecordOpe
                                      .updatedAt = now},
                         .lastOperationId = operation.id};
     writeRecord(records, record);
-    return acceptedResult(201, record);
+    OperationResult result = acceptedResult(201, record);
+    result.changeNumber = record.changeNumber;
+    return result;
 }
 
 /// Applies an update or a deletion whose preconditions hold. An update of a tombstone restores the record.
@@ -82,7 +84,10 @@ OperationResult changeRecord(RecordRepository &records, StoredRecord record, con
     record.resource.updatedAt = now;
     record.lastOperationId = operation.id;
     writeRecord(records, record);
-    return confirmOperation(record);
+    OperationResult result = confirmOperation(record);
+    if (!record.deleted && fields == operation.request.fields)
+        result.changeNumber = record.changeNumber;
+    return result;
 }
 
 } // namespace

@@ -9,9 +9,27 @@
 
 namespace daybook::server {
 
+RecordRepository::~RecordRepository()
+{
+    if (m_writeCount > 0)
+        m_transaction.execute("UPDATE accounts SET last_change = last_change + ? WHERE actor_id = ?",
+                              {m_writeCount, m_actorId});
+}
+
 void RecordRepository::lock()
 {
-    if (!m_transaction.lock("SELECT 1 FROM accounts WHERE actor_id = ? FOR NO KEY UPDATE", {m_actorId}))
+    static const QByteArray select =
+        "SELECT last_change, lowest_version, (SELECT account_id FROM webhooks WHERE status = 'active'"
+        " AND (webhooks.actor_id IS NULL OR webhooks.actor_id = accounts.actor_id) LIMIT 1)"
+        " FROM accounts WHERE actor_id = ?";
+    static const QByteArray selectForUpdate = select + " FOR NO KEY UPDATE";
+    if (m_account)
+        return;
+    Rows rows = m_transaction.execute(
+        (m_transaction.hasConcurrentWriters() ? selectForUpdate : select).constData(), {m_actorId});
+    if (rows.next())
+        m_account = {rows.integer(0), rows.integer(1), rows.text(2)};
+    else
         m_transaction.requestRetry(); // The account was removed after authentication.
 }
 
@@ -42,15 +60,19 @@ std::optional<StoredRecord> RecordRepository::find(const RecordId &id) const
     return rows.next() ? std::optional(recordFromRow(rows)) : std::nullopt;
 }
 
-ChangedRecords RecordRepository::changedAfter(qint64 number, const QStringList &collections, int limit) const
+ChangedRecords RecordRepository::changedAfter(qint64 number, ChangeRange skipped,
+                                              const QStringList &collections, int limit) const
 {
     // SQLite and PostgreSQL have no common syntax for a list parameter or for a substring search.
     const QString names = u',' + collections.join(u',') + u',';
+    if (skipped.first <= number + 1) // Avoids a scan of the skipped rows.
+        number = std::max(number, skipped.last);
     Rows rows = m_transaction.execute(
         "SELECT fields, collection, server_id, record_id, version, deleted, created_at, updated_at,"
         " last_operation_id, change_number FROM records WHERE actor_id = ? AND change_number > ?"
+        " AND change_number NOT BETWEEN ? AND ?"
         " AND replace(?, ',' || collection || ',', '') <> ? ORDER BY change_number LIMIT ?",
-        {m_actorId, number, names, names, limit + 1});
+        {m_actorId, number, skipped.first, skipped.last, names, names, limit + 1});
     ChangedRecords changed;
     ResponseBudget budget;
     while (rows.next()) {
@@ -79,21 +101,10 @@ bool RecordRepository::addCollection(const Collection &collection)
 
 void RecordRepository::write(StoredRecord &record)
 {
-    qint64 changeNumber = 0;
-    // The account ID if an active webhook applies. Selected in the same statement to save a round trip.
-    QString webhookAccountId;
-    {
-        Rows rows = m_transaction.execute(
-            "UPDATE accounts SET last_change = last_change + 1 WHERE actor_id = ? RETURNING last_change,"
-            " lowest_version, (SELECT account_id FROM webhooks WHERE status = 'active'"
-            " AND (webhooks.actor_id IS NULL OR webhooks.actor_id = accounts.actor_id) LIMIT 1)",
-            {m_actorId});
-        if (rows.next()) {
-            changeNumber = rows.integer(0);
-            record.resource.version = std::max(record.resource.version, rows.integer(1));
-            webhookAccountId = rows.text(2);
-        }
-    }
+    if (!m_account) // lock() has failed the transaction.
+        return;
+    const qint64 changeNumber = m_account->lastChange + ++m_writeCount;
+    record.resource.version = std::max(record.resource.version, m_account->lowestVersion);
     const RecordResource &resource = record.resource;
     m_transaction.execute(
         "INSERT INTO records (actor_id, record_id, collection, server_id, version, deleted, created_at,"
@@ -106,8 +117,9 @@ void RecordRepository::write(StoredRecord &record)
          resource.version, record.deleted, toEpochMilliseconds(resource.createdAt),
          toEpochMilliseconds(resource.updatedAt), changeNumber, packKey(record.lastOperationId),
          SqlValue::fromUtf8(encodeFields(resource.fields))});
-    if (!webhookAccountId.isEmpty())
-        Outbox(m_transaction).add(m_actorId, webhookAccountId, record);
+    if (!m_account->webhookAccountId.isEmpty())
+        Outbox(m_transaction).add(m_actorId, m_account->webhookAccountId, record);
+    record.changeNumber = changeNumber;
 }
 
 Collection collectionNamed(const Schema &schema, const QString &name)

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/protocol/messages.h"
+#include "sync/protocol/changemessages.h"
 #include "sync/server/storage/transaction.h"
 
 namespace daybook::server {
@@ -36,27 +36,44 @@ public:
     {
     }
 
-    /// Blocks other writers of this account until the transaction ends.
+    /// Stores the last change number if a record was written. A repository must therefore be destroyed
+    /// before the savepoint or transaction in which it has written ends.
+    ~RecordRepository();
+    Q_DISABLE_COPY_MOVE(RecordRepository)
+
+    /// Blocks other writers of this account until the transaction ends. Further calls do nothing.
     void lock();
     /// Returns the record \p id, which may belong to any collection.
     std::optional<StoredRecord> find(const RecordId &id) const;
-    /// Returns the records of \p collections whose change number is greater than \p number: at most \p limit,
-    /// and no more than fit into a ResponseBudget.
-    ChangedRecords changedAfter(qint64 number, const QStringList &collections, int limit) const;
+    /// Returns the records of \p collections whose change number is greater than \p number and not in \p
+    /// skipped: at most \p limit, and no more than fit into a ResponseBudget.
+    ChangedRecords changedAfter(qint64 number, ChangeRange skipped, const QStringList &collections,
+                                int limit) const;
 
     /// Registers \p collection for the account. Returns false if it is new and the account already has
     /// maximumCollections. A collection with a FlatEndpoint does not count. Call lock() first.
     bool addCollection(const Collection &collection);
     /// Inserts or replaces \p record and queues its webhook events. Raises the version of \p record to at
     /// least the account's `lowest_version`, which a restore increases so that no version is issued twice.
+    /// Sets the change number of \p record. Call lock() first.
     void write(StoredRecord &record);
 
 private:
+    /// The values that each write needs. They cannot change while the account is locked.
+    struct LockedAccount
+    {
+        qint64 lastChange = 0;
+        qint64 lowestVersion = 0;
+        QString webhookAccountId; ///< the account ID if an active webhook applies
+    };
+
     StoredRecord recordFromRow(const Rows &rows) const;
 
     Transaction &m_transaction;
     const Schema &m_schema;
     qint64 m_actorId;
+    std::optional<LockedAccount> m_account; ///< set by lock()
+    qint64 m_writeCount = 0;
 };
 
 /// Returns the descriptor of \p name in \p schema, or one without fields if the schema has none.

@@ -51,7 +51,17 @@ Result<PullPosition> ChangeApplier::position() const
                          QStringLiteral("SELECT change_cursor FROM accounts WHERE account_id = ?"), readText,
                          m_context.account.id));
     TRY_ASSIGN(const auto history, m_context.checkpoints.position());
-    return PullPosition{cursor, history};
+    TRY_ASSIGN(const bool hasInvalid, hasInvalidRecords());
+    return PullPosition{cursor, history, hasInvalid};
+}
+
+Result<bool> ChangeApplier::hasInvalidRecords() const
+{
+    TRY_ASSIGN(const auto row,
+               selectFirst(*m_context.connection,
+                           QStringLiteral("SELECT 1 FROM invalid_records WHERE account_id = ?"), readNumber,
+                           m_context.account.id));
+    return row.has_value();
 }
 
 Result<PullResult> ChangeApplier::apply(Transaction &transaction, const PullPosition &position,
@@ -75,10 +85,7 @@ Result<PullResult> ChangeApplier::apply(Transaction &transaction, const PullPosi
     PageContext context{history};
     TRY_ASSIGN(context.unverifiedSerial, m_context.checkpoints.firstUnverifiedSerial(history));
     TRY_ASSIGN(context.hasTombstones, m_context.records.hasTombstones());
-    TRY_ASSIGN(context.hasInvalidRecords,
-               selectOne(*m_context.connection,
-                         QStringLiteral("SELECT EXISTS (SELECT 1 FROM invalid_records WHERE account_id = ?)"),
-                         readNumber, m_context.account.id));
+    TRY_ASSIGN(context.hasInvalidRecords, hasInvalidRecords());
     PullResult result{{}, true, isLast};
     for (const RemoteRecord &remote : page) {
         if (context.hasInvalidRecords)
@@ -101,6 +108,12 @@ Result<PullResult> ChangeApplier::apply(Transaction &transaction, const PullPosi
 Result<bool> ChangeApplier::applyRecord(Transaction &transaction, const RemoteRecord &remote,
                                         const PageContext &page)
 {
+    if (remote.error.isEmpty() && !remote.server.deleted) { // The usual case in a large download.
+        TRY_ASSIGN(const bool isNew, m_context.records.insertIfUnknown(transaction, remote.collection,
+                                                                       remote.id, remote.server));
+        if (isNew)
+            return true;
+    }
     TRY_ASSIGN(const auto stored, m_context.records.find(remote.id));
     const bool isIdTaken = stored && stored->collection.name != remote.collection.name;
     if (isIdTaken && remote.server.deleted)

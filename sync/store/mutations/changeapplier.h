@@ -38,6 +38,7 @@ private:
         bool hasInvalidRecords = false;
     };
 
+    Result<bool> hasInvalidRecords() const;
     Result<bool> applyRecord(Transaction &transaction, const RemoteRecord &remote, const PageContext &page);
     Result<bool> applyToStored(Transaction &transaction, const Record &record, const RemoteRecord &remote,
                                const PageContext &page);

@@ -11,7 +11,7 @@
 #include "sync/testhooks/failpoint.h"
 
 #include <algorithm>
-#include <iterator>
+#include <functional>
 
 namespace daybook {
 
@@ -92,33 +92,27 @@ Result<void> Reconciler::acknowledge(Transaction &transaction, const QList<Ackno
 }
 
 /// Handles the common case in bulk: the operation is still leased, and the server stored exactly its payload.
-/// The number of statements does not depend on the batch size.
+/// This takes one statement per record and a few for the whole batch.
 /// \returns the ids of the records that were handled.
 Result<QSet<RecordId>> Reconciler::acknowledgeUnchanged(Transaction &transaction,
                                                         const QList<Acknowledgment> &acknowledgments)
 {
-    QList<Acknowledgment> candidates;
-    std::copy_if(acknowledgments.begin(), acknowledgments.end(), std::back_inserter(candidates),
-                 matchesPayload);
+    QList<Acknowledgment> candidates = acknowledgments;
+    candidates.removeIf(std::not_fn(matchesPayload));
     if (candidates.isEmpty())
         return QSet<RecordId>();
     TRY_ASSIGN(const auto unverifiedSerial,
-               m_context.checkpoints.firstUnverifiedSerial(candidates.first().lease.history));
+               m_context.checkpoints.firstUnverifiedSerial(candidates.constFirst().lease.history));
     TRY_ASSIGN(const auto syncedIds, m_context.records.markSynced(transaction, candidates, unverifiedSerial));
     if (syncedIds.isEmpty())
         return syncedIds;
     failpoint(Failpoint::ReconcileHalfDone);
-    QList<Acknowledgment> applied;
-    QList<Operation> operations;
-    for (const Acknowledgment &acknowledgment : candidates) {
-        if (!syncedIds.contains(acknowledgment.lease.operation.recordId))
-            continue;
-        applied.append(acknowledgment);
-        operations.append(acknowledgment.lease.operation);
-    }
+    candidates.removeIf([&syncedIds](const Acknowledgment &acknowledgment) {
+        return !syncedIds.contains(acknowledgment.lease.operation.recordId);
+    });
     const Instant now = m_context.clock.now();
-    TRY(m_context.attempts.finish(transaction, applied, now));
-    TRY(m_context.queue.markDone(transaction, operations, now));
+    TRY(m_context.attempts.finish(transaction, candidates, now));
+    TRY(m_context.queue.markDone(transaction, candidates, now));
     return syncedIds;
 }
 

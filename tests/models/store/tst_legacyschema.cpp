@@ -117,6 +117,18 @@ private Q_SLOTS:
         QCOMPARE(migrated.integrityViolations(), QString());
     }
 
+    void upgradesVersion10WithoutRepair()
+    {
+        {
+            StoreFixture old(m_path);
+            old.addSynced(1);
+            unwrap(old.connection->setUserVersion(10));
+        }
+        StoreFixture migrated(m_path);
+        QCOMPARE(unwrap(migrated.connection->userVersion()), latestSchemaVersion);
+        QVERIFY(!unwrap(migrated.syncStore->historyPosition()).isRepairing);
+    }
+
     void migratesEntriesOfOneMillisecond()
     {
         constexpr int count = 33'000; // Version 2 has 32768 positions per millisecond.

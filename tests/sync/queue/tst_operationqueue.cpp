@@ -34,6 +34,7 @@ private Q_SLOTS:
     void ordersPendingBeforeRetries();
     void statementsUseIndexes();
     void reportsSummaryAndMetrics();
+    void restoresStoredPayload();
 
 private:
     StoreFixture &fixture() { return *m_fixture; }
@@ -182,7 +183,7 @@ void TestOperationQueue::statementsUseIndexes()
         const Acknowledgment acknowledgment{{operation, 1}, {}, makeServerState(1, fields)};
         unwrap(entries.markSynced(transaction, {acknowledgment}, 1));
         unwrap(attempts.finish(transaction, {acknowledgment}, now));
-        unwrap(queue.markDone(transaction, {operation}, now));
+        unwrap(queue.markDone(transaction, {{{operation}, {}, {}}}, now));
         unwrap(attempts.finish(transaction, operation, 1, {}, now));
         unwrap(attempts.backoffAttemptCount(operation));
         unwrap(attempts.mayHaveArrived(operation));
@@ -232,6 +233,22 @@ void TestOperationQueue::statementsUseIndexes()
     QVERIFY(readyQueryUses("INDEX operations_pending (account_id=? AND is_head=?)"));
     QVERIFY(readyQueryUses("INDEX operations_by_wait_end (account_id=? AND <expr><?)"));
     QVERIFY(readyQueryUses("INDEX operations_by_wait_start (account_id=? AND wait_started_at>?)"));
+}
+
+void TestOperationQueue::restoresStoredPayload()
+{
+    const auto create = [this](const Collection &collection, const Fields &fields) {
+        return makeOperation(collection, OperationType::Create, RecordId::random(fixture().random), fields,
+                             {}, {}, fixture().random, fixture().clock.now());
+    };
+    const Operation entry = create(entryCollection(), fieldsWith(1));
+    QVERIFY(!storedPayload(entry).contains(entry.recordId.toString().toLatin1()));
+    const Operation withIdField = create(taskCollection(), {{QStringLiteral("id"), QStringLiteral("x")}});
+    for (const Operation &operation : {entry, create(taskCollection(), {}), withIdField}) {
+        QCOMPARE(completePayload(operation, storedPayload(operation)), operation.payload);
+        QCOMPARE(completePayload(operation, operation.payload),
+                 operation.payload); // As stored by version 10.
+    }
 }
 
 void TestOperationQueue::reportsSummaryAndMetrics()

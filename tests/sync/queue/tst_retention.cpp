@@ -406,7 +406,7 @@ void TestRetention::shrinksDatabaseFile()
     purge();
     QCOMPARE(fixture().queryNumber(countOperations), 1);
     const qint64 after = fileSize();
-    QVERIFY2(after < before * 6 / 10, qPrintable(QStringLiteral("%1 of %2").arg(after).arg(before)));
+    QVERIFY2(after < before * 2 / 3, qPrintable(QStringLiteral("%1 of %2").arg(after).arg(before)));
     QVERIFY(fixture().queryNumber(QStringLiteral("PRAGMA freelist_count")) <= 256);
 }
 

@@ -199,7 +199,7 @@ private Q_SLOTS:
     {
         const auto connection = openEntries(m_path);
         QVERIFY(connection.has_value());
-        QCOMPARE(pragma(**connection, "busy_timeout"), QStringLiteral("1"));
+        QCOMPARE(pragma(**connection, "busy_timeout"), QStringLiteral("0"));
         (*connection)->setBusyTimeout(Milliseconds(testTimeoutMs));
 
         std::promise<bool> locked;

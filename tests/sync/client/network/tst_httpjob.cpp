@@ -57,6 +57,7 @@ private Q_SLOTS:
     void sendsRequestUnchanged_data();
     void sendsRequestUnchanged();
     void returnsHeadersAndBody();
+    void limitsDecompressedSize();
     void refusedPortIsNotConnected();
     void unreachableNetworkIsNotConnected();
     void failedHandshakeIsNotConnected();
@@ -191,6 +192,24 @@ void TestHttpJob::returnsHeadersAndBody()
     QCOMPARE(sentRequest.reply.header("etag"), QByteArray("\"7\""));
     QCOMPARE(sentRequest.reply.header("daybook-protocol"), QByteArray("1"));
     QVERIFY(!sentRequest.reply.header("Retry-After"));
+}
+
+void TestHttpJob::limitsDecompressedSize()
+{
+    for (const qint64 size : {maximumReplyBytes, maximumReplyBytes + 1}) {
+        const QByteArray body(size, 'x');
+        ScriptedServer server({Step{.bytes = ScriptedServer::reply(200, qCompress(body).sliced(4),
+                                                                   "Content-Encoding: deflate\r\n")}});
+        NetworkTransport transport;
+        TransportRequest request = requestTo(server.url(), "GET");
+        request.acceptsCompression = true;
+        SentRequest sentRequest(transport, request);
+        WAIT_COMPARE(sentRequest.completionCount, 1);
+        QVERIFY(server.requests().first().contains("deflate"));
+        const bool fits = size <= maximumReplyBytes;
+        QCOMPARE(sentRequest.reply.completion, fits ? Completion::Complete : Completion::NoReply);
+        QVERIFY(sentRequest.reply.body == (fits ? body : QByteArray()));
+    }
 }
 
 void TestHttpJob::refusedPortIsNotConnected()

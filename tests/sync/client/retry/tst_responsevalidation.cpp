@@ -135,6 +135,29 @@ class TestResponseValidation : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void validatesMinimalResult()
+    {
+        const Operation operation = sentOperation(update);
+        const QByteArray fingerprint = operation.fingerprint.first(shortFingerprintBytes);
+        const auto classify = [&](int status, qint64 version, const QByteArray &echoed) {
+            const BatchConfirmation confirmation{version, 42, echoed, QStringLiteral("e1")};
+            const QByteArray body =
+                encodeBatchResults({{operation.id.toString(), status, {}, {}, confirmation}});
+            return classifyBatch({{operation}}, serverReply(200, body), now).first();
+        };
+        const ClassifiedResponse valid = classify(200, baseVersion + 1, fingerprint);
+        QCOMPARE(valid.kind, Kind::Acknowledged);
+        QCOMPARE(valid.serverState,
+                 (ServerState{QStringLiteral("e1"), baseVersion + 1, sentFields(), false}));
+        QCOMPARE(valid.changeNumber, 42);
+        for (const ClassifiedResponse &invalid :
+             {classify(201, baseVersion + 1, fingerprint), classify(200, baseVersion, fingerprint),
+              classify(200, baseVersion + 1, "12345678"), classify(200, baseVersion + 1, {})}) {
+            QCOMPARE(invalid.kind, Kind::Unexpected);
+            QCOMPARE(invalid.changeNumber, 0);
+        }
+    }
+
     void rejectsMismatchedResponse_data()
     {
         addColumns();

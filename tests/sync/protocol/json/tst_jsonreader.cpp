@@ -224,7 +224,7 @@ void TestJsonReader::decodesStrings()
     const auto result = readJson(text);
     const auto *value = std::get_if<JsonValue>(&result);
     QVERIFY(value);
-    QCOMPARE(std::get<QString>(value->content), expected);
+    QCOMPARE(std::get<JsonString>(value->content).toString(), expected);
 }
 
 void TestJsonReader::preservesStructure()
@@ -234,14 +234,14 @@ void TestJsonReader::preservesStructure()
     QVERIFY(value);
     const JsonObject &object = members(*value);
     QCOMPARE(object.size(), size_t(3));
-    QCOMPARE(object[0].name, u"z"_s);
+    QCOMPARE(object[0].name.toString(), u"z"_s);
     QVERIFY(object[0].value.isNull());
     const auto &array = std::get<JsonArray>(object[1].value.content);
     QCOMPARE(array.size(), size_t(3));
     QCOMPARE(std::get<bool>(array[0].content), true);
-    QCOMPARE(std::get<QString>(members(array[1]).front().value.content), u"x"_s);
+    QCOMPARE(std::get<JsonString>(members(array[1]).front().value.content).toString(), u"x"_s);
     QVERIFY(std::get<JsonArray>(array[2].content).empty());
-    QCOMPARE(object[2].name, u"\uFEFFm"_s);
+    QCOMPARE(object[2].name.toString(), u"\uFEFFm"_s);
     QVERIFY(members(object[2].value).empty());
 }
 
@@ -269,8 +269,8 @@ void TestJsonReader::readsLongStringsAndKeys()
     const auto result = readJson("{\"" + escapedText + "\":\"" + escapedText + "\"}");
     const auto *value = std::get_if<JsonValue>(&result);
     QVERIFY(value);
-    QCOMPARE(members(*value).front().name, expected);
-    QCOMPARE(std::get<QString>(members(*value).front().value.content), expected);
+    QCOMPARE(members(*value).front().name.toString(), expected);
+    QCOMPARE(std::get<JsonString>(members(*value).front().value.content).toString(), expected);
 }
 
 DAYBOOK_TEST(TestJsonReader)

@@ -19,6 +19,7 @@ private Q_SLOTS:
     void rejectsInvalidEnvelope();
     void acceptsMaximumBatchSize();
     void requiresMatchingAccountHeader();
+    void confirmsOnlyNewUnchangedContent();
 
 private:
     ServerResponse sendEnvelope(const QByteArray &body)
@@ -232,6 +233,25 @@ void TestBatch::requiresMatchingAccountHeader()
     request.headers.emplaceBack("Daybook-Account", m_seed.accounts[Bob].accountId);
     QCOMPARE(problemCode(m_service->send(request)), QStringLiteral("ACCOUNT_MISMATCH"));
     QCOMPARE(m_service->entries(), QString());
+}
+
+void TestBatch::confirmsOnlyNewUnchangedContent()
+{
+    const Step first = create("k1", "1").withFields(R"({"label":"a"})");
+    ServerRequest request =
+        makeBatchRequest({first, first, update("k2", "\"1\"", "2"), create("k3", "3", entryTwo),
+                          update("k4", "\"1\"", "4", entryTwo), remove("k5", "\"2\"", entryTwo)},
+                         m_seed.accounts[Ann]);
+    request.headers.emplaceBack("Prefer", "return=minimal");
+    const std::vector<BatchResult> results = decodeBatchResults(m_service->send(request).body).value();
+    QList<qint64> changeNumbers;
+    for (const BatchResult &result : results)
+        changeNumbers.append(result.confirmation ? result.confirmation->changeNumber : 0);
+    // A replay, an update that keeps nested fields, and a deletion get complete results.
+    QCOMPARE(changeNumbers, (QList<qint64>{1, 0, 0, 3, 4, 0}));
+    QCOMPARE(results[4].confirmation->version, 2);
+    const auto replayed = decodeRecord(entryCollection(), results[1].body);
+    QCOMPARE(results[0].confirmation->serverId, replayed.value().serverId);
 }
 
 DAYBOOK_TEST(TestBatch)

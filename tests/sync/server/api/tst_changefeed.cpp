@@ -19,6 +19,10 @@ private Q_SLOTS:
     void pagingReturnsEveryChange();
     void cursorCoversConcurrentChange();
     void limitsPageSizeInBytes();
+    void skipsRange_data();
+    void skipsRange();
+    void compressesPageOnRequest_data();
+    void compressesPageOnRequest();
     void validatesQuery_data();
     void validatesQuery();
     void cursorIsScopedToAccount();
@@ -45,6 +49,15 @@ private:
         const ServerResponse response =
             m_service->send(changesRequest(QStringLiteral("cursor=%1&limit=%2").arg(cursor).arg(limit)));
         return decodeChangePage(m_service->options.schema, response.body).value();
+    }
+    /// Creates \p count entries, at most 9, whose IDs start with their change numbers.
+    void createNumberedEntries(int count)
+    {
+        for (int i = 1; i <= count; ++i) {
+            const QByteArray digit = QByteArray::number(i);
+            m_service->runSteps(
+                {create(digit, digit, digit + entryOne.mid(1)).expect(201, "\"1\"", "false")});
+        }
     }
     /// Returns the first digit of the ID and the version of each change, followed by `deleted` for a
     /// tombstone.
@@ -103,12 +116,8 @@ void TestChangeFeed::cursorCoversConcurrentChange()
 
 void TestChangeFeed::pagingReturnsEveryChange()
 {
-    QStringList expected;
-    for (int i = 1; i <= 7; ++i) {
-        const QByteArray digit = QByteArray::number(i);
-        m_service->runSteps({create(digit, digit, digit + entryOne.mid(1)).expect(201, "\"1\"", "false")});
-        expected.append(QString::fromLatin1(digit) + QStringLiteral(" 1"));
-    }
+    createNumberedEntries(7);
+    const QStringList expected = QStringLiteral("1 1,2 1,3 1,4 1,5 1,6 1,7 1").split(u',');
     QStringList receivedChanges;
     ChangePage lastPage = fetchPage({}, 3);
     for (receivedChanges = summarize(lastPage); lastPage.hasMore; receivedChanges += summarize(lastPage)) {
@@ -116,6 +125,57 @@ void TestChangeFeed::pagingReturnsEveryChange()
         lastPage = fetchPage(lastPage.nextCursor, 3);
     }
     QCOMPARE(receivedChanges, expected);
+}
+
+void TestChangeFeed::skipsRange_data()
+{
+    QTest::addColumn<QString>("range");
+    QTest::addColumn<QString>("pages");
+    QTest::newRow("start") << "1-2"
+                           << "3 1,4 1;5 1;";
+    QTest::newRow("middle") << "2-4"
+                            << "1 1,5 1;";
+    QTest::newRow("end") << "3-5"
+                         << "1 1,2 1;";
+    QTest::newRow("all") << "1-5"
+                         << ";";
+}
+
+void TestChangeFeed::skipsRange()
+{
+    QFETCH(const QString, range);
+    createNumberedEntries(5);
+    QString pages;
+    ChangePage page;
+    do {
+        const QString query = QStringLiteral("limit=2&skip=%1&cursor=%2").arg(range, page.nextCursor);
+        page =
+            decodeChangePage(m_service->options.schema, m_service->send(changesRequest(query)).body).value();
+        pages += summarize(page).join(u',') + u';';
+    } while (page.hasMore);
+    QTEST(pages, "pages");
+    QVERIFY(fetchPage(page.nextCursor).changes.empty());
+}
+
+void TestChangeFeed::compressesPageOnRequest_data()
+{
+    QTest::addColumn<bool>("isCompressed"); // The data tag is the value of Accept-Encoding.
+    QTest::newRow("gzip, deflate") << true;
+    QTest::newRow("Deflate;q=0.5, br") << true;
+    QTest::newRow("deflate;q=0.0, gzip;q=1") << false;
+    QTest::newRow("identity") << false;
+}
+
+void TestChangeFeed::compressesPageOnRequest()
+{
+    QFETCH(const bool, isCompressed);
+    createNumberedEntries(9);
+    ServerRequest request = changesRequest({});
+    const QByteArray plain = m_service->send(request).body;
+    request.headers.emplaceBack("Accept-Encoding", QTest::currentDataTag());
+    const ServerResponse response = m_service->send(request);
+    QCOMPARE(headerValue(response, "Content-Encoding"), isCompressed ? "deflate" : "");
+    QCOMPARE(isCompressed ? qUncompress(QByteArray(4, 0) + response.body) : response.body, plain);
 }
 
 /// Clients reject responses larger than 1 MiB.
@@ -154,6 +214,10 @@ void TestChangeFeed::validatesQuery_data()
     row("cursor=%1&limit=0", "MALFORMED_REQUEST");
     row("limit=-1", "MALFORMED_REQUEST");
     row("wait=soon", "MALFORMED_REQUEST");
+    row("skip=5-9", "");
+    row("skip=5", "MALFORMED_REQUEST");
+    row("skip=0-9", "MALFORMED_REQUEST");
+    row("skip=9-5", "MALFORMED_REQUEST");
     row("cursor=%18", "INVALID_CURSOR");
 }
 

@@ -1,0 +1,250 @@
+#include "sync/protocol/batchmessages.h"
+#include "tests/integration/robustness/inprocesssystem.h"
+#include "tests/support/testing.h"
+
+#include <sqlite3.h>
+
+#include <mutex>
+
+#define VERIFY_BETWEEN(value, lowest, highest)                                                               \
+    QVERIFY2((value) >= (lowest) && (value) <= (highest), QByteArray::number(double(value)).constData())
+
+namespace daybook::tst_synccost {
+
+using namespace std::chrono_literals;
+
+namespace {
+
+/// The work that SQLite has done in one database.
+struct Cost
+{
+    double statements = 0;
+    double commits = 0; ///< only those that have written a page
+    double pages = 0;   ///< written to the WAL
+};
+
+/// Counts the work of all SQLite connections that this process opens while the meter exists.
+class CostMeter
+{
+public:
+    enum Side { Client, Server };
+
+    CostMeter() { sqlite3_auto_extension(reinterpret_cast<void (*)()>(&attach)); }
+    ~CostMeter() { sqlite3_reset_auto_extension(); }
+    Q_DISABLE_COPY_MOVE(CostMeter)
+
+    /// Returns the cost since the last call, divided by \p divisor.
+    static Cost take(Side side, double divisor = 1)
+    {
+        const std::lock_guard lock(s_mutex);
+        const Cost cost = std::exchange(s_costs.at(side), {});
+        return {cost.statements / divisor, cost.commits / divisor, cost.pages / divisor};
+    }
+
+private:
+    static int attach(sqlite3 *connection, char **, const sqlite3_api_routines *)
+    {
+        return sqlite3_trace_v2(connection, SQLITE_TRACE_PROFILE, &countStatement, connection);
+    }
+
+    static int countStatement(unsigned, void *context, void *statement, void *)
+    {
+        auto *connection = static_cast<sqlite3 *>(context);
+        int pages = 0;
+        int unused = 0;
+        sqlite3_db_status(connection, SQLITE_DBSTATUS_CACHE_WRITE, &pages, &unused, 1);
+        const bool isServer =
+            QByteArrayView(sqlite3_db_filename(connection, "main")).endsWith("server.sqlite");
+        const bool isCommit = qstrcmp(sqlite3_sql(static_cast<sqlite3_stmt *>(statement)), "COMMIT") == 0;
+        const std::lock_guard lock(s_mutex);
+        Cost &cost = s_costs.at(isServer ? Server : Client);
+        cost.statements += 1;
+        cost.commits += isCommit && pages > 0 ? 1 : 0;
+        cost.pages += pages;
+        return 0;
+    }
+
+    static inline std::mutex s_mutex;
+    static inline std::array<Cost, 2> s_costs;
+};
+
+} // namespace
+
+/// Counts the statements, commits, pages and downloads of a sync with the real server. The limits are
+/// slightly above the current counts; see performance.md.
+class TestSyncCost : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase() { m_seed = SeededServer::create(); }
+    void init()
+    {
+        m_system = std::make_unique<InProcessSystem>(m_seed);
+        m_downloadedCount = 0;
+        m_system->network = [this](const TransportRequest &request) { return forward(request); };
+    }
+    void cleanup()
+    {
+        QCOMPARE(m_system->violations(), QStringList());
+        m_system.reset();
+    }
+
+    void saveIsOneCommit()
+    {
+        addEntries(client(), 1);
+        resetCosts();
+        addEntries(client(), 100);
+        const Cost cost = CostMeter::take(CostMeter::Client, 100);
+        QCOMPARE(cost.statements, 4);
+        QCOMPARE(cost.commits, 1);
+        VERIFY_BETWEEN(cost.pages, 1, 9);
+    }
+
+    void pushIsOneCommitPerBatch()
+    {
+        constexpr int batchCount = 20;
+        addEntries(client(), batchCount * maximumBatchOperations + 1);
+        start(client());
+        client().transport->respondToLast(forward(client().transport->lastRequest())); // The probe.
+        resetCosts();
+        client().serve();
+        QCOMPARE(client().summary().unfinished(), 0);
+
+        const Cost clientCost = CostMeter::take(CostMeter::Client, batchCount);
+        const Cost serverCost = CostMeter::take(CostMeter::Server, batchCount);
+        VERIFY_BETWEEN(clientCost.statements, 1, 130);
+        VERIFY_BETWEEN(clientCost.commits, 1, 1.1);
+        VERIFY_BETWEEN(clientCost.pages / maximumBatchOperations, 0.01, 0.7);
+        VERIFY_BETWEEN(serverCost.statements, 1, 420);
+        QCOMPARE(serverCost.commits, 1);
+        VERIFY_BETWEEN(serverCost.pages / maximumBatchOperations, 0.01, 0.5);
+        QCOMPARE(m_downloadedCount, 1); // Only the probe, which was not part of a batch.
+
+        SyncFixture newDevice;
+        start(newDevice);
+        resetCosts();
+        newDevice.serve();
+        const qsizetype entryCount = newDevice.store->entryIds().value().size();
+        QCOMPARE(entryCount, batchCount * maximumBatchOperations + 1);
+        const Cost downloadCost = CostMeter::take(CostMeter::Client);
+        VERIFY_BETWEEN(downloadCost.statements / double(entryCount), 1, 1.1);
+        QCOMPARE(downloadCost.commits, 3); // One for each page.
+        VERIFY_BETWEEN(downloadCost.pages / double(entryCount), 0.01, 0.08);
+    }
+
+    void skipsOnlyOwnChanges()
+    {
+        SyncFixture otherDevice;
+        addEntries(client(), 301);
+        start(client());
+        int requestCount = 0;
+        client().entryHandler = [&](const TransportRequest &request) {
+            if (++requestCount == 3) { // After the probe and the first batch.
+                otherDevice.clock.advance(1h);
+                addEntries(otherDevice, 5);
+                start(otherDevice);
+                otherDevice.serve();
+                m_downloadedCount = 0;
+            }
+            return forward(request);
+        };
+        client().serve();
+        QCOMPARE(client().store->entryIds().value().size(), 306);
+        QCOMPARE(m_downloadedCount, 106); // The last two batches form the longest range.
+
+        client().worker->syncNow();
+        client().serve();
+        QCOMPARE(m_downloadedCount, 106);
+    }
+
+    void finishesOnSlowConnection_data()
+    {
+        QTest::addColumn<int>("bytesPerSecond");
+        QTest::newRow("64 kbit/s") << 8000;
+        QTest::newRow("8 kbit/s") << 1000;
+    }
+
+    /// Neither a full batch nor a full page of these entries can be transferred in time.
+    void finishesOnSlowConnection()
+    {
+        QFETCH(const int, bytesPerSecond);
+        SyncFixture newDevice;
+        SyncFixture *device = &client();
+        int timeoutCount = 0;
+        m_system->network = [&](const TransportRequest &request) {
+            const auto durationOf = [&](const QByteArray &body) {
+                return 1000ms * body.size() / bytesPerSecond;
+            };
+            const bool isUploadLate = durationOf(request.body) > 10s;
+            const TransportReply reply =
+                isUploadLate ? problemReply(408, "REQUEST_TIMEOUT") : forward(request);
+            const Milliseconds duration =
+                std::min<Milliseconds>(durationOf(request.body), 10s) + durationOf(reply.body);
+            device->clock.advance(std::min(duration, request.timeout));
+            timeoutCount += isUploadLate || duration > request.timeout ? 1 : 0;
+            return duration > request.timeout ? timeoutReply() : reply;
+        };
+        addEntries(client(), 200, QString(2000, u'x'));
+        for (SyncFixture *current : {&client(), &newDevice}) {
+            device = current;
+            timeoutCount = 0;
+            start(*device);
+            device->runFor(2h);
+            QCOMPARE(device->summary().unfinished(), 0);
+            QCOMPARE(device->store->entryIds().value().size(), 200);
+            VERIFY_BETWEEN(timeoutCount, 1, 20); // Parallel requests time out together.
+        }
+    }
+
+private:
+    SyncFixture &client() { return m_system->client; }
+
+    static void resetCosts()
+    {
+        CostMeter::take(CostMeter::Client);
+        CostMeter::take(CostMeter::Server);
+    }
+
+    /// Advances the clock for each entry, so that the record ids are ordered as in real use.
+    static void addEntries(SyncFixture &device, int count,
+                           const QString &note = QStringLiteral("after breakfast"))
+    {
+        static SeededRandom otherRandom(8);
+        device.random =
+            SeededRandom(otherRandom.next64()); // Otherwise, all devices would generate the same ids.
+        for (int i = 0; i < count; ++i) {
+            device.clock.advance(1ms);
+            QVERIFY(device.store->addEntry({{}, {device.clock.now(), {}}, QStringLiteral("Weight"), note})
+                        .has_value());
+        }
+    }
+
+    TransportReply forward(const TransportRequest &request)
+    {
+        TransportReply reply = m_system->forward(request);
+        if (const auto page = parseChangePage(daybookSchema(), reply))
+            m_downloadedCount += std::ssize(page->changes);
+        return reply;
+    }
+
+    /// Starts a worker for \p device that sends batches to the server.
+    void start(SyncFixture &device)
+    {
+        device.tokens->tokens = client().tokens->tokens;
+        device.entryHandler = device.changesHandler = m_system->network;
+        device.start();
+        device.transport->isBatchingEnabled = true;
+    }
+
+    CostMeter m_meter;
+    SeededServer m_seed;
+    std::unique_ptr<InProcessSystem> m_system;
+    qsizetype m_downloadedCount = 0;
+};
+
+DAYBOOK_TEST(TestSyncCost)
+
+} // namespace daybook::tst_synccost
+
+#include "tst_synccost.moc"
