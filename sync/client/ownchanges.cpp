@@ -21,7 +21,7 @@ ChangeRange OwnChanges::skippableRange(const PullPosition &position) const
 {
     const HistoryPosition &history = position.history;
     ChangeRange longest;
-    // Only a change from the feed removes the report of an invalid record.
+    // An own change may correct an InvalidRecord, whose row is removed only if the feed delivers that change.
     if (position.hasInvalidRecords || m_generation != Generation(history.repairSerial, history.signInNumber))
         return longest;
     for (const auto &[last, first] : m_firstByLast)

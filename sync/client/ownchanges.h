@@ -13,7 +13,8 @@ namespace daybook {
 class OwnChanges
 {
 public:
-    /// Adds \p number from the response to a request at \p sent. The response must have been committed.
+    /// Adds \p number from the response to a request that carried the history position \p sent. The response
+    /// must have been committed.
     void add(const HistoryPosition &sent, qint64 number);
     /// Returns the longest range that a pull from \p position may skip. The range may be empty.
     ChangeRange skippableRange(const PullPosition &position) const;

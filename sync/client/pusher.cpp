@@ -258,6 +258,8 @@ Result<ChangedRecords> Pusher::recordFailure(const Lease &lease, ClassifiedRespo
                                                                  : operationBackoff(step, m_random));
 }
 
+/// Halves the batch size after a rejection or a timeout, and lets it grow after a success.
+///
 /// Halving a rejected batch isolates an invalid operation, because only the rejection of a single request is
 /// final. It also adapts to the server's limit for the number of JSON values.
 void Pusher::adjustBatchSize(const QList<ClassifiedResponse> &responses, const TransportReply &reply,

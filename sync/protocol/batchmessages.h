@@ -38,7 +38,7 @@ Decoded<std::vector<BatchElement>> decodeBatch(const Schema &schema, const QByte
 /// The size of BatchConfirmation::fingerprint in bytes.
 constexpr qsizetype shortFingerprintBytes = 8;
 
-/// Confirms that the server has just stored the content of an operation unchanged. See "Minimal results" in
+/// Confirms that the server has stored the content of an operation exactly as sent. See "Minimal results" in
 /// protocol.md.
 struct BatchConfirmation
 {

@@ -6,7 +6,7 @@
 
 namespace daybook {
 
-/// The maximum number of changes in a page. Storing as many takes about half of a frame, so that a page does
+/// The maximum number of changes in a page. Storing as many takes about 10 ms, so that a page does
 /// not delay a save.
 constexpr int maximumPageChanges = 1000;
 

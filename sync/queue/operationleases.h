@@ -27,7 +27,7 @@ public:
     enum class Selection {
         All,
         Batchable, ///< only operations that may be part of a batch
-        NextBatch, ///< like Batchable, but saves the scan of all leases for those that can be reclaimed
+        NextBatch, ///< like Batchable, but reclaims no leases, which saves a scan of all leases
     };
 
     /// Leases up to \p limit ready operations. Returns no leases if the account is signed out, throttled or

@@ -64,7 +64,7 @@ Result<void> addCheckpoints(Connection &connection)
 
 Result<void> upgradeDatabase(Connection &connection, Transaction &transaction, const Schema &schema, int from)
 {
-    // Version 11 has the tables of version 10, which cannot read a payload without a record id.
+    // The tables are the same. Version 11 only locks out older clients, which cannot read storedPayload().
     if (from == firstCheckpointsVersion)
         return connection.setUserVersion(latestSchemaVersion);
     TRY(from < firstCollectionsVersion

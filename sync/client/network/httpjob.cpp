@@ -17,7 +17,7 @@ QNetworkRequest toNetworkRequest(const TransportRequest &request)
     QNetworkRequest result(request.url);
     for (const auto &[name, value] : request.headers)
         result.setRawHeader(name, value);
-    if (!request.acceptsCompression) // Without this header, Qt offers its codings and decodes the response.
+    if (!request.acceptsCompression) // By default, Qt accepts compression and decodes the response.
         result.setRawHeader("Accept-Encoding", "identity");
     result.setAttribute(QNetworkRequest::RedirectPolicyAttribute, QNetworkRequest::ManualRedirectPolicy);
     result.setAttribute(QNetworkRequest::Http2AllowedAttribute, false);

@@ -4,16 +4,26 @@
 
 namespace daybook {
 
-void AdaptiveLimit::recordFailure(qsizetype size) { lowerTo(size / 2); }
+namespace {
+
+/// A quarter of the time that the server allows for receiving a request.
+constexpr Milliseconds fastRequestDuration{2500};
+constexpr int slowRequestsPerIncrease = 20;
+
+} // namespace
+
+void AdaptiveLimit::recordFailure(qsizetype size)
+{
+    m_value = static_cast<int>(std::clamp<qsizetype>(size / 2, 1, m_value));
+    m_fullRequestCount = 0;
+}
 
 void AdaptiveLimit::recordSuccess(qsizetype size, Milliseconds elapsed)
 {
-    if (elapsed > timeBudget && size > 0)
-        lowerTo(size * timeBudget / elapsed);
-    else if (size >= m_value && 2 * elapsed <= timeBudget)
-        m_value = std::min(2 * m_value, m_maximum);
+    if (size < m_value || (elapsed > fastRequestDuration && ++m_fullRequestCount < slowRequestsPerIncrease))
+        return;
+    m_value = std::min(2 * m_value, m_maximum);
+    m_fullRequestCount = 0;
 }
-
-void AdaptiveLimit::lowerTo(qint64 size) { m_value = static_cast<int>(std::clamp<qint64>(size, 1, m_value)); }
 
 } // namespace daybook

@@ -5,12 +5,12 @@
 namespace daybook {
 
 /// Adapts the number of items per request to the speed of the connection.
+///
+/// Only a failure lowers the limit. A slow success does not, because its cause may be latency, which smaller
+/// requests would multiply.
 class AdaptiveLimit
 {
 public:
-    /// The duration that a request should not exceed. The server allows twice as long to receive a request.
-    static constexpr Milliseconds timeBudget = std::chrono::seconds(5);
-
     /// Constructs a limit that starts at \p maximum.
     explicit AdaptiveLimit(int maximum) : m_maximum(maximum), m_value(maximum) {}
 
@@ -18,15 +18,14 @@ public:
 
     /// Lowers the limit to half of \p size, the size of a request that timed out or was too large.
     void recordFailure(qsizetype size);
-    /// Records that a request of \p size items took \p elapsed. If this exceeds timeBudget, the limit falls
-    /// in proportion. If a request of twice the limit would still have met timeBudget, the limit doubles.
+    /// Records that a request of \p size items succeeded after \p elapsed. The limit doubles after a full
+    /// request that took at most 2.5 seconds, or after 20 slower ones without a failure.
     void recordSuccess(qsizetype size, Milliseconds elapsed);
 
 private:
-    void lowerTo(qint64 size);
-
     int m_maximum;
     int m_value;
+    int m_fullRequestCount = 0; ///< since the last failure or increase
 };
 
 } // namespace daybook

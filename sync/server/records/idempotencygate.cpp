@@ -129,8 +129,8 @@ ServerResponse IdempotencyGate::withdraw(const QByteArray &operationId)
     return receipt(operationId);
 }
 
-/// Returns false if \p operation has a record. A single writer cannot race, so it writes the record only
-/// once, in complete().
+/// Returns false if \p operation has an idempotency record. A single writer cannot race, so it writes the
+/// record only once, in complete().
 bool IdempotencyGate::claim(const RecordOperation &operation)
 {
     if (!m_transaction.hasConcurrentWriters())
