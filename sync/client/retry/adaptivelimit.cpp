@@ -8,7 +8,8 @@ namespace {
 
 /// A quarter of the time that the server allows for receiving a request.
 constexpr Milliseconds fastRequestDuration{2500};
-constexpr int slowRequestsPerIncrease = 20;
+/// An increase that fails wastes all parallel requests, so it must be rare.
+constexpr int slowRequestsPerIncrease = 100;
 
 } // namespace
 

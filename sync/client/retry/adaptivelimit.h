@@ -19,7 +19,7 @@ public:
     /// Lowers the limit to half of \p size, the size of a request that timed out or was too large.
     void recordFailure(qsizetype size);
     /// Records that a request of \p size items succeeded after \p elapsed. The limit doubles after a full
-    /// request that took at most 2.5 seconds, or after 20 slower ones without a failure.
+    /// request that took at most 2.5 seconds, or after 100 slower ones without a failure.
     void recordSuccess(qsizetype size, Milliseconds elapsed);
 
 private:

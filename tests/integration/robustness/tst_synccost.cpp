@@ -193,7 +193,8 @@ private Q_SLOTS:
             device->runFor(2h);
             QCOMPARE(device->summary().unfinished(), 0);
             QCOMPARE(device->store->entryIds().value().size(), 200);
-            VERIFY_BETWEEN(timeoutCount, 1, 20); // Parallel requests time out together.
+            // Six halvings reduce a batch to one operation, and parallel requests time out together.
+            VERIFY_BETWEEN(timeoutCount, 1, 6 * maxConcurrentRequests);
         }
     }
 

@@ -35,7 +35,7 @@ private Q_SLOTS:
     {
         AdaptiveLimit limit(100);
         limit.recordFailure(100);
-        for (int i = 0; i < 20; ++i) {
+        for (int i = 0; i < 100; ++i) {
             QCOMPARE(limit.value(), 50);
             limit.recordSuccess(50, 7s);
         }
