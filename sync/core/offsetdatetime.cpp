@@ -93,7 +93,8 @@ using TimestampBuffer = QVarLengthArray<char, maxRfc3339Length>;
 /// Appends \p prefix and \p number, padded with zeros to \p digits digits.
 void appendPadded(TimestampBuffer &text, std::string_view prefix, qint64 number, int digits)
 {
-    text.append(prefix.data(), std::ssize(prefix));
+    for (const char character : prefix)
+        text.append(character);
     text.resize(text.size() + digits);
     for (auto *digit = text.end(); digits > 0; number /= 10, --digits)
         *--digit = static_cast<char>('0' + std::max<qint64>(number, 0) % 10);
