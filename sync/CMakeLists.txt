@@ -57,6 +57,7 @@ add_library(daybook_store STATIC
   sql/sqlerror.cpp sql/sqlerror.h
   sql/statement.cpp sql/statement.h
   sql/transaction.cpp sql/transaction.h
+  sql/turnstile.cpp sql/turnstile.h
   queue/attemptlog.cpp queue/attemptlog.h
   queue/backoffstate.h
   queue/historyposition.h

@@ -13,7 +13,6 @@
 #include <QBuffer>
 #include <QCoreApplication>
 #include <QFile>
-#include <QThread>
 
 #include <algorithm>
 
@@ -36,8 +35,6 @@ constexpr qint64 maxCsvMegabytes = 256;
 constexpr double analysisShare = 0.2;
 /// A batch of this size holds the write lock for less than the duration of a frame.
 constexpr qsizetype importBatchSize = 200;
-/// Extends the time between batches beyond the interval at which other writers poll for the write lock.
-constexpr unsigned long importPauseMicroseconds = 250;
 
 SkippedRow invalidJsonRow(qint64 line, const QString &detail = {})
 {
@@ -275,8 +272,6 @@ private:
         m_report.removed += m_request.undoesImport ? *accepted : 0;
         for (qsizetype i = 0; i < m_writer.outcomes().size(); ++i)
             record(batch[i], m_writer.outcomes()[i]);
-        if (m_request.writeEntries && *accepted > 0)
-            QThread::usleep(importPauseMicroseconds);
     }
 
     void record(const ImportedEntry &entry, ImportOutcome outcome)

@@ -84,7 +84,8 @@ Result<qint64> readPragma(Connection &connection, const QString &name)
 } // namespace
 
 Connection::Connection(const QString &path)
-    : m_database(QSqlDatabase::addDatabase(QStringLiteral("QSQLITE"), QUuid::createUuid().toString()))
+    : m_database(QSqlDatabase::addDatabase(QStringLiteral("QSQLITE"), QUuid::createUuid().toString())),
+      m_turnstile(QFileInfo(path).absolutePath())
 {
     // mode=rw prevents SQLite from creating an empty file.
     m_database.setDatabaseName(QUrl::fromLocalFile(path).toString(QUrl::FullyEncoded) +
@@ -193,8 +194,8 @@ Result<void> Connection::configure()
     if (mode.value_or(QString()) != QLatin1String("wal"))
         return Error{ErrorKind::StoreUnavailable,
                      QStringLiteral("the file system does not support SQLite's WAL mode")};
-    // SQLite's busy handler backs off and would keep missing the short gaps between the transactions of a
-    // draining queue. Statement::execute() polls for the lock instead.
+    // SQLite's busy handler backs off, which would delay a save long after the lock has been released.
+    // Statement::execute() polls for the lock instead.
     for (const auto &setting :
          {QStringLiteral("PRAGMA synchronous = FULL"), QStringLiteral("PRAGMA foreign_keys = ON"),
           QStringLiteral("PRAGMA fullfsync = ON"),     // Required for durability on macOS; ignored elsewhere.

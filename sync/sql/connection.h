@@ -2,6 +2,7 @@
 
 #include "sync/core/clock.h"
 #include "sync/core/result.h"
+#include "sync/sql/turnstile.h"
 
 #include <QSqlDatabase>
 #include <QSqlQuery>
@@ -56,6 +57,7 @@ public:
 
 private:
     friend class Statement;
+    friend class Transaction;
 
     explicit Connection(const QString &path);
     static Result<std::unique_ptr<Connection>> openExisting(const QString &path, int maximumVersion);
@@ -73,6 +75,7 @@ private:
     };
 
     QSqlDatabase m_database;
+    Turnstile m_turnstile;
     Milliseconds m_busyTimeout = std::chrono::seconds(5);
     std::unordered_map<QString, QSqlQuery, LengthHash> m_prepared;
 };

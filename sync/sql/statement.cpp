@@ -62,7 +62,7 @@ bool Statement::execute()
         if (fromSqlError(m_query.lastError()).kind != ErrorKind::StoreBusy ||
             timer.hasExpired(timeout().count()))
             return false;
-        // A sync releases the lock for only a fraction of a millisecond between its transactions.
+        // Most transactions take a few milliseconds, and other writers wait at the Turnstile meanwhile.
         QThread::usleep(timer.hasExpired(100) ? 1000 : 50);
     }
     return true;

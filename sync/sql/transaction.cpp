@@ -1,8 +1,10 @@
 #include "sync/sql/transaction.h"
 
 #include "sync/core/logging.h"
+#include "sync/sql/connection.h"
 #include "sync/sql/statement.h"
 
+#include <mutex>
 #include <utility>
 
 namespace daybook {
@@ -20,6 +22,7 @@ void rollBack(Connection &connection)
 
 Result<Transaction> Transaction::begin(Connection &connection)
 {
+    const std::lock_guard turn(connection.m_turnstile);
     TRY(execute(connection, QStringLiteral("BEGIN IMMEDIATE")));
     return Transaction(connection);
 }

@@ -10,6 +10,7 @@
 #include <QTemporaryDir>
 #include <QThread>
 
+#include <algorithm>
 #include <atomic>
 #include <future>
 #include <thread>
@@ -193,8 +194,7 @@ private Q_SLOTS:
         QCOMPARE(blocked.error().kind, ErrorKind::StoreBusy);
     }
 
-    /// With a longer busy timeout, SQLite backs off, and a save misses the short gaps between the
-    /// transactions of a draining queue.
+    /// SQLite's own busy handler backs off, which would delay a save.
     void blockedWriterRetriesWithoutBackoff()
     {
         const auto connection = openEntries(m_path);
@@ -219,6 +219,44 @@ private Q_SLOTS:
         QVERIFY(isLocked.get());
         QVERIFY(Transaction::begin(**connection).has_value());
         QVERIFY(isReleasing);
+    }
+
+    void continuousWriterDoesNotStarveAnotherWriter()
+    {
+        const auto connection = openEntries(m_path);
+        QVERIFY(connection.has_value());
+        (*connection)->setBusyTimeout(Milliseconds(testTimeoutMs));
+        std::atomic<int> transactionCount = 0;
+        const std::jthread continuousWriter([&](const std::stop_token &stop) {
+            const auto other = openEntries(m_path);
+            while (other && !stop.stop_requested()) {
+                const auto transaction = Transaction::begin(**other);
+                transactionCount += int(transaction.has_value());
+                QThread::msleep(5);
+            }
+        });
+
+        QList<int> overtakeCounts(21);
+        for (int &overtakeCount : overtakeCounts) {
+            const int previousCount = transactionCount;
+            QVERIFY(QTest::qWaitFor([&] { return transactionCount > previousCount; }, testTimeoutMs));
+            const int countBefore = transactionCount;
+            const auto transaction = Transaction::begin(**connection);
+            QVERIFY(transaction.has_value());
+            overtakeCount = transactionCount - countBefore;
+        }
+        // The median tolerates a thread that is preempted before it begins to wait.
+        std::ranges::sort(overtakeCounts);
+        QCOMPARE(overtakeCounts.at(overtakeCounts.size() / 2), 0);
+    }
+
+    void writesWhileAnotherProcessKeepsTheTurnstile()
+    {
+        const auto connection = openEntries(m_path);
+        QVERIFY(connection.has_value());
+        Turnstile suspendedWriter(QFileInfo(m_path).absolutePath());
+        suspendedWriter.lock();
+        QVERIFY(Transaction::begin(**connection).has_value());
     }
 
     void reportsDiskFull()
