@@ -148,12 +148,15 @@ Result<QList<RecordId>> EntryQuery::entryIds(const EntryFilter &filter, const En
                       columns.join(u", "_s), condition.sql,
                       isByTime && order.direction == Qt::AscendingOrder ? u"ASC"_s : u"DESC"_s));
     row.bind(condition.values);
-    QByteArray searchedText; // Keeps its capacity between rows.
+    std::string searchedText; // Keeps its capacity between rows, and appends faster than QByteArray.
     const auto matchesSearch = [&] {
-        searchedText.resize(0);
-        for (int column = firstSearchedColumn; column < columns.size(); ++column)
-            searchedText.append(row.bytes(column)).append(' '); // A search word cannot contain a space.
-        return search.matches(QString::fromUtf8(searchedText));
+        searchedText.clear();
+        for (int column = firstSearchedColumn; column < columns.size(); ++column) {
+            const QByteArray text = row.bytes(column);
+            searchedText.append(text.constData(), static_cast<size_t>(text.size()));
+            searchedText += ' '; // A search word cannot contain a space.
+        }
+        return search.matches(QString::fromStdString(searchedText));
     };
 
     QList<RecordId> ids;
