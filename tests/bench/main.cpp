@@ -65,6 +65,7 @@ int runBenchmarks(const QString &parent, const Scale &scale, const QString &only
     for (const auto &[name, benchmark] : benchmarks) {
         if (!only.isEmpty() && only != QLatin1StringView(name))
             continue;
+        QTextStream(stderr) << "Running " << name << "..." << Qt::endl;
         const auto measuredRows = benchmark(QDir(temporary.path()), scale);
         if (!measuredRows)
             return fail(measuredRows.error().detail);

@@ -157,6 +157,7 @@ Result<void> writeSampleCsv(const QString &path, qint64 count)
     return {};
 }
 
+// The record ids ascend, like those of saved entries.
 Result<void> fillOperations(Connection &connection, AccountId account, qint64 count, OperationState state)
 {
     Operation sample;
@@ -168,7 +169,7 @@ INSERT INTO entries (account_id, local_id, value, recorded_at, recorded_at_offse
     deleted, sync_state, sync_error)
 WITH RECURSIVE given (account, first, last) AS (VALUES (?, ?, ?)),
 numbers (n) AS (SELECT first FROM given UNION ALL SELECT n + 1 FROM numbers, given WHERE n < last)
-SELECT (SELECT account FROM given), randomblob(16), n, n, 0, '', '', 0, ?, '' FROM numbers)"),
+SELECT (SELECT account FROM given), CAST(printf('%016d', n) AS BLOB), n, n, 0, '', '', 0, ?, '' FROM numbers)"),
                                                    syncState));
 
     // Use a 24-hour backoff, so that no retry becomes ready during the benchmark.
