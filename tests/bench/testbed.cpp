@@ -2,6 +2,7 @@
 
 #include "app/profile/profilepaths.h"
 #include "models/store/daybookschema.h"
+#include "sync/store/maintenance/snapshots.h"
 #include "sync/store/syncstore.h"
 #include "tests/bench/report.h"
 #include "tests/bench/samples.h"
@@ -87,6 +88,8 @@ Result<double> Testbed::importRows(qint64 count)
 {
     const QString path = m_folder.filePath(QStringLiteral("rows.csv"));
     TRY(benchmarkAccount(databasePath()));
+    // Otherwise, the CLI would start a snapshot process that is still running during the next measurement.
+    TRY(createDailySnapshot(databasePath(), daybookSchema(), SystemClock().now()));
     TRY(writeSampleCsv(path, count));
     QProcess cli;
     QElapsedTimer timer;
