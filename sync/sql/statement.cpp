@@ -62,7 +62,7 @@ bool Statement::execute()
         if (fromSqlError(m_query.lastError()).kind != ErrorKind::StoreBusy ||
             timer.hasExpired(timeout().count()))
             return false;
-        // Most transactions take a few milliseconds, and other writers wait at the Turnstile meanwhile.
+        // Poll often at first, because most transactions take only a few milliseconds.
         QThread::usleep(timer.hasExpired(100) ? 1000 : 50);
     }
     return true;
