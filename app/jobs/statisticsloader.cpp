@@ -42,11 +42,14 @@ void StatisticsLoader::setAccount(const std::optional<AccountId> &account)
 void StatisticsLoader::setRequest(const std::optional<StatisticsRequest> &request)
 {
     m_request = request;
+    m_statistics.lastResult = {};
     loadStatistics();
 }
 
 void StatisticsLoader::reload()
 {
+    m_overview.lastResult = {};
+    m_statistics.lastResult = {};
     loadOverview();
     loadStatistics();
 }
@@ -96,10 +99,13 @@ void StatisticsLoader::load(Channel &channel, bool isWanted, Read read,
         [this, &channel, loaded, timer](const Result<Value> &result, bool) {
             channel.cooldown.start(std::clamp(Milliseconds(timer.elapsed()) * statisticsCooldownFactor,
                                               minStatisticsCooldown, maxStatisticsCooldown));
-            if (result)
-                Q_EMIT(this->*loaded)(*result);
-            else
+            const Value *previous = std::get_if<Value>(&channel.lastResult);
+            if (!result) {
                 Q_EMIT loadFailed(result.error());
+            } else if (!previous || *previous != *result) {
+                channel.lastResult = *result;
+                Q_EMIT(this->*loaded)(*result);
+            }
         });
 }
 

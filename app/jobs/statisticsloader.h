@@ -6,6 +6,8 @@
 #include <QObject>
 #include <QTimer>
 
+#include <variant>
+
 namespace daybook {
 
 /// Loads the TrackerOverview and the statistics of the open page in the background.
@@ -27,7 +29,8 @@ public:
     /// Loads everything again without delay. Call it after the user's own changes and when the date changes.
     void reload();
     /// Loads everything again after a cooldown that is proportional to the duration of the last load. Call it
-    /// for changes from sync, imports and other processes.
+    /// for changes from sync, imports and other processes. An unchanged result is not emitted again, because
+    /// each attempt reports its records as changed and would otherwise repaint the window.
     void scheduleReload();
 
 Q_SIGNALS:
@@ -42,6 +45,7 @@ private:
     {
         QTimer cooldown;
         bool isOutdated = false; ///< scheduleReload() was called after the last load started
+        std::variant<std::monostate, TrackerOverview, TrackerStatistics> lastResult;
         JobQueue queue;
     };
 

@@ -20,6 +20,8 @@ struct TrackerOverview
     /// Covers up to maxSummaries trackers, preferring those with a record and then the most recently used.
     /// Also covers all trackers that have a reminder.
     TrackerSummaries summaries = {};
+
+    bool operator==(const TrackerOverview &) const = default;
 };
 
 /// Computes statistics from the entries of one account. Use it only in the thread of its connection.

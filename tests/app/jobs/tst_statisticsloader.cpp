@@ -58,6 +58,23 @@ private Q_SLOTS:
         QVERIFY(m_counts.size() < changeCount / 2);
     }
 
+    void scheduledReloadEmitsOnlyChangedResults()
+    {
+        WAIT_VERIFY(m_counts.size() == 1 && m_summaryCounts.size() == 1);
+        // The period is empty, so a new entry changes only the overview.
+        m_loader->setRequest(StatisticsRequest{{}, {{QDate(2001, 1, 1), QDate(2001, 1, 31)}}});
+        WAIT_COMPARE(m_counts.size(), 2);
+        for (int change = 1; change <= 3; ++change) {
+            m_fixture->add(change + 1);
+            m_loader->scheduleReload();
+            WAIT_COMPARE(m_summaryCounts.size(), change + 1);
+        }
+        QCOMPARE(m_counts, (QList<qint64>{1, 0}));
+
+        m_loader->reload();
+        WAIT_VERIFY(m_counts.size() == 3 && m_summaryCounts.size() == 5);
+    }
+
     void reportsFailure()
     {
         std::optional<ErrorKind> failure;
