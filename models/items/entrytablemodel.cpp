@@ -38,11 +38,11 @@ EntryTableModel::EntryTableModel(const EntrySource &source, const Clock &clock, 
             Q_EMIT dataChanged(index(0, Day), index(rowCount() - 1, Day));
     });
 
-    if (const auto firstPage = m_source.entryIds(m_filter, m_order, pageSize))
-        m_ids = *firstPage;
+    if (const auto initialIds = m_source.entryIds(m_filter, m_order, initialRowCount))
+        m_ids = *initialIds;
     else
-        reportError(firstPage.error());
-    m_needsScan = m_ids.size() == pageSize;
+        reportError(initialIds.error());
+    m_needsScan = m_ids.size() == initialRowCount;
     // Start the delay from the event loop, so that the scan does not compete with building the window.
     QTimer::singleShot(0, this, [this] {
         if (m_needsScan)

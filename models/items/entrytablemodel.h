@@ -17,7 +17,7 @@ namespace daybook {
 /// A table of one account's entries that can be filtered and sorted.
 ///
 /// The model holds the id of every row, and loads the entries by page into a bounded cache. The constructor
-/// reads the first page. A worker thread scans for the complete list of ids, and does so again after every
+/// reads the first rows. A worker thread scans for the complete list of ids, and does so again after every
 /// change. The previous rows remain until the scan has finished. The model is never reset, so persistent
 /// indexes stay on their entries. Lives on the thread of its source.
 class EntryTableModel final : public QAbstractTableModel
@@ -37,8 +37,11 @@ public:
         TargetRole,               ///< int: see EntryColumns::compareWithTarget()
     };
 
-    static constexpr int pageSize = 64;
-    static constexpr int maxCachedRows = 8 * pageSize;
+    /// Number of rows that are available immediately after construction.
+    static constexpr int initialRowCount = 64;
+    /// Number of entries that are read together. The view waits for the read while it paints.
+    static constexpr int pageSize = 16;
+    static constexpr int maxCachedRows = 512;
 
     /// \p source and \p clock must outlive the model.
     EntryTableModel(const EntrySource &source, const Clock &clock, QObject *parent = nullptr);

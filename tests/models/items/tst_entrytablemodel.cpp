@@ -198,7 +198,7 @@ private Q_SLOTS:
         const SyntheticEntrySource source(5000);
         const FakeClock clock;
         const EntryTableModel model(source, clock);
-        QCOMPARE(model.rowCount(), pageSize);
+        QCOMPARE(model.rowCount(), EntryTableModel::initialRowCount);
         QCOMPARE(model.entry(0), SyntheticEntrySource::entry(0));
         QCOMPARE(source.scanCount, 0);
         const QSignalSpy inserted(&model, &QAbstractItemModel::rowsInserted);
