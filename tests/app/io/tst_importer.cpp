@@ -11,6 +11,7 @@
 #include "sync/store/database.h"
 #include "sync/store/integrity/integritycheck.h"
 #include "sync/store/maintenance/secureerase.h"
+#include "sync/testhooks/failpoint.h"
 #include "tests/support/entrygenerators.h"
 #include "tests/support/files.h"
 #include "tests/support/fulldisk.h"
@@ -61,7 +62,7 @@ private Q_SLOTS:
     void r30_usesOneDateAndDecimalFormatPerFile();
     void reportsAmbiguousDateOrder();
     void resumesAfterCancel();
-    void resumesAfterKill();
+    void resumesAfterCrash();
     void exportRoundTrips();
     void jsonPreservesEntryIds();
     void importsLabel_data();
@@ -204,19 +205,18 @@ void TestImporter::resumesAfterCancel()
     QCOMPARE(storedFields(paths()).size(), count);
 }
 
-void TestImporter::resumesAfterKill()
+void TestImporter::resumesAfterCrash()
 {
     const int count = testSize(2'000, 10'000);
     const QString file = write(csvWithRows(count));
-    const Installation installation(m_folder->path()); // Uses the same data folder.
+    Installation installation(m_folder->path()); // Uses the same data folder.
     QCOMPARE(installation.dataFolder(), paths().path());
-    QVERIFY(storedFields(paths()).isEmpty()); // Creates the database.
-    const auto import = installation.startCli({QStringLiteral("import"), file});
-    WAIT_VERIFY(!storedFields(paths()).isEmpty());
-    import->kill();
-    QVERIFY(import->waitForFinished());
+    const StoreFixture fixture(paths().databasePath()); // Signs in, so that the import queues operations.
+    // Crash in the middle of a transaction, after several batches have been committed.
+    installation.setEnvironment(u"DAYBOOK_CRASH_AT"_s, u"entry-inserted:1100"_s);
+    QCOMPARE(installation.runCli({u"import"_s, file}).exitCode, failpointExitCode);
     const qsizetype before = storedFields(paths()).size();
-    QVERIFY(before < count);
+    QVERIFY(before > 0 && before < 1100);
     QCOMPARE(runImport(paths(), file).added, count - before);
     QCOMPARE(storedFields(paths()).size(), count);
 }
