@@ -26,11 +26,13 @@ endif()
 # The desktop application without main(), so that tests can link it.
 add_library(daybook_application STATIC
   accountcontroller.cpp accountcontroller.h
+  accounterrortext.cpp accounterrortext.h
   accountsession.cpp accountsession.h
   application.cpp application.h
   backupcontroller.cpp backupcontroller.h
   dataremovalcontroller.cpp dataremovalcontroller.h
   comparisoncontroller.cpp comparisoncontroller.h
+  credentialcontroller.cpp credentialcontroller.h
   entrycontroller.cpp entrycontroller.h
   preferences.cpp preferences.h
   recoveryflow.cpp recoveryflow.h

@@ -1,5 +1,6 @@
 #include "app/accountcontroller.h"
 
+#include "app/accounterrortext.h"
 #include "app/preferences.h"
 #include "app/sessioncontroller.h"
 #include "ui/mainwindow/mainwindow.h"
@@ -73,7 +74,8 @@ void AccountController::connectSignIn()
     });
     connect(&m_sessions, &SessionController::certificateUntrusted, &m_window,
             &MainWindow::askAboutCertificate);
-    connect(&m_sessions, &SessionController::signInFailed, &m_window, &MainWindow::signInFailed);
+    connect(&m_sessions, &SessionController::signInFailed, this,
+            [this](const AccountError &error) { m_window.signInFailed(toFormError(error)); });
     connect(&m_sessions, &SessionController::signedIn, this, [this] {
         m_window.signedIn();
         promptAboutLocalData();

@@ -135,6 +135,10 @@ ViewState AccountSession::withSessionState(ViewState state) const
     const ServiceStatus &status = m_service->status();
     state.connection = toViewConnection(status.connection);
     state.untrustedCertificate = status.untrustedCertificate;
+    state.isKeychainLocked = status.isKeychainLocked;
+    state.isAccountDisabled = status.isAccountDisabled &&
+                              state.connection != ViewState::Connection::WorkingOffline &&
+                              state.connection != ViewState::Connection::SignInNeeded;
     state.isBusy = status.isBusy;
     state.receivedCount = status.receivedCount;
     state.isRepairing = status.isRepairing;
@@ -201,6 +205,20 @@ void AccountSession::scheduleViewStateUpdate()
 {
     if (!m_viewStateTimer.isActive())
         m_viewStateTimer.start();
+}
+
+std::function<Result<ServerComparison>(JobPromise &)>
+AccountSession::comparisonJob(const ProfilePaths &paths) const
+{
+    return [paths, id = account().id, credentials = m_credentials,
+            decorator = transportDecorator()](JobPromise &promise) {
+        const auto reportProgress = [&promise](qint64 count) {
+            promise.addResult(JobProgress{count});
+            return !promise.isCanceled();
+        };
+        return compareWithServer(paths.databasePath(), daybookSchema(), id, credentials,
+                                 TrustedCertificates(paths.certificatesPath()), reportProgress, decorator);
+    };
 }
 
 void AccountSession::reload(AttemptTrigger trigger)

@@ -6,6 +6,7 @@
 #include "models/store/entrystore.h"
 #include "sync/client/auth/credentialstore.h"
 #include "sync/client/inspection/faultinjector.h"
+#include "sync/client/servercomparison.h"
 #include "sync/client/syncservice.h"
 #include "ui/presentation/viewstate.h"
 
@@ -52,6 +53,8 @@ public:
     /// Returns a decorator that applies the injected faults and records the traffic. Other threads may use
     /// it.
     TransportDecorator transportDecorator() const;
+    /// Returns a job for a JobQueue that compares the local records with the server and reports its progress.
+    std::function<Result<ServerComparison>(JobPromise &)> comparisonJob(const ProfilePaths &paths) const;
 
     /// Reloads the model and wakes the sync service after another connection has changed the database.
     void reload(AttemptTrigger trigger = AttemptTrigger::ExternalChange);

@@ -18,6 +18,7 @@ Application::Application(ProfilePaths paths, QObject *parent)
       m_window(m_clock),
       m_accounts(m_paths, m_preferences, m_sessions, m_window),
       m_comparison(m_paths, m_window),
+      m_credentials(m_paths, m_clock, m_sessions, m_window),
       m_entries(m_paths, m_window),
       m_trackers(m_paths.databasePath(), m_clock, m_preferences, m_window, m_entries),
       m_reports(m_paths.databasePath(), m_clock, m_window),

@@ -3,6 +3,7 @@
 #include "app/accountcontroller.h"
 #include "app/backupcontroller.h"
 #include "app/comparisoncontroller.h"
+#include "app/credentialcontroller.h"
 #include "app/entrycontroller.h"
 #include "app/inspector/inspectorcontroller.h"
 #include "app/inspector/seconddevice.h"
@@ -83,6 +84,7 @@ private:
     MainWindow m_window;
     AccountController m_accounts;
     ComparisonController m_comparison;
+    CredentialController m_credentials;
     EntryController m_entries;
     TrackerController m_trackers;
     ReportController m_reports;

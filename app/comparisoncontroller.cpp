@@ -1,8 +1,6 @@
 #include "app/comparisoncontroller.h"
 
 #include "app/accountsession.h"
-#include "models/store/daybookschema.h"
-#include "sync/client/servercomparison.h"
 #include "ui/diagnostics/comparisondialog.h"
 #include "ui/mainwindow/mainwindow.h"
 #include "ui/presentation/errortext.h"
@@ -49,17 +47,7 @@ void ComparisonController::compare()
     m_dialog->setTrackers(m_session->model().columns().trackers());
     m_dialog->showProgress(0);
     m_queue.run(
-        [paths = m_paths, account = m_session->account().id, credentials = m_session->credentials(),
-         decorator = m_session->transportDecorator()](JobPromise &promise) {
-            return compareWithServer(
-                paths.databasePath(), daybookSchema(), account, credentials,
-                TrustedCertificates(paths.certificatesPath()),
-                [&promise](qint64 count) {
-                    promise.addResult(JobProgress{count});
-                    return !promise.isCanceled();
-                },
-                decorator);
-        },
+        m_session->comparisonJob(m_paths),
         [this](const Result<ServerComparison> &comparison, bool) {
             if (comparison)
                 m_dialog->showResult(*comparison);

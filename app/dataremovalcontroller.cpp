@@ -1,8 +1,6 @@
 #include "app/dataremovalcontroller.h"
 
 #include "app/sessioncontroller.h"
-#include "models/store/daybookschema.h"
-#include "sync/client/servercomparison.h"
 #include "sync/store/integrity/recovery.h"
 #include "ui/account/removedatadialog.h"
 
@@ -66,17 +64,7 @@ void DataRemovalController::openDialog(const QString &username)
 void DataRemovalController::compare(const Account &account)
 {
     m_comparison = m_queue.run(
-        [paths = m_paths, id = account.id, credentials = m_sessions.session()->credentials(),
-         decorator = m_sessions.session()->transportDecorator()](JobPromise &promise) {
-            return compareWithServer(
-                paths.databasePath(), daybookSchema(), id, credentials,
-                TrustedCertificates(paths.certificatesPath()),
-                [&promise](qint64 count) {
-                    promise.addResult(JobProgress{count});
-                    return !promise.isCanceled();
-                },
-                decorator);
-        },
+        m_sessions.session()->comparisonJob(m_paths),
         [this, account](const Result<ServerComparison> &comparison, bool isCanceled) {
             if (isCanceled || !m_dialog)
                 return;

@@ -20,7 +20,7 @@ SessionController::SessionController(ProfilePaths paths, Preferences &preference
                                           m_faultInjector.decorator())),
       m_workingOffline(preferences.isWorkingOffline())
 {
-    connect(&m_authClient, &AuthClient::failed, this, [this](const Error &error) {
+    connect(&m_authClient, &AuthClient::failed, this, [this](const AccountError &error) {
         m_password.clear();
         Q_EMIT signInFailed(error);
     });

@@ -78,7 +78,7 @@ Q_SIGNALS:
     /// Emitted after signedIn() if the address of the account has changed.
     void serverChanged(const daybook::ServerChange &change, bool arePreviousTokensRemoved);
     void certificateUntrusted(const daybook::ServerCertificate &certificate); ///< Followed by signInFailed().
-    void signInFailed(const daybook::Error &error);
+    void signInFailed(const daybook::AccountError &error);
     void failed(const daybook::Error &error);
     void tokenRemovalFailed(); ///< The tokens of a signed-out account may remain on this computer.
     void revocationFailed();   ///< The session of a signed-out account may remain valid on the server.

@@ -16,7 +16,6 @@ add_library(daybook_tracker STATIC
   statistics/meterseries.cpp statistics/meterseries.h
   statistics/rational.cpp statistics/rational.h
   statistics/reading.h
-  statistics/readinglist.cpp statistics/readinglist.h
   statistics/series.h
   statistics/statistics.cpp statistics/statistics.h
   statistics/tally.cpp statistics/tally.h

@@ -3,6 +3,7 @@ add_library(daybook_core STATIC
   core/account.h
   core/checkpoint.cpp core/checkpoint.h
   core/clock.cpp core/clock.h
+  core/credential.cpp core/credential.h
   core/decimal.cpp core/decimal.h
   core/ids.cpp core/ids.h
   core/logging.cpp core/logging.h
@@ -36,6 +37,7 @@ target_link_libraries(daybook_core PUBLIC $<BUILD_INTERFACE:daybook_options> Qt6
 add_library(daybook_protocol STATIC
   protocol/batchmessages.cpp protocol/batchmessages.h
   protocol/changemessages.cpp protocol/changemessages.h
+  protocol/credentialmessages.cpp protocol/credentialmessages.h
   protocol/configmessages.cpp
   protocol/endpoints.h
   protocol/fieldcodec.cpp protocol/fieldcodec.h
@@ -125,6 +127,8 @@ add_library(daybook_client STATIC
   client/syncsession.cpp client/syncsession.h
   client/syncstatemachine.cpp client/syncstatemachine.h
   client/syncworker.cpp client/syncworker.h
+  client/auth/accountclient.cpp client/auth/accountclient.h
+  client/auth/accounterror.cpp client/auth/accounterror.h
   client/auth/authclient.cpp client/auth/authclient.h
   client/auth/credentialstore.cpp client/auth/credentialstore.h
   client/auth/tokenprovider.cpp client/auth/tokenprovider.h

@@ -77,6 +77,7 @@ daybook_test_group(blackbox
 daybook_test_group(integration WIDGETS
   SOURCES integration/servercluster.cpp
   EXCLUDE robustness/
+  FULL tst_deployment
   LINK daybook_programs daybook_blackbox daybook_profile daybook_protocol daybook_store SQLite::SQLite3
   PROGRAMS daybook daybook-cli daybook-server)
 daybook_test_group(robustness WIDGETS
@@ -103,10 +104,11 @@ endif()
 
 # SQLite and PostgreSQL must behave identically. The first variants cover the driver and the locking, and the others
 # run in tests/run --full.
-foreach(name batch changefeed idempotency legacytables)
+foreach(name batch changefeed idempotency legacytables readings)
   daybook_add_test(server tst_${name} SUFFIX _postgresql ENVIRONMENT DAYBOOK_TEST_POSTGRESQL=1)
 endforeach()
-foreach(name collections exactcontent idempotencyproperties recordcommands retentionjob serverintegrity sessions webhooks)
+foreach(name accessmatrix collections exactcontent idempotencyproperties recordcommands retentionjob serverintegrity sessions
+    webhooks)
   daybook_add_test(server tst_${name} SUFFIX _postgresql ENVIRONMENT DAYBOOK_TEST_POSTGRESQL=1 CONFIGURATIONS Full)
 endforeach()
 foreach(name blackboxcollections blackboxidempotency blackboxvalidation)
@@ -122,6 +124,12 @@ daybook_rapidcheck_parameters("max_success=10" tst_importer)
 daybook_rapidcheck_parameters("max_success=60 max_size=12" tst_idempotencyproperties tst_idempotencyproperties_postgresql)
 
 add_test(NAME scenarios COMMAND daybook --data ${CMAKE_CURRENT_BINARY_DIR}/config --scenario all)
+
+if(DAYBOOK_KEYCHAIN AND DAYBOOK_NOTIFICATIONS AND NOT DAYBOOK_SANITIZE) # libsecret and GLib are not instrumented.
+  add_test(NAME desktop_services CONFIGURATIONS Full
+    COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/desktop/run ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${CMAKE_CURRENT_BINARY_DIR}/desktop)
+  set_tests_properties(desktop_services PROPERTIES TIMEOUT 400)
+endif()
 
 add_test(NAME packaging COMMAND ${CMAKE_SOURCE_DIR}/resources/packaging/check ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 

@@ -1,8 +1,13 @@
 # The widgets. They display values and item models, and report user actions through signals.
 add_library(daybook_ui STATIC
+  account/changepassworddialog.cpp account/changepassworddialog.h
+  account/credentialsdialog.cpp account/credentialsdialog.h
+  account/formutils.cpp account/formutils.h
+  account/newtokendialog.cpp account/newtokendialog.h
   account/removedatadialog.cpp account/removedatadialog.h
   account/signindialog.cpp account/signindialog.h account/signindialog.ui
   account/signoutdialog.cpp account/signoutdialog.h account/signoutdialog.ui
+  account/tokensecretdialog.cpp account/tokensecretdialog.h
   backup/restoredialog.cpp backup/restoredialog.h
   chart/chartaxis.cpp chart/chartaxis.h
   chart/chartdata.cpp chart/chartdata.h

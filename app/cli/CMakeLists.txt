@@ -1,5 +1,6 @@
 add_executable(daybook-cli
   ../platform/compacthelpformatter.h
+  accountcommands.cpp
   arguments.cpp arguments.h
   authcommands.cpp
   awaiter.h

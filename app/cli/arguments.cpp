@@ -50,6 +50,10 @@ RANGE is [NAME=]MIN..MAX. Either limit can be empty, and NAME defaults to the
 first field. TIME is 07:30, or 07:30,mon,thu for certain days. An empty RANGE,
 VALUE or TIME removes the setting.)";
 
+constexpr const char *serverHelp =
+    R"(Daybook has no central service. Use the address from your server administrator,
+or set up a server as described in daybook-server(8).)";
+
 constexpr const char *faultHelp = R"(Faults:
   lose-request   The request does not reach the server
   lose-reply     The server applies the request, but the response is lost
@@ -427,6 +431,7 @@ private:
     void addTrackerSubcommands(CLI::App *parent);
     void addSyncCommands();
     void addAccountCommands();
+    void addCredentialCommands();
     void addFileCommands();
     void addDiagnosticCommands();
 
@@ -444,6 +449,7 @@ private:
     void addConnectionOptions(CLI::App *command);
     void addAccountSelection(CLI::App *command);
 
+    std::vector<const CLI::App *> subcommands() const;
     Tokens tokenize(const QStringList &words) const;
     Result<void> checkTokens(const Tokens &tokens) const;
 
@@ -461,6 +467,7 @@ ArgumentParser::ArgumentParser()
     addTrackerCommands();
     addSyncCommands();
     addAccountCommands();
+    addCredentialCommands();
     addFileCommands();
     addDiagnosticCommands();
 
@@ -555,7 +562,6 @@ void ArgumentParser::addTrackerCommands()
 
 void ArgumentParser::addTrackerSubcommands(CLI::App *parent)
 {
-    parent->require_subcommand(1);
     const auto addSubcommand = [&](const char *name, CommandHandler handler, const char *description,
                                    std::initializer_list<const char *> examples, const char *details = "") {
         CLI::App *command = addCommand(name, handler, description, examples, details, parent);
@@ -666,15 +672,19 @@ void ArgumentParser::addAccountCommands()
 {
     m_group = "Account commands";
     const char *example = "--server https://daybook.example.org --username ana";
-    CLI::App *command = addCommand("sign-up", runSignUp, "Create an account and sign in", {example},
-                                   "The password is read from standard input.");
+    CLI::App *command =
+        addCommand("sign-up", runSignUp, "Create an account and sign in", {example},
+                   "The password is read from standard input. On a terminal, you type it twice.\n" +
+                       std::string(serverHelp));
     addSessionOptions(command, true);
     addOption(command, "--display-name", "TEXT", "The name to display for the account",
               m_arguments.displayName);
 
     command = addCommand("sign-in", runSignIn, "Sign in to an account", {example, "< password.txt"},
                          "The password is read from standard input. The server and username default to\n"
-                         "those of the previous sign-in.");
+                         "those of the previous sign-in. If you have forgotten the password, ask the\n"
+                         "server administrator to reset it.\n" +
+                             std::string(serverHelp));
     addSessionOptions(command, false);
 
     command = addCommand("sign-out", runSignOut, "Sign out",
@@ -711,6 +721,43 @@ void ArgumentParser::addAccountCommands()
                          "The options select a signed-out account with the same username as the source.\n"
                          "Use them if that account was lost and the current account replaces it.");
     addAccountSelection(command);
+}
+
+void ArgumentParser::addCredentialCommands()
+{
+    addCommand("password", runPassword, "Change the password", {"< passwords.txt"},
+               "On a terminal, the command prompts for the passwords. Otherwise, it reads the\n"
+               "current and the new password from standard input, one per line. All other\n"
+               "devices are signed out. API tokens stay valid.");
+
+    CLI::App *parent = addCommand("device", nullptr, "List devices and sign them out",
+                                  {"list", "sign-out 5d1c0e7a9b3f2468"});
+    addCommand("list", runDeviceList, "List the signed-in devices and their last activity", {"--json"}, {},
+               parent);
+    CLI::App *command =
+        addCommand("sign-out", runDeviceSignOut, "Sign out another device", {"5d1c0e7a9b3f2468"},
+                   "The device stops syncing, but keeps its entries.", parent);
+    addOption(command, "ID", "", "An id from 'device list'", m_arguments.credential, parseNonEmpty)
+        ->required();
+
+    parent = addCommand("token", nullptr, "Create, list and revoke API tokens",
+                        {"create Scale --scope add", "list", "revoke Scale"},
+                        "An API token lets a script or sensor use the account without its password.");
+    command = addCommand("create", runTokenCreate, "Create an API token and print it",
+                         {"Scale --scope add", "Dashboard --scope read > token.txt"},
+                         "The token is shown only once, and is valid until you revoke it. With the scope\n"
+                         "'add', it can only add readings. With 'read', it can only read records.",
+                         parent);
+    addOption(command, "NAME", "", "A unique name, up to 64 characters", m_arguments.credential,
+              parseNonEmpty)
+        ->required();
+    addChoiceOption(command, "--scope", "SCOPE", "Scope", m_arguments.tokenScope,
+                    Choices<AccessScope>{{"add", AccessScope::AddOnly}, {"read", AccessScope::ReadOnly}})
+        ->required();
+    addCommand("list", runTokenList, "List the API tokens and their last use", {"--json"}, {}, parent);
+    command = addCommand("revoke", runTokenRevoke, "Revoke an API token", {"Scale"}, {}, parent);
+    addOption(command, "TOKEN", "", "The name or id of the token", m_arguments.credential, parseNonEmpty)
+        ->required();
 }
 
 void ArgumentParser::addFileCommands()
@@ -836,6 +883,8 @@ CLI::App *ArgumentParser::addCommand(const char *name, CommandHandler handler, c
     command->group(m_group)->footer(footer);
     if (handler)
         command->callback([this, handler] { m_arguments.handler = handler; });
+    else
+        command->require_subcommand(1);
     addCommonOptions(command);
     return command;
 }
@@ -946,14 +995,26 @@ void ArgumentParser::addAccountSelection(CLI::App *command)
               parseNonEmpty);
 }
 
+/// Returns the commands of the second level, such as `tracker add`.
+std::vector<const CLI::App *> ArgumentParser::subcommands() const
+{
+    std::vector<const CLI::App *> commands;
+    for (const CLI::App *parent : m_app.get_subcommands({}))
+        std::ranges::copy(parent->get_subcommands({}), std::back_inserter(commands));
+    return commands;
+}
+
 /// Separates options from operands. CLI11 alone would reject a command's options before the command name,
 /// read `-.5` as an option, and take the next word as the value of `--note=`.
 ArgumentParser::Tokens ArgumentParser::tokenize(const QStringList &words) const
 {
     QSet<QString> optionsWithValue;
-    const CLI::App *trackerCommand = m_app.get_subcommand("tracker");
+    QSet<QString> parentNames;
     std::vector<const CLI::App *> commands = m_app.get_subcommands({});
-    std::ranges::copy(trackerCommand->get_subcommands({}), std::back_inserter(commands));
+    for (const CLI::App *command : subcommands()) {
+        commands.push_back(command);
+        parentNames.insert(QString::fromStdString(command->get_parent()->get_name()));
+    }
     for (const CLI::App *command : commands) {
         for (const CLI::Option *option : command->get_options()) {
             if (option->get_items_expected_max() > 0)
@@ -984,7 +1045,7 @@ ArgumentParser::Tokens ArgumentParser::tokenize(const QStringList &words) const
         else
             tokens.isValueMissing = true;
     }
-    const int commandLength = tokens.operands.value(0).toStdString() == trackerCommand->get_name() ? 2 : 1;
+    const int commandLength = parentNames.contains(tokens.operands.value(0)) ? 2 : 1;
     tokens.commandWords = tokens.operands.mid(0, commandLength);
     tokens.operands = tokens.operands.mid(commandLength);
     return tokens;
@@ -1032,8 +1093,8 @@ Result<Arguments> ArgumentParser::parse(const QStringList &words, Console &conso
         std::ostringstream text;
         m_app.exit(helpOrVersionRequest, text);
         if (tokens.optionNames.contains("--help-all"_L1)) { // CLI11 expands only one level of commands.
-            for (const CLI::App *command : m_app.get_subcommand("tracker")->get_subcommands({}))
-                text << '\n' << command->help("daybook-cli tracker");
+            for (const CLI::App *command : subcommands())
+                text << '\n' << command->help("daybook-cli " + command->get_parent()->get_name());
         }
         console.print(QString::fromStdString(text.str()));
         return Arguments();

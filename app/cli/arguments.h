@@ -5,6 +5,7 @@
 #include "app/profile/accountselector.h"
 #include "models/entry/entrysource.h"
 #include "models/io/importtypes.h"
+#include "sync/core/credential.h"
 #include "sync/inspection/fault.h"
 #include "sync/record/operation.h"
 
@@ -78,6 +79,10 @@ struct Arguments
     bool removeData = false;
     bool forceRemoval = false;
     bool skipConfirmation = false;
+
+    // Options for: device, token
+    QString credential; ///< the id of a device, or the name or id of an API token
+    AccessScope tokenScope = AccessScope::AddOnly;
 
     // Options for: verify
     bool remote = false;

@@ -45,7 +45,10 @@ Result<AccountSelector> withPreviousSignIn(const ProfilePaths &paths, AccountSel
 Result<void> checkLogin(const AccountSelector &login, bool allowPlainHttp)
 {
     if (login.serverOrigin.isEmpty())
-        return Error{ErrorKind::InvalidArgument, u"Specify the server with --server."_s};
+        return Error{
+            ErrorKind::InvalidArgument,
+            u"Specify the server with --server. Daybook has no central service: use the address from "
+            "your server administrator, or set up a server as described in daybook-server(8)."_s};
     if (login.username.isEmpty())
         return Error{ErrorKind::InvalidArgument, u"Specify the username with --username."_s};
     if (requiresPlainHttpConsent(QUrl(login.serverOrigin)) && !allowPlainHttp)
@@ -74,7 +77,8 @@ Result<AuthClient::SignInResult> requestSession(const CommandContext &context, A
     QObject::connect(&client, &AuthClient::signedIn, &client, awaiter.callback());
     QObject::connect(&client, &AuthClient::certificateUntrusted, &client,
                      [&](const ServerCertificate &certificate) { untrustedCertificate = certificate; });
-    QObject::connect(&client, &AuthClient::failed, &client, [&](Error error) {
+    QObject::connect(&client, &AuthClient::failed, &client, [&](const AccountError &failure) {
+        Error error = toCommandError(failure);
         if (const auto certificate = std::exchange(untrustedCertificate, std::nullopt)) {
             if (certificate->fingerprint == context.arguments.trustedFingerprint &&
                 certificates.trust(*certificate))
@@ -111,8 +115,8 @@ Result<void> storeSession(const CredentialScope &scope, const TokenPair &tokens)
     TRY(awaiter.wait());
     if (!credentials.isPersistent())
         return Error{ErrorKind::Credentials,
-                     u"No keychain is available to store the session. Add --keep-session-in-file to store it "
-                     "in a file that only you can read."_s};
+                     u"No keychain is available to store the session. Unlock the keychain, or add "
+                     "--keep-session-in-file to store the session in a file that only you can read."_s};
     return {};
 }
 
@@ -130,8 +134,8 @@ void warnIfNotRevoked(Console &console, const Account &account, const SignOutJob
     // The caller reports tokens that could be neither read nor removed.
     if (outcome.isRevoked || (!outcome.hadTokens && !outcome.removal))
         return;
-    console.printWarning(u"The session of %1 may still be valid, because %2. To end all sessions, ask the "
-                         "server administrator to reset the password."_s.arg(
+    console.printWarning(u"The session of %1 may still be valid, because %2. To end it, run "
+                         "'daybook-cli device sign-out' on a signed-in device."_s.arg(
                              account.username, outcome.hadTokens
                                                    ? u"the server did not confirm the sign-out"_s
                                                    : u"its tokens were not found"_s));
@@ -201,8 +205,9 @@ Result<ExitCode> authenticate(const CommandContext &context, AuthMode mode, cons
 {
     Console &console = context.console;
     TRY(checkLogin(login, context.arguments.allowPlainHttp));
-    const auto password = readPassword(escapeControlCharacters(
-        u"Password for %1 at %2: "_s.arg(toSingleLine(login.username), login.serverOrigin)));
+    const QString prompt = escapeControlCharacters(
+        u"Password for %1 at %2: "_s.arg(toSingleLine(login.username), login.serverOrigin));
+    const auto password = mode == AuthMode::SignUp ? readConfirmedPassword(prompt) : readPassword(prompt);
     if (!password)
         return console.printError(password.error(), ExitCode::SignInRequired);
     TRY_ASSIGN(const auto session, requestSession(context, mode, login, *password));

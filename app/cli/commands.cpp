@@ -1,9 +1,31 @@
 #include "app/cli/commands.h"
 
+#include "app/platform/passwordprompt.h"
+#include "app/platform/platform.h"
 #include "app/platform/singleinstance.h"
 #include "app/profile/accountregistry.h"
+#include "sync/protocol/problem.h"
 
 namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QLatin1StringView accountFieldName(AccountError::Field field)
+{
+    switch (field) {
+    case AccountError::Field::Username: return "username"_L1;
+    case AccountError::Field::DisplayName: return "display name"_L1;
+    case AccountError::Field::Password: return "password"_L1;
+    case AccountError::Field::CurrentPassword: return "current password"_L1;
+    case AccountError::Field::TokenName: return "token name"_L1;
+    case AccountError::Field::None: break;
+    }
+    return "request"_L1;
+}
+
+} // namespace
 
 Result<std::unique_ptr<EntryStore>> CommandContext::openStore() const
 {
@@ -31,6 +53,17 @@ Error incompleteRemovalError(Error cause)
     return cause;
 }
 
+Result<QString> readConfirmedPassword(const QString &prompt)
+{
+    TRY_ASSIGN(const QString password, readPassword(prompt));
+    if (!isTerminal(stdin))
+        return password;
+    TRY_ASSIGN(const QString confirmation, readPassword(u"Repeat the password: "_s));
+    if (confirmation != password)
+        return Error{ErrorKind::InvalidArgument, u"The passwords do not match. Run the command again."_s};
+    return password;
+}
+
 Result<Tracker> findTracker(const TrackerList &trackers, const QString &name)
 {
     const Tracker tracker = trackers.resolve(name);
@@ -53,6 +86,46 @@ Error notSignedInError()
 {
     return {ErrorKind::Credentials,
             QStringLiteral("No account is signed in. Run 'daybook-cli sign-in' first.")};
+}
+
+Error sessionEndedError()
+{
+    return {ErrorKind::Credentials, u"The session has ended. Run 'daybook-cli sign-in' to sign in again."_s};
+}
+
+Error accountDisabledError()
+{
+    return {ErrorKind::Rejected,
+            u"The account is disabled. Ask the server administrator to enable it. Entries and unsynced "
+            "changes stay on this computer."_s,
+            problemInfo(ProblemCode::AccountDisabled).name};
+}
+
+Error toCommandError(const AccountError &error)
+{
+    const auto withDetail = [&error](const QString &detail) { return Error{error.kind, detail, error.code}; };
+    switch (error.reason) {
+    case AccountError::Reason::WrongPassword:
+        return withDetail(u"The username or password is incorrect. An account exists only on the server on "
+                          "which it was created, so also check --server. If you have forgotten the password, "
+                          "ask the server administrator to reset it."_s);
+    case AccountError::Reason::InvalidField:
+        return withDetail(
+            u"The server rejected the %1: %2"_s.arg(accountFieldName(error.field), error.serverReason));
+    case AccountError::Reason::RateLimited:
+        return withDetail(error.retryAfter
+                              ? u"There were too many attempts. Try again in %1 s."_s.arg(
+                                    std::chrono::ceil<std::chrono::seconds>(*error.retryAfter).count())
+                              : u"There were too many attempts. Try again later."_s);
+    case AccountError::Reason::SessionEnded: return sessionEndedError();
+    case AccountError::Reason::AccountDisabled: return accountDisabledError();
+    case AccountError::Reason::ServerTooOld:
+        return withDetail(u"This command requires Daybook server 1.0 or later. Ask the server administrator "
+                          "to update the server."_s);
+    case AccountError::Reason::NoConnection:
+    case AccountError::Reason::Other: break;
+    }
+    return withDetail(error.detail);
 }
 
 } // namespace daybook

@@ -3,6 +3,7 @@
 #include "app/cli/arguments.h"
 #include "app/profile/profilepaths.h"
 #include "models/store/entrystore.h"
+#include "sync/client/auth/accounterror.h"
 #include "sync/client/auth/credentialstore.h"
 
 namespace daybook {
@@ -26,8 +27,17 @@ struct CommandContext
 
 /// Returns the error for a command that requires a signed-in account.
 Error notSignedInError();
+/// Returns the error for a session that the server no longer accepts.
+Error sessionEndedError();
+/// Returns the error for an account that the server administrator has disabled.
+Error accountDisabledError();
+/// Returns \p error with a message that names the problem and the next step.
+Error toCommandError(const AccountError &error);
 /// Returns the error for an account removal that \p cause has interrupted.
 Error incompleteRemovalError(Error cause);
+
+/// Reads a new password like readPassword(). On a terminal, the user must type it twice.
+Result<QString> readConfirmedPassword(const QString &prompt);
 
 /// Returns the listed tracker that \p name resolves to. Fails with NotFound if there is none.
 Result<Tracker> findTracker(const TrackerList &trackers, const QString &name);
@@ -80,6 +90,14 @@ Result<ExitCode> runSignIn(const CommandContext &context);
 Result<ExitCode> runSignOut(const CommandContext &context);
 Result<ExitCode> runSetServer(const CommandContext &context);
 Result<ExitCode> runAdopt(const CommandContext &context);
+
+// accountcommands.cpp
+Result<ExitCode> runPassword(const CommandContext &context);
+Result<ExitCode> runDeviceList(const CommandContext &context);
+Result<ExitCode> runDeviceSignOut(const CommandContext &context);
+Result<ExitCode> runTokenCreate(const CommandContext &context);
+Result<ExitCode> runTokenList(const CommandContext &context);
+Result<ExitCode> runTokenRevoke(const CommandContext &context);
 
 // filecommands.cpp
 Result<ExitCode> runImport(const CommandContext &context);

@@ -409,6 +409,35 @@ QString toLine(const FaultHit &hit)
     return line + QLatin1Char('\n');
 }
 
+QJsonObject toJson(const Credential &credential)
+{
+    QJsonObject object{{u"id"_s, credential.id},
+                       {u"name"_s, credential.name},
+                       {u"createdAt"_s, formatInstant(credential.createdAt)},
+                       {u"lastUsedAt"_s, toJsonOrNull(credential.lastUsedAt)}};
+    if (credential.scope == AccessScope::Device)
+        object[u"current"_s] = credential.isCurrent;
+    else
+        object[u"scope"_s] = accessScopeName(credential.scope);
+    return object;
+}
+
+QString toLine(const Credential &credential)
+{
+    const auto toSeconds = [](Instant instant) {
+        return formatInstant(std::chrono::floor<std::chrono::seconds>(instant));
+    };
+    QStringList parts = {credential.id};
+    if (credential.scope != AccessScope::Device)
+        parts += accessScopeName(credential.scope).leftJustified(4);
+    const QString lastUse = credential.lastUsedAt ? toSeconds(*credential.lastUsedAt) : u"never"_s;
+    parts << "created: "_L1 + toSeconds(credential.createdAt) << "last used: "_L1 + lastUse.leftJustified(20)
+          << (credential.name.isEmpty() ? u"(unnamed)"_s : credential.name);
+    if (credential.isCurrent)
+        parts += u"[this device]"_s;
+    return toSingleLine(parts.join("  "_L1)) + u'\n';
+}
+
 QJsonObject toJson(const Collection &collection, const Revision &revision)
 {
     QJsonObject object = toJson(collection, revision.fields);

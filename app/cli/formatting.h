@@ -3,6 +3,7 @@
 #include "models/tracker/trackerlist.h"
 #include "sync/client/inspection/faultinjector.h"
 #include "sync/core/account.h"
+#include "sync/core/credential.h"
 #include "sync/queue/queuemetrics.h"
 #include "sync/record/conflict.h"
 #include "sync/record/recorddifference.h"
@@ -24,12 +25,14 @@ QJsonArray toJson(const QList<InvalidRecord> &records);
 QJsonObject toJson(const QueueSummary &summary);
 QJsonObject toJson(const QueueMetrics &metrics);
 QJsonObject toJson(const FaultHit &hit);
+QJsonObject toJson(const Credential &credential);
 QJsonObject toJson(const ServerComparison &comparison);
 
 // Text output. Each result ends with a line feed.
 QString toLine(const Record &record, const TrackerList &trackers);
 QString toLine(const Collection &collection, const Revision &revision, const TrackerList &trackers);
 QString toLine(const FaultHit &hit);
+QString toLine(const Credential &credential);
 QString toText(const Tracker &tracker);
 QString toText(const AccountSettings &settings);
 /// Lists the values of \p entry with the names and units of their fields, including hidden fields.

@@ -5,6 +5,10 @@
 #include "models/store/daybookschema.h"
 #include "sync/client/syncservice.h"
 #include "sync/core/text.h"
+#include "sync/protocol/problem.h"
+#include "sync/queue/backoffstate.h"
+#include "sync/store/accountrepository.h"
+#include "sync/store/database.h"
 
 #include <QJsonArray>
 #include <QTimer>
@@ -111,9 +115,18 @@ Result<SyncRun> syncOnce(const CommandContext &context)
 /// Returns the exit status for the state of the queue after \p run, and prints why changes are pending.
 Result<ExitCode> checkQueue(Console &console, const SyncRun &run)
 {
+    if (run.status.isKeychainLocked)
+        return Error{
+            ErrorKind::Credentials,
+            u"The session cannot be read from the keychain. Unlock the keychain and try again, or run "
+            "'daybook-cli sign-in'."_s,
+            keychainLockedCode};
     if (run.status.connection == ServiceStatus::Connection::SignInNeeded)
-        return Error{ErrorKind::Credentials,
-                     u"The session has ended. Run 'daybook-cli sign-in' to sign in again."_s};
+        return sessionEndedError();
+    if (run.status.isAccountDisabled)
+        return run.queue.queued() > 0
+                   ? Result(console.printError(accountDisabledError(), ExitCode::ChangesPending))
+                   : accountDisabledError();
     if (run.queue.sending > 0)
         console.printWarning(u"Another process is sending changes. If it does not finish, they can be "
                              "retried within 90 seconds."_s);
@@ -140,7 +153,19 @@ bool hasStoredSession(const CommandContext &context, const Account &account)
     CredentialStore credentials(context.credentialScope(account));
     credentials.load(awaiter.callback());
     const auto tokens = awaiter.wait();
+    if (!tokens)
+        context.console.printWarning(tokens.error().detail);
     return tokens && tokens->has_value();
+}
+
+/// Returns true if the most recent sync found that \p account is disabled. Sends no request.
+Result<bool> wasAccountDisabled(const CommandContext &context, const Account &account)
+{
+    if (!account.signedIn)
+        return false;
+    TRY_ASSIGN(const auto connection, openDatabase(context.paths.databasePath(), daybookSchema()));
+    TRY_ASSIGN(const BackoffState backoff, AccountRepository(*connection).backoffState(account.id));
+    return backoff.throttleReason == problemInfo(ProblemCode::AccountDisabled).name;
 }
 
 QJsonObject accountIdentityJson(const Account &account)
@@ -262,11 +287,16 @@ Result<ExitCode> runStatus(const CommandContext &context)
     TRY_ASSIGN(const ProfileSummary profile, profileSummary(context.paths));
     Account account = store->account();
     account.signedIn = account.signedIn && hasStoredSession(context, account);
+    TRY_ASSIGN(const bool isDisabled, wasAccountDisabled(context, account));
 
     QJsonObject accountJson = accountIdentityJson(account);
     accountJson[u"signedIn"_s] = account.signedIn;
-    QString text = u"account: %1\n"_s.arg(describeAccount(account)) + describeQueue(queue) +
-                   describeLostDeletions(lostDeletionCount) + toText(invalidRecords);
+    accountJson[u"disabled"_s] = isDisabled;
+    QString text = u"account: %1\n"_s.arg(describeAccount(account));
+    if (isDisabled)
+        text += u"  The last sync found that the account is disabled. Ask the server administrator to enable "
+                "it.\n"_s;
+    text += describeQueue(queue) + describeLostDeletions(lostDeletionCount) + toText(invalidRecords);
     QJsonArray signedOutAccounts;
     QJsonArray unsyncedAccounts;
     for (const SignedOutAccountSummary &summary : profile.signedOutAccounts) {

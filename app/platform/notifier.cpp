@@ -39,9 +39,10 @@ void Notifier::show(Notification kind)
     Popup &notification = m_notifications[static_cast<size_t>(kind)];
     QDBusMessage message = QDBusMessage::createMethodCall(notificationService, notificationPath,
                                                           notificationService, QStringLiteral("Notify"));
+    // The service interprets the body as markup, and a reminder contains the names of trackers.
     message << QGuiApplication::applicationDisplayName() << notification.id
             << QStringLiteral("org.daybook.Daybook") << QGuiApplication::applicationDisplayName()
-            << notification.text << QStringList{QStringLiteral("default"), tr("Open Daybook")}
+            << notification.text.toHtmlEscaped() << QStringList{QStringLiteral("default"), tr("Open Daybook")}
             << QVariantMap{{QStringLiteral("desktop-entry"), QGuiApplication::desktopFileName()}} << -1;
     auto *watcher = new QDBusPendingCallWatcher(bus.asyncCall(message), this);
     connect(watcher, &QDBusPendingCallWatcher::finished, this, [this, watcher, &notification] {

@@ -3,6 +3,7 @@
 #include "app/profile/accountregistry.h"
 #include "app/profile/profilepaths.h"
 
+#include <QDate>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -106,6 +107,19 @@ Result<QString> removalCommandLine(const ProfilePaths &paths, const Account &acc
     TRY_ASSIGN(const auto knownAccounts, serverAccounts(paths));
     return cliCommandLine(paths, QStringLiteral("sign-out --remove-data --force"),
                           selectorFor(account, knownAccounts));
+}
+
+QStringList exampleCurlCommand(const QString &serverOrigin, AccessScope scope, const QString &secret)
+{
+    using namespace Qt::StringLiterals;
+    const QString authorization = secret.isEmpty()
+                                      ? uR"(-H "Authorization: Bearer $TOKEN")"_s
+                                      : u"-H "_s + shellQuoted(u"Authorization: Bearer "_s + secret);
+    if (scope == AccessScope::ReadOnly)
+        return {u"curl "_s + shellQuoted(serverOrigin + u"/v1/changes"_s), authorization};
+    return {u"curl "_s + shellQuoted(serverOrigin + u"/v1/readings"_s), authorization,
+            u"-H 'Idempotency-Key: weight-%1'"_s.arg(QDate::currentDate().toString(Qt::ISODate)),
+            uR"(--json '{"tracker": "Weight", "value": 72.4}')"_s};
 }
 
 } // namespace daybook

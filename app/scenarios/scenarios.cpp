@@ -5,6 +5,7 @@
 #include "sync/protocol/problem.h"
 
 #include <QCoreApplication>
+#include <QFile>
 
 namespace daybook {
 
@@ -244,7 +245,12 @@ Result<QStringList> serverRollback(ScenarioRun &run)
     TRY(run.pause());
     TRY(run.announce(Scenario::tr("The server is restored from the backup.")));
     TRY(run.stopServer());
-    TRY(run.runServerCommand({u"restore"_s, backup}));
+    // Replace the file, as the rollback of a disk does. The command `restore` would also end the session.
+    const QString database = run.filePath(u"server.sqlite"_s);
+    for (const QString &suffix : {u""_s, u"-wal"_s, u"-shm"_s})
+        QFile::remove(database + suffix);
+    if (!QFile::rename(backup, database))
+        return Error{ErrorKind::Internal, u"cannot replace %1"_s.arg(database)};
     TRY(run.startServer());
     TRY_ASSIGN(const QStringList restored, run.serverValues());
     TRY(run.expect(Scenario::tr("The server has lost the second entry."),

@@ -1,9 +1,11 @@
 # The command line is a library so that tests can link it.
-add_library(daybook_server_options STATIC serveroptions.cpp serveroptions.h ../platform/compacthelpformatter.h)
+add_library(daybook_server_options STATIC serveroptions.cpp serveroptions.h readingrequest.cpp readingrequest.h
+  ../platform/compacthelpformatter.h)
 target_link_libraries(daybook_server_options
-  PUBLIC daybook_entry daybook_server_http daybook_server_core
+  PUBLIC daybook_tracker daybook_server_http daybook_server_core
   PRIVATE CLI11::CLI11)
 
-add_executable(daybook-server main.cpp backup.cpp backup.h ../platform/passwordprompt.cpp ../platform/passwordprompt.h)
+add_executable(daybook-server main.cpp accounttables.cpp accounttables.h backup.cpp backup.h
+  ../platform/passwordprompt.cpp ../platform/passwordprompt.h)
 target_link_libraries(daybook-server PRIVATE daybook_server_options)
 daybook_use_pch(core daybook_server_options daybook-server)

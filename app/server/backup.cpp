@@ -1,5 +1,6 @@
 #include "app/server/backup.h"
 
+#include "sync/server/auth/accountservice.h"
 #include "sync/server/storage/integritycheck.h"
 #include "sync/server/storage/migrations.h"
 #include "sync/server/storage/postgresdatabase.h"
@@ -43,7 +44,8 @@ QString resolvedPath(const QString &path)
         return file.canonicalFilePath();
     const QFileInfo target(file.isSymLink() ? file.symLinkTarget() : file.absoluteFilePath());
     const QDir folder = target.dir();
-    return folder.exists() ? QDir(folder.canonicalPath()).filePath(target.fileName()) : target.filePath();
+    return folder.exists() ? QDir::cleanPath(QDir(folder.canonicalPath()).filePath(target.fileName()))
+                           : QDir::cleanPath(target.filePath());
 }
 
 /// Returns the paths of the database \p path and of its companion files, whether or not they exist.
@@ -134,13 +136,15 @@ Result<void> copyDatabase(const QString &path, const QString &copyPath)
     return {};
 }
 
-/// Upgrades the database in \p options and begins a new epoch. Returns the messages of checkIntegrity().
+/// Upgrades the database in \p options, begins a new epoch and revokes all sessions. Returns the messages of
+/// checkIntegrity().
 Result<QStringList> prepareForServing(const ServiceOptions &options, const Clock &clock)
 {
     TRY(checkStructure(options.databaseLocation));
     TRY_ASSIGN(auto service, Service::open(options, clock));
     TRY_ASSIGN(const QStringList violations, service->checkIntegrity());
     TRY(service->beginEpoch());
+    TRY(service->accounts().revokeAllCredentials()); // Some of them may have been revoked since the backup.
     service.reset(); // Closing the last connection moves the write-ahead log into the database file.
     if (QFileInfo(options.databaseLocation + "-wal"_L1).size() > 0)
         return backupError(u"Cannot write the database. Check the free disk space."_s);

@@ -28,8 +28,8 @@ Result<BackupReport> backUpDatabase(const ServiceOptions &options, const QString
                                     const CancelCheck &isCanceled);
 
 /// Replaces the SQLite database in \p options, which may be damaged or missing, with a copy of the backup at
-/// \p path. Upgrades the schema of the copy and calls Service::beginEpoch() on it. Keeps the replaced
-/// database under a new name.
+/// \p path. Upgrades the schema of the copy, calls Service::beginEpoch() on it and revokes all credentials.
+/// Keeps the replaced database under a new name.
 ///
 /// Fails without changes if another process has the database open, or if the backup is damaged, belongs to
 /// another application or has a newer schema.

@@ -1,6 +1,8 @@
 #include "app/platform/passwordprompt.h"
+#include "app/server/accounttables.h"
 #include "app/server/backup.h"
 #include "app/server/serveroptions.h"
+#include "sync/core/logging.h"
 #include "sync/core/outputcheck.h"
 #include "sync/core/text.h"
 #include "sync/server/api/requestlog.h"
@@ -11,6 +13,7 @@
 #include "sync/server/storage/postgresdatabase.h"
 
 #include <QCoreApplication>
+#include <QDir>
 
 #include <csignal>
 #include <cstdio>
@@ -88,10 +91,31 @@ HttpOptions withMonitoring(HttpOptions options, Metrics &metrics)
     return options;
 }
 
+/// Blocks SIGHUP and returns it as a set for sigwait(), together with \p otherSignals.
+sigset_t blockReloadSignal(sigset_t otherSignals)
+{
+    sigaddset(&otherSignals, SIGHUP);
+    pthread_sigmask(SIG_BLOCK, &otherSignals, nullptr);
+    return otherSignals;
+}
+
+/// Starts the listener for metrics and health checks. Returns null if none is configured.
+Result<std::unique_ptr<HttpServer>> listenForAdmin(const ServerOptions &options, Service &service)
+{
+    if (!options.adminHttp)
+        return std::unique_ptr<HttpServer>();
+    return HttpServer::listen(
+        *options.adminHttp, [&](const ServerRequest &request, ResponseCallback respond) {
+            service.handleAdmin(request, withAccessLog(options.service.schema, request, service.metrics(),
+                                                       std::move(respond)));
+        });
+}
+
 int serve(const ServerOptions &options, const Clock &clock)
 {
     installJsonLogger(options.logLevel);
     const sigset_t terminationSignals = blockTerminationSignals();
+    const sigset_t handledSignals = blockReloadSignal(terminationSignals);
     raiseFileDescriptorLimit();
     const auto service = openService(options, clock);
     if (!service)
@@ -110,12 +134,22 @@ int serve(const ServerOptions &options, const Clock &clock)
     const auto server = HttpServer::listen(withMonitoring(options.http, metrics), handle);
     if (!server)
         return fail(GeneralFailure, server.error());
+    // This listener stays open while the main listener drains, so that /readyz can report the shutdown.
+    const auto adminServer = listenForAdmin(options, **service);
+    if (!adminServer)
+        return fail(GeneralFailure, adminServer.error());
     (*service)->startWebhookDelivery();
     std::printf("listening on %s\n", qPrintable((*server)->url()));
+    if (*adminServer)
+        std::printf("serving metrics on %s\n", qPrintable((*adminServer)->url()));
     std::fflush(stdout);
 
     int signal = 0;
-    sigwait(&terminationSignals, &signal);
+    while (sigwait(&handledSignals, &signal) == 0 && signal == SIGHUP) {
+        if (const auto reloaded = (*server)->reloadCertificate(); !reloaded)
+            qCWarning(lcServer, "%s The previous certificate stays in use.",
+                      qUtf8Printable(reloaded.error().detail));
+    }
     pthread_sigmask(SIG_UNBLOCK, &terminationSignals, nullptr); // A second signal terminates immediately.
     (*service)->beginShutdown();
     (*server)->drain(drainTimeout);
@@ -127,6 +161,8 @@ int addAccountOrChangePassword(const ServerOptions &options, const Clock &clock)
     const auto password = readPassword(QStringLiteral("Password: "));
     if (!password)
         return fail(GeneralFailure, password.error());
+    const QString &location = options.service.databaseLocation;
+    const bool isNewDatabase = !isPostgres(location) && !QFile::exists(location);
     const auto service = openService(options, clock);
     if (!service)
         return fail(GeneralFailure, service.error());
@@ -137,6 +173,11 @@ int addAccountOrChangePassword(const ServerOptions &options, const Clock &clock)
         return fail(GeneralFailure, result.error());
     std::printf(isNew ? "Added the account %s.\n" : "Changed the password of %s.\n",
                 qPrintable(options.username));
+    std::printf(isNewDatabase
+                    ? "Created the new database %s. If your server uses another database, repeat the "
+                      "command with --config or --database.\n"
+                    : "Database: %s\n",
+                qPrintable(withoutPassword(location)));
     return Success;
 }
 
@@ -179,6 +220,39 @@ int removeAccount(const ServerOptions &options, const Clock &clock)
     return report((*service)->removeAccount(options.username), "Removed the account.");
 }
 
+int manageAccounts(const ServerOptions &options, const Clock &clock)
+{
+    using enum ServerOptions::Command;
+    const auto service = openService(options, clock);
+    if (!service)
+        return fail(GeneralFailure, service.error());
+    AccountService &accounts = (*service)->accounts();
+    if (options.command == DisableAccount)
+        return report(accounts.setDisabled(options.username, true),
+                      "Disabled the account. Its devices keep their unsent changes.");
+    if (options.command == EnableAccount)
+        return report(accounts.setDisabled(options.username, false), "Enabled the account.");
+    const auto summaries = accounts.summaries(options.username);
+    if (!summaries)
+        return fail(GeneralFailure, summaries.error());
+    return report(options.command == ListAccounts ? accountTable(*summaries) : sessionTable(*summaries));
+}
+
+int revokeSessions(const ServerOptions &options, const Clock &clock)
+{
+    const auto service = openService(options, clock);
+    if (!service)
+        return fail(GeneralFailure, service.error());
+    AccountService &accounts = (*service)->accounts();
+    if (!options.sessionId.isEmpty())
+        return report(accounts.revokeCredential(options.sessionId), "Revoked the session.");
+    const auto count = accounts.revokeAllCredentials(options.username);
+    if (!count)
+        return fail(GeneralFailure, count.error());
+    std::printf("Revoked %d %s.\n", *count, *count == 1 ? "session" : "sessions");
+    return Success;
+}
+
 int manageWebhooks(const ServerOptions &options, const Clock &clock)
 {
     const auto service = openService(options, clock);
@@ -199,7 +273,8 @@ int runMaintenance(const ServerOptions &options, const Clock &clock)
     if (!service)
         return fail(GeneralFailure, service.error());
     if (options.command == ServerOptions::Command::Purge)
-        return report((*service)->purge(), "Purged the expired responses and idempotency records.");
+        return report((*service)->purge(),
+                      "Purged the idle sessions, expired responses and idempotency records.");
     return report((*service)->beginEpoch(), "Recorded the restore. Clients will download all entries again.");
 }
 
@@ -232,15 +307,16 @@ int backUpOrRestore(const ServerOptions &options, const Clock &clock)
         return fail(GeneralFailure, result.error());
     for (const QString &violation : result->violations)
         std::fprintf(stderr, "daybook-server: Warning: %s\n", qPrintable(violation));
-    const QString &database = options.service.databaseLocation;
+    const QString database = QDir::cleanPath(options.service.databaseLocation);
     if (!isRestore)
         return report(QStringList(QStringLiteral("Backed up %1 to %2.").arg(database, path)));
     QStringList lines(QStringLiteral("Restored %1 from %2.").arg(database, path));
     if (!result->replacedPath.isEmpty())
         lines.append(QStringLiteral("The replaced database is now %1.").arg(result->replacedPath));
-    lines.append(
-        QStringLiteral("Accounts, passwords and sessions are as they were at the time of the backup. "
-                       "Repeat any later password changes and account removals."));
+    lines.append(QStringLiteral(
+        "All devices were signed out, and all API tokens were revoked. Old passwords are valid "
+        "again: accounts are as they were at the time of the backup. Repeat any later password "
+        "changes, and disable or remove accounts again."));
     return report(lines);
 }
 
@@ -261,6 +337,11 @@ int main(int argc, char *argv[])
     case ServerOptions::Command::AddAccount:
     case ServerOptions::Command::ChangePassword: return addAccountOrChangePassword(*options, clock);
     case ServerOptions::Command::RemoveAccount: return removeAccount(*options, clock);
+    case ServerOptions::Command::ListAccounts:
+    case ServerOptions::Command::DisableAccount:
+    case ServerOptions::Command::EnableAccount:
+    case ServerOptions::Command::ListSessions: return manageAccounts(*options, clock);
+    case ServerOptions::Command::RevokeSessions: return revokeSessions(*options, clock);
     case ServerOptions::Command::AddWebhook:
     case ServerOptions::Command::ListWebhooks:
     case ServerOptions::Command::RemoveWebhook: return manageWebhooks(*options, clock);

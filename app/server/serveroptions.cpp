@@ -43,7 +43,7 @@ Result<void> setDatabase(ServerOptions &options, const QString &value)
     return {};
 }
 
-Result<void> setListenAddress(ServerOptions &options, const QString &value)
+Result<void> setListenAddress(HttpOptions &http, const QString &value)
 {
     static const QRegularExpression pattern(uR"(^(?:\[([^\]]+)\]|([^:]+)):(\d{1,5})$)"_s);
     const auto match = pattern.match(value);
@@ -53,9 +53,16 @@ Result<void> setListenAddress(ServerOptions &options, const QString &value)
     const uint port = match.captured(3).toUInt();
     if (!match.hasMatch() || port > 65535 || !isLoopback(host).has_value())
         return invalidValue(value, "an IP address and a port, such as 127.0.0.1:8640 or [::1]:8640");
-    options.http.host = host;
-    options.http.port = static_cast<quint16>(port);
+    http.host = host;
+    http.port = static_cast<quint16>(port);
     return {};
+}
+
+Result<void> setAdminListenAddress(ServerOptions &options, const QString &value)
+{
+    options.service.hasPublicMetrics = false;
+    options.adminHttp = HttpOptions{.addressOption = u"--admin-listen"_s};
+    return setListenAddress(*options.adminHttp, value);
 }
 
 Result<void> setRegistration(ServerOptions &options, const QString &value)
@@ -138,7 +145,9 @@ const QList<OptionSpec> settings = {
      "(default: ~/.local/share/daybook-server/server.sqlite)",
      setDatabase},
     {u"listen"_s, "HOST:PORT", "IP address and port; port 0 selects a free port\n(default: 127.0.0.1:8640)",
-     setListenAddress},
+     [](auto &options, auto &value) { return setListenAddress(options.http, value); }},
+    {u"admin-listen"_s, "HOST:PORT",
+     "Serve /metrics only here, over plain HTTP,\ntogether with /livez and /readyz", setAdminListenAddress},
     {u"tls-cert"_s, "FILE", "Serve HTTPS with this PEM certificate chain",
      [](auto &options, auto &value) { return assign(options.http.tlsCertificate, value); }},
     {u"tls-key"_s, "FILE", "PEM private key of the certificate",
@@ -153,6 +162,8 @@ const QList<OptionSpec> settings = {
      [](auto &options, auto &value) { return assign(options.service.responseRetention, value); }},
     {u"tombstone-retention"_s, "TIME", "How long retries are recognized (default: 400d)",
      [](auto &options, auto &value) { return assign(options.service.tombstoneRetention, value); }},
+    {u"session-idle-timeout"_s, "TIME", "Sign out a device that is unused for this long\n(default: 180d)",
+     [](auto &options, auto &value) { return assign(options.service.sessionIdleTimeout, value); }},
     {u"allow-private-webhooks"_s, nullptr, "Allow HTTP and private addresses for webhooks",
      [](auto &options, auto &value) { return assign(options.service.webhooks.allowPrivate, value); }},
     {u"log-level"_s, "LEVEL", "debug, info or warning; info logs every request\n(default: warning)",
@@ -167,6 +178,8 @@ const QList<OptionSpec> commandOptions = {
      [](auto &options, auto &value) { return assign(options.displayName, value); }},
     {u"yes"_s, nullptr, "Remove the account without confirmation",
      [](auto &options, auto &value) { return assign(options.isConfirmed, value); }},
+    {u"all"_s, nullptr, "Revoke the sessions of all accounts",
+     [](auto &options, auto &value) { return assign(options.isAllSelected, value); }},
 };
 
 struct CommandSpec
@@ -185,6 +198,7 @@ const QList<CommandSpec> commands = {
      "serve",
      "Run the server until SIGTERM or SIGINT",
      {},
+     "SIGHUP reloads the TLS certificate and key.\n\n"
      "Examples:\n"
      "  daybook-server serve\n"
      "  daybook-server serve --listen 0.0.0.0:8640 --tls-cert chain.pem --tls-key key.pem"},
@@ -198,7 +212,7 @@ const QList<CommandSpec> commands = {
     {Command::ChangePassword,
      "account",
      "passwd",
-     "Set a new password and end all sessions",
+     "Set a new password and revoke all sessions",
      {u"username"_s},
      "--username is required. The password is read from standard input.\n\n"
      "Example:\n  daybook-server account passwd --username ana"},
@@ -209,6 +223,41 @@ const QList<CommandSpec> commands = {
      {u"username"_s, u"yes"_s},
      "--username is required. Entries on the user's devices are not deleted.\n\n"
      "Example:\n  daybook-server account remove --username ana"},
+    {Command::ListAccounts,
+     "account",
+     "list",
+     "List accounts and their last activity",
+     {},
+     "Example:\n  daybook-server account list"},
+    {Command::DisableAccount,
+     "account",
+     "disable",
+     "Reject all requests of an account",
+     {u"username"_s},
+     "--username is required. The account keeps its entries and sessions, and its\n"
+     "devices keep their unsent changes.\n\n"
+     "Example:\n  daybook-server account disable --username ana"},
+    {Command::EnableAccount,
+     "account",
+     "enable",
+     "Enable a disabled account",
+     {u"username"_s},
+     "--username is required.\n\nExample:\n  daybook-server account enable --username ana"},
+    {Command::ListSessions,
+     "session",
+     "list",
+     "List signed-in devices and API tokens",
+     {u"username"_s},
+     "Without --username, lists the sessions of all accounts.\n\n"
+     "Example:\n  daybook-server session list --username ana"},
+    {Command::RevokeSessions,
+     "session",
+     "revoke",
+     "Sign out devices and revoke API tokens",
+     {u"username"_s, u"all"_s},
+     "Give an ID, --username or --all. Devices keep their entries and unsent changes.\n\n"
+     "Examples:\n  daybook-server session revoke 5f3a9c01d2e47b68\n"
+     "  daybook-server session revoke --username ana"},
     {Command::AddWebhook,
      "webhook",
      "add",
@@ -231,7 +280,7 @@ const QList<CommandSpec> commands = {
     {Command::Purge,
      nullptr,
      "purge",
-     "Purge expired responses and idempotency records",
+     "Purge idle sessions and expired responses",
      {},
      "A running server does this every hour.\n\nExample:\n  daybook-server purge"},
     {Command::Check,
@@ -254,6 +303,7 @@ const QList<CommandSpec> commands = {
      "Replace an SQLite database with a backup",
      {},
      "Stop the server first. The replaced database is kept under a new name.\n"
+     "All devices are signed out, and all API tokens are revoked.\n"
      "For PostgreSQL, use pg_restore.\n\n"
      "Example:\n  daybook-server restore /srv/backup/daybook-2026-05-01.sqlite"},
     {Command::BeginEpoch,
@@ -300,7 +350,8 @@ void describeCommandLine(CLI::App &app)
         addOption(app, spec, "Settings");
     for (const OptionSpec &spec : commandOptions)
         addOption(app, spec, "Account options");
-    app.add_subcommand("account", "Manage accounts: add, passwd, remove");
+    app.add_subcommand("account", "Manage accounts: add, passwd, remove, list,\ndisable, enable");
+    app.add_subcommand("session", "Manage devices and API tokens: list, revoke");
     app.add_subcommand("webhook", "Manage webhooks: add, list, remove");
 
     for (const CommandSpec &command : commands) {
@@ -310,6 +361,8 @@ void describeCommandLine(CLI::App &app)
             subcommand->add_option("URL")->description("HTTPS URL of the receiver")->required();
         if (command.command == Command::RemoveWebhook)
             subcommand->add_option("NUMBER")->description("Number shown by \"webhook list\"")->required();
+        if (command.command == Command::RevokeSessions)
+            subcommand->add_option("ID")->description("ID shown by \"session list\"");
         if (command.command == Command::BackUp)
             subcommand->add_option("FILE")->description("File to create; must not exist")->required();
         if (command.command == Command::Restore)
@@ -370,18 +423,24 @@ Result<CommandSpec> selectedCommand(const CLI::App &app)
         if (parent->got_subcommand(command.name))
             return command;
     }
-    if (app.got_subcommand("account"))
-        return usageError(u"A command is required: account add, account passwd or account remove."_s);
-    if (app.got_subcommand("webhook"))
-        return usageError(u"A command is required: webhook add, webhook list or webhook remove."_s);
+    QStringList names;
+    for (const CommandSpec &command : commands)
+        if (command.group && app.got_subcommand(command.group))
+            names.append(u"%1 %2"_s.arg(QLatin1StringView(command.group), QLatin1StringView(command.name)));
+    if (!names.isEmpty()) {
+        const QString last = names.takeLast();
+        return usageError(u"A command is required: %1 or %2."_s.arg(names.join(", "_L1), last));
+    }
     return usageError(
-        u"A command is required: serve, account, webhook, purge, check, backup, restore or restored."_s);
+        u"A command is required: serve, account, session, webhook, purge, check, backup, restore "
+        "or restored."_s);
 }
 
 Result<void> applyCommand(ServerOptions &options, const CommandSpec &command, const OptionValues &values)
 {
     options.command = command.command;
     options.webhook = values.value(u"URL"_s, values.value(u"NUMBER"_s));
+    options.sessionId = values.value(u"ID"_s);
     options.backupPath = values.value(u"FILE"_s);
     if (values.contains(u"FILE"_s) && (options.backupPath.isEmpty() || options.backupPath == "-"_L1))
         return invalidValue(options.backupPath, "the path of a file");
@@ -392,8 +451,13 @@ Result<void> applyCommand(ServerOptions &options, const CommandSpec &command, co
             return usageError(u"--%1 is not valid for this command."_s.arg(spec.name));
         TRY(spec.apply(options, values.value(spec.name)));
     }
-    if (qstrcmp(command.group, "account") == 0 && options.username.isEmpty())
+    if (qstrcmp(command.group, "account") == 0 && command.options.contains(u"username"_s) &&
+        options.username.isEmpty())
         return usageError(u"--username is required."_s);
+    const std::array selectors = {!options.sessionId.isEmpty(), !options.username.isEmpty(),
+                                  options.isAllSelected};
+    if (command.command == Command::RevokeSessions && std::ranges::count(selectors, true) != 1)
+        return usageError(u"Give exactly one of a session ID, --username and --all."_s);
     return {};
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "app/server/readingrequest.h"
 #include "models/entry/entry.h"
 #include "sync/core/result.h"
 #include "sync/server/http/httpserver.h"
@@ -10,11 +11,12 @@
 
 namespace daybook::server {
 
-/// Returns the default settings of the service, which validates entries and serves them at `/v1/entries`.
+/// Returns the default settings of the service, which serves entries at `/v1/entries` and `/v1/readings`.
 inline ServiceOptions defaultServiceOptions()
 {
     ServiceOptions options;
     options.schema = {{entryCollection()}};
+    options.decodeReading = decodeReadingRequest;
     return options;
 }
 
@@ -26,6 +28,11 @@ struct ServerOptions
         AddAccount,
         ChangePassword,
         RemoveAccount,
+        ListAccounts,
+        DisableAccount,
+        EnableAccount,
+        ListSessions,
+        RevokeSessions,
         AddWebhook,
         ListWebhooks,
         RemoveWebhook,
@@ -41,6 +48,7 @@ struct ServerOptions
     Command command = Command::ShowHelp;
     ServiceOptions service = defaultServiceOptions();
     HttpOptions http = {.port = 8640};
+    std::optional<HttpOptions> adminHttp; ///< the listener for metrics and health checks, if any
     bool allowPlainHttp = false;
     QString logLevel = QStringLiteral("warning"); ///< see installJsonLogger()
 
@@ -48,9 +56,11 @@ struct ServerOptions
     QString username;
     QString displayName;
     bool isConfirmed = false; ///< `--yes`
-    QString webhook;          ///< the URL to add or the number to remove
-    QString backupPath;       ///< the file to write or restore
-    QString helpText;         ///< for ShowHelp
+    QString sessionId;
+    bool isAllSelected = false; ///< `--all`
+    QString webhook;            ///< the URL to add or the number to remove
+    QString backupPath;         ///< the file to write or restore
+    QString helpText;           ///< for ShowHelp
 };
 
 /// Parses \p arguments, which start with the program name.

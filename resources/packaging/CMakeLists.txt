@@ -1,15 +1,23 @@
 # Install rules and Debian packages. Run resources/packaging/run, or build the programs preset and run `cpack --preset deb`.
 include(GNUInstallDirs)
 
+# Adds <target>, which compresses <source> to <output> in the build folder.
+function(add_compressed_file target source output)
+  add_custom_command(OUTPUT ${output} VERBATIM
+    COMMAND gzip -9nc ${CMAKE_CURRENT_SOURCE_DIR}/${source} > ${output}
+    DEPENDS ${source})
+  add_custom_target(${target} ALL DEPENDS ${output})
+endfunction()
+
+add_compressed_file(daybook_news ../docs/changelog.md NEWS.gz)
+
 function(install_program program component section)
   install(TARGETS ${program} DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT ${component})
   set(page ${program}.${section}.gz)
-  add_custom_command(OUTPUT ${page} VERBATIM
-    COMMAND gzip -9nc ${CMAKE_CURRENT_SOURCE_DIR}/${program}.${section} > ${page}
-    DEPENDS ${program}.${section})
-  add_custom_target(${program}_manual ALL DEPENDS ${page})
+  add_compressed_file(${program}_manual ${program}.${section} ${page})
   install(FILES ${CMAKE_CURRENT_BINARY_DIR}/${page} DESTINATION ${CMAKE_INSTALL_MANDIR}/man${section} COMPONENT ${component})
-  install(FILES copyright DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/${program} COMPONENT ${component})
+  install(FILES copyright ${CMAKE_CURRENT_BINARY_DIR}/NEWS.gz
+    DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/${program} COMPONENT ${component})
   string(TOUPPER ${component} key)
   set(CPACK_DEBIAN_${key}_PACKAGE_NAME ${program} PARENT_SCOPE)
 endfunction()
@@ -28,6 +36,7 @@ if(DAYBOOK_SERVER)
   install_program(daybook-server server 8)
   install(FILES daybook-server.service DESTINATION lib/systemd/system COMPONENT server)
   install(FILES daybook-server.conf DESTINATION /etc COMPONENT server)
+  install(DIRECTORY examples DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/daybook-server COMPONENT server)
 endif()
 
 set(CPACK_GENERATOR DEB)
@@ -40,28 +49,28 @@ set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 
 set(CPACK_COMPONENT_APP_DESCRIPTION "offline-first tracker for measurements and expenses
- Daybook records timestamped values such as weight, blood glucose, meter
- readings and expenses. Entries are saved locally and synced between devices
- when a network is available. This package contains the desktop application.")
+Daybook records timestamped values such as weight, blood glucose, meter
+readings and expenses. Entries are saved locally and synced between devices
+when a network is available. This package contains the desktop application.")
 set(CPACK_DEBIAN_APP_PACKAGE_SECTION utils)
-set(CPACK_DEBIAN_APP_PACKAGE_DEPENDS "libqt6sql6-sqlite, libqt6svg6")
+set(CPACK_DEBIAN_APP_PACKAGE_DEPENDS "libqt6sql6-sqlite, libqt6svg6, tzdata")
 set(CPACK_DEBIAN_APP_PACKAGE_RECOMMENDS "ca-certificates, daybook-cli, qt6-wayland")
 set(CPACK_DEBIAN_APP_PACKAGE_SUGGESTS daybook-server) # Runs the scenarios of the Sync Inspector.
 
 set(CPACK_COMPONENT_CLI_DESCRIPTION "command-line client for Daybook
- Adds, edits, imports, exports and syncs Daybook entries. It can run alongside
- the desktop application, and prints JSON and Prometheus metrics for scripts.")
+Adds, edits, imports, exports and syncs Daybook entries. It can run alongside
+the desktop application, and prints JSON and Prometheus metrics for scripts.")
 set(CPACK_DEBIAN_CLI_PACKAGE_SECTION utils)
-set(CPACK_DEBIAN_CLI_PACKAGE_DEPENDS "libqt6sql6-sqlite")
+set(CPACK_DEBIAN_CLI_PACKAGE_DEPENDS "libqt6sql6-sqlite, tzdata")
 set(CPACK_DEBIAN_CLI_PACKAGE_RECOMMENDS ca-certificates)
 set(CPACK_DEBIAN_CLI_PACKAGE_SUGGESTS daybook) # Draws PDF reports.
 
 set(CPACK_COMPONENT_SERVER_DESCRIPTION "sync server for Daybook
- Syncs the entries of each user between their devices. The server stores its
- data in an SQLite file, or in a PostgreSQL database that several server
- processes can share.")
+Syncs the entries of each user between their devices. The server stores its
+data in an SQLite file, or in a PostgreSQL database that several server
+processes can share.")
 set(CPACK_DEBIAN_SERVER_PACKAGE_SECTION net)
-set(CPACK_DEBIAN_SERVER_PACKAGE_DEPENDS adduser)
+set(CPACK_DEBIAN_SERVER_PACKAGE_DEPENDS "adduser, tzdata")
 set(CPACK_DEBIAN_SERVER_PACKAGE_SUGGESTS postgresql)
 set(CPACK_DEBIAN_SERVER_PACKAGE_CONTROL_EXTRA
   ${CMAKE_CURRENT_SOURCE_DIR}/conffiles

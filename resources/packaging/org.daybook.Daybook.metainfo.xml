@@ -27,6 +27,14 @@
   </provides>
   <content_rating type="oars-1.1"/>
   <releases>
+    <release version="1.0.0" date="2026-12-29">
+      <description>
+        <p>
+          The first stable release adds trackers, statistics, reports, reminders, backups and a flexible CSV import.
+          You can change your password, sign out other devices and create API tokens.
+        </p>
+      </description>
+    </release>
     <release version="0.1.0" date="2026-12-17"/>
   </releases>
 </component>

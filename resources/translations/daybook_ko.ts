@@ -2,6 +2,47 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ko_KR">
 <context>
+    <name>AccountErrorText</name>
+    <message>
+        <source>This username is already taken. Choose another username, or sign in.</source>
+        <translation>이미 사용 중인 사용자 이름입니다. 다른 이름을 선택하거나 로그인하세요.</translation>
+    </message>
+    <message>
+        <source>The server rejected this value: %1</source>
+        <extracomment>%1 is the server&apos;s explanation in English.</extracomment>
+        <translation>서버가 이 값을 거부했습니다: %1</translation>
+    </message>
+    <message>
+        <source>You are working offline. Turn off Sync &gt; Work Offline and try again.</source>
+        <translation>오프라인으로 작업 중입니다. 동기화 &gt; 오프라인으로 작업을 끄고 다시 시도하세요.</translation>
+    </message>
+    <message>
+        <source>There have been too many attempts. Try again later.</source>
+        <translation>시도 횟수가 너무 많습니다. 나중에 다시 시도하세요.</translation>
+    </message>
+    <message>
+        <source>There have been too many attempts. Try again in %1.</source>
+        <extracomment>%1 is a duration, for example &quot;30 s&quot;.</extracomment>
+        <translation>시도 횟수가 너무 많습니다. %1 후에 다시 시도하세요.</translation>
+    </message>
+    <message>
+        <source>Your session has ended. Close this dialog and sign in again.</source>
+        <translation>세션이 종료되었습니다. 이 대화 상자를 닫고 다시 로그인하세요.</translation>
+    </message>
+    <message>
+        <source>The server administrator has disabled this account. Ask the administrator to enable it. The entries on this device are kept.</source>
+        <translation>서버 관리자가 이 계정을 비활성화했습니다. 관리자에게 활성화를 요청하세요. 이 기기의 기록은 유지됩니다.</translation>
+    </message>
+    <message>
+        <source>This server cannot manage devices and API tokens. Ask the server administrator to update it to version 1.0 or later.</source>
+        <translation>이 서버는 기기와 API 토큰 관리를 지원하지 않습니다. 서버 관리자에게 1.0 이상 버전으로 업데이트를 요청하세요.</translation>
+    </message>
+    <message>
+        <source>The server cannot be reached. Check the address and your connection, then try again.</source>
+        <translation>서버에 연결할 수 없습니다. 주소와 연결 상태를 확인한 후 다시 시도하세요.</translation>
+    </message>
+</context>
+<context>
     <name>AttemptText</name>
     <message>
         <source>Created</source>
@@ -808,6 +849,10 @@
     <message>
         <source>Your session has expired. Sign in again.</source>
         <translation>세션이 만료되었습니다. 다시 로그인하세요.</translation>
+    </message>
+    <message>
+        <source>Your session cannot be read from the keychain. Unlock the keychain and try again.</source>
+        <translation>키체인에서 세션을 읽을 수 없습니다. 키체인의 잠금을 해제하고 다시 시도하세요.</translation>
     </message>
 </context>
 <context>
@@ -1700,6 +1745,33 @@
         <source>Sync Inspector</source>
         <translation>동기화 검사기</translation>
     </message>
+    <message>
+        <source>Change &amp;Password…</source>
+        <translation>비밀번호 변경(&amp;P)…</translation>
+    </message>
+    <message>
+        <source>Change the password and sign out the other devices</source>
+        <translation>비밀번호를 변경하고 다른 기기를 로그아웃합니다</translation>
+    </message>
+    <message>
+        <source>&amp;Devices and API Tokens…</source>
+        <translation>기기 및 API 토큰(&amp;D)…</translation>
+    </message>
+    <message>
+        <source>Review and revoke the access to this account</source>
+        <translation>이 계정에 대한 접근 권한을 확인하고 해지합니다</translation>
+    </message>
+</context>
+<context>
+    <name>PasswordError</name>
+    <message>
+        <source>The password must be between %L1 and %L2 characters long.</source>
+        <translation>비밀번호는 %L1자 이상 %L2자 이하여야 합니다.</translation>
+    </message>
+    <message>
+        <source>The passwords do not match. Enter the same password in both fields.</source>
+        <translation>비밀번호가 일치하지 않습니다. 두 입력란에 같은 비밀번호를 입력하세요.</translation>
+    </message>
 </context>
 <context>
     <name>ProblemText</name>
@@ -1966,6 +2038,14 @@
     <message>
         <source>another device made a different change</source>
         <translation>다른 기기에서 다르게 변경했습니다</translation>
+    </message>
+    <message>
+        <source>the server administrator has disabled the account</source>
+        <translation>서버 관리자가 계정을 비활성화했습니다</translation>
+    </message>
+    <message>
+        <source>Changes are kept on this device and will be sent after the account is enabled.</source>
+        <translation>변경 사항은 이 기기에 보관되며 계정이 활성화되면 전송됩니다.</translation>
     </message>
 </context>
 <context>
@@ -2567,6 +2647,10 @@
         <source>Click Step or Resume.</source>
         <translation>한 단계 또는 재개를 클릭하세요.</translation>
     </message>
+    <message>
+        <source>the keychain is locked</source>
+        <translation>키체인이 잠겨 있습니다</translation>
+    </message>
 </context>
 <context>
     <name>TableReader</name>
@@ -2971,10 +3055,6 @@ Last error: %2</source>
 <context>
     <name>daybook::BannerArea</name>
     <message>
-        <source>Your session has expired. Changes are saved on this device and will be synced after you sign in.</source>
-        <translation>세션이 만료되었습니다. 변경 사항은 이 기기에 저장되며 로그인하면 동기화됩니다.</translation>
-    </message>
-    <message>
         <source>Sign In…</source>
         <translation>로그인…</translation>
     </message>
@@ -3013,6 +3093,57 @@ Last error: %2</source>
     <message>
         <source>Show Conflicts</source>
         <translation>충돌 표시</translation>
+    </message>
+    <message>
+        <source>Your session has ended. Changes are saved on this device and will be synced after you sign in.</source>
+        <translation>세션이 종료되었습니다. 변경 사항은 이 기기에 저장되며 로그인하면 동기화됩니다.</translation>
+    </message>
+    <message>
+        <source>Your session cannot be read from the keychain. Unlock the keychain and try again, or sign in from the Account menu. Changes are saved on this device.</source>
+        <translation>키체인에서 세션을 읽을 수 없습니다. 키체인의 잠금을 해제하고 다시 시도하거나 계정 메뉴에서 로그인하세요. 변경 사항은 이 기기에 저장됩니다.</translation>
+    </message>
+    <message>
+        <source>Try Again</source>
+        <translation>다시 시도</translation>
+    </message>
+    <message>
+        <source>The server administrator has disabled your account. Changes are kept on this device and will be sent after the account is enabled.</source>
+        <translation>서버 관리자가 계정을 비활성화했습니다. 변경 사항은 이 기기에 보관되며 계정이 활성화되면 전송됩니다.</translation>
+    </message>
+    <message>
+        <source>Check Again</source>
+        <translation>다시 확인</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::ChangePasswordDialog</name>
+    <message>
+        <source>Change Password</source>
+        <translation>비밀번호 변경</translation>
+    </message>
+    <message>
+        <source>C&amp;urrent password:</source>
+        <translation>현재 비밀번호(&amp;U):</translation>
+    </message>
+    <message>
+        <source>&amp;New password:</source>
+        <translation>새 비밀번호(&amp;N):</translation>
+    </message>
+    <message>
+        <source>Con&amp;firm password:</source>
+        <translation>비밀번호 확인(&amp;F):</translation>
+    </message>
+    <message>
+        <source>Your other devices will be signed out. They keep their unsynced changes until you sign in again. API tokens stay valid.</source>
+        <translation>다른 기기는 로그아웃됩니다. 동기화되지 않은 변경 사항은 다시 로그인할 때까지 해당 기기에 보관됩니다. API 토큰은 계속 유효합니다.</translation>
+    </message>
+    <message>
+        <source>Enter your current password.</source>
+        <translation>현재 비밀번호를 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Changing Password…</source>
+        <translation>비밀번호 변경 중…</translation>
     </message>
 </context>
 <context>
@@ -3321,6 +3452,168 @@ Last error: %2</source>
     <message>
         <source>(differences only)</source>
         <translation>(다른 부분만)</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::CredentialController</name>
+    <message>
+        <source>Your password was changed, and your other devices were signed out.</source>
+        <translation>비밀번호를 변경하고 다른 기기를 로그아웃했습니다.</translation>
+    </message>
+    <message>
+        <source>The current password is incorrect.</source>
+        <translation>현재 비밀번호가 올바르지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The server did not respond, so the password may or may not have been changed. Try again with the same passwords.</source>
+        <translation>서버가 응답하지 않아 비밀번호가 변경되었는지 알 수 없습니다. 같은 내용으로 다시 시도하세요.</translation>
+    </message>
+    <message>
+        <source>The password change was not confirmed. %1</source>
+        <translation>비밀번호 변경이 확인되지 않았습니다. %1</translation>
+    </message>
+    <message>
+        <source>The device or API token may still have access to your account. %1</source>
+        <translation>기기 또는 API 토큰이 아직 계정에 접근할 수도 있습니다. %1</translation>
+    </message>
+    <message>
+        <source>The server did not respond. If the token appears in the list, revoke it and create it again.</source>
+        <translation>서버가 응답하지 않았습니다. 목록에 토큰이 나타나면 해지한 후 다시 만드세요.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::CredentialsDialog</name>
+    <message>
+        <source>Unnamed device</source>
+        <translation>이름 없는 기기</translation>
+    </message>
+    <message>
+        <source>&amp;Sign Out…</source>
+        <translation>로그아웃(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>&amp;New Token…</source>
+        <translation>새 토큰(&amp;N)…</translation>
+    </message>
+    <message>
+        <source>Re&amp;voke…</source>
+        <translation>해지(&amp;V)…</translation>
+    </message>
+    <message>
+        <source>&amp;Refresh</source>
+        <translation>새로 고침(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Devices and API Tokens</source>
+        <translation>기기 및 API 토큰</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>이름</translation>
+    </message>
+    <message>
+        <source>Signed In</source>
+        <translation>로그인 시각</translation>
+    </message>
+    <message>
+        <source>Last Active</source>
+        <translation>마지막 활동</translation>
+    </message>
+    <message>
+        <source>Devices</source>
+        <translation>기기</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>권한</translation>
+    </message>
+    <message>
+        <source>Created</source>
+        <translation>생성 시각</translation>
+    </message>
+    <message>
+        <source>Last Used</source>
+        <translation>마지막 사용</translation>
+    </message>
+    <message>
+        <source>API tokens</source>
+        <translation>API 토큰</translation>
+    </message>
+    <message>
+        <source>&amp;Devices:</source>
+        <translation>기기(&amp;D):</translation>
+    </message>
+    <message>
+        <source>API &amp;tokens:</source>
+        <translation>API 토큰(&amp;T):</translation>
+    </message>
+    <message>
+        <source>With an API token, a sensor or a script can add or read entries without your password.</source>
+        <translation>API 토큰을 사용하면 센서나 스크립트가 비밀번호 없이 기록을 추가하거나 읽을 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Waiting for the server</source>
+        <translation>서버 응답 대기 중</translation>
+    </message>
+    <message>
+        <source>The device “%1” was signed out.</source>
+        <translation>“%1” 기기를 로그아웃했습니다.</translation>
+    </message>
+    <message>
+        <source>The API token “%1” was revoked.</source>
+        <translation>“%1” API 토큰을 해지했습니다.</translation>
+    </message>
+    <message>
+        <source>%1 (this device)</source>
+        <translation>%1 (이 기기)</translation>
+    </message>
+    <message>
+        <source>Add-only</source>
+        <translation>추가 전용</translation>
+    </message>
+    <message>
+        <source>Read-only</source>
+        <translation>읽기 전용</translation>
+    </message>
+    <message>
+        <source>Never</source>
+        <translation>사용한 적 없음</translation>
+    </message>
+    <message>
+        <source>Sign out the device “%1”?</source>
+        <translation>“%1” 기기를 로그아웃하시겠습니까?</translation>
+    </message>
+    <message>
+        <source>Revoke the API token “%1”?</source>
+        <translation>“%1” API 토큰을 해지하시겠습니까?</translation>
+    </message>
+    <message>
+        <source>Sign Out Device</source>
+        <translation>기기 로그아웃</translation>
+    </message>
+    <message>
+        <source>Revoke Token</source>
+        <translation>토큰 해지</translation>
+    </message>
+    <message>
+        <source>The device stops syncing until you sign in on it again. Its entries are not erased.</source>
+        <translation>해당 기기에서 다시 로그인할 때까지 동기화가 중지됩니다. 기기의 기록은 지워지지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Sensors and scripts that use this token will stop working. This cannot be undone.</source>
+        <translation>이 토큰을 사용하는 센서와 스크립트가 더 이상 작동하지 않습니다. 이 작업은 되돌릴 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>&amp;Sign Out</source>
+        <translation>로그아웃(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Re&amp;voke</source>
+        <translation>해지(&amp;V)</translation>
+    </message>
+    <message>
+        <source>To sign out this device, choose Account &gt; Sign Out.</source>
+        <translation>이 기기를 로그아웃하려면 계정 &gt; 로그아웃을 선택하세요.</translation>
     </message>
 </context>
 <context>
@@ -4751,10 +5044,6 @@ Sign in to sync your entries with other devices.</source>
         <translation>지금 로그아웃하시겠습니까?</translation>
     </message>
     <message>
-        <source>The server did not confirm the sign-out, so the previous session may still be valid. To end it, ask the server administrator to reset the password.</source>
-        <translation>서버가 로그아웃을 확인하지 않아 이전 세션이 아직 유효할 수 있습니다. 세션을 끝내려면 서버 관리자에게 비밀번호 재설정을 요청하세요.</translation>
-    </message>
-    <message>
         <source>The previous session could not be removed from this device. Check that the keychain is unlocked, then restart Daybook to try again.</source>
         <translation>이 기기에서 이전 세션을 삭제하지 못했습니다. 키체인이 잠금 해제되어 있는지 확인한 후 Daybook을 다시 시작하세요.</translation>
     </message>
@@ -4866,6 +5155,49 @@ Sign in to sync your entries with other devices.</source>
             <numerusform>두 번째 기기에 동기화되지 않은 변경 사항이 %Ln개 있습니다.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>The server did not confirm the sign-out, so the previous session may still be valid. To end it, sign in and choose Account &gt; Devices and API Tokens.</source>
+        <translation>서버가 로그아웃을 확인하지 않아 이전 세션이 아직 유효할 수 있습니다. 세션을 끝내려면 로그인한 후 계정 &gt; 기기 및 API 토큰을 선택하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::NewTokenDialog</name>
+    <message>
+        <source>&amp;Add-only: can add readings, but cannot read them</source>
+        <translation>추가 전용(&amp;A): 기록을 추가할 수 있지만 읽을 수는 없음</translation>
+    </message>
+    <message>
+        <source>New API Token</source>
+        <translation>새 API 토큰</translation>
+    </message>
+    <message>
+        <source>For example, Bathroom scale</source>
+        <translation>예: 욕실 체중계</translation>
+    </message>
+    <message>
+        <source>&amp;Name:</source>
+        <translation>이름(&amp;N):</translation>
+    </message>
+    <message>
+        <source>&amp;Read-only: can read all of your data, but cannot change it</source>
+        <translation>읽기 전용(&amp;R): 모든 데이터를 읽을 수 있지만 변경할 수는 없음</translation>
+    </message>
+    <message>
+        <source>Access:</source>
+        <translation>권한:</translation>
+    </message>
+    <message>
+        <source>Enter a name that identifies the sensor or script.</source>
+        <translation>센서나 스크립트를 구별할 수 있는 이름을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Creating Token…</source>
+        <translation>토큰 만드는 중…</translation>
+    </message>
+    <message>
+        <source>Create Token</source>
+        <translation>토큰 만들기</translation>
+    </message>
 </context>
 <context>
     <name>daybook::NotificationPolicy</name>
@@ -4880,6 +5212,10 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>An entry was also changed on another device. Choose which version to keep.</source>
         <translation>기록이 다른 기기에서도 변경되었습니다. 유지할 버전을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Unlock the keychain to sync your entries.</source>
+        <translation>기록을 동기화하려면 키체인의 잠금을 해제하세요.</translation>
     </message>
 </context>
 <context>
@@ -5023,6 +5359,21 @@ Last error: %2 %3</source>
     <message>
         <source>Leased by process %1 until %2</source>
         <translation>프로세스 %1에서 %2까지 점유</translation>
+    </message>
+    <message>
+        <source>Create</source>
+        <comment>operation type</comment>
+        <translation>추가</translation>
+    </message>
+    <message>
+        <source>Edit</source>
+        <comment>operation type</comment>
+        <translation>편집</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <comment>operation type</comment>
+        <translation>삭제</translation>
     </message>
 </context>
 <context>
@@ -5832,10 +6183,6 @@ Last error: %2 %3</source>
         <translation>비밀번호를 입력하세요.</translation>
     </message>
     <message>
-        <source>The password must be between %1 and %2 characters long.</source>
-        <translation>비밀번호는 %1자 이상 %2자 이하여야 합니다.</translation>
-    </message>
-    <message>
         <source>On this device:</source>
         <translation>이 기기의 계정:</translation>
     </message>
@@ -5887,6 +6234,22 @@ Last error: %2 %3</source>
     <message>
         <source>The data of “%1” stays on this device, where it can be read without a password. To remove it, cancel and choose Account &gt; Sign Out.</source>
         <translation>“%1”의 데이터는 이 기기에 남아 있으며 비밀번호 없이 읽을 수 있습니다. 데이터를 제거하려면 취소한 다음 계정 &gt; 로그아웃을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>You or someone you trust runs the server with the program daybook-server. An account is needed only for syncing. Daybook also works without one.</source>
+        <translation>서버는 본인이나 신뢰하는 사람이 daybook-server 프로그램으로 운영합니다. 계정은 동기화에만 필요하며, 계정 없이도 Daybook을 사용할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Con&amp;firm password:</source>
+        <translation>비밀번호 확인(&amp;F):</translation>
+    </message>
+    <message>
+        <source>Confirm password</source>
+        <translation>비밀번호 확인</translation>
+    </message>
+    <message>
+        <source>If you have forgotten your password, ask the server administrator to set a new one. The entries on this device are kept.</source>
+        <translation>비밀번호를 잊었다면 서버 관리자에게 새 비밀번호 설정을 요청하세요. 이 기기의 기록은 유지됩니다.</translation>
     </message>
 </context>
 <context>
@@ -6397,6 +6760,14 @@ Select a single entry to see its sync details.</source>
         <source>Daybook is comparing all entries with the server and repairing the differences.</source>
         <translation>모든 항목을 서버와 비교하고 차이를 복구하는 중입니다.</translation>
     </message>
+    <message>
+        <source>Keychain locked</source>
+        <translation>키체인 잠김</translation>
+    </message>
+    <message>
+        <source>Account disabled</source>
+        <translation>계정 비활성화됨</translation>
+    </message>
 </context>
 <context>
     <name>daybook::TimestampEdit</name>
@@ -6439,6 +6810,49 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>Other Day</source>
         <translation>다른 날</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::TokenSecretDialog</name>
+    <message>
+        <source>API Token Created</source>
+        <translation>API 토큰 생성됨</translation>
+    </message>
+    <message>
+        <source>Copy the token “%1” now, because it cannot be shown again. Keep it as secret as a password.</source>
+        <translation>“%1” 토큰은 다시 표시할 수 없으니 지금 복사하세요. 비밀번호처럼 안전하게 보관하세요.</translation>
+    </message>
+    <message>
+        <source>API token</source>
+        <translation>API 토큰</translation>
+    </message>
+    <message>
+        <source>This command adds a reading to the tracker Weight. Repeating it adds nothing, so use a new Idempotency-Key for each reading.</source>
+        <translation>이 명령은 Weight 트래커에 기록을 추가합니다. 같은 명령을 반복하면 아무것도 추가되지 않으므로 기록마다 새 Idempotency-Key를 사용하세요.</translation>
+    </message>
+    <message>
+        <source>This command downloads the first page of your data.</source>
+        <translation>이 명령은 데이터의 첫 페이지를 다운로드합니다.</translation>
+    </message>
+    <message>
+        <source>Example command</source>
+        <translation>명령 예시</translation>
+    </message>
+    <message>
+        <source>Copy &amp;Token</source>
+        <translation>토큰 복사(&amp;T)</translation>
+    </message>
+    <message>
+        <source>The token was copied.</source>
+        <translation>토큰을 복사했습니다.</translation>
+    </message>
+    <message>
+        <source>Copy Co&amp;mmand</source>
+        <translation>명령 복사(&amp;M)</translation>
+    </message>
+    <message>
+        <source>The command was copied.</source>
+        <translation>명령을 복사했습니다.</translation>
     </message>
 </context>
 <context>

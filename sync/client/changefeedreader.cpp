@@ -125,6 +125,9 @@ Result<void> ChangeFeedReader::waitUntil(const std::function<bool()> &isDone)
 
 Error ChangeFeedReader::requestError(ErrorKind kind, const QString &detail, const QString &code) const
 {
+    if (code == problemInfo(ProblemCode::AccountDisabled).name)
+        return {ErrorKind::Rejected,
+                QStringLiteral("The account is disabled. Ask the server administrator to enable it."), code};
     return {kind,
             QStringLiteral("The records cannot be read from %1 (%2). Check the connection and try again.")
                 .arg(m_account.serverOrigin, detail),

@@ -41,12 +41,15 @@ void ConnectionMonitor::recordOutcome(const RequestOutcome &outcome, Instant now
 
 void ConnectionMonitor::recordTokenResult(const TokenResult &result)
 {
+    m_status.isKeychainLocked = result.error.code == keychainLockedCode;
     switch (result.kind) {
     case TokenResult::Kind::NotReachable:
         m_status.connection = ServiceStatus::Connection::NotReachable;
         break;
     case TokenResult::Kind::Unavailable:
-        m_status.connection = ServiceStatus::Connection::NotResponding;
+        m_status.connection = result.error.code == problemInfo(ProblemCode::AccountDisabled).name
+                                  ? ServiceStatus::Connection::Online
+                                  : ServiceStatus::Connection::NotResponding;
         break;
     default: return;
     }
@@ -64,6 +67,7 @@ void ConnectionMonitor::recordEmptyQueue(Instant now)
 ServiceStatus ConnectionMonitor::status(SyncPhase phase) const
 {
     ServiceStatus status = m_status;
+    status.isKeychainLocked &= phase == SyncPhase::SignInNeeded;
     switch (phase) {
     case SyncPhase::SignInNeeded: status.connection = ServiceStatus::Connection::SignInNeeded; break;
     case SyncPhase::Paused: // A request that was still in flight may have cleared the error.

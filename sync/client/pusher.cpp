@@ -226,7 +226,9 @@ Result<ChangedRecords> Pusher::recordFailure(const Lease &lease, ClassifiedRespo
     case Kind::Throttled:
         response.backoff =
             throttleBackoff(response.retryAfter, m_stateMachine.backoffState().probeStep, m_random);
-        return m_store.recordRetry(lease, outcome, response.backoff);
+        // The operation of a disabled account stays pending, so that it never counts as failing.
+        return outcome.countsTowardBackoff ? m_store.recordRetry(lease, outcome, response.backoff)
+                                           : m_store.recordImmediateRetry(lease, outcome);
     case Kind::InProgress:
         if (response.retryAfter)
             return m_store.recordRetry(lease, outcome, retryAfterWithJitter(*response.retryAfter, m_random));

@@ -23,6 +23,12 @@ struct ServiceStatus
     };
 
     Connection connection = Connection::Unknown;
+    /// True while the server responds with ACCOUNT_DISABLED. The queue and the tokens are kept, and syncing
+    /// resumes automatically after the operator has enabled the account.
+    bool isAccountDisabled = false;
+    /// True if the state is SignInNeeded only because the keychain does not return the session. There is no
+    /// automatic retry, because each one can open an unlock prompt. SyncService::syncNow() tries again.
+    bool isKeychainLocked = false;
     bool isBusy = false;                 ///< requests other than a long poll are in flight
     qint64 receivedCount = 0;            ///< records pulled while catching up; 0 after catching up
     std::optional<Instant> lastSyncedAt; ///< when the queue was last found empty after a server response

@@ -13,11 +13,18 @@ namespace {
 /// If this many different records fail in a row, the server is the likely cause.
 constexpr int maxConsecutiveRecordFailures = 5;
 
+bool isDisabledAccountCode(const QString &code)
+{
+    return code == problemInfo(ProblemCode::AccountDisabled).name;
+}
+
 } // namespace
 
 bool SyncStateMachine::handleEvent(SyncEvent event)
 {
     const SyncPhase previous = std::exchange(m_phase, nextPhase(m_phase, event));
+    if (m_phase == SyncPhase::SignInNeeded)
+        m_isAccountDisabled = false;
     if (m_phase != previous)
         qCDebug(lcSync) << name(previous) << "->" << name(m_phase);
     return m_phase != previous;
@@ -27,8 +34,9 @@ void SyncStateMachine::restoreBackoff(const BackoffState &stored, Instant now)
 {
     m_backoffState = stored;
     if (!stored.isThrottled(now))
-        clearThrottle();
-    else if (handleEvent(SyncEvent::Throttled) || m_phase == SyncPhase::Throttled)
+        return clearThrottle();
+    m_isAccountDisabled = isDisabledAccountCode(stored.throttleReason);
+    if (handleEvent(SyncEvent::Throttled) || m_phase == SyncPhase::Throttled)
         m_backoff = *stored.throttle;
 }
 
@@ -74,8 +82,10 @@ void SyncStateMachine::handleSuccess()
 {
     m_failingRecords.clear();
     handleEvent(SyncEvent::Responded);
-    if (m_phase != SyncPhase::Throttled)
-        m_backoffState = {};
+    if (m_phase == SyncPhase::Throttled)
+        return;
+    m_backoffState = {};
+    m_isAccountDisabled = false;
 }
 
 void SyncStateMachine::handleRecordFailure(const RecordId &record, Instant now)
@@ -91,6 +101,7 @@ void SyncStateMachine::handleUnreachable(Instant now)
     m_failingRecords.clear();
     if (!handleEvent(SyncEvent::Unreachable))
         return;
+    m_isAccountDisabled = false;
     ++m_backoffState.probeStep;
     m_backoff = {now, probeBackoff(m_backoffState.probeStep, m_random)};
 }
@@ -114,6 +125,7 @@ void SyncStateMachine::handleThrottled(Milliseconds duration, const QString &rea
     m_backoff = requested;
     m_backoffState.throttle = requested;
     m_backoffState.throttleReason = reason;
+    m_isAccountDisabled = isDisabledAccountCode(reason);
 }
 
 bool SyncStateMachine::handleStoreFailure(Instant now)

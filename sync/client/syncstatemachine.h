@@ -20,6 +20,8 @@ public:
     SyncPhase phase() const { return m_phase; }
     /// Returns the state that BackoffStore persists.
     const BackoffState &backoffState() const { return m_backoffState; }
+    /// Returns true if the server has reported that the account is disabled. Stays true during a probe.
+    bool isAccountDisabled() const { return m_isAccountDisabled; }
     /// Returns the end of the backoff. Meaningful only in the phases Unreachable, Throttled and StoreFailed.
     Instant backoffEndsAt() const { return m_backoff.endsAt(); }
     /// Returns when the worker should run next in a phase that allows no requests, or no value if user action
@@ -58,6 +60,7 @@ private:
     SyncPhase m_phase = SyncPhase::Idle;
     BackoffPeriod m_backoff;
     BackoffState m_backoffState;
+    bool m_isAccountDisabled = false;
     QSet<RecordId> m_failingRecords; ///< records that failed since the last success
 };
 

@@ -68,6 +68,8 @@ void SyncWorker::syncNow()
     m_isIdleSignalPending = true;
     m_puller.restart();
     m_outageDetector = {};
+    if (m_connectionMonitor.status(m_stateMachine.phase()).isKeychainLocked)
+        m_stateMachine.handleEvent(SyncEvent::SignedIn); // Reads the keychain again.
     m_stateMachine.handleSyncRequest();
     emitChanges(m_backoffStore.clear());
     run();
@@ -289,11 +291,16 @@ void SyncWorker::handleTokenResult(const TokenResult &result)
     case TokenResult::Kind::Unavailable:
         if (result.retryAfter)
             m_stateMachine.handleThrottled(retryAfterWithJitter(*result.retryAfter, m_dependencies.random),
-                                           {}, now());
+                                           result.error.code, now());
         else
             m_stateMachine.handleUnreachable(now());
         break;
-    case TokenResult::Kind::StoreFailed: handleStoreError(result.error); break;
+    case TokenResult::Kind::StoreFailed:
+        if (result.error.code == keychainLockedCode)
+            m_stateMachine.handleEvent(SyncEvent::SessionLost);
+        else
+            handleStoreError(result.error);
+        break;
     }
     run();
 }
@@ -358,6 +365,7 @@ void SyncWorker::publishStatus(std::optional<Instant> runAt)
 {
     ServiceStatus status = m_connectionMonitor.status(m_stateMachine.phase());
     status.isBusy = !m_pusher.isIdle() || m_puller.isFetching();
+    status.isAccountDisabled = m_stateMachine.isAccountDisabled();
     status.isPullComplete = m_puller.isComplete();
     status.totalSent = m_totalSent;
     status.totalReceived = m_totalReceived;

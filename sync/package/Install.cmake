@@ -17,7 +17,7 @@ install(DIRECTORY client core inspection protocol queue record sql store DESTINA
   FILES_MATCHING PATTERN *.h)
 
 configure_file(package/DaybookSyncConfig.cmake.in DaybookSyncConfig.cmake @ONLY)
-write_basic_package_version_file(DaybookSyncConfigVersion.cmake COMPATIBILITY SameMinorVersion)
+write_basic_package_version_file(DaybookSyncConfigVersion.cmake COMPATIBILITY SameMajorVersion)
 install(FILES
   ${CMAKE_CURRENT_BINARY_DIR}/DaybookSyncConfig.cmake
   ${CMAKE_CURRENT_BINARY_DIR}/DaybookSyncConfigVersion.cmake

@@ -32,6 +32,7 @@ constexpr auto problems = std::to_array<ProblemInfo>({
     {InvalidCredentials, "INVALID_CREDENTIALS"_L1, 401, "The username or password is incorrect"_L1, false},
     {Forbidden, "FORBIDDEN"_L1, 403, "Not allowed"_L1, false},
     {AccountMismatch, "ACCOUNT_MISMATCH"_L1, 403, "The operation belongs to another account"_L1, false},
+    {AccountDisabled, "ACCOUNT_DISABLED"_L1, 403, "The account is disabled"_L1, true},
     {RegistrationClosed, "REGISTRATION_CLOSED"_L1, 403, "Registration is closed"_L1, false},
     {EntryNotFound, "ENTRY_NOT_FOUND"_L1, 404, "The entry was not found"_L1, false},
     {OperationUnknown, "OPERATION_UNKNOWN"_L1, 404, "The operation was not found"_L1, false},

@@ -25,6 +25,7 @@ enum class ProblemCode {
     InvalidCredentials,
     Forbidden,
     AccountMismatch,
+    AccountDisabled,
     RegistrationClosed,
     EntryNotFound,
     OperationUnknown,

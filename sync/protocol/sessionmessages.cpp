@@ -4,7 +4,7 @@
 #include "sync/protocol/json/objectreader.h"
 #include "sync/protocol/messages.h"
 
-#include <algorithm>
+#include <QRegularExpression>
 
 namespace daybook {
 
@@ -54,13 +54,12 @@ SessionResource readSession(ObjectReader &members)
 Result<void> checkUsername(const QString &name)
 {
     TRY(checkText(name, maximumUsernameCodePoints, QLatin1StringView("username")));
-    const bool hasInvalidCharacter = std::any_of(name.begin(), name.end(), [](QChar c) {
-        return c.isSpace() || c.category() == QChar::Other_Control;
-    });
-    if (name.isEmpty() || hasInvalidCharacter)
+    // DI is the Unicode property Default_Ignorable_Code_Point. U+2800 is the blank Braille pattern.
+    static const QRegularExpression invisible(QStringLiteral(R"([\p{Z}\p{Cc}\p{Cf}\p{DI}\x{2800}])"));
+    if (name.isEmpty() || name.contains(invisible))
         return Error{
             ErrorKind::InvalidText,
-            QStringLiteral("the username must not be empty or contain whitespace or control characters")};
+            QStringLiteral("the username must not be empty or contain whitespace or invisible characters")};
     return {};
 }
 

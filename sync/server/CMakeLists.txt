@@ -14,6 +14,7 @@ add_library(daybook_server_core STATIC
   api/batch.cpp api/batch.h
   api/changefeed.cpp api/changefeed.h
   api/inflightkeys.h
+  api/readinessprobe.cpp api/readinessprobe.h
   api/recordcontroller.cpp api/recordcontroller.h
   api/requestlog.cpp api/requestlog.h
   api/router.cpp api/router.h
@@ -36,6 +37,7 @@ add_library(daybook_server_core STATIC
   records/idempotencygate.cpp records/idempotencygate.h
   records/outbox.cpp records/outbox.h
   records/recordcommands.cpp records/recordcommands.h
+  records/recorddraft.h
   records/recordoperation.cpp records/recordoperation.h
   records/recordrepository.cpp records/recordrepository.h
   records/retentionjob.cpp records/retentionjob.h

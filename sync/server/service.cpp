@@ -2,6 +2,7 @@
 
 #include "sync/protocol/batchmessages.h"
 #include "sync/server/api/accountcontroller.h"
+#include "sync/server/api/readinessprobe.h"
 #include "sync/server/api/recordcontroller.h"
 #include "sync/server/api/router.h"
 #include "sync/server/common/crypto.h"
@@ -19,10 +20,7 @@
 namespace daybook::server {
 namespace {
 
-ServerResponse statusResponse(const char *state)
-{
-    return jsonResponse(200, QByteArray("{\"status\":\"") + state + "\"}");
-}
+ServerResponse livenessResponse() { return jsonResponse(200, R"({"status":"live"})"); }
 
 ServerResponse openApiResponse()
 {
@@ -45,13 +43,6 @@ Result<void> toResult(const ServerResponse &response)
                  problem ? problem->detail : QStringLiteral("The request was rejected.")};
 }
 
-Result<void> toResult(TransactionExecutor::Outcome outcome)
-{
-    if (outcome == TransactionExecutor::Outcome::Committed)
-        return {};
-    return Error{ErrorKind::StoreUnavailable, QStringLiteral("The database is unavailable.")};
-}
-
 } // namespace
 
 struct Service::Private
@@ -70,6 +61,7 @@ struct Service::Private
     Metrics metrics;
     Authenticator authenticator;
     std::unique_ptr<TransactionExecutor> executor;
+    ReadinessProbe readinessProbe{*executor, clock};
     TimerThread timer;
     ChangeFeed changes;
     RecordController recordController;
@@ -84,15 +76,16 @@ Service::Private::Private(const ServiceOptions &serviceOptions, const Clock &ser
                           std::unique_ptr<TransactionExecutor> opened)
     : options(serviceOptions),
       clock(serviceClock),
-      authenticator(clock, options.accessTokenLifetime, options.requestsPerMinute),
+      authenticator(clock, {options.accessTokenLifetime, options.sessionIdleTimeout},
+                    options.requestsPerMinute),
       executor(std::move(opened)),
       changes(*executor, options.schema, authenticator, timer),
       recordController(*executor, options.schema, authenticator, clock,
                        {options.responseRetention, options.tombstoneRetention}, metrics, timer, changes),
-      accounts(*executor, clock, options.accessTokenLifetime),
-      accountController(*executor, authenticator, accounts, clock, options.accessTokenLifetime)
+      accounts(*executor, authenticator, clock),
+      accountController(*executor, authenticator, accounts, clock)
 {
-    retentionJob.emplace(*executor, options.schema, clock, options.purgeInterval);
+    retentionJob.emplace(*executor, options.schema, authenticator, clock, options.purgeInterval);
 }
 
 // The order matters: stop everything that submits tasks, then the executor. Its remaining callbacks still use
@@ -116,22 +109,11 @@ void Service::Private::signUp(const ServerRequest &request, ResponseCallback res
          QStringLiteral("Registration is closed. Ask the server administrator for an account.")}));
 }
 
-/// Performs a test write, which proves that a writer thread is running and the database is writable.
 void Service::Private::handleReadiness(ResponseCallback respond)
 {
     if (draining)
         return respond(shuttingDownResponse());
-    // After a failed commit, write as much as the largest request. A nearly full disk may still accept small
-    // writes.
-    const QString content(executor->lastCommitFailed() ? 64 * 1024 : 0, QLatin1Char('x'));
-    const auto probe = [content](Transaction &transaction) {
-        // Use a unique row, so that a stalled process cannot block the probes of other processes.
-        const QString name = QUuid::createUuid().toString();
-        transaction.execute("INSERT INTO meta VALUES (?, ?)", {name, content});
-        transaction.execute("DELETE FROM meta WHERE name = ?", {name});
-        return statusResponse("ready");
-    };
-    executor->write(makeTask(probe, std::move(respond)));
+    readinessProbe.check(std::move(respond));
 }
 
 ServerResponse Service::Private::metricsResponse() const
@@ -186,6 +168,22 @@ void Service::handle(const ServerRequest &request, ResponseCallback respond)
     case Endpoint::SignIn: return d->accountController.signIn(request, std::move(respond));
     case Endpoint::Refresh: return d->accountController.refresh(request, std::move(respond));
     case Endpoint::SignOut: return d->accountController.signOut(request, std::move(respond));
+    case Endpoint::ListDevices:
+        return d->accountController.listCredentials(CredentialKind::Device, request, std::move(respond));
+    case Endpoint::RevokeDevice:
+        return d->accountController.revokeCredential(CredentialKind::Device, matched.credentialId, request,
+                                                     std::move(respond));
+    case Endpoint::ListApiTokens:
+        return d->accountController.listCredentials(CredentialKind::ApiToken, request, std::move(respond));
+    case Endpoint::CreateApiToken: return d->accountController.createApiToken(request, std::move(respond));
+    case Endpoint::RevokeApiToken:
+        return d->accountController.revokeCredential(CredentialKind::ApiToken, matched.credentialId, request,
+                                                     std::move(respond));
+    case Endpoint::AddReading:
+        if (!d->options.decodeReading)
+            return respond(problemResponse(
+                {ProblemCode::NotFound, QStringLiteral("This server does not accept readings.")}));
+        return d->recordController.handleDraft(d->options.decodeReading, request, std::move(respond));
     case Endpoint::CreateRecord:
         return d->recordController.handleOperation(OperationType::Create, matched, request,
                                                    std::move(respond));
@@ -201,10 +199,24 @@ void Service::handle(const ServerRequest &request, ResponseCallback respond)
     case Endpoint::ReadReceipt: return d->recordController.handleReceipt(request, std::move(respond));
     case Endpoint::WithdrawOperation: return d->recordController.handleWithdraw(request, std::move(respond));
     case Endpoint::ReadConfig: return respond(d->configResponse());
-    case Endpoint::Live: return respond(statusResponse("live"));
+    case Endpoint::Live: return respond(livenessResponse());
+    case Endpoint::Ready: return d->handleReadiness(std::move(respond));
+    case Endpoint::ReadMetrics:
+        return respond(d->options.hasPublicMetrics ? d->metricsResponse() : unknownPathResponse());
+    case Endpoint::ReadOpenApi: return respond(openApiResponse());
+    }
+}
+
+void Service::handleAdmin(const ServerRequest &request, ResponseCallback respond)
+{
+    const auto routed = route(d->options.schema, request);
+    if (const auto *rejection = std::get_if<ServerResponse>(&routed))
+        return respond(*rejection);
+    switch (std::get<Route>(routed).endpoint) {
+    case Endpoint::Live: return respond(livenessResponse());
     case Endpoint::Ready: return d->handleReadiness(std::move(respond));
     case Endpoint::ReadMetrics: return respond(d->metricsResponse());
-    case Endpoint::ReadOpenApi: return respond(openApiResponse());
+    default: return respond(unknownPathResponse());
     }
 }
 
@@ -219,13 +231,13 @@ Result<void> Service::addAccount(const QString &username, const QString &passwor
 
 Result<void> Service::changePassword(const QString &username, const QString &newPassword)
 {
-    const Decoded<SignUpRequest> decoded = decodeSignUp(encodeSignUp({username, newPassword, {}}));
-    if (const auto *problem = std::get_if<Problem>(&decoded))
-        return Error{ErrorKind::InvalidArgument, firstErrorDetail(*problem)};
+    TRY(checkNewPassword(newPassword));
     return d->accounts.changePassword(username, newPassword);
 }
 
 Result<void> Service::removeAccount(const QString &username) { return d->accounts.removeAccount(username); }
+
+AccountService &Service::accounts() { return d->accounts; }
 
 Result<void> Service::purge() { return toResult(d->retentionJob->run()); }
 

@@ -5,12 +5,15 @@
 #include "sync/record/collection.h"
 #include "sync/server/common/metrics.h"
 #include "sync/server/common/request.h"
+#include "sync/server/records/recorddraft.h"
 #include "sync/server/webhooks/httpclient.h"
 
 #include <chrono>
 #include <memory>
 
 namespace daybook::server {
+
+class AccountService;
 
 /// The configuration of a Service. See HttpOptions for the network settings.
 struct ServiceOptions
@@ -19,10 +22,13 @@ struct ServiceOptions
     /// The collections whose records are validated, and the FlatEndpoint, if any. The service also stores
     /// collections that are not listed here.
     Schema schema;
+    DraftDecoder decodeReading; ///< serves `POST /v1/readings`, if set
     bool registrationOpen = false;
+    bool hasPublicMetrics = true; ///< if false, only Service::handleAdmin() serves `/metrics`
     std::chrono::seconds responseRetention = std::chrono::hours(24 * 30);
     std::chrono::seconds tombstoneRetention = std::chrono::hours(24 * 400);
     std::chrono::seconds accessTokenLifetime = std::chrono::hours(1);
+    std::chrono::seconds sessionIdleTimeout = std::chrono::hours(24 * 180);
     int requestsPerMinute = 0; ///< per account, counting each operation of a batch; 0 for no limit
     std::chrono::milliseconds purgeInterval = std::chrono::hours(1);
     HttpClient::Options webhooks;
@@ -43,14 +49,18 @@ public:
 
     /// Handles \p request and calls \p respond exactly once, after any transaction has ended.
     void handle(const ServerRequest &request, ResponseCallback respond);
+    /// Like handle(), but serves only `/metrics`, `/livez` and `/readyz`.
+    void handleAdmin(const ServerRequest &request, ResponseCallback respond);
 
     /// Creates an account, even if registration is closed. The protocol's rules for user names and passwords
     /// apply.
     Result<void> addAccount(const QString &username, const QString &password, const QString &displayName);
-    /// Sets the password of \p username and revokes all of the account's sessions.
+    /// Sets the password of \p username and revokes all of the account's sessions and API tokens.
     Result<void> changePassword(const QString &username, const QString &newPassword);
     /// Deletes the account \p username and all of its data.
     Result<void> removeAccount(const QString &username);
+    /// Returns the service that lists and disables accounts and revokes their credentials.
+    AccountService &accounts();
 
     /// Runs the retention job now and blocks until it finishes. The job also runs periodically.
     Result<void> purge();

@@ -32,7 +32,8 @@ Result<QList<QByteArray>> createSessions(const QString &database, int deviceCoun
     TRY_ASSIGN(const auto executor, server::TransactionExecutor::open(database, daybookSchema()));
     QList<QByteArray> headers;
     const auto create = [&](server::Transaction &transaction) {
-        server::SessionRepository sessions(transaction, SystemClock().now(), std::chrono::hours(1));
+        server::SessionRepository sessions(transaction, SystemClock().now(),
+                                           {std::chrono::hours(1), std::chrono::hours(1)});
         for (qint64 actorId = 1; headers.size() < deviceCount; ++actorId) {
             const QString name = u"user%1"_s.arg(actorId);
             transaction.execute("INSERT INTO accounts (actor_id, account_id, username, username_key, "

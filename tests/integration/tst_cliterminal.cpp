@@ -61,13 +61,42 @@ private Q_SLOTS:
     {
         start(u"daybook-cli sign-in --keep-session-in-file --data FOLDER/client/data"_s);
         WAIT_VERIFY(screen().contains("Password for ana at http://"));
-        const QByteArray password = "a long password\n";
-        QCOMPARE(::write(m_terminal, password.constData(), static_cast<size_t>(password.size())),
-                 password.size());
+        type("a long password\n");
         QVERIFY(m_process->waitForFinished(testTimeoutMs));
         QCOMPARE(m_process->exitCode(), 0);
         QVERIFY2(!screen().contains("long"), m_screen);
         QVERIFY(isEchoEnabled());
+    }
+
+    void newPasswordRequiresConfirmation_data()
+    {
+        QTest::addColumn<QString>("command");
+        QTest::addColumn<QByteArray>("confirmation");
+        QTest::addColumn<int>("exitCode");
+        QTest::newRow("password") << u"password"_s << QByteArray("a new password\n") << 0;
+        QTest::newRow("password, typo") << u"password"_s << QByteArray("a new pasword\n") << 2;
+        QTest::newRow("sign-up, typo")
+            << u"sign-up --server http://127.0.0.1:1 --username bob"_s << QByteArray("a new pasword\n") << 5;
+    }
+
+    void newPasswordRequiresConfirmation()
+    {
+        QFETCH(QString, command);
+        QFETCH(QByteArray, confirmation);
+        QFETCH(int, exitCode);
+        start(u"daybook-cli --data FOLDER/client/data "_s + command);
+        WAIT_VERIFY(screen().contains("assword for "));
+        if (command == "password"_L1) {
+            type("a long password\n");
+            WAIT_VERIFY(screen().contains("New password: "));
+        }
+        type("a new password\n");
+        WAIT_VERIFY(screen().contains("Repeat"));
+        type(confirmation);
+        QVERIFY(m_process->waitForFinished(testTimeoutMs));
+        QCOMPARE(m_process->exitCode(), exitCode);
+        QCOMPARE(screen().contains("do not match"), exitCode != 0);
+        QCOMPARE(m_system->signIn(u"ana"_s, "a new password").exitCode == 0, exitCode == 0);
     }
 
     void showsAndClearsProgress_data()
@@ -109,6 +138,11 @@ private:
         // A shell without job control starts background jobs, and thus this test, with SIGINT ignored.
         m_process->setChildProcessModifier([] { std::signal(SIGINT, SIG_DFL); });
         m_process->start(programFolder() + u'/' + words.first(), words.mid(1));
+    }
+
+    void type(const QByteArray &text) const
+    {
+        QCOMPARE(::write(m_terminal, text.constData(), static_cast<size_t>(text.size())), text.size());
     }
 
     /// Returns all output that the terminal has received so far.

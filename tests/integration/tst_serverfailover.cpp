@@ -130,10 +130,10 @@ void TestServerFailover::survivesDatabaseOutage()
             crashes ? m_servers.postgresql.crash() : m_servers.postgresql.stop();
             waitForMore(m_retryCount, minRetries);
             for (const int serverIndex : {0, 1})
-                QCOMPARE(readiness(serverIndex), 503);
+                WAIT_COMPARE(readiness(serverIndex), 503);
             m_servers.postgresql.start();
             for (const int serverIndex : {0, 1})
-                QCOMPARE(readiness(serverIndex), 200);
+                WAIT_COMPARE(readiness(serverIndex), 200);
             waitForMore(m_acknowledgedCount, 30);
         }
     };

@@ -10,6 +10,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int needsAttentionExitCode = 4;
+constexpr int signInRequiredExitCode = 5;
 
 /// Returns the shell commands under \p heading in the server guide.
 QString documentedCommands(const QString &heading)
@@ -31,23 +32,31 @@ bool runDocumentedCommands(const QString &heading, const PostgresqlServer &postg
 {
     const QString commands = documentedCommands(heading);
     const QString prelude = u"sudo() { [ $1 != -u ] || PGUSER=$2 \"${@:3}\"; }\n"
+                            "export DAYBOOK_SERVER_DATABASE=postgresql:///daybook\n"
                             "daybook-server() { PGUSER=daybook-server \"$0\" \"$@\"; }\n"_s;
     ChildProcess shell;
     shell.setProcessChannelMode(QProcess::ForwardedErrorChannel);
     shell.setProcessEnvironment(postgresql.clientEnvironment());
     shell.setWorkingDirectory(folder.path());
     shell.start(u"bash"_s, {u"-ec"_s, prelude + commands, QStringLiteral(DAYBOOK_SERVER_PROGRAM)});
+    shell.write("a long password\n"); // for `account add`
+    shell.closeWriteChannel();
     return shell.waitForFinished(testTimeoutMs) && shell.exitCode() == 0 && !commands.isEmpty();
+}
+
+bool signInAsAna(const ServerProcess &server, const Installation &device)
+{
+    return device
+               .runCli({u"sign-in"_s, u"--server"_s, server.url().toString(), u"--username"_s, u"ana"_s,
+                        u"--keep-session-in-file"_s},
+                       "a long password\n")
+               .exitCode == 0;
 }
 
 /// Creates the account `ana`, starts \p server and signs \p device in.
 bool startAndSignIn(ServerProcess &server, const Installation &device)
 {
-    return server.addAccount(u"ana"_s, u"a long password"_s) && server.start() &&
-           device.runCli({u"sign-in"_s, u"--server"_s, server.url().toString(), u"--username"_s, u"ana"_s,
-                          u"--keep-session-in-file"_s},
-                         "a long password\n")
-                   .exitCode == 0;
+    return server.addAccount(u"ana"_s, u"a long password"_s) && server.start() && signInAsAna(server, device);
 }
 
 /// Adds one entry for each value from \p first to \p last.
@@ -114,6 +123,8 @@ private Q_SLOTS:
         QCOMPARE(system.server.terminate(), 0);
         QCOMPARE(system.server.run({u"restore"_s, system.path(u"backup"_s)}), 0);
         QVERIFY(system.server.start());
+        QCOMPARE(syncOn(laptop), signInRequiredExitCode);
+        QVERIFY(system.signInOn(laptop) && system.signInOn(desktop));
         QCOMPARE(laptop.runCli({u"edit"_s, id, u"--note"_s, u"after lunch"_s}).exitCode, 0);
         QCOMPARE(syncOn(laptop), 0);
         QCOMPARE(syncOn(desktop), needsAttentionExitCode);
@@ -184,6 +195,8 @@ private Q_SLOTS:
         QCOMPARE(storedEntries(postgresql, QString::fromLatin1(replaced)).size(), 5);
 
         QVERIFY(server.start());
+        QCOMPARE(syncOn(device), signInRequiredExitCode);
+        QVERIFY(signInAsAna(server, device));
         QCOMPARE(syncOn(device), 0);
         QCOMPARE(storedEntries(postgresql, database).size(), 5);
         QCOMPARE(storedEntries(postgresql, database), syncedEntries(device));

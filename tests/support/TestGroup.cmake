@@ -14,13 +14,14 @@ add_custom_target(asan_long_tests)
 add_custom_target(tsan_tests)
 
 # daybook_test_group(<group> [WIDGETS] [FOLDERS <folder>...] [SOURCES <file>...] [LINK <target>...]
-#                    [PROGRAMS <target>...] [LABELS <asan|asan_long|tsan>...] [EXCLUDE <regex>...])
+#                    [PROGRAMS <target>...] [LABELS <asan|asan_long|tsan>...] [EXCLUDE <regex>...] [FULL <test>...])
 #
 # Builds SOURCES and the tst_*.cpp files below FOLDERS into the executable test_<group>, with one CTest entry for each
 # tst_ file. FOLDERS defaults to <group>. EXCLUDE is matched against the path of each file, relative to its FOLDERS item.
 # WIDGETS runs the tests with a QApplication. PROGRAMS are the executables that the tests start.
+# The tests listed in FULL run only in tests/run --full.
 function(daybook_test_group group)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "WIDGETS" "" "FOLDERS;SOURCES;LINK;PROGRAMS;LABELS;EXCLUDE")
+  cmake_parse_arguments(PARSE_ARGV 1 arg "WIDGETS" "" "FOLDERS;SOURCES;LINK;PROGRAMS;LABELS;EXCLUDE;FULL")
   set(target test_${group})
   set(kind test_core)
   if(arg_WIDGETS)
@@ -62,7 +63,11 @@ function(daybook_test_group group)
     if(name MATCHES properties$) # RapidCheck templates would slow down the rebuild of the other files in the batch.
       set_source_files_properties(${source} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
     endif()
-    daybook_add_test(${group} ${name})
+    if(name IN_LIST arg_FULL)
+      daybook_add_test(${group} ${name} CONFIGURATIONS Full)
+    else()
+      daybook_add_test(${group} ${name})
+    endif()
   endforeach()
 endfunction()
 

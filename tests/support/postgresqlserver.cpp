@@ -86,23 +86,28 @@ QString PostgresqlServer::pooledUrl(const QString &url)
 {
     if (m_poolerPort.isEmpty()) {
         m_poolerPort = QString::number(reserveLoopbackPort());
-        const QString path = m_folder.filePath(QStringLiteral("pgbouncer.ini"));
         const QString settings =
             QStringLiteral("[databases]\n* = host=127.0.0.1 port=%1 user=%2\n"
                            "[pgbouncer]\nlisten_addr = 127.0.0.1\nlisten_port = %3\n"
                            "unix_socket_dir =\nauth_type = any\npool_mode = transaction\n"
                            "default_pool_size = 2\nmax_client_conn = 200\n");
-        if (!overwriteFile(path, settings.arg(m_port, databaseOwner, m_poolerPort).toUtf8()))
-            qFatal("Cannot write the settings of PgBouncer.");
-        const QString log = m_folder.filePath(QStringLiteral("pgbouncer.log"));
-        m_pooler.setStandardErrorFile(log);
-        prepare(m_pooler, QStringLiteral("/usr/sbin/pgbouncer"), {path});
-        m_pooler.start();
-        while (!fileContents(log).contains("process up"))
-            if (m_pooler.waitForFinished(10) || m_pooler.state() == QProcess::NotRunning)
-                qFatal("Cannot start PgBouncer: %s", fileContents(log).constData());
+        startPooler(settings.arg(m_port, databaseOwner, m_poolerPort).toUtf8());
     }
     return QString(url).replace(u':' + m_port, u':' + m_poolerPort);
+}
+
+void PostgresqlServer::startPooler(const QByteArray &settings)
+{
+    const QString path = m_folder.filePath(QStringLiteral("pgbouncer.ini"));
+    if (!overwriteFile(path, settings))
+        qFatal("Cannot write the settings of PgBouncer.");
+    const QString log = m_folder.filePath(QStringLiteral("pgbouncer.log"));
+    m_pooler.setStandardErrorFile(log);
+    prepare(m_pooler, QStringLiteral("/usr/sbin/pgbouncer"), {path});
+    m_pooler.start();
+    while (!fileContents(log).contains("process up"))
+        if (m_pooler.waitForFinished(10) || m_pooler.state() == QProcess::NotRunning)
+            qFatal("Cannot start PgBouncer: %s", fileContents(log).constData());
 }
 
 void PostgresqlServer::start()

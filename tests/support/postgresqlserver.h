@@ -36,6 +36,11 @@ public:
     /// Returns a URL that reaches the database at \p url through PgBouncer, in transaction mode with two
     /// sessions. The first call starts PgBouncer.
     QString pooledUrl(const QString &url);
+    /// Starts PgBouncer with \p settings, the content of its configuration file. Do not combine with
+    /// pooledUrl().
+    void startPooler(const QByteArray &settings);
+    /// Returns a temporary folder that PostgreSQL and PgBouncer can write to.
+    QString folderPath() const { return m_folder.path(); }
 
     void start();
     /// Performs a fast shutdown: disconnects all clients and exits cleanly.

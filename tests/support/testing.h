@@ -20,12 +20,6 @@ inline bool isFullRun() { return !qEnvironmentVariableIsEmpty("DAYBOOK_TEST_FULL
 /// Returns the size or repetition count for the current tier: \p full if isFullRun(), otherwise \p modest.
 inline int testSize(int modest, int full) { return isFullRun() ? full : modest; }
 
-/// Stops Qt warnings from failing the test until the current test function ends.
-///
-/// Use this only for warnings whose occurrence depends on thread timing. Otherwise use
-/// QTest::ignoreMessage().
-void allowQtWarnings();
-
 using TestFactory = std::unique_ptr<QObject> (*)();
 
 /// Registers a test class under the base name of \p sourceFile and returns true. Use DAYBOOK_TEST instead.

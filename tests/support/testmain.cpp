@@ -26,8 +26,7 @@ QMap<QString, TestFactory> &registeredTests()
 }
 
 QtMessageHandler qtTestMessageHandler = nullptr;
-std::recursive_mutex warningMutex;   // failOnWarning() is not thread-safe.
-QByteArray functionAllowingWarnings; // Guarded by warningMutex.
+std::recursive_mutex warningMutex; // failOnWarning() is not thread-safe.
 
 /// Fails the current test function on a Qt warning, unless the test has called QTest::ignoreMessage() for it.
 ///
@@ -40,9 +39,7 @@ void failOnQtWarning(QtMsgType type, const QMessageLogContext &context, const QS
     if (message.startsWith(u"This plugin does not support"))
         return; // The offscreen platform has no window manager.
     const std::lock_guard lock(warningMutex);
-    const bool isAllowed = QByteArrayView(context.category).startsWith("daybook.") ||
-                           functionAllowingWarnings == QTest::currentTestFunction();
-    if (!isAllowed) {
+    if (!QByteArrayView(context.category).startsWith("daybook.")) {
         QTest::failOnWarning(qUtf8Printable(message));
         type = QtWarningMsg; // failOnWarning() does not apply to critical messages.
     }
@@ -70,12 +67,6 @@ public:
 };
 
 } // namespace
-
-void allowQtWarnings()
-{
-    const std::lock_guard lock(warningMutex);
-    functionAllowingWarnings = QTest::currentTestFunction();
-}
 
 bool registerTest(const char *sourceFile, TestFactory factory)
 {

@@ -1,8 +1,12 @@
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
+#include "ui/account/changepassworddialog.h"
+#include "ui/account/credentialsdialog.h"
+#include "ui/account/newtokendialog.h"
 #include "ui/account/removedatadialog.h"
 #include "ui/account/signindialog.h"
 #include "ui/account/signoutdialog.h"
+#include "ui/account/tokensecretdialog.h"
 #include "ui/backup/restoredialog.h"
 #include "ui/conflict/conflictdialog.h"
 #include "ui/diagnostics/comparisondialog.h"
@@ -27,6 +31,7 @@
 #include <QButtonGroup>
 #include <QCheckBox>
 #include <QLabel>
+#include <QLineEdit>
 #include <QMenuBar>
 #include <QPushButton>
 #include <QSet>
@@ -221,6 +226,27 @@ private Q_SLOTS:
             openSignIn(f);
             childNamed<QCheckBox>(*dialogs(f).signInDialog(), "signUpCheckBox")->setChecked(true);
         });
+        add("first sign-up", SignInDialog::staticMetaObject, [](WindowFixture &f) {
+            SignInDialog *dialog = dialogs(f).createSignIn({}, true);
+            dialog->open();
+            childNamed<QLineEdit>(*dialog, "serverEdit")->setText(QStringLiteral("http://sync.example"));
+            childNamed<QCheckBox>(*dialog, "signUpCheckBox")->setChecked(true);
+            dialog->submit();
+        });
+        add("change password", ChangePasswordDialog::staticMetaObject, [](WindowFixture &f) {
+            auto *dialog = new ChangePasswordDialog(&f.window);
+            dialog->open();
+            dialog->showError({QStringLiteral("Wrong"), FormError::Field::CurrentPassword});
+        });
+        add("devices and tokens", CredentialsDialog::staticMetaObject, [](WindowFixture &f) {
+            auto *dialog = new CredentialsDialog(f.clock, &f.window);
+            dialog->open();
+            dialog->setCredentials({Credential()}, {{.id = {}, .name = {}, .scope = AccessScope::AddOnly}});
+        });
+        add("new token", NewTokenDialog::staticMetaObject,
+            [](WindowFixture &f) { (new NewTokenDialog(&f.window))->open(); });
+        add("token secret", TokenSecretDialog::staticMetaObject,
+            [](WindowFixture &f) { (new TokenSecretDialog({}, QStringLiteral("curl"), &f.window))->open(); });
         add("sign out", SignOutDialog::staticMetaObject,
             [](WindowFixture &f) { dialogs(f).openSignOut(f.crowdedState()); });
         add("remove data", RemoveDataDialog::staticMetaObject, [](WindowFixture &f) {

@@ -1,8 +1,10 @@
 #include "models/items/attemptmodel.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
+#include "ui/account/credentialsdialog.h"
 #include "ui/account/signindialog.h"
 #include "ui/account/signoutdialog.h"
+#include "ui/account/tokensecretdialog.h"
 #include "ui/details/attemptproxymodel.h"
 #include "ui/importexport/importdialog.h"
 #include "ui/mainwindow/dialogcontroller.h"
@@ -11,8 +13,10 @@
 
 #include <QAbstractItemView>
 #include <QLabel>
+#include <QPushButton>
 #include <QTextDocument>
 #include <QTextDocumentFragment>
+#include <QTreeWidget>
 
 namespace daybook::tst_markupescaping {
 
@@ -59,6 +63,20 @@ private Q_SLOTS:
         summary.unsyncedCount = 1;
         dialog.setSignedOutAccounts({summary});
         verifyLiteral(dialog);
+    }
+
+    void credentialDialogsShowNamesLiterally()
+    {
+        const Credential token{u"1"_s, m_markup, AccessScope::AddOnly};
+        CredentialsDialog dialog(m_clock);
+        dialog.setCredentials({{u"2"_s, m_markup}}, {token});
+        dialog.showRevoked(token);
+        auto *list = dialog.findChild<QTreeWidget *>(u"tokenList"_s);
+        list->setCurrentItem(list->topLevelItem(0));
+        dialog.findChild<QPushButton *>(u"revokeButton"_s)->click();
+        QVERIFY(dialog.findChild<QMessageBox *>());
+        verifyLiteral(dialog);
+        verifyLiteral(TokenSecretDialog({token, u"secret"_s}, {}));
     }
 
     void messageBoxShowsUsernameLiterally()

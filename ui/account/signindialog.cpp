@@ -29,6 +29,7 @@ SignInDialog::SignInDialog(const Account &account, bool hasLocalEntries, QWidget
       ui(std::make_unique<Ui::SignInDialog>())
 {
     ui->setupUi(this);
+    setMinimumWidth(std::min(fontMetrics().averageCharWidth() * 90, 600)); // A wide dialog wraps fewer hints.
     m_submitButton = ui->buttonBox->button(QDialogButtonBox::Ok);
     m_submitButton->setObjectName(QStringLiteral("signInButton"));
     ui->serverEdit->setText(account.serverOrigin);
@@ -38,11 +39,14 @@ SignInDialog::SignInDialog(const Account &account, bool hasLocalEntries, QWidget
     ui->signedOutLabel->hide();
     ui->signedOutAccounts->hide();
     ui->exportHintLabel->hide();
+    ui->serverHintLabel->setVisible(account.isLocalOnly());
     ui->localEntriesHintLabel->setVisible(hasLocalEntries);
-    for (QLabel *hint : {ui->keepInFileHintLabel, ui->localEntriesHintLabel})
+    for (QLabel *hint :
+         {ui->serverHintLabel, ui->passwordHintLabel, ui->keepInFileHintLabel, ui->localEntriesHintLabel})
         hint->setForegroundRole(QPalette::PlaceholderText);
 
-    for (QLineEdit *field : {ui->serverEdit, ui->usernameEdit, ui->displayNameEdit, ui->passwordEdit})
+    for (QLineEdit *field :
+         {ui->serverEdit, ui->usernameEdit, ui->displayNameEdit, ui->passwordEdit, ui->confirmationEdit})
         connect(field, &QLineEdit::textEdited, ui->errorMessage, &InlineMessage::clear);
     connect(ui->signUpCheckBox, &QCheckBox::toggled, this, &SignInDialog::updateMode);
     connect(ui->serverEdit, &QLineEdit::textChanged, this, &SignInDialog::updatePlainHttpWarning);
@@ -66,6 +70,12 @@ void SignInDialog::showSwitchHint(const QString &username)
     growToFit(*this);
 }
 
+void SignInDialog::showEvent(QShowEvent *event)
+{
+    QDialog::showEvent(event);
+    resize(width(), layout()->totalHeightForWidth(width())); // The size hint of wrapped labels is too tall.
+}
+
 void SignInDialog::updateMode()
 {
     const bool signUp = ui->signUpCheckBox->isChecked();
@@ -75,6 +85,9 @@ void SignInDialog::updateMode()
         m_submitButton->setText(tr("Change Address"));
     ui->displayNameEdit->setVisible(signUp);
     ui->displayNameLabel->setVisible(signUp);
+    ui->confirmationEdit->setVisible(signUp);
+    ui->confirmationLabel->setVisible(signUp);
+    ui->passwordHintLabel->setVisible(!signUp);
     ui->errorMessage->clear();
     growToFit(*this);
 }
@@ -141,11 +154,14 @@ void SignInDialog::offerServerChange(const Account &account)
     box->open();
 }
 
-void SignInDialog::showError(const QString &text)
+void SignInDialog::showError(const QString &text, FormError::Field field)
 {
     setBusy(false);
-    ui->errorMessage->showError(text);
-    growToFit(*this);
+    QLineEdit *edit = field == FormError::Field::Username      ? ui->usernameEdit
+                      : field == FormError::Field::DisplayName ? ui->displayNameEdit
+                      : field == FormError::Field::Password    ? ui->passwordEdit
+                                                               : nullptr;
+    showFormError(*this, *ui->errorMessage, text, edit);
 }
 
 void SignInDialog::setSignedOutAccounts(const QList<SignedOutAccountSummary> &summaries)
@@ -236,6 +252,7 @@ void SignInDialog::setLastAccount(const Account &account)
 {
     if (account.isLocalOnly() || !ui->serverEdit->text().isEmpty())
         return;
+    ui->serverHintLabel->hide(); // The user already has a server.
     ui->serverEdit->setText(account.serverOrigin);
     ui->usernameEdit->setText(account.signedIn ? QString() : account.username);
     (account.signedIn ? ui->usernameEdit : ui->passwordEdit)->setFocus();
@@ -262,8 +279,7 @@ void SignInDialog::setBusy(bool busy)
 void SignInDialog::submit()
 {
     const auto showFieldError = [this](QLineEdit *field, const QString &text) {
-        showError(text);
-        field->setFocus();
+        showFormError(*this, *ui->errorMessage, text, field);
     };
     const QString origin = serverOriginFromText(ui->serverEdit->text());
     if (origin.isEmpty())
@@ -274,12 +290,13 @@ void SignInDialog::submit()
         return showFieldError(ui->usernameEdit, tr("Enter your username."));
     if (ui->passwordEdit->text().isEmpty())
         return showFieldError(ui->passwordEdit, tr("Enter your password."));
-    const qsizetype length = ui->passwordEdit->text().toUcs4().size();
-    if (length > maximumPasswordCodePoints ||
-        (ui->signUpCheckBox->isChecked() && length < minimumPasswordCodePoints))
-        return showFieldError(ui->passwordEdit, tr("The password must be between %1 and %2 characters long.")
-                                                    .arg(locale().toString(minimumPasswordCodePoints),
-                                                         locale().toString(maximumPasswordCodePoints)));
+    const bool isSignUp = ui->signUpCheckBox->isChecked();
+    if (const QString error = passwordLengthError(ui->passwordEdit->text(), isSignUp); !error.isEmpty())
+        return showFieldError(ui->passwordEdit, error);
+    if (const QString error =
+            passwordConfirmationError(ui->passwordEdit->text(), ui->confirmationEdit->text());
+        isSignUp && !error.isEmpty())
+        return showFieldError(ui->confirmationEdit, error);
     ui->errorMessage->clear();
     if (requiresPlainHttpConsent(QUrl(origin)) && origin != m_allowedPlainHttpOrigin)
         return confirmPlainHttp(origin);
@@ -288,7 +305,7 @@ void SignInDialog::submit()
     if (!m_movedAccountId.isEmpty()) {
         Q_EMIT serverChangeRequested(m_movedAccountId, origin, username, ui->passwordEdit->text(),
                                      ui->keepInFileCheckBox->isChecked());
-    } else if (ui->signUpCheckBox->isChecked()) {
+    } else if (isSignUp) {
         const QString displayName = ui->displayNameEdit->text().trimmed();
         Q_EMIT signUpRequested(origin, username, ui->passwordEdit->text(),
                                displayName.isEmpty() ? username : displayName,

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sync/core/account.h"
+#include "ui/account/formutils.h"
 
 #include <QDialog>
 
@@ -30,7 +31,8 @@ public:
 
     /// Explains that the data of the current account \p username remains after switching accounts.
     void showSwitchHint(const QString &username);
-    void showError(const QString &text);
+    /// Ends the busy state and shows \p text below \p field.
+    void showError(const QString &text, FormError::Field field = FormError::Field::None);
     /// Lists the accounts that have entries on this device. Clicking an account prefills the form.
     /// For an account that no longer exists, the dialog explains how to export the entries.
     void setSignedOutAccounts(const QList<SignedOutAccountSummary> &summaries);
@@ -54,6 +56,9 @@ Q_SIGNALS:
                                const QString &username, const QString &password, bool keepSessionInFile);
     /// Requests to remove the data of the signed-out \p account. The dialog has already closed.
     void removeDataRequested(const daybook::Account &account);
+
+protected:
+    void showEvent(QShowEvent *event) override;
 
 private:
     void updateMode();

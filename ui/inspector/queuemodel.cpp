@@ -13,11 +13,20 @@ namespace daybook {
 
 namespace {
 
+/// Unlike operationTypeText(), avoids the past tense, because the operation may be unsent.
+QString queuedTypeText(OperationType type)
+{
+    if (type == OperationType::Create)
+        return QueueModel::tr("Create", "operation type");
+    return type == OperationType::Update ? QueueModel::tr("Edit", "operation type")
+                                         : QueueModel::tr("Delete", "operation type");
+}
+
 QList<InspectorModel::Column> queueColumns()
 {
     return {
         {QueueModel::tr("Record"), {}},
-        {QueueModel::tr("Type"), operationTypeText(OperationType::Create)},
+        {QueueModel::tr("Type"), queuedTypeText(OperationType::Create)},
         //: The idempotency key of an operation.
         {QueueModel::tr("Key"), QStringLiteral("00000000")},
         {QueueModel::tr("State"), operationStateText(OperationState::RetryWaiting) + QLatin1StringView("MM")},
@@ -73,7 +82,7 @@ QString QueueModel::text(const Operation &operation, int column) const
         if (const auto &fields = operation.fields ? operation.fields : operation.base)
             return headlineText(operation.collection, *fields, m_trackers, QLocale());
         return operation.collection.name + u' ' + operation.recordId.toString();
-    case TypeColumn: return operationTypeText(operation.type);
+    case TypeColumn: return queuedTypeText(operation.type);
     case KeyColumn: return shortIdText(operation.id.uuid());
     case StateColumn:
         return operation.cancelRequested && isUnfinished(operation.state)

@@ -5,6 +5,7 @@
 #include "ui/presentation/timetext.h"
 
 #include <QJsonDocument>
+#include <QRegularExpression>
 
 namespace daybook {
 
@@ -24,6 +25,13 @@ QList<InspectorModel::Column> trafficColumns()
             {TrafficModel::tr("Status"), TrafficModel::tr("%1 replayed").arg(201) + "MM"_L1},
             {TrafficModel::tr("Duration"), preciseDurationText(Milliseconds(100))},
             {TrafficModel::tr("Fault"), u"lose-request"_s}};
+}
+
+/// Returns the resource that \p url addresses, such as "entries". The whole path does not fit the column.
+QString resourceText(const QUrl &url)
+{
+    static const QRegularExpression omitted(u"^.*/v1/(collections/)?|/records(?=/|$)|/[0-9a-f-]{36}$"_s);
+    return url.path().remove(omitted);
 }
 
 QString exchangeStatusText(const HttpExchange &exchange)
@@ -137,7 +145,7 @@ QVariant TrafficModel::cell(int row, int column, int role) const
             .toString(isToolTip ? u"yyyy-MM-dd HH:mm:ss.zzz" : u"HH:mm:ss");
     case RequestColumn:
         return QString::fromLatin1(exchange.method) + u' ' +
-               (isToolTip ? exchange.url.toString() : exchange.url.path());
+               (isToolTip ? exchange.url.toString() : resourceText(exchange.url));
     case KeyColumn: return exchangeKeyText(exchange.purpose);
     case StatusColumn: return exchangeStatusText(exchange);
     case DurationColumn: return exchange.duration ? preciseDurationText(*exchange.duration) : QString();

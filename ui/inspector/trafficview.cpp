@@ -72,7 +72,7 @@ void TrafficView::setupUi()
     splitter->setChildrenCollapsible(false);
     splitter->addWidget(m_table);
     splitter->addWidget(m_details);
-    splitter->setSizes({1000, 1500});
+    splitter->setSizes({1000, 1000});
     m_details->hide();
     auto *row = new QHBoxLayout;
     row->addWidget(m_detailsButton);

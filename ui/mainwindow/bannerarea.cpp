@@ -31,9 +31,19 @@ BannerArea::BannerArea(const MainWindowActions &actions, QWidget *parent)
     m_profileBanner = addBanner("profile", "second-device", m_profileLabel, new QWidget);
     m_profileBanner->setMinimumHeight(fontMetrics().height() * 2);
     m_signInBanner = addActionBanner("signInAgain", "sign-in",
-                                     tr("Your session has expired. Changes are saved on this device and will "
+                                     tr("Your session has ended. Changes are saved on this device and will "
                                         "be synced after you sign in."),
                                      tr("Sign In…"), actions.signIn);
+    m_keychainBanner = addActionBanner(
+        "keychain", "session",
+        tr("Your session cannot be read from the keychain. Unlock the keychain "
+           "and try again, or sign in from the Account menu. Changes are saved on this device."),
+        tr("Try Again"), actions.syncNow);
+    m_accountDisabledBanner =
+        addActionBanner("accountDisabled", "session",
+                        tr("The server administrator has disabled your account. Changes are kept on this "
+                           "device and will be sent after the account is enabled."),
+                        tr("Check Again"), actions.syncNow);
     m_certificateBanner = addActionBanner(
         "certificate", "session", tr("Syncing has stopped because the server’s certificate is not trusted."),
         tr("Review Certificate…"), actions.certificate);
@@ -95,7 +105,10 @@ QWidget *BannerArea::createReminderButtons()
 
 void BannerArea::setViewState(const ViewState &viewState)
 {
-    m_signInBanner->setVisible(viewState.connection == ViewState::Connection::SignInNeeded);
+    m_signInBanner->setVisible(viewState.connection == ViewState::Connection::SignInNeeded &&
+                               !viewState.isKeychainLocked);
+    m_keychainBanner->setVisible(viewState.isKeychainLocked);
+    m_accountDisabledBanner->setVisible(viewState.isAccountDisabled);
     m_certificateBanner->setVisible(viewState.untrustedCertificate.has_value());
     m_faultBanner->setViewState(viewState);
     m_invalidRecordsBanner->setCount(viewState.invalidRecordCount);

@@ -54,6 +54,8 @@ private:
 
     Banner *m_profileBanner = nullptr;
     Banner *m_signInBanner = nullptr;
+    Banner *m_keychainBanner = nullptr;
+    Banner *m_accountDisabledBanner = nullptr;
     Banner *m_certificateBanner = nullptr;
     Banner *m_problemBanner = nullptr;
     QLabel *m_profileLabel;

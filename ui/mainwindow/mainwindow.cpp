@@ -399,12 +399,12 @@ void MainWindow::syncFailed(const Error &error)
     m_message->showError(m_syncErrorText);
 }
 
-void MainWindow::signInFailed(const Error &error)
+void MainWindow::signInFailed(const FormError &error)
 {
     if (SignInDialog *dialog = m_dialogs->signInDialog())
-        dialog->showError(errorText(error));
+        dialog->showError(error.text, error.field);
     else
-        m_message->showError(errorText(error));
+        m_message->showError(error.text);
 }
 
 void MainWindow::askAboutCertificate(const ServerCertificate &certificate)
@@ -460,7 +460,7 @@ void MainWindow::showTokenRemovalWarning()
 void MainWindow::showRevocationWarning()
 {
     m_message->appendError(tr("The server did not confirm the sign-out, so the previous session may still "
-                              "be valid. To end it, ask the server administrator to reset the password."));
+                              "be valid. To end it, sign in and choose Account > Devices and API Tokens."));
 }
 
 void MainWindow::closeEvent(QCloseEvent *event)
@@ -558,7 +558,7 @@ void MainWindow::connectActions()
     connect(m_actions.undo, &QAction::triggered, this, &MainWindow::undoRequested);
     connect(m_actions.redo, &QAction::triggered, this, &MainWindow::redoRequested);
     connect(m_actions.syncNow, &QAction::triggered, this, [this] {
-        if (m_viewState.connection == ViewState::Connection::SignInNeeded)
+        if (m_viewState.connection == ViewState::Connection::SignInNeeded && !m_viewState.isKeychainLocked)
             signIn(m_viewState.account);
         else
             Q_EMIT syncNowRequested();
@@ -568,6 +568,8 @@ void MainWindow::connectActions()
     connect(m_actions.syncInspector, &QAction::triggered, this, &MainWindow::setInspectorVisible);
     connect(m_actions.signIn, &QAction::triggered, this, [this] { signIn(m_viewState.account); });
     connect(m_actions.switchAccount, &QAction::triggered, this, [this] { signIn({}); });
+    connect(m_actions.changePassword, &QAction::triggered, this, &MainWindow::passwordChangeRequested);
+    connect(m_actions.credentials, &QAction::triggered, this, &MainWindow::credentialsRequested);
     connect(m_actions.changeServer, &QAction::triggered, this, [this] {
         confirmLeave(tr("Change the server address now?"), tr("&Change Address"),
                      [this] { openSignInDialog(m_viewState.account, false, true); });

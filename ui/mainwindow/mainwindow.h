@@ -4,6 +4,7 @@
 #include "models/tracker/trackerlist.h"
 #include "sync/core/clock.h"
 #include "sync/record/conflict.h"
+#include "ui/account/formutils.h"
 #include "ui/mainwindow/mainwindowactions.h"
 #include "ui/mainwindow/notificationpolicy.h"
 #include "ui/presentation/viewstate.h"
@@ -128,7 +129,7 @@ public Q_SLOTS:
     /// Reports that background syncing is paused by \p error. See syncErrorText().
     void syncFailed(const daybook::Error &error);
     /// Shows \p error in the sign-in dialog, or in the window if the dialog is closed.
-    void signInFailed(const daybook::Error &error);
+    void signInFailed(const daybook::FormError &error);
     /// Asks whether to trust the \p certificate that made the sign-in fail.
     void askAboutCertificate(const daybook::ServerCertificate &certificate);
     /// Closes the sign-in dialog.
@@ -180,6 +181,8 @@ Q_SIGNALS:
     void trustRequested(const daybook::ServerCertificate &certificate);
     void syncNowRequested();
     void comparisonRequested();
+    void passwordChangeRequested();
+    void credentialsRequested(); ///< Requests the Devices and API Tokens dialog.
     void workOfflineRequested(bool offline);
     void signInRequested(const QString &serverOrigin, const QString &username, const QString &password,
                          bool keepSessionInFile);

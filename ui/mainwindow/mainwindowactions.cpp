@@ -150,6 +150,10 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
       switchAccount(createAction(
           window, "", Menus::tr("S&witch Account…"),
           Menus::tr("Sign in to another account and keep the data of this account on this device"))),
+      changePassword(createAction(window, "", Menus::tr("Change &Password…"),
+                                  Menus::tr("Change the password and sign out the other devices"))),
+      credentials(createAction(window, "", Menus::tr("&Devices and API Tokens…"),
+                               Menus::tr("Review and revoke the access to this account"))),
       changeServer(createAction(window, "", Menus::tr("Change Server &Address…"),
                                 Menus::tr("Keep syncing this account after its server has moved"))),
       moveLocalEntries(createAction(
@@ -223,6 +227,8 @@ void MainWindowActions::setObjectNames() const
     signIn->setObjectName(QStringLiteral("signInAction"));
     signOut->setObjectName(QStringLiteral("signOutAction"));
     switchAccount->setObjectName(QStringLiteral("switchAccountAction"));
+    changePassword->setObjectName(QStringLiteral("changePasswordAction"));
+    credentials->setObjectName(QStringLiteral("credentialsAction"));
     changeServer->setObjectName(QStringLiteral("changeServerAction"));
     moveLocalEntries->setObjectName(QStringLiteral("moveLocalEntriesAction"));
     certificate->setObjectName(QStringLiteral("certificateAction"));
@@ -263,8 +269,9 @@ void MainWindowActions::addMenus(QMainWindow *window)
     addMenu(Menus::tr("S&ync"), {{syncNow, workOffline},
                                  {resolveConflict, retry, sendAsNew, discard, copyDetails},
                                  {compareWithServer, syncInspector}});
-    accountMenu = addMenu(Menus::tr("&Account"),
-                          {{signIn, signOut, switchAccount}, {moveLocalEntries, changeServer, certificate}});
+    accountMenu = addMenu(Menus::tr("&Account"), {{signIn, signOut, switchAccount},
+                                                  {changePassword, credentials},
+                                                  {moveLocalEntries, changeServer, certificate}});
     addMenu(Menus::tr("&Help"), {{userGuide}, {about}});
 }
 
@@ -281,10 +288,9 @@ void MainWindowActions::updateForState(const ViewState &viewState)
     for (const auto page : {NotSynced, Errors, Conflicts})
         pageAction(page)->setEnabled(hasServer);
     signIn->setVisible(!hasServer || !viewState.account.signedIn || needsSignIn);
-    signOut->setVisible(hasServer);
-    switchAccount->setVisible(hasServer);
-    changeServer->setVisible(hasServer);
-    for (QAction *action : {signIn, signOut, switchAccount, changeServer})
+    for (QAction *action : {signOut, switchAccount, changePassword, credentials, changeServer})
+        action->setVisible(hasServer);
+    for (QAction *action : {signIn, signOut, switchAccount, changePassword, credentials, changeServer})
         action->setEnabled(!viewState.isTemporaryProfile);
     certificate->setVisible(viewState.untrustedCertificate.has_value());
     moveLocalEntries->setVisible(hasServer && viewState.localEntryCount > 0);

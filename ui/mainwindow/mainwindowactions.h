@@ -62,6 +62,8 @@ struct MainWindowActions
     QAction *signIn;
     QAction *signOut;
     QAction *switchAccount;
+    QAction *changePassword;
+    QAction *credentials;
     QAction *changeServer;
     QAction *moveLocalEntries;
     QAction *certificate;

@@ -18,10 +18,13 @@ bool hasNotificationCause(Notification notification, const ViewState &viewState)
     return false;
 }
 
-QString notificationText(Notification notification)
+QString notificationText(Notification notification, const ViewState &viewState)
 {
     switch (notification) {
-    case Notification::SignInAgain: return NotificationPolicy::tr("Sign in again to sync your entries.");
+    case Notification::SignInAgain:
+        return viewState.isKeychainLocked
+                   ? NotificationPolicy::tr("Unlock the keychain to sync your entries.")
+                   : NotificationPolicy::tr("Sign in again to sync your entries.");
     case Notification::NeedsAttention:
         return NotificationPolicy::tr("The server rejected a change. Open Daybook for details.");
     case Notification::Reminder: return {};
@@ -53,7 +56,8 @@ void NotificationPolicy::setViewState(const ViewState &viewState)
         const bool shouldShow = m_hasCause[i] && !hadCause && !isSuppressed && m_isEnabled;
         if (shouldShow || (m_isShown[i] && !m_hasCause[i])) {
             m_isShown[i] = shouldShow;
-            Q_EMIT notificationChanged(notification, shouldShow ? notificationText(notification) : QString());
+            Q_EMIT notificationChanged(notification,
+                                       shouldShow ? notificationText(notification, viewState) : QString());
         }
     }
 }

@@ -38,6 +38,10 @@ QString connectionText(ViewState::Connection connection)
 
 QString connectionText(const ViewState &viewState)
 {
+    if (viewState.isKeychainLocked)
+        return SyncStatusBar::tr("Keychain locked");
+    if (viewState.isAccountDisabled)
+        return SyncStatusBar::tr("Account disabled");
     if (viewState.isSingleStepping && viewState.connection != ViewState::Connection::WorkingOffline &&
         viewState.connection != ViewState::Connection::SignInNeeded)
         return connectionText(ViewState::Connection::Paused);
@@ -62,8 +66,8 @@ QString connectionToolTip(const ViewState &viewState)
 QColor connectionColor(const ViewState &viewState, const QPalette &palette)
 {
     using enum ViewState::Connection;
-    if (viewState.untrustedCertificate || viewState.connection == SignInNeeded ||
-        viewState.connection == Paused)
+    if (viewState.untrustedCertificate || viewState.isAccountDisabled ||
+        viewState.connection == SignInNeeded || viewState.connection == Paused)
         return severityColor(Severity::Error, palette);
     if (viewState.connection == Offline || viewState.connection == ServerNotResponding)
         return severityColor(Severity::Warning, palette);
@@ -136,7 +140,8 @@ QStringList announcementsFor(const ViewState &previous, const ViewState &current
     QStringList announcements;
     if (current.connection == SignInNeeded && previous.connection != SignInNeeded)
         announcements << connectionText(current);
-    if (current.untrustedCertificate && !previous.untrustedCertificate)
+    if ((current.untrustedCertificate && !previous.untrustedCertificate) ||
+        (current.isAccountDisabled && !previous.isAccountDisabled))
         announcements << connectionText(current);
     if (current.account.isLocalOnly() && !previous.account.isLocalOnly())
         announcements << accountText(current.account);

@@ -19,7 +19,8 @@ QLatin1StringView emblemFor(const ViewState &viewState)
 {
     if (viewState.connection == ViewState::Connection::SignInNeeded || viewState.untrustedCertificate)
         return QLatin1StringView("sign-in");
-    if (viewState.entryCounts.needAttention + viewState.entryCounts.conflicts > 0)
+    if (viewState.isAccountDisabled ||
+        viewState.entryCounts.needAttention + viewState.entryCounts.conflicts > 0)
         return QLatin1StringView("needs-attention");
     return viewState.queue.queued() > 0 ? pendingEmblem : QLatin1StringView();
 }

@@ -62,6 +62,11 @@ constexpr std::array problemTextRows = {
     ProblemTextRow{"ACCOUNT_MISMATCH",
                    QT_TRANSLATE_NOOP("ProblemText", "the session belongs to another account"),
                    QT_TRANSLATE_NOOP("ProblemText", "Sign in to the account that owns these entries.")},
+    ProblemTextRow{
+        "ACCOUNT_DISABLED",
+        QT_TRANSLATE_NOOP("ProblemText", "the server administrator has disabled the account"),
+        QT_TRANSLATE_NOOP("ProblemText",
+                          "Changes are kept on this device and will be sent after the account is enabled.")},
     ProblemTextRow{"REGISTRATION_CLOSED", QT_TRANSLATE_NOOP("ProblemText", "registration is closed"),
                    QT_TRANSLATE_NOOP("ProblemText", "Ask the server administrator for an account.")},
     ProblemTextRow{"ENTRY_NOT_FOUND",
@@ -248,6 +253,9 @@ QString errorText(const Error &error)
             "The server did not respond. Check the address and your connection, then try again.");
     case ErrorKind::Rejected: return rejectionText(error.code);
     case ErrorKind::Credentials:
+        if (error.code == QLatin1StringView("KEYCHAIN_LOCKED"))
+            return ErrorText::tr(
+                "Your session cannot be read from the keychain. Unlock the keychain and try again.");
         if (error.code == QLatin1StringView("UNAUTHENTICATED"))
             return ErrorText::tr("Your session has expired. Sign in again.");
         return error.code.isEmpty() ? ErrorText::tr("The session cannot be saved or loaded on this device.")

@@ -117,10 +117,19 @@ SyncBlocker syncBlockerFor(const ViewState &viewState)
                 SyncBadge::tr("Turn off Work Offline to resume syncing."),
                 {},
                 true};
-    case SignInNeeded: return {SyncBadge::tr("you need to sign in again"), {}, {}, true};
+    case SignInNeeded:
+        return {viewState.isKeychainLocked ? SyncBadge::tr("the keychain is locked")
+                                           : SyncBadge::tr("you need to sign in again"),
+                {},
+                {},
+                true};
     case Paused: return pauseBlocker(viewState);
     case NoAccount: return {};
     default: break;
+    }
+    if (viewState.isAccountDisabled) {
+        const ProblemText description = problemText(QStringLiteral("ACCOUNT_DISABLED"));
+        return {description.reason, description.advice, {}, true};
     }
     if (viewState.isSingleStepping)
         return {SyncBadge::tr("syncing is paused in the Sync Inspector"),

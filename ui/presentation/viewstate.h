@@ -29,6 +29,8 @@ struct ViewState
     Account account;
     Connection connection = Connection::Unknown;
     std::optional<ServerCertificate> untrustedCertificate; ///< Set if this certificate blocks syncing.
+    bool isKeychainLocked = false;  ///< The connection is SignInNeeded, but unlocking may suffice.
+    bool isAccountDisabled = false; ///< The server rejects all requests until the account is enabled.
     bool isBusy = false;
     bool isBulkEditRunning = false; ///< Quitting would interrupt a bulk edit.
     qint64 receivedCount = 0;       ///< Entries received so far by a pull that has more pages; otherwise 0.

@@ -23,11 +23,6 @@ public:
     explicit TrackerActions(QWidget *window);
 
     QAction *newAction() const { return m_newAction; }
-    QAction *editAction() const { return m_editAction; }
-    QAction *renameAction() const { return m_renameAction; }
-    QAction *mergeAction() const { return m_mergeAction; }
-    QAction *archiveAction() const { return m_archiveAction; } ///< also unarchives
-    QAction *deleteAction() const { return m_deleteAction; }
     /// Returns the actions that apply to the current tracker, in menu order and with separators.
     QList<QAction *> currentTrackerActions() const;
 

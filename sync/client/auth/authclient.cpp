@@ -36,27 +36,6 @@ Account toAccount(const QString &origin, const AccountResource &resource)
     return account;
 }
 
-Error toAuthError(const QString &origin, const TransportReply &reply)
-{
-    const ClassifiedResponse response = classifyFailure(reply, SystemClock().now());
-    const QString code = response.outcome.errorCode;
-    switch (response.kind) {
-    case ClassifiedResponse::Kind::SessionExpired:
-        return {ErrorKind::Credentials, response.outcome.errorDetail, code};
-    case ClassifiedResponse::Kind::Rejected: return {ErrorKind::Rejected, response.outcome.errorDetail, code};
-    default:
-        return {ErrorKind::Network,
-                QStringLiteral("no valid response from %1: %2").arg(origin, response.outcome.errorDetail),
-                code};
-    }
-}
-
-bool isServerSuccess(const TransportReply &reply)
-{
-    return reply.completion == TransportReply::Completion::Complete && reply.status >= 200 &&
-           reply.status < 300 && hasProtocolHeader(reply);
-}
-
 bool isTokenRejected(const TransportReply &reply)
 {
     return classifyFailure(reply, SystemClock().now()).kind == ClassifiedResponse::Kind::SessionExpired;
@@ -68,6 +47,12 @@ TransportRequest withSignOutTimeout(TransportRequest request)
     request.timeout = std::chrono::milliseconds(2500);
     return request;
 }
+
+/// Takes the place of a request that was not sent. Destroying it cancels the calls queued for its context.
+struct QueuedCall final : TransportCall
+{
+    QObject context;
+};
 
 } // namespace
 
@@ -163,17 +148,19 @@ void AuthClient::refreshAndSignOut(const QString &origin, const QString &refresh
 
 void AuthClient::fail(const QString &origin, const TransportReply &reply)
 {
+    const AccountError error = AccountError::fromReply(origin, reply); // A slot may invalidate origin.
     if (reply.untrustedCertificate)
         Q_EMIT certificateUntrusted(*reply.untrustedCertificate);
-    Q_EMIT failed(toAuthError(origin, reply));
+    Q_EMIT failed(error);
 }
 
 /// Emits failed() from the event loop, like the result of a request.
 void AuthClient::failLater(const Error &error)
 {
-    d->call.reset();
+    auto call = std::make_unique<QueuedCall>();
     QMetaObject::invokeMethod(
-        this, [this, error] { Q_EMIT failed(error); }, Qt::QueuedConnection);
+        &call->context, [this, error] { Q_EMIT failed(error); }, Qt::QueuedConnection);
+    d->call = std::move(call);
 }
 
 } // namespace daybook

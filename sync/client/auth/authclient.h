@@ -1,5 +1,6 @@
 #pragma once
 
+#include "sync/client/auth/accounterror.h"
 #include "sync/client/auth/tokenstore.h"
 #include "sync/client/network/transport.h"
 #include "sync/client/network/trustedcertificates.h"
@@ -55,7 +56,7 @@ Q_SIGNALS:
     void signedOut();
     /// Emitted before failed() if the request was not sent because \p certificate is not trusted.
     void certificateUntrusted(const daybook::ServerCertificate &certificate);
-    void failed(const daybook::Error &error);
+    void failed(const daybook::AccountError &error);
 
 private:
     void refreshAndSignOut(const QString &origin, const QString &refreshToken);

@@ -104,9 +104,17 @@ void CredentialStore::load(std::function<void(Result<std::optional<TokenPair>>)>
         return;
     }
     m_scope.keychain.read(this, m_key, [this, callback = std::move(callback)](const KeychainResult &result) {
-        if (result.ok)
+        if (result.ok) {
             createKeychainMarker();
-        callback(result.ok ? deserializeTokens(result.secret, m_scope.serverAccountId) : std::nullopt);
+            callback(deserializeTokens(result.secret, m_scope.serverAccountId));
+        } else if (QFileInfo::exists(keychainMarkerPath())) {
+            callback(Error{ErrorKind::Credentials,
+                           QStringLiteral("The session cannot be read from the keychain. Unlock the keychain "
+                                          "and try again, or sign in again."),
+                           keychainLockedCode});
+        } else {
+            callback(std::optional<TokenPair>());
+        }
     });
 }
 
@@ -123,6 +131,8 @@ void CredentialStore::store(const TokenPair &tokens, std::function<void(Result<v
                                } else if (m_scope.isFileAllowed || usesFile()) {
                                    const auto stored = storeInFile(tokens);
                                    m_persistent = stored.has_value();
+                                   if (stored) // load() would prefer older tokens in memory.
+                                       m_scope.memory->setTokens(std::nullopt);
                                    callback(stored);
                                } else {
                                    m_scope.memory->setTokens(tokens);

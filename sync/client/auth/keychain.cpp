@@ -2,14 +2,19 @@
 
 #include <QCoreApplication>
 #include <QThread>
+#include <QTimer>
 
 #include <memory>
+#include <utility>
 
 #include <qt6keychain/keychain.h>
 
 namespace daybook {
 
 namespace {
+
+/// Limits the wait for an unlock prompt, which may not be visible if the process runs from cron or over SSH.
+constexpr std::chrono::seconds keychainTimeout{30};
 
 /// Delivers a result from the main thread to the thread that made the request.
 class KeychainRelay final : public QObject
@@ -19,8 +24,19 @@ class KeychainRelay final : public QObject
 public:
     KeychainRelay() { moveToThread(QCoreApplication::instance()->thread()); }
 
+    /// Emits finished() for the first result only. A job cannot be canceled, so it may finish after the
+    /// timeout.
+    void finish(const KeychainResult &result)
+    {
+        if (!std::exchange(m_isFinished, true))
+            Q_EMIT finished(result);
+    }
+
 Q_SIGNALS:
     void finished(const daybook::KeychainResult &result);
+
+private:
+    bool m_isFinished = false;
 };
 
 /// Runs the job that \p makeJob creates on the main thread. \p readSecret extracts the secret from a
@@ -35,8 +51,9 @@ void runKeychainJob(QObject *context, const KeychainCallback &callback, const Ma
         auto *job = makeJob();
         QObject::connect(job, &QKeychain::Job::finished, job, [relay, job, readSecret] {
             const bool ok = job->error() == QKeychain::NoError;
-            Q_EMIT relay->finished({ok, ok ? readSecret(*job) : QByteArray()});
+            relay->finish({ok, ok ? readSecret(*job) : QByteArray()});
         });
+        QTimer::singleShot(keychainTimeout, job, [relay] { relay->finish({}); });
         job->start();
     };
     QMetaObject::invokeMethod(QCoreApplication::instance(), run, Qt::QueuedConnection);

@@ -8,8 +8,8 @@
 
 namespace daybook {
 
-/// The result of a keychain operation. `ok` is false if the keychain is unavailable or locked, or if the key
-/// does not exist.
+/// The result of a keychain operation. `ok` is false if the keychain is unavailable or locked, if the key
+/// does not exist, or if the operation takes more than 30 seconds.
 struct KeychainResult
 {
     bool ok = false;

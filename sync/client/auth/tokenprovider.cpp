@@ -22,8 +22,7 @@ constexpr Milliseconds recentRefreshPeriod = std::chrono::minutes(1);
 
 std::optional<SessionResource> decodeRefreshReply(const TransportReply &reply)
 {
-    const bool isSuccess = reply.completion == TransportReply::Completion::Complete && reply.status == 200;
-    return isSuccess && hasProtocolHeader(reply) ? decodeSession(reply.body) : std::nullopt;
+    return isServerSuccess(reply) && reply.status == 200 ? decodeSession(reply.body) : std::nullopt;
 }
 
 } // namespace

@@ -179,4 +179,15 @@ TransportRequest signOutRequest(const QString &serverOrigin, const QString &acce
     return result;
 }
 
+TransportRequest accountManagementRequest(const Account &account, const QByteArray &method,
+                                          const QByteArray &path, const QByteArray &json,
+                                          const QString &accessToken)
+{
+    TransportRequest result = accountRequest(account, method, path, accessToken);
+    if (!json.isEmpty())
+        setBody(result, json);
+    result.purpose.kind = RequestPurpose::Kind::Account;
+    return result;
+}
+
 } // namespace daybook

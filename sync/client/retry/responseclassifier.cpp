@@ -19,13 +19,10 @@ using Kind = ClassifiedResponse::Kind;
 using Completion = TransportReply::Completion;
 
 constexpr qsizetype maxErrorDetailLength = 500;
+/// The interval between probes of a disabled account, unless the response has a Retry-After header.
+constexpr Milliseconds disabledAccountRetryDelay = std::chrono::minutes(1);
 
 bool isReplayed(const TransportReply &reply) { return reply.header(header::idempotentReplayed) == "true"; }
-
-bool isSuccess(const TransportReply &reply)
-{
-    return reply.completion == Completion::Complete && reply.status >= 200 && reply.status < 300;
-}
 
 /// Returns true for statuses that pause the account, whether they come from the server or from a gateway.
 bool isThrottlingStatus(int status)
@@ -144,13 +141,6 @@ std::optional<ClassifiedResponse> classifyServerError(const TransportReply &repl
                              unknown->retryable);
 }
 
-std::optional<Problem> decodeServerProblem(const TransportReply &reply, const Collection &collection = {})
-{
-    if (reply.completion != Completion::Complete || !hasProtocolHeader(reply))
-        return std::nullopt;
-    return decodeProblem(reply.body, reply.status, collection);
-}
-
 ClassifiedResponse classifyError(const TransportReply &reply, const std::optional<Problem> &problem,
                                  Instant now)
 {
@@ -164,13 +154,16 @@ ClassifiedResponse classifyError(const TransportReply &reply, const std::optiona
     const std::optional<Milliseconds> delay = retryAfter(reply, now);
     const std::optional<ClassifiedResponse> rejection = classifyServerError(reply, problem);
     const bool inProgress = problem && problem->code == ProblemCode::OperationInProgress;
-    if (inProgress || isThrottlingStatus(reply.status) || (rejection && delay)) {
+    const bool isDisabled = problem && problem->code == ProblemCode::AccountDisabled;
+    if (inProgress || isDisabled || isThrottlingStatus(reply.status) || (rejection && delay)) {
         ClassifiedResponse deferred = rejection ? *rejection : unexpectedResponse(reply);
         deferred.kind = inProgress ? Kind::InProgress : Kind::Throttled;
         deferred.outcome.result = AttemptResult::Deferred;
-        deferred.outcome.countsTowardBackoff = true;
+        deferred.outcome.countsTowardBackoff = !isDisabled;
         if (delay > Milliseconds(0))
             deferred.retryAfter = delay;
+        else if (isDisabled)
+            deferred.retryAfter = disabledAccountRetryDelay;
         return deferred;
     }
     return rejection ? *rejection : unexpectedResponse(reply);
@@ -374,14 +367,27 @@ ClassifiedResponse asBatchRejected(ClassifiedResponse response)
 
 std::optional<ChangePage> parseChangePage(const Schema &schema, const TransportReply &reply)
 {
-    const bool isSuccess = reply.completion == TransportReply::Completion::Complete && reply.status == 200;
-    auto page = isSuccess && hasProtocolHeader(reply) ? decodeChangePage(schema, reply.body) : std::nullopt;
+    auto page =
+        isServerSuccess(reply) && reply.status == 200 ? decodeChangePage(schema, reply.body) : std::nullopt;
     const bool makesNoProgress =
         page && (page->nextCursor.isEmpty() || (page->hasMore && page->changes.empty()));
     return makesNoProgress ? std::nullopt : std::move(page);
 }
 
 bool hasProtocolHeader(const TransportReply &reply) { return reply.header(header::protocol).has_value(); }
+
+bool isServerSuccess(const TransportReply &reply)
+{
+    return reply.completion == Completion::Complete && reply.status >= 200 && reply.status < 300 &&
+           hasProtocolHeader(reply);
+}
+
+std::optional<Problem> decodeServerProblem(const TransportReply &reply, const Collection &collection)
+{
+    if (reply.completion != Completion::Complete || !hasProtocolHeader(reply))
+        return std::nullopt;
+    return decodeProblem(reply.body, reply.status, collection);
+}
 
 Checkpoint responseCheckpoint(const TransportReply &reply)
 {
@@ -406,7 +412,7 @@ ClassifiedResponse classifyResponse(const Operation &operation, const TransportR
 {
     if (operation.cancelRequested)
         return classifyReceipt(operation, reply, now);
-    if (isSuccess(reply) && hasProtocolHeader(reply)) {
+    if (isServerSuccess(reply)) {
         if (const std::optional<ServerState> serverState = acknowledgedState(operation, reply))
             return acknowledgedResponse(Kind::Acknowledged, reply, serverState);
     }
@@ -421,7 +427,7 @@ ClassifiedResponse classifyResponse(const Operation &operation, const TransportR
 
 QList<ClassifiedResponse> classifyBatch(const QList<Lease> &leases, const TransportReply &reply, Instant now)
 {
-    const bool isServerResponse = isSuccess(reply) && reply.status == 200 && hasProtocolHeader(reply);
+    const bool isServerResponse = isServerSuccess(reply) && reply.status == 200;
     const auto results = isServerResponse ? decodeBatchResults(reply.body) : std::nullopt;
     if (!results) {
         const ClassifiedResponse failure = classifyFailure(reply, now);
@@ -448,8 +454,7 @@ QList<ClassifiedResponse> classifyBatch(const QList<Lease> &leases, const Transp
 
 ClassifiedResponse classifyReceipt(const Operation &operation, const TransportReply &reply, Instant now)
 {
-    const bool isServerResponse = isSuccess(reply) && hasProtocolHeader(reply);
-    const std::optional<Receipt> receipt = isServerResponse ? decodeReceipt(reply.body) : std::nullopt;
+    const std::optional<Receipt> receipt = isServerSuccess(reply) ? decodeReceipt(reply.body) : std::nullopt;
     if (receipt && receipt->recordId == operation.recordId && receipt->operationType == operation.type) {
         if (isPossibleSuccess(operation, receipt->status, receipt->version)) {
             ClassifiedResponse success = acknowledgedResponse(

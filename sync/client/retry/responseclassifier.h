@@ -75,5 +75,9 @@ std::optional<ChangePage> parseChangePage(const Schema &schema, const TransportR
 
 /// Returns true if \p reply has the Daybook-Protocol header, which distinguishes it from a proxy's response.
 bool hasProtocolHeader(const TransportReply &reply);
+/// Returns true if \p reply is a complete 2xx response from a Daybook server.
+bool isServerSuccess(const TransportReply &reply);
+/// Returns the problem in \p reply if it is a complete response from a Daybook server. See decodeProblem().
+std::optional<Problem> decodeServerProblem(const TransportReply &reply, const Collection &collection = {});
 
 } // namespace daybook

@@ -19,13 +19,10 @@ Decoded<T> decodeJsonBody(const ServerRequest &request, Decoded<T> (*decode)(con
 } // namespace
 
 AccountController::AccountController(TransactionExecutor &executor, Authenticator &authenticator,
-                                     AccountService &accounts, const Clock &clock,
-                                     std::chrono::seconds accessTokenLifetime)
+                                     AccountService &accounts, const Clock &clock)
     : m_executor(executor),
       m_authenticator(authenticator),
       m_accounts(accounts),
-      m_clock(clock),
-      m_accessTokenLifetime(accessTokenLifetime),
       m_passwordWorker(clock)
 {
 }
@@ -56,7 +53,7 @@ void AccountController::refresh(const ServerRequest &request, ResponseCallback r
     if (const auto *problem = std::get_if<Problem>(&token))
         return respond(problemResponse(*problem));
     const auto rotate = [this, token = std::get<QString>(token)](Transaction &transaction) {
-        const Decoded<SessionResource> session = sessions(transaction).refresh(token);
+        const Decoded<SessionResource> session = m_authenticator.sessions(transaction).refresh(token);
         if (const auto *problem = std::get_if<Problem>(&session))
             return problemResponse(*problem);
         return jsonResponse(200, encodeSession(std::get<SessionResource>(session)));
@@ -71,11 +68,13 @@ void AccountController::refresh(const ServerRequest &request, ResponseCallback r
 void AccountController::signOut(const ServerRequest &request, ResponseCallback respond)
 {
     const auto revokeSession = [this](Transaction &transaction, const Actor &actor) {
-        sessions(transaction).revoke(actor.sessionId);
+        m_authenticator.sessions(transaction).revoke(actor.sessionId);
         return ServerResponse{204, {}, {}, {}};
     };
     m_executor.write(
-        makeTask(m_authenticator.withAuthAndRateLimit(request, AccountHeader::Optional, revokeSession),
+        makeTask(m_authenticator.withAuthAndRateLimit(
+                     request, {.accountHeader = AccountHeader::Optional, .allowsDisabledAccount = true},
+                     revokeSession),
                  std::move(respond)));
 }
 
@@ -103,8 +102,66 @@ void AccountController::changePassword(const ServerRequest &request, ResponseCal
                 respond(withAccountHeader(std::move(response), actor->account.accountId.toLatin1()));
             });
     };
-    m_executor.read(makeTask(m_authenticator.withAuthAndRateLimit(request, AccountHeader::Optional, identify),
-                             onAuthenticated));
+    m_executor.read(deviceTask(request, identify, onAuthenticated));
+}
+
+void AccountController::listCredentials(CredentialKind kind, const ServerRequest &request,
+                                        ResponseCallback respond)
+{
+    const auto list = [this, kind](Transaction &transaction, const Actor &actor) {
+        return jsonResponse(200, encodeCredentials(credentials(transaction, actor, kind)));
+    };
+    m_executor.read(deviceTask(request, list, std::move(respond)));
+}
+
+void AccountController::revokeCredential(CredentialKind kind, const QString &id, const ServerRequest &request,
+                                         ResponseCallback respond)
+{
+    const auto revoke = [this, kind, id](Transaction &transaction, const Actor &actor) {
+        const QList<Credential> owned = credentials(transaction, actor, kind);
+        if (std::ranges::find(owned, id, &Credential::id) == owned.end())
+            return problemResponse(
+                {ProblemCode::NotFound,
+                 QStringLiteral(
+                     "This account has no such device or token. It may already have been revoked.")});
+        m_authenticator.sessions(transaction).revokeCredential(id);
+        return ServerResponse{204, {}, {}, {}};
+    };
+    m_executor.write(deviceTask(request, revoke, std::move(respond)));
+}
+
+void AccountController::createApiToken(const ServerRequest &request, ResponseCallback respond)
+{
+    const auto create = [this, decoded = decodeJsonBody(request, decodeApiTokenRequest)](
+                            Transaction &transaction, const Actor &actor) {
+        if (const auto *problem = std::get_if<Problem>(&decoded))
+            return problemResponse(*problem);
+        const Decoded<NewApiToken> token = m_authenticator.sessions(transaction)
+                                               .createApiToken(actor.id, std::get<ApiTokenRequest>(decoded));
+        if (const auto *problem = std::get_if<Problem>(&token))
+            return problemResponse(*problem);
+        return jsonResponse(201, encodeNewApiToken(std::get<NewApiToken>(token)));
+    };
+    m_executor.write(deviceTask(request, create, std::move(respond)));
+}
+
+QList<Credential> AccountController::credentials(Transaction &transaction, const Actor &actor,
+                                                 CredentialKind kind) const
+{
+    QList<Credential> owned = m_authenticator.sessions(transaction).list(actor.id, actor.sessionId);
+    owned.removeIf([kind](const Credential &credential) {
+        return (credential.scope == AccessScope::Device) != (kind == CredentialKind::Device);
+    });
+    return owned;
+}
+
+TransactionExecutor::Task AccountController::deviceTask(const ServerRequest &request,
+                                                        Authenticator::ActorHandler handler,
+                                                        ResponseCallback respond)
+{
+    return makeTask(
+        m_authenticator.withAuthAndRateLimit(request, {AccountHeader::Optional}, std::move(handler)),
+        std::move(respond));
 }
 
 } // namespace daybook::server

@@ -6,34 +6,39 @@
 
 namespace daybook::server {
 
-/// Handles the account and session endpoints.
+/// Selects the devices or the API tokens of an account.
+enum class CredentialKind { Device, ApiToken };
+
+/// Handles the account, session and API token endpoints.
 ///
 /// Thread-safe. Call stop() before destroying the executor. The controller must outlive the executor.
 class AccountController
 {
 public:
     AccountController(TransactionExecutor &executor, Authenticator &authenticator, AccountService &accounts,
-                      const Clock &clock, std::chrono::seconds accessTokenLifetime);
+                      const Clock &clock);
 
     void signUp(const ServerRequest &request, ResponseCallback respond);
     void signIn(const ServerRequest &request, ResponseCallback respond);
     void refresh(const ServerRequest &request, ResponseCallback respond);
     void signOut(const ServerRequest &request, ResponseCallback respond);
     void changePassword(const ServerRequest &request, ResponseCallback respond);
+    void listCredentials(CredentialKind kind, const ServerRequest &request, ResponseCallback respond);
+    void revokeCredential(CredentialKind kind, const QString &id, const ServerRequest &request,
+                          ResponseCallback respond);
+    void createApiToken(const ServerRequest &request, ResponseCallback respond);
     /// Stops the password worker. Queued and later password checks fail with 503.
     void stop() { m_passwordWorker.stop(); }
 
 private:
-    SessionRepository sessions(Transaction &transaction) const
-    {
-        return {transaction, m_clock.now(), m_accessTokenLifetime};
-    }
+    QList<Credential> credentials(Transaction &transaction, const Actor &actor, CredentialKind kind) const;
+    /// Returns a task that runs \p handler if \p request comes from a signed-in device.
+    TransactionExecutor::Task deviceTask(const ServerRequest &request, Authenticator::ActorHandler handler,
+                                         ResponseCallback respond);
 
     TransactionExecutor &m_executor;
     Authenticator &m_authenticator;
     AccountService &m_accounts;
-    const Clock &m_clock;
-    const std::chrono::seconds m_accessTokenLifetime;
     PasswordWorker m_passwordWorker;
 };
 

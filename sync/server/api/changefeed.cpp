@@ -146,10 +146,10 @@ void ChangeFeed::check(const PollPointer &poll, Pass pass)
             poll->advanceTo(page.nextCursor);
         return jsonResponse(200, encodeChangePage(page));
     };
-    const auto handler =
-        pass == Pass::First
-            ? m_authenticator.withAuthAndRateLimit(poll->request, AccountHeader::Optional, findPage)
-            : m_authenticator.withAuth(poll->request, AccountHeader::Optional, findPage);
+    const AccessRule rule{AccountHeader::Optional, AccessScope::ReadOnly};
+    const auto handler = pass == Pass::First
+                             ? m_authenticator.withAuthAndRateLimit(poll->request, rule, findPage)
+                             : m_authenticator.withAuth(poll->request, rule, findPage);
     const auto run = [poll, handler](Transaction &transaction) {
         poll->isCheckQueued.clear();
         return handler(transaction);

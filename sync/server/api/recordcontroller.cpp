@@ -1,12 +1,16 @@
 #include "sync/server/api/recordcontroller.h"
 
 #include "sync/core/logging.h"
+#include "sync/core/random.h"
 #include "sync/protocol/endpoints.h"
+#include "sync/protocol/fieldcodec.h"
 #include "sync/server/api/batch.h"
 #include "sync/server/common/crypto.h"
 #include "sync/server/common/onceresponder.h"
 #include "sync/server/common/response.h"
 #include "sync/testhooks/failpoint.h"
+
+#include <QCryptographicHash>
 
 namespace daybook::server {
 namespace {
@@ -34,8 +38,9 @@ void RecordController::respondIfAuthenticated(const ServerRequest &request,
                                               const ResponseFactory &makeResponse, ResponseCallback respond)
 {
     const auto handler = [makeResponse](Transaction &, const Actor &) { return makeResponse(); };
-    m_executor.read(makeTask(m_authenticator.withAuthAndRateLimit(request, AccountHeader::Required, handler),
-                             std::move(respond)));
+    m_executor.read(
+        makeTask(m_authenticator.withAuthAndRateLimit(request, {AccountHeader::Required}, handler),
+                 std::move(respond)));
 }
 
 ResponseCallback RecordController::trackInFlight(const QByteArrayList &ids, const ServerRequest &request,
@@ -98,7 +103,7 @@ void RecordController::handleOperation(OperationType type, const Route &route, c
                           << shortHash(operation->id);
         respond(std::move(response));
     };
-    submitWrite(request, m_authenticator.withAuthAndRateLimit(request, AccountHeader::Required, execute),
+    submitWrite(request, m_authenticator.withAuthAndRateLimit(request, {AccountHeader::Required}, execute),
                 trackInFlight({operation->id}, request, inProgressResponse, std::move(onCommitted)));
 }
 
@@ -132,7 +137,58 @@ void RecordController::handleBatch(const ServerRequest &request, ResponseCallbac
                 m_metrics.recordOperation(type, operationResponse);
         next(std::move(response));
     };
-    submitWrite(request, m_authenticator.withAuth(request, AccountHeader::Required, execute), recordMetrics);
+    submitWrite(request, m_authenticator.withAuth(request, {AccountHeader::Required}, execute),
+                recordMetrics);
+}
+
+void RecordController::handleDraft(const DraftDecoder &decode, const ServerRequest &request,
+                                   ResponseCallback respond)
+{
+    const auto unsupported = checkJsonContent(request);
+    const auto accountId = std::make_shared<QByteArray>();
+    const auto execute = [this, accountId, key = parseIdempotencyKey(request),
+                          draft = unsupported ? *unsupported : decode(request.body)](Transaction &transaction,
+                                                                                     const Actor &actor) {
+        for (const Problem *problem : {std::get_if<Problem>(&key), std::get_if<Problem>(&draft)})
+            if (problem != nullptr)
+                return problemResponse(*problem);
+        *accountId = actor.account.accountId.toLatin1();
+        return executeDraft(transaction, actor, std::get<QByteArray>(key), std::get<RecordDraft>(draft));
+    };
+    const auto onCommitted = [this, accountId, respond = std::move(respond)](ServerResponse response) {
+        failpoint(Failpoint::ServerCommitted);
+        m_metrics.recordOperation(OperationType::Create, response);
+        if (response.status < 300)
+            m_changes.notifyChanged(*accountId);
+        respond(std::move(response));
+    };
+    submitWrite(request,
+                m_authenticator.withAuthAndRateLimit(request, {AccountHeader::Optional, AccessScope::AddOnly},
+                                                     execute),
+                onCommitted);
+}
+
+ServerResponse RecordController::executeDraft(Transaction &transaction, const Actor &actor,
+                                              const QByteArray &key, const RecordDraft &draft) const
+{
+    SystemRandom random;
+    // Two sensors may both use the date as their key. The separator is not a valid character in a key, so a
+    // token cannot address the operations of devices either.
+    RecordOperation operation{
+        .id = shortHash(actor.sessionName.toUtf8()) + '#' + key,
+        .collection = draft.collection,
+        .request = {.id = RecordId::timeOrdered(random, m_clock.now())},
+        .fingerprint = QCryptographicHash::hash(encodeFields(draft.requested), QCryptographicHash::Sha256)};
+    const RecordRepository records(transaction, m_schema, actor.id);
+    const Decoded<Fields> fields = draft.complete(
+        {m_clock.now(), actor.timeZone, [&records](const QString &name) { return records.all(name); }});
+    // A retry is replayed even if the draft can no longer be completed.
+    if (const auto *problem = std::get_if<Problem>(&fields))
+        return gate(transaction, actor).execute(operation, *problem).response;
+    operation.request.fields = std::get<Fields>(fields);
+    return gate(transaction, actor)
+        .execute(operation, checkRecordRequest(draft.collection, operation.request))
+        .response;
 }
 
 /// Queues \p handler so that writes with the same access token run one at a time. With PostgreSQL, they would
@@ -151,7 +207,8 @@ void RecordController::handleRead(const Route &route, const ServerRequest &reque
         return readRecord(RecordRepository(transaction, m_schema, actor.id), route.collection,
                           route.recordId);
     };
-    m_executor.read(makeTask(m_authenticator.withAuthAndRateLimit(request, AccountHeader::Optional, handler),
+    m_executor.read(makeTask(m_authenticator.withAuthAndRateLimit(
+                                 request, {AccountHeader::Optional, AccessScope::ReadOnly}, handler),
                              std::move(respond)));
 }
 
@@ -176,7 +233,7 @@ void RecordController::submitGateCall(GateCall call, AccountHeader accountHeader
             return problemResponse(*problem);
         return (gate(transaction, actor).*call)(std::get<QByteArray>(key));
     };
-    submitWrite(request, m_authenticator.withAuthAndRateLimit(request, accountHeader, handler),
+    submitWrite(request, m_authenticator.withAuthAndRateLimit(request, {accountHeader}, handler),
                 std::move(respond));
 }
 

@@ -5,6 +5,7 @@
 #include "sync/server/api/router.h"
 #include "sync/server/common/metrics.h"
 #include "sync/server/records/idempotencygate.h"
+#include "sync/server/records/recorddraft.h"
 
 namespace daybook::server {
 
@@ -22,6 +23,8 @@ public:
     void handleOperation(OperationType type, const Route &route, const ServerRequest &request,
                          ResponseCallback respond);
     void handleBatch(const ServerRequest &request, ResponseCallback respond);
+    /// Creates a record from the draft that \p decode returns for the body of \p request.
+    void handleDraft(const DraftDecoder &decode, const ServerRequest &request, ResponseCallback respond);
     void handleRead(const Route &route, const ServerRequest &request, ResponseCallback respond);
     void handleReceipt(const ServerRequest &request, ResponseCallback respond);
     void handleWithdraw(const ServerRequest &request, ResponseCallback respond);
@@ -33,6 +36,8 @@ private:
     /// Responds with the result of \p makeResponse if \p request passes authentication and the rate limit.
     void respondIfAuthenticated(const ServerRequest &request, const ResponseFactory &makeResponse,
                                 ResponseCallback respond);
+    ServerResponse executeDraft(Transaction &transaction, const Actor &actor, const QByteArray &key,
+                                const RecordDraft &draft) const;
     void submitWrite(const ServerRequest &request, TransactionalHandler handler, ResponseCallback respond);
     void submitGateCall(GateCall call, AccountHeader accountHeader, const ServerRequest &request,
                         ResponseCallback respond);

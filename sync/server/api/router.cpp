@@ -14,7 +14,7 @@ struct RouteDefinition
 {
     const char *method;
     const char *path; ///< null for the records of a collection
-    bool hasRecordId; ///< the path is followed by a record ID
+    bool hasId;       ///< the path is followed by the ID of a record or a Credential
     Endpoint endpoint;
 };
 
@@ -24,6 +24,12 @@ constexpr std::array routeTable = {
     RouteDefinition{"POST", path::sessions, false, Endpoint::SignIn},
     RouteDefinition{"POST", path::sessionRefresh, false, Endpoint::Refresh},
     RouteDefinition{"DELETE", path::currentSession, false, Endpoint::SignOut},
+    RouteDefinition{"GET", path::sessions, false, Endpoint::ListDevices},
+    RouteDefinition{"DELETE", path::sessions, true, Endpoint::RevokeDevice},
+    RouteDefinition{"GET", path::tokens, false, Endpoint::ListApiTokens},
+    RouteDefinition{"POST", path::tokens, false, Endpoint::CreateApiToken},
+    RouteDefinition{"DELETE", path::tokens, true, Endpoint::RevokeApiToken},
+    RouteDefinition{"POST", path::readings, false, Endpoint::AddReading},
     RouteDefinition{"POST", nullptr, false, Endpoint::CreateRecord},
     RouteDefinition{"GET", nullptr, true, Endpoint::ReadRecord},
     RouteDefinition{"PUT", nullptr, true, Endpoint::UpdateRecord},
@@ -40,6 +46,13 @@ constexpr std::array routeTable = {
 };
 
 QByteArray stripQuery(const QByteArray &target) { return target.split('?').first(); }
+
+/// Returns the Credential::id at the end of \p path, or an empty array if there is none.
+QByteArray credentialIdFromPath(const QByteArray &path)
+{
+    const QByteArray segment = path.mid(path.lastIndexOf('/') + 1);
+    return segment.size() == 16 && QByteArray::fromHex(segment).toHex() == segment ? segment : QByteArray();
+}
 
 /// Returns the collection whose records are at \p path, or one without a name if there is none.
 Decoded<Collection> collectionAt(const Schema &schema, const QByteArray &path)
@@ -64,11 +77,11 @@ QByteArray routeName(const RouteDefinition &definition, const Collection &collec
 {
     const QByteArray method = QByteArray(definition.method) + ' ';
     if (definition.path != nullptr)
-        return method + definition.path;
+        return method + definition.path + (definition.hasId ? "/{id}" : "");
     const auto &flat = collection.flatEndpoint;
     const QByteArray records = flat ? flat->path : QByteArray(path::collections) + "/{name}/records";
     const QByteArray idMember = flat ? flat->idMember.toLatin1() : "id";
-    return method + records + (definition.hasRecordId ? "/{" + idMember + '}' : QByteArray());
+    return method + records + (definition.hasId ? "/{" + idMember + '}' : QByteArray());
 }
 
 } // namespace
@@ -89,21 +102,24 @@ std::variant<Route, ServerResponse> route(const Schema &schema, const ServerRequ
         return problemResponse(*problem);
     const auto &collection = std::get<Collection>(addressed);
     const QByteArray method = request.method == "HEAD" ? "GET" : request.method; // HttpServer omits the body.
+    const QByteArray credentialId = credentialIdFromPath(path);
+    const QByteArray fixedPath = credentialId.isEmpty() ? path : path.chopped(credentialId.size() + 1);
     QByteArrayList allowed;
     for (const RouteDefinition &definition : routeTable) {
-        const bool pathMatches = definition.path != nullptr ? path == definition.path
-                                                            : !collection.name.isEmpty() &&
-                                                                  definition.hasRecordId != recordId.isNull();
+        const bool pathMatches =
+            definition.path != nullptr
+                ? fixedPath == definition.path && definition.hasId != credentialId.isEmpty()
+                : !collection.name.isEmpty() && definition.hasId != recordId.isNull();
         if (!pathMatches)
             continue;
         if (method == definition.method)
-            return Route{definition.endpoint, collection, recordId};
+            return Route{definition.endpoint, collection, recordId, QString::fromLatin1(credentialId)};
         allowed.append(definition.method);
         if (allowed.last() == "GET")
             allowed.append("HEAD");
     }
     if (allowed.isEmpty())
-        return problemResponse({ProblemCode::NotFound, QStringLiteral("This path does not exist.")});
+        return unknownPathResponse();
     ServerResponse response = problemResponse(
         {ProblemCode::MethodNotAllowed, QStringLiteral("This method is not allowed. See the Allow header.")});
     response.headers.emplaceBack("Allow", allowed.join(", "));

@@ -15,6 +15,12 @@ enum class Endpoint {
     SignIn,
     Refresh,
     SignOut,
+    ListDevices,
+    RevokeDevice,
+    ListApiTokens,
+    CreateApiToken,
+    RevokeApiToken,
+    AddReading,
     CreateRecord,
     ReadRecord,
     UpdateRecord,
@@ -36,6 +42,7 @@ struct Route
     Endpoint endpoint = Endpoint::Live;
     Collection collection = {}; ///< has no name unless the path addresses records
     RecordId recordId = {};     ///< null unless the path contains a record ID
+    QString credentialId = {};  ///< empty unless the path addresses a device or an API token
 };
 
 /// Returns the record ID at the end of \p target, or a null ID if there is none. Ignores the query.

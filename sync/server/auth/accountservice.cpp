@@ -26,6 +26,30 @@ ServerResponse invalidCredentials()
         {ProblemCode::InvalidCredentials, QStringLiteral("The username or password is incorrect.")});
 }
 
+Error unknownAccountError()
+{
+    return {ErrorKind::NotFound,
+            QStringLiteral("No account with this username exists. See \"account list\".")};
+}
+
+/// Returns the account \p username, or all accounts by name if it is empty, each with its actor ID. Omits the
+/// credentials.
+QList<std::pair<qint64, AccountSummary>> selectAccounts(Transaction &transaction, const QString &username)
+{
+    QList<std::pair<qint64, AccountSummary>> accounts;
+    Rows rows =
+        transaction.execute("SELECT actor_id, account_id, username, display_name, disabled, created_at"
+                            " FROM accounts WHERE ? = 1 OR username_key = ? ORDER BY username_key",
+                            {username.isEmpty(), usernameKey(username)});
+    while (rows.next())
+        accounts.append({rows.integer(0),
+                         {{rows.text(1), rows.text(2), rows.text(3)},
+                          rows.flag(4),
+                          fromEpochMilliseconds(rows.integer(5)),
+                          {}}});
+    return accounts;
+}
+
 /// Idempotency records are deleted first, so that a completed operation never lacks its record.
 constexpr std::array batchDeleteStatements = {
     "DELETE FROM outbox WHERE actor_id = ? AND event_number IN"
@@ -40,7 +64,7 @@ constexpr std::array batchDeleteStatements = {
 
 /// Clears the password hash, which prevents sign-in, and revokes all sessions.
 /// \returns the actor ID, or nothing if the account does not exist.
-std::optional<qint64> disableAccount(Transaction &transaction, const QString &username)
+std::optional<qint64> beginRemoval(Transaction &transaction, const QString &username)
 {
     Rows rows = transaction.execute(
         "UPDATE accounts SET password_hash = '' WHERE username_key = ? RETURNING actor_id",
@@ -74,11 +98,11 @@ bool removeNextBatch(Transaction &transaction, qint64 actorId)
 
 } // namespace
 
-AccountService::AccountService(TransactionExecutor &executor, const Clock &clock,
-                               std::chrono::seconds accessTokenLifetime)
+AccountService::AccountService(TransactionExecutor &executor, const Authenticator &authenticator,
+                               const Clock &clock)
     : m_executor(executor),
-      m_clock(clock),
-      m_accessTokenLifetime(accessTokenLifetime)
+      m_authenticator(authenticator),
+      m_clock(clock)
 {
 }
 
@@ -128,9 +152,12 @@ ServerResponse AccountService::signIn(const SignInRequest &request)
     }
     if (!verifyPassword(request.password, stored->passwordHash))
         return invalidCredentials();
+    if (stored->isDisabled)
+        return problemResponse(accountDisabledProblem());
 
     std::optional<SessionResource> session;
     const Outcome outcome = m_executor.writeBlocking([&](Transaction &transaction) {
+        session.reset(); // The transaction may be retried.
         // The password may have changed during verification. That change revokes only existing sessions, so
         // check the hash again under the lock.
         transaction.lock("SELECT 1 FROM accounts WHERE actor_id = ? FOR NO KEY UPDATE", {stored->actorId});
@@ -139,7 +166,7 @@ ServerResponse AccountService::signIn(const SignInRequest &request)
                           {stored->actorId, QString::fromLatin1(stored->passwordHash)})
                  .next())
             return;
-        session = SessionRepository(transaction, m_clock.now(), m_accessTokenLifetime)
+        session = m_authenticator.sessions(transaction)
                       .create(stored->actorId, stored->account, request.deviceName);
     });
     if (outcome != Outcome::Committed)
@@ -169,8 +196,7 @@ ServerResponse AccountService::changePassword(const Actor &actor, const Password
                           QString::fromLatin1(stored->passwordHash)})
                 .hasAffectedRows();
         if (changed)
-            SessionRepository(transaction, m_clock.now(), m_accessTokenLifetime)
-                .revokeAll(stored->actorId, actor.sessionId);
+            m_authenticator.sessions(transaction).revokeOtherDevices(actor);
     });
     if (outcome != Outcome::Committed)
         return storageErrorResponse(outcome);
@@ -192,12 +218,12 @@ Result<void> AccountService::changePassword(const QString &username, const QStri
             {QString::fromLatin1(passwordHash), usernameKey(username)});
         changed = rows.next();
         if (changed)
-            SessionRepository(transaction, m_clock.now(), m_accessTokenLifetime).revokeAll(rows.integer(0));
+            m_authenticator.sessions(transaction).revokeAll(rows.integer(0));
     });
     if (outcome != Outcome::Committed)
         return storeError;
     if (!changed)
-        return Error{ErrorKind::NotFound, QStringLiteral("No account with this username exists.")};
+        return unknownAccountError();
     return {};
 }
 
@@ -205,9 +231,9 @@ Result<void> AccountService::removeAccount(const QString &username)
 {
     std::optional<qint64> actorId;
     Outcome outcome = m_executor.writeBlocking(
-        [&](Transaction &transaction) { actorId = disableAccount(transaction, username); });
+        [&](Transaction &transaction) { actorId = beginRemoval(transaction, username); });
     if (outcome == Outcome::Committed && !actorId)
-        return Error{ErrorKind::NotFound, QStringLiteral("No account with this username exists.")};
+        return unknownAccountError();
     for (bool isDone = false; outcome == Outcome::Committed && !isDone;) {
         const auto startedAt = std::chrono::steady_clock::now();
         outcome = m_executor.writeBlocking(
@@ -221,22 +247,78 @@ Result<void> AccountService::removeAccount(const QString &username)
                  QStringLiteral("The account could not be removed completely. Run the command again.")};
 }
 
+Result<void> AccountService::setDisabled(const QString &username, bool isDisabled)
+{
+    bool exists = false;
+    TRY(toResult(m_executor.writeBlocking([&](Transaction &transaction) {
+        exists = transaction
+                     .execute("UPDATE accounts SET disabled = ? WHERE username_key = ?",
+                              {isDisabled, usernameKey(username)})
+                     .hasAffectedRows();
+    })));
+    return exists ? Result<void>() : unknownAccountError();
+}
+
+Result<QList<AccountSummary>> AccountService::summaries(const QString &username)
+{
+    QList<AccountSummary> accounts;
+    TRY(toResult(m_executor.readBlocking([&](Transaction &transaction) {
+        accounts.clear(); // The transaction may be retried.
+        for (auto &[actorId, summary] : selectAccounts(transaction, username)) {
+            summary.credentials = m_authenticator.sessions(transaction).list(actorId);
+            accounts.append(summary);
+        }
+    })));
+    if (accounts.isEmpty() && !username.isEmpty())
+        return unknownAccountError();
+    return accounts;
+}
+
+Result<void> AccountService::revokeCredential(const QString &id)
+{
+    bool exists = false;
+    TRY(toResult(m_executor.writeBlocking([&](Transaction &transaction) {
+        exists = m_authenticator.sessions(transaction).revokeCredential(id);
+    })));
+    if (exists)
+        return {};
+    return Error{ErrorKind::NotFound,
+                 QStringLiteral("No session with this ID exists. See \"session list\".")};
+}
+
+Result<int> AccountService::revokeAllCredentials(const QString &username)
+{
+    bool exists = username.isEmpty();
+    int count = 0;
+    TRY(toResult(m_executor.writeBlocking([&](Transaction &transaction) {
+        count = 0; // The transaction may be retried.
+        for (const auto &account : selectAccounts(transaction, username)) {
+            exists = true;
+            count += m_authenticator.sessions(transaction).revokeAll(account.first);
+        }
+    })));
+    return exists ? Result<int>(count) : unknownAccountError();
+}
+
 TransactionExecutor::Outcome AccountService::findAccount(const QString &username,
                                                          std::optional<StoredAccount> &stored)
 {
     return m_executor.readBlocking([&](Transaction &transaction) {
-        Rows rows = transaction.execute("SELECT actor_id, account_id, username, display_name, password_hash"
-                                        " FROM accounts WHERE username_key = ?",
+        Rows rows = transaction.execute("SELECT actor_id, account_id, username, display_name, password_hash,"
+                                        " disabled FROM accounts WHERE username_key = ?",
                                         {usernameKey(username)});
         if (rows.next())
-            stored = StoredAccount{
-                rows.integer(0), {rows.text(1), rows.text(2), rows.text(3)}, rows.text(4).toLatin1()};
+            stored = StoredAccount{rows.integer(0),
+                                   {rows.text(1), rows.text(2), rows.text(3)},
+                                   rows.text(4).toLatin1(),
+                                   rows.flag(5)};
     });
 }
 
 QString usernameKey(const QString &username)
 {
-    return username.normalized(QString::NormalizationForm_KC)
+    return username.trimmed()
+        .normalized(QString::NormalizationForm_KC)
         .toCaseFolded()
         .normalized(QString::NormalizationForm_KC);
 }

@@ -5,23 +5,54 @@
 #include "sync/server/records/accounthistory.h"
 
 namespace daybook::server {
+namespace {
 
-Authenticator::Authenticator(const Clock &clock, std::chrono::seconds accessTokenLifetime,
-                             int requestsPerMinute)
+/// Returns a problem if the Daybook-Account header is invalid, names an account other than that of \p actor,
+/// or is missing although required.
+std::optional<Problem> checkAccount(const ServerRequest &request, const Actor &actor,
+                                    AccountHeader accountHeader)
+{
+    const QList<QByteArray> lines = request.headerValues(header::account);
+    if (lines.isEmpty() && accountHeader == AccountHeader::Optional)
+        return std::nullopt;
+    if (lines.size() != 1 || lines.first().isEmpty())
+        return Problem{ProblemCode::AccountHeaderMissing,
+                       QStringLiteral("A single Daybook-Account header with the account ID is required.")};
+    if (QString::fromLatin1(lines.first()) != actor.account.accountId)
+        return Problem{ProblemCode::AccountMismatch,
+                       QStringLiteral("The Daybook-Account header does not match the signed-in account.")};
+    return std::nullopt;
+}
+
+/// Returns a 403 problem unless \p rule admits \p actor.
+std::optional<Problem> checkAccess(const Actor &actor, AccessRule rule)
+{
+    if (actor.isDisabled && !rule.allowsDisabledAccount)
+        return accountDisabledProblem();
+    if (actor.scope == AccessScope::Device || actor.scope == rule.tokenScope)
+        return std::nullopt;
+    return Problem{ProblemCode::Forbidden,
+                   actor.scope == AccessScope::AddOnly
+                       ? QStringLiteral("This API token is add-only. Use it with POST /v1/readings.")
+                       : QStringLiteral("This API token is read-only. Use it with GET /v1/changes.")};
+}
+
+} // namespace
+
+Authenticator::Authenticator(const Clock &clock, SessionLifetimes lifetimes, int requestsPerMinute)
     : m_clock(clock),
-      m_accessTokenLifetime(accessTokenLifetime)
+      m_lifetimes(lifetimes)
 {
     if (requestsPerMinute > 0)
         m_rateLimiter.emplace(requestsPerMinute,
                               std::chrono::microseconds(std::chrono::minutes(1)) / requestsPerMinute);
 }
 
-TransactionalHandler Authenticator::withAuth(const ServerRequest &request, AccountHeader accountHeader,
+TransactionalHandler Authenticator::withAuth(const ServerRequest &request, AccessRule rule,
                                              ActorHandler handler) const
 {
-    return [this, request, accountHeader, handler = std::move(handler)](Transaction &transaction) {
-        const Decoded<Actor> actor =
-            SessionRepository(transaction, m_clock.now(), m_accessTokenLifetime).authenticate(request);
+    return [this, request, rule, handler = std::move(handler)](Transaction &transaction) {
+        const Decoded<Actor> actor = sessions(transaction).authenticate(request);
         if (const auto *problem = std::get_if<Problem>(&actor)) {
             // If the previous attempt may have committed, a 401 would wrongly imply that it did not.
             if (transaction.isPreviousCommitInDoubt())
@@ -31,7 +62,9 @@ TransactionalHandler Authenticator::withAuth(const ServerRequest &request, Accou
         if (transaction.needsRestartAsWrite())
             return ServerResponse{};
         const auto &authenticated = std::get<Actor>(actor);
-        if (const auto problem = checkAccount(request, authenticated, accountHeader))
+        if (const auto problem = checkAccess(authenticated, rule))
+            return problemResponse(*problem);
+        if (const auto problem = checkAccount(request, authenticated, rule.accountHeader))
             return problemResponse(*problem);
         const QByteArray accountId = authenticated.account.accountId.toLatin1();
         AccountHistory history(transaction, authenticated.id);
@@ -43,10 +76,10 @@ TransactionalHandler Authenticator::withAuth(const ServerRequest &request, Accou
     };
 }
 
-TransactionalHandler Authenticator::withAuthAndRateLimit(const ServerRequest &request,
-                                                         AccountHeader accountHeader, ActorHandler handler)
+TransactionalHandler Authenticator::withAuthAndRateLimit(const ServerRequest &request, AccessRule rule,
+                                                         ActorHandler handler)
 {
-    return withAuth(request, accountHeader,
+    return withAuth(request, rule,
                     [this, handler = std::move(handler)](Transaction &transaction, const Actor &actor) {
                         const auto rejection = checkRateLimit(transaction, actor);
                         return rejection ? *rejection : handler(transaction, actor);

@@ -6,29 +6,45 @@
 
 namespace daybook::server {
 
-/// Wraps request handlers with the access token check, the checks of the Daybook-Account and
-/// Daybook-Checkpoint headers, and the per-account rate limit. Thread-safe.
+/// Whether an endpoint requires the Daybook-Account header.
+enum class AccountHeader { Required, Optional };
+
+/// The conditions under which an endpoint accepts an authenticated request.
+struct AccessRule
+{
+    AccountHeader accountHeader = AccountHeader::Required;
+    AccessScope tokenScope = AccessScope::Device; ///< the scope that is accepted in addition to devices
+    bool allowsDisabledAccount = false;
+};
+
+/// Wraps request handlers with the checks of the token, its scope, the account's status and the
+/// Daybook-Account and Daybook-Checkpoint headers, and the per-account rate limit. Thread-safe.
 class Authenticator
 {
 public:
     using ActorHandler = std::function<ServerResponse(Transaction &, const Actor &)>;
 
     /// Limits each account to \p requestsPerMinute, or not at all if it is 0.
-    Authenticator(const Clock &clock, std::chrono::seconds accessTokenLifetime, int requestsPerMinute);
+    Authenticator(const Clock &clock, SessionLifetimes lifetimes, int requestsPerMinute);
+
+    /// Returns the sessions in \p transaction at the current time.
+    SessionRepository sessions(Transaction &transaction) const
+    {
+        return {transaction, m_clock.now(), m_lifetimes};
+    }
 
     /// Returns a handler that authenticates \p request and then runs \p handler, or responds with 400, 401,
     /// 403 or 409. Adds both headers to the response of \p handler.
-    TransactionalHandler withAuth(const ServerRequest &request, AccountHeader accountHeader,
-                                  ActorHandler handler) const;
+    TransactionalHandler withAuth(const ServerRequest &request, AccessRule rule, ActorHandler handler) const;
     /// Like withAuth(), but also responds with 429 if the account is over its rate limit.
-    TransactionalHandler withAuthAndRateLimit(const ServerRequest &request, AccountHeader accountHeader,
+    TransactionalHandler withAuthAndRateLimit(const ServerRequest &request, AccessRule rule,
                                               ActorHandler handler);
     /// Counts one request of \p actor. Returns a 429 response if the account is over its limit.
     std::optional<ServerResponse> checkRateLimit(const Transaction &transaction, const Actor &actor);
 
 private:
     const Clock &m_clock;
-    const std::chrono::seconds m_accessTokenLifetime;
+    const SessionLifetimes m_lifetimes;
     std::optional<RateLimiter> m_rateLimiter;
 };
 

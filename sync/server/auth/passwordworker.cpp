@@ -1,68 +1,117 @@
 #include "sync/server/auth/passwordworker.h"
 
+#include "sync/core/logging.h"
 #include "sync/server/auth/accountservice.h"
 #include "sync/server/common/response.h"
 
 namespace daybook::server {
 namespace {
 
-/// The thread checks about 15 passwords per second, so a full queue takes about four seconds.
-constexpr std::size_t maxQueuedAttempts = 64;
-/// Limits the delay that one address can cause to about one second.
-constexpr std::size_t maxQueuedAttemptsPerAddress = 16;
+/// The thread checks about 15 passwords per second, so a round of all clients takes up to 17 seconds.
+constexpr std::size_t maxQueuedClients = 256;
+constexpr std::size_t maxQueuedAttemptsPerClient = 16;
+constexpr int maxKnownPairs = 10000;
 
-constexpr int attemptBurst = 10;
-constexpr std::chrono::seconds attemptInterval(30);
+/// The shipped fail2ban filter matches this line. It omits the username, which the client controls and which
+/// may be a mistyped password.
+void logFailedAttempt(const QByteArray &client)
+{
+    qCWarning(lcServer, "Authentication failed from %s", client.constData());
+}
 
 } // namespace
 
 PasswordWorker::PasswordWorker(const Clock &clock)
     : m_clock(clock),
-      m_rateLimiter(attemptBurst, attemptInterval),
-      m_queue(maxQueuedAttempts),
-      m_thread([this] {
-          for (auto attempts = m_queue.take(1); !attempts.empty(); attempts = m_queue.take(1))
-              attempts.front().respond(process(attempts.front()));
+      m_pairLimiter(10, std::chrono::seconds(30)),
+      m_clientLimiter(30, std::chrono::seconds(10)),
+      m_usernameLimiter(50, std::chrono::seconds(60)),
+      m_knownPairs(maxKnownPairs),
+      m_thread([this](const std::stop_token &stopToken) {
+          while (const std::optional<Attempt> attempt = takeNext(stopToken))
+              attempt->respond(process(*attempt));
       })
 {
 }
 
 void PasswordWorker::stop()
 {
-    m_queue.close();
-    for (const Attempt &attempt : m_queue.take(maxQueuedAttempts))
-        attempt.respond(shuttingDownResponse());
+    decltype(m_queues) queues;
+    {
+        const std::lock_guard lock(m_mutex);
+        m_isStopped = true;
+        queues.swap(m_queues);
+    }
+    for (const std::deque<Attempt> &attempts : queues)
+        for (const Attempt &attempt : attempts)
+            attempt.respond(shuttingDownResponse());
+    m_thread.request_stop();
     m_thread.join();
 }
 
 void PasswordWorker::enqueue(const QString &username, const ServerRequest &request, Check check,
                              ResponseCallback respond)
 {
-    const QByteArray address = '\n' + request.clientKey.toUtf8();
-    const auto hasSameAddress = [&address](const Attempt &other) {
-        return other.rateLimitKey.endsWith(address);
-    };
-    const bool isAddressOverLimit = m_queue.count(hasSameAddress) >= maxQueuedAttemptsPerAddress;
-    Attempt attempt{usernameKey(username).toUtf8() + address, std::move(check), std::move(respond)};
-    if (const auto rejected =
-            isAddressOverLimit ? std::optional(std::move(attempt)) : m_queue.push(std::move(attempt)))
-        rejected->respond(
-            m_queue.isClosed()
-                ? shuttingDownResponse()
-                : problemResponse({ProblemCode::RateLimited,
-                                   QStringLiteral("The server is handling too many password checks.")}));
+    const QByteArray client = request.clientKey.toUtf8();
+    std::unique_lock lock(m_mutex);
+    const auto queue = std::ranges::find_if(m_queues, [&client](const std::deque<Attempt> &attempts) {
+        return attempts.front().client == client;
+    });
+    const bool isNewClient = queue == m_queues.end();
+    const bool isFull =
+        isNewClient ? m_queues.size() >= maxQueuedClients : queue->size() >= maxQueuedAttemptsPerClient;
+    if (m_isStopped || isFull) {
+        lock.unlock();
+        return respond(
+            isFull ? problemResponse({ProblemCode::RateLimited,
+                                      QStringLiteral("The server is handling too many password checks.")})
+                   : shuttingDownResponse());
+    }
+    (isNewClient ? m_queues.emplace_back() : *queue)
+        .push_back({usernameKey(username).toUtf8(), client, std::move(check), std::move(respond)});
+    m_hasAttempts.notify_one();
 }
 
-/// Applies the rate limit here rather than in enqueue(), so that concurrent attempts count like sequential
+/// Blocks until an attempt is queued. Returns no value if a stop was requested.
+std::optional<PasswordWorker::Attempt> PasswordWorker::takeNext(const std::stop_token &stopToken)
+{
+    std::unique_lock lock(m_mutex);
+    if (!m_hasAttempts.wait(lock, stopToken, [this] { return !m_queues.empty(); }))
+        return std::nullopt;
+    Attempt attempt = std::move(m_queues.front().front());
+    m_queues.front().pop_front();
+    if (m_queues.front().empty())
+        m_queues.pop_front();
+    else
+        m_queues.splice(m_queues.end(), m_queues, m_queues.begin());
+    return attempt;
+}
+
+/// Applies the rate limits here rather than in enqueue(), so that concurrent attempts count like sequential
 /// ones.
 ServerResponse PasswordWorker::process(const Attempt &attempt)
 {
-    const std::chrono::seconds retryAfter = m_rateLimiter.tryAcquire(attempt.rateLimitKey, m_clock.steady());
-    if (retryAfter > std::chrono::seconds::zero())
+    const Milliseconds now = m_clock.steady();
+    const QByteArray pair = attempt.username + '\n' + attempt.client;
+    std::chrono::seconds retryAfter =
+        std::max(m_pairLimiter.retryAfter(pair, now), m_clientLimiter.retryAfter(attempt.client, now));
+    if (!m_knownPairs.contains(pair))
+        retryAfter = std::max(retryAfter, m_usernameLimiter.retryAfter(attempt.username, now));
+    if (retryAfter > std::chrono::seconds::zero()) {
+        logFailedAttempt(attempt.client);
         return rateLimitedResponse(QStringLiteral("Too many failed password attempts."), retryAfter);
+    }
+
     ServerResponse response = attempt.check();
-    if (response.status < 300 || response.status >= 500)
-        m_rateLimiter.reset(attempt.rateLimitKey);
+    if (response.status < 300) {
+        m_pairLimiter.reset(pair);
+        m_knownPairs.insert(pair, new bool(true));
+    } else if (response.status == 401 || response.status == 409) {
+        logFailedAttempt(attempt.client);
+        m_pairLimiter.tryAcquire(pair, now);
+        m_clientLimiter.tryAcquire(attempt.client, now);
+        m_usernameLimiter.tryAcquire(attempt.username, now);
+    }
     return response;
 }
 

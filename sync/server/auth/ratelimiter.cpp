@@ -9,12 +9,23 @@ std::chrono::seconds RateLimiter::tryAcquire(const QByteArray &key, Milliseconds
     const std::lock_guard lock(m_mutex);
     evictIdleKeys(now);
     std::chrono::microseconds &refilledAt = m_refilledAt[key];
-    const std::chrono::microseconds next = std::max<std::chrono::microseconds>(refilledAt, now) + m_interval;
-    const std::chrono::microseconds delay = next - now - m_burst * m_interval;
-    if (delay > std::chrono::microseconds::zero())
-        return std::chrono::ceil<std::chrono::seconds>(delay);
-    refilledAt = next;
-    return {};
+    const std::chrono::seconds delay = delayAt(refilledAt, now);
+    if (delay == std::chrono::seconds::zero())
+        refilledAt = std::max<std::chrono::microseconds>(refilledAt, now) + m_interval;
+    return delay;
+}
+
+std::chrono::seconds RateLimiter::retryAfter(const QByteArray &key, Milliseconds now)
+{
+    const std::lock_guard lock(m_mutex);
+    const auto bucket = m_refilledAt.find(key);
+    return bucket == m_refilledAt.end() ? std::chrono::seconds::zero() : delayAt(bucket->second, now);
+}
+
+std::chrono::seconds RateLimiter::delayAt(std::chrono::microseconds refilledAt, Milliseconds now) const
+{
+    return std::max(std::chrono::ceil<std::chrono::seconds>(refilledAt - now - (m_burst - 1) * m_interval),
+                    std::chrono::seconds::zero());
 }
 
 void RateLimiter::reset(const QByteArray &key)

@@ -19,10 +19,13 @@ public:
     /// Counts a request for \p key and returns zero. If the key is over its limit, returns the time until the
     /// next request is allowed instead. \p now must be monotonic.
     std::chrono::seconds tryAcquire(const QByteArray &key, Milliseconds now);
+    /// Returns the result that tryAcquire() would have, without counting a request.
+    std::chrono::seconds retryAfter(const QByteArray &key, Milliseconds now);
     /// Restores the full burst for \p key.
     void reset(const QByteArray &key);
 
 private:
+    std::chrono::seconds delayAt(std::chrono::microseconds refilledAt, Milliseconds now) const;
     void evictIdleKeys(Milliseconds now);
 
     const int m_burst;

@@ -1,7 +1,6 @@
 #include "sync/server/auth/sessionrepository.h"
 
 #include "sync/core/logging.h"
-#include "sync/protocol/endpoints.h"
 #include "sync/server/common/crypto.h"
 
 namespace daybook::server {
@@ -10,6 +9,16 @@ namespace {
 /// Within this time after the first use of a pair, the previous refresh token is treated as a race between
 /// two processes on one device. After that, it is treated as stolen.
 constexpr std::chrono::seconds refreshGracePeriod{60};
+
+/// A session's last use is stored at most this often, so that most reads need no write.
+constexpr std::chrono::minutes activityResolution{5};
+constexpr int maxPairsPerSession = 8;
+constexpr int maxDevices = 100;  ///< per account
+constexpr int maxApiTokens = 50; ///< per account
+/// Lets users and secret scanners recognize an API token.
+constexpr QLatin1StringView apiTokenPrefix("daybook_");
+
+void logRefreshTokenReuse() { qCWarning(lcServer, "An old refresh token was reused; revoking its session"); }
 
 Problem unauthenticated(const char *detail)
 {
@@ -27,26 +36,10 @@ QString bearerToken(const ServerRequest &request)
     return QString::fromLatin1(lines.first().mid(scheme.size()).trimmed());
 }
 
-std::optional<Problem> checkAccount(const ServerRequest &request, const Actor &actor,
-                                    AccountHeader accountHeader)
-{
-    const QList<QByteArray> lines = request.headerValues(header::account);
-    if (lines.isEmpty() && accountHeader == AccountHeader::Optional)
-        return std::nullopt;
-    if (lines.size() != 1 || lines.first().isEmpty())
-        return Problem{ProblemCode::AccountHeaderMissing,
-                       QStringLiteral("A single Daybook-Account header with the account ID is required.")};
-    if (QString::fromLatin1(lines.first()) != actor.account.accountId)
-        return Problem{ProblemCode::AccountMismatch,
-                       QStringLiteral("The Daybook-Account header does not match the signed-in account.")};
-    return std::nullopt;
-}
-
-SessionRepository::SessionRepository(Transaction &transaction, Instant now,
-                                     std::chrono::seconds accessTokenLifetime)
+SessionRepository::SessionRepository(Transaction &transaction, Instant now, SessionLifetimes lifetimes)
     : m_transaction(transaction),
       m_now(now),
-      m_accessTokenLifetime(accessTokenLifetime)
+      m_lifetimes(lifetimes)
 {
 }
 
@@ -57,24 +50,36 @@ Decoded<Actor> SessionRepository::authenticate(const ServerRequest &request)
         return unauthenticated("A single Authorization header with a bearer token is required.");
     Actor actor;
     qint64 number = 0;
-    bool unused = false;
+    bool needsWrite = false;
     {
         Rows rows = m_transaction.execute(
             "SELECT session_id, number, access_expires_at, first_used_at, actor_id, account_id, username,"
-            " display_name FROM token_pairs JOIN sessions USING (session_id) JOIN accounts USING (actor_id)"
-            " WHERE access_hash = ?",
-            {tokenHash(token)});
+            " display_name, disabled, scope, name, time_zone, last_used_at FROM token_pairs"
+            " JOIN sessions USING (session_id) JOIN accounts USING (actor_id)"
+            " WHERE access_hash = ? AND (scope <> 'device' OR last_used_at >= ?)",
+            {tokenHash(token), idleCutoff()});
         if (!rows.next())
-            return unauthenticated("The access token is invalid or the session has ended.");
-        if (m_now >= fromEpochMilliseconds(rows.integer(2)))
+            return unauthenticated("The token is invalid or was revoked, or the session has ended.");
+        if (toEpochMilliseconds(m_now) >= rows.integer(2))
             return Problem{ProblemCode::TokenExpired, QStringLiteral("The access token has expired.")};
-        actor = {rows.integer(4), rows.integer(0), {rows.text(5), rows.text(6), rows.text(7)}};
+        actor = {.id = rows.integer(4),
+                 .sessionId = rows.integer(0),
+                 .account = {rows.text(5), rows.text(6), rows.text(7)},
+                 .isDisabled = rows.flag(8),
+                 .scope = rows.required(accessScopeFromName(rows.text(9))),
+                 .sessionName = rows.text(10),
+                 .timeZone = rows.text(11)};
         number = rows.integer(1);
-        unused = rows.isNull(3);
+        needsWrite = rows.isNull(3) || m_now - fromEpochMilliseconds(rows.integer(12)) >= activityResolution;
     }
-    if (unused && !m_transaction.isWritable())
+    if (!needsWrite)
+        return actor;
+    if (!m_transaction.isWritable()) {
         m_transaction.restartAsWrite();
-    else if (unused && !recordFirstUse(actor.sessionId, number))
+        return actor;
+    }
+    recordActivity(actor.sessionId);
+    if (!recordFirstUse(actor.sessionId, number))
         return unauthenticated("The access token was replaced by a concurrent refresh.");
     return actor;
 }
@@ -82,15 +87,46 @@ Decoded<Actor> SessionRepository::authenticate(const ServerRequest &request)
 SessionResource SessionRepository::create(qint64 actorId, const AccountResource &account,
                                           const QString &deviceName)
 {
-    qint64 sessionId = 0;
-    {
-        Rows rows = m_transaction.execute("INSERT INTO sessions (actor_id, device_name, created_at)"
-                                          " VALUES (?, ?, ?) RETURNING session_id",
-                                          {actorId, deviceName, toEpochMilliseconds(m_now)});
-        if (rows.next())
-            sessionId = rows.integer(0);
-    }
-    return addPair(sessionId, 1, account);
+    m_transaction.execute("DELETE FROM sessions WHERE actor_id = ? AND scope = 'device' AND session_id NOT IN"
+                          " (SELECT session_id FROM sessions WHERE actor_id = ? AND scope = 'device'"
+                          " ORDER BY last_used_at DESC, session_id DESC LIMIT ?)",
+                          {actorId, actorId, maxDevices - 1});
+    return addPair(insertSession(actorId, deviceName, AccessScope::Device, {}), 1, account);
+}
+
+Decoded<NewApiToken> SessionRepository::createApiToken(qint64 actorId, const ApiTokenRequest &request)
+{
+    m_transaction.lock("SELECT 1 FROM accounts WHERE actor_id = ? FOR NO KEY UPDATE", {actorId});
+    QList<Credential> tokens = list(actorId);
+    tokens.removeIf([](const Credential &credential) { return credential.scope == AccessScope::Device; });
+    const QString pointer = QStringLiteral("/name");
+    if (std::ranges::any_of(tokens, [&request](const Credential &token) {
+            return token.name.compare(request.name, Qt::CaseInsensitive) == 0;
+        }))
+        return validationFailed(
+            {{pointer,
+              QStringLiteral("is used by another token; choose another name or revoke that token")}});
+    if (tokens.size() >= maxApiTokens)
+        return validationFailed(
+            {{pointer, QStringLiteral("would exceed the limit of %1 tokens; revoke a token first")
+                           .arg(maxApiTokens)}});
+
+    const SessionKeys session = insertSession(actorId, request.name, request.scope, request.timeZone);
+    const QString secret = apiTokenPrefix + newToken();
+    // The refresh token is discarded, so that an API token cannot be exchanged for another token.
+    insertPair(session.id, 1, secret, newToken(), std::numeric_limits<qint64>::max());
+    return NewApiToken{{session.publicId, request.name, request.scope, m_now}, secret};
+}
+
+SessionRepository::SessionKeys SessionRepository::insertSession(qint64 actorId, const QString &name,
+                                                                AccessScope scope, const QString &timeZone)
+{
+    const QString publicId = QString::fromLatin1(tokenHash(newToken()).left(8).toHex());
+    Rows rows = m_transaction.execute(
+        "INSERT INTO sessions (actor_id, public_id, name, scope, time_zone, created_at)"
+        " VALUES (?, ?, ?, ?, ?, ?) RETURNING session_id",
+        {actorId, publicId, name, accessScopeName(scope), timeZone, toEpochMilliseconds(m_now)});
+    return {rows.next() ? rows.integer(0) : 0, publicId};
 }
 
 Decoded<SessionResource> SessionRepository::refresh(const QString &refreshToken)
@@ -99,31 +135,66 @@ Decoded<SessionResource> SessionRepository::refresh(const QString &refreshToken)
     m_transaction.lock("SELECT 1 FROM sessions WHERE session_id = (SELECT session_id FROM token_pairs"
                        " WHERE refresh_hash = ?) FOR UPDATE",
                        {tokenHash(refreshToken)});
-    qint64 sessionId = 0;
+    SessionKeys session;
     qint64 number = 0;
     AccountResource account;
     {
         Rows rows = m_transaction.execute(
-            "SELECT session_id, number, account_id, username, display_name FROM token_pairs"
+            "SELECT session_id, public_id, number, account_id, username, display_name FROM token_pairs"
             " JOIN sessions USING (session_id) JOIN accounts USING (actor_id)"
-            " WHERE refresh_hash = ?",
-            {tokenHash(refreshToken)});
-        if (!rows.next())
+            " WHERE refresh_hash = ? AND last_used_at >= ?",
+            {tokenHash(refreshToken), idleCutoff()});
+        if (!rows.next()) {
+            revokeIfPairWasPurged(refreshToken);
             return invalidToken;
-        sessionId = rows.integer(0);
-        number = rows.integer(1);
-        account = {rows.text(2), rows.text(3), rows.text(4)};
+        }
+        session = {rows.integer(0), rows.text(1)};
+        number = rows.integer(2);
+        account = {rows.text(3), rows.text(4), rows.text(5)};
     }
-    const NewestPairs newest = newestPairs(sessionId);
-    if (number == newest.current)
-        return addPair(sessionId, newest.current + 1, account);
-    if (number == newest.previous && deleteIfUnused(sessionId, newest.current))
-        return addPair(sessionId, newest.current + 1, account);
+    const NewestPairs newest = newestPairs(session.id);
+    if (number == newest.current || (number == newest.previous && deleteIfUnused(session.id, newest.current)))
+        return addPair(session, newest.current + 1, account);
     if (number == newest.previous && m_now - newest.currentUsedAt.value_or(m_now) <= refreshGracePeriod)
         return invalidToken;
-    qCWarning(lcServer, "An old refresh token was reused; revoking its session");
-    revoke(sessionId);
+    logRefreshTokenReuse();
+    revoke(session.id);
     return invalidToken;
+}
+
+/// Detects the reuse of a refresh token that is older than all stored pairs. The token names its session and
+/// pair, so a thief cannot hide by refreshing until the owner's pair has been purged.
+void SessionRepository::revokeIfPairWasPurged(const QString &refreshToken)
+{
+    const QStringList parts = refreshToken.split(u'.');
+    if (parts.size() == 3 &&
+        m_transaction
+            .execute(
+                "DELETE FROM sessions WHERE public_id = ? AND scope = 'device' AND ? <"
+                " (SELECT min(number) FROM token_pairs WHERE token_pairs.session_id = sessions.session_id)",
+                {parts[0], std::max<qint64>(parts[1].toLongLong(), 1)})
+            .hasAffectedRows())
+        logRefreshTokenReuse();
+}
+
+QList<Credential> SessionRepository::list(qint64 actorId, qint64 currentSessionId)
+{
+    QList<Credential> credentials;
+    Rows rows = m_transaction.execute(
+        "SELECT public_id, name, scope, created_at, last_used_at, session_id FROM sessions"
+        " WHERE actor_id = ? AND (scope <> 'device' OR last_used_at >= ?)"
+        " ORDER BY last_used_at DESC, session_id DESC",
+        {actorId, idleCutoff()});
+    while (rows.next())
+        credentials.append({.id = rows.text(0),
+                            .name = rows.text(1),
+                            .scope = rows.required(accessScopeFromName(rows.text(2))),
+                            .createdAt = fromEpochMilliseconds(rows.integer(3)),
+                            .lastUsedAt = rows.integer(4) == 0
+                                              ? std::nullopt
+                                              : std::optional(fromEpochMilliseconds(rows.integer(4))),
+                            .isCurrent = rows.integer(5) == currentSessionId});
+    return credentials;
 }
 
 SessionRepository::NewestPairs SessionRepository::newestPairs(qint64 sessionId)
@@ -147,22 +218,58 @@ void SessionRepository::revoke(qint64 sessionId)
     m_transaction.execute("DELETE FROM sessions WHERE session_id = ?", {sessionId});
 }
 
-void SessionRepository::revokeAll(qint64 actorId, qint64 exceptSessionId)
+bool SessionRepository::revokeCredential(const QString &id)
 {
-    m_transaction.execute("DELETE FROM sessions WHERE actor_id = ? AND session_id <> ?",
-                          {actorId, exceptSessionId});
+    return m_transaction.execute("DELETE FROM sessions WHERE public_id = ?", {id}).hasAffectedRows();
 }
 
-/// Used pairs are kept for the life of the session, so that a stolen old refresh token can be distinguished
-/// from an unknown one.
-SessionResource SessionRepository::addPair(qint64 sessionId, qint64 number, const AccountResource &account)
+void SessionRepository::revokeOtherDevices(const Actor &actor)
 {
-    const SessionResource session{newToken(), m_accessTokenLifetime, newToken(), account};
+    m_transaction.execute("DELETE FROM sessions WHERE actor_id = ? AND scope = 'device' AND session_id <> ?",
+                          {actor.id, actor.sessionId});
+}
+
+int SessionRepository::revokeAll(qint64 actorId)
+{
+    const auto count = static_cast<int>(list(actorId).size());
+    m_transaction.execute("DELETE FROM sessions WHERE actor_id = ?", {actorId});
+    return count;
+}
+
+void SessionRepository::purgeIdle()
+{
+    m_transaction.execute("DELETE FROM sessions WHERE scope = 'device' AND last_used_at < ?", {idleCutoff()});
+}
+
+/// Issues the pair \p number and purges the oldest pairs.
+SessionResource SessionRepository::addPair(const SessionKeys &session, qint64 number,
+                                           const AccountResource &account)
+{
+    const QString refreshToken =
+        QStringLiteral("%1.%2.%3").arg(session.publicId, QString::number(number), newToken());
+    const SessionResource resource{newToken(), m_lifetimes.accessToken, refreshToken, account};
+    recordActivity(session.id);
+    insertPair(session.id, number, resource.accessToken, refreshToken,
+               toEpochMilliseconds(m_now + m_lifetimes.accessToken));
+    m_transaction.execute(
+        "DELETE FROM token_pairs WHERE session_id = ? AND number NOT IN"
+        " (SELECT number FROM token_pairs WHERE session_id = ? ORDER BY number DESC LIMIT ?)",
+        {session.id, session.id, maxPairsPerSession});
+    return resource;
+}
+
+void SessionRepository::insertPair(qint64 sessionId, qint64 number, const QString &accessToken,
+                                   const QString &refreshToken, qint64 expiresAt)
+{
     m_transaction.execute("INSERT INTO token_pairs (session_id, number, access_hash, refresh_hash,"
                           " access_expires_at) VALUES (?, ?, ?, ?, ?)",
-                          {sessionId, number, tokenHash(session.accessToken), tokenHash(session.refreshToken),
-                           toEpochMilliseconds(m_now + m_accessTokenLifetime)});
-    return session;
+                          {sessionId, number, tokenHash(accessToken), tokenHash(refreshToken), expiresAt});
+}
+
+void SessionRepository::recordActivity(qint64 sessionId)
+{
+    m_transaction.execute("UPDATE sessions SET last_used_at = ? WHERE session_id = ?",
+                          {toEpochMilliseconds(m_now), sessionId});
 }
 
 /// Returns false if a concurrent refresh has deleted the pair.

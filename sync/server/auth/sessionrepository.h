@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/core/clock.h"
+#include "sync/protocol/credentialmessages.h"
 #include "sync/protocol/messages.h"
 #include "sync/server/common/request.h"
 #include "sync/server/storage/transaction.h"
@@ -13,39 +13,65 @@ struct Actor
     qint64 id = 0;
     qint64 sessionId = 0;
     AccountResource account;
+    bool isDisabled = false; ///< the operator has disabled the account
+    AccessScope scope = AccessScope::Device;
+    QString sessionName = {}; ///< the name of the device or the API token
+    QString timeZone = {};    ///< see ApiTokenRequest::timeZone
 };
 
 /// Returns the bearer token, or an empty string unless \p request has exactly one.
 QString bearerToken(const ServerRequest &request);
 
-/// Whether an endpoint requires the Daybook-Account header.
-enum class AccountHeader { Required, Optional };
-/// Returns a problem if the Daybook-Account header is invalid, names an account other than that of \p actor,
-/// or is missing although required.
-std::optional<Problem> checkAccount(const ServerRequest &request, const Actor &actor,
-                                    AccountHeader accountHeader);
+/// The time limits of a device's session. They do not apply to API tokens.
+struct SessionLifetimes
+{
+    std::chrono::seconds accessToken{};
+    std::chrono::seconds idle{}; ///< the session ends if it is not used for this long
+};
 
 /// Reads and writes sessions and their token pairs.
 ///
 /// Each refresh adds a pair of access and refresh tokens to the session. If the previous refresh token is
 /// presented again while the current pair is unused, the response was lost, and the current pair is replaced.
+///
+/// An API token is a session with a restricted scope and a single access token that does not expire.
 class SessionRepository
 {
 public:
-    SessionRepository(Transaction &transaction, Instant now, std::chrono::seconds accessTokenLifetime);
+    SessionRepository(Transaction &transaction, Instant now, SessionLifetimes lifetimes);
 
-    /// Returns the actor for the bearer token of \p request, or a 401 problem. Records the first use of a
-    /// pair, after which the previous refresh token can no longer replace it.
+    /// Returns the actor for the bearer token of \p request, or a 401 problem. Records the session's activity
+    /// and the first use of a pair, after which the previous refresh token can no longer replace the pair.
     Decoded<Actor> authenticate(const ServerRequest &request);
+    /// Starts a session for a device. If the account has too many devices, revokes the least recently used.
     SessionResource create(qint64 actorId, const AccountResource &account, const QString &deviceName);
+    /// Returns a 422 problem if the name is in use or the account has too many API tokens.
+    Decoded<NewApiToken> createApiToken(qint64 actorId, const ApiTokenRequest &request);
     /// Exchanges \p refreshToken for a new pair, as specified in protocol.md. Reuse of an old refresh token
     /// revokes the session.
     Decoded<SessionResource> refresh(const QString &refreshToken);
+
+    /// Returns the devices and API tokens of \p actorId, most recently used first.
+    QList<Credential> list(qint64 actorId, qint64 currentSessionId = 0);
+
     void revoke(qint64 sessionId);
-    /// Revokes all sessions of \p actorId except \p exceptSessionId.
-    void revokeAll(qint64 actorId, qint64 exceptSessionId = 0);
+    /// Revokes the device or API token whose Credential::id is \p id. Returns false if there is none.
+    bool revokeCredential(const QString &id);
+    /// Revokes the sessions of the other devices of \p actor. API tokens stay valid.
+    void revokeOtherDevices(const Actor &actor);
+    /// Revokes all devices and API tokens of \p actorId, and returns their number.
+    int revokeAll(qint64 actorId);
+    /// Deletes the sessions that have exceeded SessionLifetimes::idle.
+    void purgeIdle();
 
 private:
+    /// The keys of a row in the table `sessions`.
+    struct SessionKeys
+    {
+        qint64 id = 0;
+        QString publicId; ///< Credential::id
+    };
+
     /// The numbers of the two newest pairs of a session, or 0 for a missing pair.
     struct NewestPairs
     {
@@ -54,14 +80,22 @@ private:
         std::optional<Instant> currentUsedAt;
     };
 
+    SessionKeys insertSession(qint64 actorId, const QString &name, AccessScope scope,
+                              const QString &timeZone);
+    void insertPair(qint64 sessionId, qint64 number, const QString &accessToken, const QString &refreshToken,
+                    qint64 expiresAt);
     NewestPairs newestPairs(qint64 sessionId);
-    SessionResource addPair(qint64 sessionId, qint64 number, const AccountResource &account);
+    SessionResource addPair(const SessionKeys &session, qint64 number, const AccountResource &account);
+    void revokeIfPairWasPurged(const QString &refreshToken);
+    void recordActivity(qint64 sessionId);
     bool recordFirstUse(qint64 sessionId, qint64 number);
     bool deleteIfUnused(qint64 sessionId, qint64 number);
+    /// Returns the stored time before which the last use of a valid session cannot be.
+    qint64 idleCutoff() const { return toEpochMilliseconds(m_now - m_lifetimes.idle); }
 
     Transaction &m_transaction;
     const Instant m_now;
-    const std::chrono::seconds m_accessTokenLifetime;
+    const SessionLifetimes m_lifetimes;
 };
 
 } // namespace daybook::server

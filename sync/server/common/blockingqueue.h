@@ -3,30 +3,23 @@
 #include <algorithm>
 #include <condition_variable>
 #include <deque>
-#include <limits>
 #include <mutex>
 #include <optional>
 #include <vector>
 
 namespace daybook::server {
 
-/// A thread-safe FIFO queue with an optional capacity. Items pushed before close() can still be taken after
-/// it.
+/// A thread-safe FIFO queue. Items pushed before close() can still be taken after it.
 template<typename T>
 class BlockingQueue
 {
 public:
-    explicit BlockingQueue(std::size_t capacity = std::numeric_limits<std::size_t>::max())
-        : m_capacity(capacity)
-    {
-    }
-
-    /// Appends \p item. Returns it instead if the queue is full or closed.
+    /// Appends \p item. Returns it instead if the queue is closed.
     std::optional<T> push(T item)
     {
         {
             const std::lock_guard lock(m_mutex);
-            if (m_closed || m_items.size() >= m_capacity)
+            if (m_closed)
                 return item;
             m_items.push_back(std::move(item));
         }
@@ -47,23 +40,10 @@ public:
         return taken;
     }
 
-    bool isClosed()
-    {
-        const std::lock_guard lock(m_mutex);
-        return m_closed;
-    }
-
     std::size_t size() const
     {
         const std::lock_guard lock(m_mutex);
         return m_items.size();
-    }
-
-    template<typename Predicate>
-    std::size_t count(const Predicate &matches) const
-    {
-        const std::lock_guard lock(m_mutex);
-        return static_cast<std::size_t>(std::count_if(m_items.begin(), m_items.end(), matches));
     }
 
     void close()
@@ -76,7 +56,6 @@ public:
     }
 
 private:
-    const std::size_t m_capacity;
     mutable std::mutex m_mutex;
     std::condition_variable m_notEmptyOrClosed;
     std::deque<T> m_items;

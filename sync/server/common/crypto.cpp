@@ -11,8 +11,11 @@ namespace daybook::server {
 namespace {
 
 /// Normalizes to NFC, so that the password does not depend on the input method (RFC 8265, OpaqueString).
-QByteArray passwordBytes(const QString &password)
+/// Removes trailing line breaks, which a script may read from a file but a user cannot type.
+QByteArray passwordBytes(QString password)
 {
+    while (password.endsWith(u'\n') || password.endsWith(u'\r'))
+        password.chop(1);
     return password.normalized(QString::NormalizationForm_C).toUtf8();
 }
 

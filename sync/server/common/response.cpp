@@ -8,6 +8,7 @@ namespace daybook::server {
 namespace {
 
 constexpr std::chrono::seconds defaultRetryAfter(5);
+constexpr std::chrono::seconds disabledRetryAfter(60);
 
 ServerResponse makeProblemResponse(const Problem &problem, std::chrono::seconds retryAfter)
 {
@@ -15,7 +16,7 @@ ServerResponse makeProblemResponse(const Problem &problem, std::chrono::seconds 
     if (response.status == 401)
         response.headers.emplaceBack("WWW-Authenticate", "Bearer");
     if (problem.code == ProblemCode::StorageUnavailable || problem.code == ProblemCode::RateLimited ||
-        problem.code == ProblemCode::OperationInProgress)
+        problem.code == ProblemCode::OperationInProgress || problem.code == ProblemCode::AccountDisabled)
         response.headers.emplaceBack(header::retryAfter, QByteArray::number(qint64(retryAfter.count())));
     return response;
 }
@@ -26,7 +27,8 @@ ServerResponse jsonResponse(int status, const QByteArray &body) { return {status
 
 ServerResponse problemResponse(const Problem &problem)
 {
-    return makeProblemResponse(problem, defaultRetryAfter);
+    return makeProblemResponse(problem, problem.code == ProblemCode::AccountDisabled ? disabledRetryAfter
+                                                                                     : defaultRetryAfter);
 }
 
 ServerResponse rateLimitedResponse(const QString &detail, std::chrono::seconds retryAfter)
@@ -45,11 +47,22 @@ ServerResponse shuttingDownResponse()
     return problemResponse({ProblemCode::StorageUnavailable, QStringLiteral("The server is shutting down.")});
 }
 
+Problem accountDisabledProblem()
+{
+    return {ProblemCode::AccountDisabled,
+            QStringLiteral("This account is disabled. Ask the server's operator to enable it.")};
+}
+
 Problem invalidCollectionProblem()
 {
     return {ProblemCode::InvalidCollection,
             QStringLiteral(
                 "A collection name must start with a letter and have 1 to 32 characters from a-z 0-9 _")};
+}
+
+ServerResponse unknownPathResponse()
+{
+    return problemResponse({ProblemCode::NotFound, QStringLiteral("This path does not exist.")});
 }
 
 ServerResponse inProgressResponse()

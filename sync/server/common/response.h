@@ -14,8 +14,12 @@ ServerResponse rateLimitedResponse(const QString &detail, std::chrono::seconds r
 /// Returns \p response with a Daybook-Account header that names \p accountId.
 ServerResponse withAccountHeader(ServerResponse response, const QByteArray &accountId);
 
+/// Returns the problem for a request of an account that the operator has disabled.
+Problem accountDisabledProblem();
 /// Returns the problem for an invalid collection name.
 Problem invalidCollectionProblem();
+/// Returns the 404 response for a path without a route.
+ServerResponse unknownPathResponse();
 /// Returns the 409 response for a duplicate of an operation that is still running.
 ServerResponse inProgressResponse();
 /// Returns the 503 response that is sent during shutdown.

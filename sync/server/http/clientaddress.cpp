@@ -25,7 +25,7 @@ QString clientKey(const std::string &address)
         return QString::fromStdString(parsed->to_string());
     auto bytes = parsed->to_v6().to_bytes();
     std::fill(bytes.begin() + 8, bytes.end(), std::uint8_t(0));
-    return QString::fromStdString(ip::address_v6(bytes).to_string());
+    return QString::fromStdString(ip::address_v6(bytes).to_string() + "/64");
 }
 
 } // namespace daybook::server

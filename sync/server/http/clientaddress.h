@@ -14,6 +14,7 @@ namespace daybook::server {
 std::optional<boost::asio::ip::address> parseAddress(const std::string &text);
 /// Returns the key under which per-client limits are counted, or an empty string if \p address is invalid.
 /// IPv6 addresses are reduced to their /64 prefix, because a client usually controls the whole prefix.
+/// The prefix is in CIDR notation, so that fail2ban blocks all of it.
 QString clientKey(const std::string &address);
 
 } // namespace daybook::server

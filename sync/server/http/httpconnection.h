@@ -36,7 +36,9 @@ struct HttpContext
     const std::function<void(const Problem &, const QString &)> requestRejected;
     const HttpHandler handler;
     const std::weak_ptr<boost::asio::io_context> io;
-    std::optional<boost::asio::ssl::context> tls; ///< empty for plain HTTP
+    /// Empty for plain HTTP. Replaced on the acceptor's strand, so a connection may use it only in its
+    /// constructor.
+    std::optional<boost::asio::ssl::context> tls;
     ConnectionRegistry registry;
     BufferQuota largeBodies;
     BufferQuota largeResponses;

@@ -21,6 +21,8 @@ namespace daybook::server {
 namespace {
 
 constexpr int ioThreadCount = 2;
+/// Ciphers with forward secrecy and authenticated encryption. All TLS 1.3 ciphers have both properties.
+constexpr const char *tls12Ciphers = "ECDHE+AESGCM:ECDHE+CHACHA20";
 constexpr auto acceptRetryDelay = std::chrono::milliseconds(100);
 
 QString formatEndpoint(const tcp::endpoint &endpoint)
@@ -31,28 +33,26 @@ QString formatEndpoint(const tcp::endpoint &endpoint)
         .arg(endpoint.port());
 }
 
-Error listenError(const tcp::endpoint &endpoint, const error_code &error)
+Error listenError(const tcp::endpoint &endpoint, const QString &option, const error_code &error)
 {
     const QString address = formatEndpoint(endpoint);
     if (error == net::error::address_in_use)
         return {ErrorKind::Network,
-                QStringLiteral(
-                    "%1 is already in use. Stop the other program or choose another port with --listen.")
-                    .arg(address)};
+                QStringLiteral("%1 is already in use. Stop the other program or choose another port with %2.")
+                    .arg(address, option)};
     if (error == net::error::access_denied)
-        return {
-            ErrorKind::Network,
-            QStringLiteral("Permission to listen on %1 was denied. Choose a port above 1023 with --listen.")
-                .arg(address)};
-    return {ErrorKind::Network,
-            QStringLiteral("Cannot listen on %1 (%2). Choose another address with --listen.")
-                .arg(address, QString::fromStdString(error.message()))};
+        return {ErrorKind::Network,
+                QStringLiteral("Permission to listen on %1 was denied. Choose a port above 1023 with %2.")
+                    .arg(address, option)};
+    return {ErrorKind::Network, QStringLiteral("Cannot listen on %1 (%2). Choose another address with %3.")
+                                    .arg(address, QString::fromStdString(error.message()), option)};
 }
 
-Error tlsFileError(const QString &fileKind, const QString &path, const error_code &error)
+Error tlsFileError(const char *fileKind, const QString &path, const std::string &reason)
 {
-    return {ErrorKind::InvalidArgument, QStringLiteral("Cannot use the TLS %1 %2: %3.")
-                                            .arg(fileKind, path, QString::fromStdString(error.message()))};
+    return {ErrorKind::InvalidArgument,
+            QStringLiteral("Cannot use the TLS %1 %2: %3.")
+                .arg(QLatin1StringView(fileKind), path, QString::fromStdString(reason))};
 }
 
 /// Returns a context for TLS 1.2 or later, or nothing if no certificate is configured.
@@ -62,13 +62,20 @@ Result<std::optional<net::ssl::context>> createTlsContext(const HttpOptions &opt
         return std::optional<net::ssl::context>();
     net::ssl::context tls(net::ssl::context::tls_server);
     tls.set_options(net::ssl::context::no_tlsv1 | net::ssl::context::no_tlsv1_1);
+    if (SSL_CTX_set_cipher_list(tls.native_handle(), tls12Ciphers) != 1)
+        return Error{ErrorKind::Internal, QStringLiteral("OpenSSL provides none of the required ciphers.")};
+    // For an encrypted key, OpenSSL would otherwise block at a password prompt.
+    SSL_CTX_set_default_passwd_cb(tls.native_handle(), [](char *, int, int, void *) { return -1; });
     error_code error;
     tls.use_certificate_chain_file(options.tlsCertificate.toStdString(), error);
     if (error)
-        return tlsFileError(QStringLiteral("certificate"), options.tlsCertificate, error);
+        return tlsFileError("certificate", options.tlsCertificate, error.message());
     tls.use_private_key_file(options.tlsKey.toStdString(), net::ssl::context::pem, error);
     if (error)
-        return tlsFileError(QStringLiteral("key"), options.tlsKey, error);
+        return tlsFileError("key", options.tlsKey, error.message());
+    // Loading the key compares it with the certificate only if both use the same algorithm.
+    if (SSL_CTX_check_private_key(tls.native_handle()) != 1)
+        return tlsFileError("key", options.tlsKey, "it does not belong to the certificate");
     return std::optional(std::move(tls));
 }
 
@@ -86,8 +93,9 @@ void rejectConnection(tcp::socket socket)
 
 struct HttpServer::Private
 {
-    Private(const HttpOptions &options, std::optional<net::ssl::context> tls, HttpHandler handler)
-        : context(std::make_shared<HttpContext>(options, std::move(tls), std::move(handler), io)),
+    Private(HttpOptions httpOptions, std::optional<net::ssl::context> tls, HttpHandler handler)
+        : options(std::move(httpOptions)),
+          context(std::make_shared<HttpContext>(options, std::move(tls), std::move(handler), io)),
           trustedProxy(parseAddress(options.trustedProxy.toStdString()))
     {
     }
@@ -97,7 +105,9 @@ struct HttpServer::Private
     void handleAccept(const error_code &error, tcp::socket socket);
     void startConnection(tcp::socket socket, const tcp::endpoint &peer);
     void stopAccepting();
+    void runOnAcceptorStrand(const std::function<void()> &function);
 
+    const HttpOptions options;
     // Shared with pending response callbacks, which may outlive the server. Must be destroyed last.
     std::shared_ptr<net::io_context> io = std::make_shared<net::io_context>(ioThreadCount);
     std::shared_ptr<HttpContext> context;
@@ -166,16 +176,24 @@ void HttpServer::Private::startConnection(tcp::socket socket, const tcp::endpoin
 /// Blocks until the acceptor is closed and every connection has been asked to finish.
 void HttpServer::Private::stopAccepting()
 {
-    std::promise<void> stopped;
-    net::post(acceptor.get_executor(), [this, &stopped] {
+    runOnAcceptorStrand([this] {
         error_code ignored;
         acceptor.close(ignored);
         acceptRetryTimer.cancel();
         for (const auto &connection : context->registry.connections())
             connection->finish();
-        stopped.set_value();
     });
-    stopped.get_future().wait();
+}
+
+/// Blocks until \p function has returned.
+void HttpServer::Private::runOnAcceptorStrand(const std::function<void()> &function)
+{
+    std::promise<void> finished;
+    net::post(acceptor.get_executor(), [&function, &finished] {
+        function();
+        finished.set_value();
+    });
+    finished.get_future().wait();
 }
 
 std::optional<bool> isLoopback(const QString &host)
@@ -201,7 +219,7 @@ Result<std::unique_ptr<HttpServer>> HttpServer::listen(const HttpOptions &option
     auto d = std::make_unique<Private>(options, std::move(tls), std::move(handler));
     error = d->open(endpoint);
     if (error)
-        return listenError(endpoint, error);
+        return listenError(endpoint, options.addressOption, error);
     d->accept();
     for (int i = 0; i < ioThreadCount; ++i)
         d->threads.emplace_back([io = d->io.get()] { io->run(); });
@@ -212,6 +230,16 @@ QString HttpServer::url() const
 {
     return (d->context->tls ? QStringLiteral("https://") : QStringLiteral("http://")) +
            formatEndpoint(d->endpoint);
+}
+
+Result<void> HttpServer::reloadCertificate()
+{
+    if (d->threads.empty())
+        return {};
+    TRY_ASSIGN(auto tls, createTlsContext(d->options));
+    // OpenSSL counts references, so open connections keep the previous context alive.
+    d->runOnAcceptorStrand([this, &tls] { d->context->tls = std::move(tls); });
+    return {};
 }
 
 void HttpServer::drain(std::chrono::milliseconds gracePeriod)

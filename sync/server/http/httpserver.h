@@ -38,6 +38,7 @@ struct HttpOptions
     QString tlsKey = {};                        ///< PEM file
     QString trustedProxy = {}; ///< IP address whose `X-Forwarded-For` header is trusted; may be empty
     HttpLimits limits = {};
+    QString addressOption = QStringLiteral("--listen"); ///< the option to suggest if listening fails
 
     /// Called from an I/O thread for each request that is rejected before it reaches the handler. Optional.
     std::function<void(const Problem &, const QString &peer)> requestRejected = {};
@@ -69,6 +70,11 @@ public:
 
     /// Returns the URL with the bound port, such as `http://127.0.0.1:8640`.
     QString url() const;
+
+    /// Reads the certificate and the key again, and uses them for new connections. Open connections are not
+    /// affected. On failure, the previous certificate stays in use. Does nothing without TLS or after
+    /// drain().
+    Result<void> reloadCertificate();
 
     /// Stops accepting connections, waits up to \p gracePeriod for active requests, and then closes all
     /// connections.

@@ -12,8 +12,8 @@ struct ChangeCursor
     QString collectionsHash; ///< identifies ChangeQuery::collections; empty if that is empty
     QString epoch;
     QString accountHash;
-    /// Covers `number`, so that clients that send no checkpoints also notice a rollback. Cursors from version
-    /// 0.2 and earlier have other text here.
+    /// Covers `number`, so that clients that send no checkpoints also notice a rollback. Cursors from older
+    /// servers have other text here.
     QString checkpoint;
     qint64 number = 0;
 

@@ -224,7 +224,7 @@ QStringList IdempotencyGate::differingFields(const RecordOperation &operation,
 ServerResponse IdempotencyGate::replayExpired(const RecordOperation &operation,
                                               const IdempotencyRecord &record)
 {
-    const std::optional<StoredRecord> current = m_records.find(operation.request.id);
+    const std::optional<StoredRecord> current = m_records.find(record.recordId);
     if (record.response.status >= 400)
         return rejectOperation(operation.collection, operation.request.type, current).response;
     if (current && current->resource.version == record.version)

@@ -60,6 +60,24 @@ std::optional<StoredRecord> RecordRepository::find(const RecordId &id) const
     return rows.next() ? std::optional(recordFromRow(rows)) : std::nullopt;
 }
 
+QList<Record> RecordRepository::all(const QString &collection) const
+{
+    // The condition on server_id selects the partial index records_by_collection.
+    Rows rows = m_transaction.execute(
+        "SELECT fields, collection, server_id, record_id, version, deleted, created_at, updated_at,"
+        " last_operation_id, change_number FROM records"
+        " WHERE actor_id = ? AND collection = ? AND length(server_id) = 0 AND deleted = 0",
+        {m_actorId, collection});
+    QList<Record> records;
+    while (rows.next()) {
+        const RecordResource resource = recordFromRow(rows).resource;
+        Record &record = records.emplaceBack();
+        record.id = resource.id;
+        record.fields = resource.fields;
+    }
+    return records;
+}
+
 ChangedRecords RecordRepository::changedAfter(qint64 number, ChangeRange skipped,
                                               const QStringList &collections, int limit) const
 {

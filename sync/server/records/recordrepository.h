@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sync/protocol/changemessages.h"
+#include "sync/record/record.h"
 #include "sync/server/storage/transaction.h"
 
 namespace daybook::server {
@@ -45,6 +46,9 @@ public:
     void lock();
     /// Returns the record \p id, which may belong to any collection.
     std::optional<StoredRecord> find(const RecordId &id) const;
+    /// Returns the ID and fields of the records in \p collection that are not deleted. The collection must
+    /// not have a FlatEndpoint.
+    QList<Record> all(const QString &collection) const;
     /// Returns the records of \p collections whose change number is greater than \p number and not in \p
     /// skipped: at most \p limit, and no more than fit into a ResponseBudget.
     ChangedRecords changedAfter(qint64 number, ChangeRange skipped, const QStringList &collections,

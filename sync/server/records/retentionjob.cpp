@@ -119,10 +119,12 @@ void redactDeletedRecords(Transaction &transaction, const Schema &schema, const 
 
 } // namespace
 
-RetentionJob::RetentionJob(TransactionExecutor &executor, const Schema &schema, const Clock &clock,
+RetentionJob::RetentionJob(TransactionExecutor &executor, const Schema &schema,
+                           const Authenticator &authenticator, const Clock &clock,
                            std::chrono::milliseconds interval)
     : m_executor(executor),
       m_schema(schema),
+      m_authenticator(authenticator),
       m_clock(clock),
       m_thread([this, interval](const std::stop_token &stopToken) {
           for (interruptibleSleep(interval, stopToken); !stopToken.stop_requested();
@@ -157,7 +159,8 @@ TransactionExecutor::Outcome RetentionJob::run(const std::stop_token &stopToken)
         if (!isDone)
             pauseBetweenBatches(startedAt, stopToken);
     }
-    return TransactionExecutor::Outcome::Committed;
+    return m_executor.writeBlocking(
+        [this](Transaction &transaction) { m_authenticator.sessions(transaction).purgeIdle(); });
 }
 
 void pauseBetweenBatches(std::chrono::steady_clock::time_point startedAt, const std::stop_token &stopToken)

@@ -1,10 +1,15 @@
 #include "sync/server/storage/migrations.h"
 
 #include "sync/server/storage/legacytables.h"
+#include "sync/server/storage/postgresdatabase.h"
+
+#include <QTemporaryFile>
 
 #include <algorithm>
 #include <array>
+#include <cstdio>
 #include <span>
+#include <unistd.h>
 
 namespace daybook::server {
 namespace {
@@ -144,19 +149,53 @@ constexpr const char *v6History[] = {
     " PRIMARY KEY (actor_id, change_number)) STRICT, WITHOUT ROWID",
 };
 
+constexpr const char *v7Credentials[] = {
+    "ALTER TABLE accounts ADD COLUMN disabled INTEGER NOT NULL DEFAULT 0",
+
+    // An API token is a session whose scope is not 'device'. public_id is needed because SQLite reuses
+    // session_id. last_used_at is 0 for an unused API token.
+    "ALTER TABLE sessions RENAME COLUMN device_name TO name",
+    "ALTER TABLE sessions ADD COLUMN scope TEXT NOT NULL DEFAULT 'device'",
+    "ALTER TABLE sessions ADD COLUMN time_zone TEXT NOT NULL DEFAULT ''",
+    "ALTER TABLE sessions ADD COLUMN public_id TEXT NOT NULL DEFAULT ''",
+    "ALTER TABLE sessions ADD COLUMN last_used_at INTEGER NOT NULL DEFAULT 0",
+    "UPDATE sessions SET public_id = substr(lower(hex(randomblob(16))), 1, 16), last_used_at = coalesce("
+    " (SELECT max(first_used_at) FROM token_pairs WHERE token_pairs.session_id = sessions.session_id), "
+    "created_at)",
+    "CREATE UNIQUE INDEX sessions_by_public_id ON sessions (public_id)",
+
+    // Omits the flat collection, which has most of the records and is never read as a whole.
+    "CREATE INDEX records_by_collection ON records (actor_id, collection) WHERE length(server_id) = 0",
+};
+
 /// Earlier versions have the tables that legacytables.h converts. A new database never gets them.
 constexpr int firstRecordsVersion = 5;
 
 using Migration = std::span<const char *const>;
 /// The migration at index n upgrades version n to n + 1.
 const std::array migrations = {Migration(v1Initial),        Migration(v2Outbox),  Migration(v3LowestVersion),
-                               Migration(v4AccountRemoval), Migration(v5Records), Migration(v6History)};
+                               Migration(v4AccountRemoval), Migration(v5Records), Migration(v6History),
+                               Migration(v7Credentials)};
 
 bool applyMigration(Database &database, Migration migration)
 {
     return std::all_of(migration.begin(), migration.end(), [&database](const char *statement) {
         return database.executeSchemaStatement(statement);
     });
+}
+
+/// Copies the SQLite database at \p location to \p path, which is replaced only by a complete copy. Uses its
+/// own connection, because VACUUM cannot run in a transaction.
+bool writeSnapshot(const QString &location, const QString &path)
+{
+    QTemporaryFile copy(path + QLatin1StringView(".partial-XXXXXX")); // Only its owner can read it.
+    const auto source = Database::open(location, Database::OpenMode::ReadOnly);
+    if (!source || !copy.open() ||
+        (*source)->query("VACUUM INTO ?", std::array{SqlValue(copy.fileName())})->failure() ||
+        ::fsync(copy.handle()) != 0)
+        return false;
+    return std::rename(QFile::encodeName(copy.fileName()).constData(), QFile::encodeName(path).constData()) ==
+           0;
 }
 
 Error schemaTooNewError()
@@ -167,17 +206,30 @@ Error schemaTooNewError()
 
 } // namespace
 
-Result<void> migrate(Database &database, const Schema &schema)
+Result<void> migrate(Database &database, const QString &location, const Schema &schema)
 {
     constexpr int latestVersion = static_cast<int>(migrations.size());
     const std::optional<int> version = database.beginMigration();
+    // The write lock is held, so the snapshot contains exactly the state that is migrated.
+    if (version > 0 && version < latestVersion && !isPostgres(location)) {
+        const QString path = location + QStringLiteral(".before-schema-%1").arg(latestVersion);
+        if (!writeSnapshot(location, path)) {
+            database.run("ROLLBACK");
+            return Error{ErrorKind::StoreUnavailable,
+                         QStringLiteral(
+                             "Cannot write the snapshot %1 before upgrading the schema. Check the free disk "
+                             "space and the permissions of the folder. The database is unchanged.")
+                             .arg(path)};
+        }
+    }
     const bool isTooNew = version > latestVersion;
     const bool hasLegacyTables = version > 0 && version < firstRecordsVersion;
     bool succeeded = version && !isTooNew && (!hasLegacyTables || renameLegacyTables(database));
-    for (int next = version.value_or(0); succeeded && next < latestVersion; ++next)
+    for (int next = version.value_or(0); succeeded && next < latestVersion; ++next) {
         succeeded = applyMigration(database, migrations[static_cast<std::size_t>(next)]);
-    if (succeeded && hasLegacyTables)
-        succeeded = convertLegacyTables(database, schema);
+        if (succeeded && hasLegacyTables && next + 1 == firstRecordsVersion)
+            succeeded = convertLegacyTables(database, schema);
+    }
     if (succeeded &&
         (version == latestVersion ? database.run("COMMIT") : database.endMigration(latestVersion)))
         return {};

@@ -7,7 +7,10 @@ namespace daybook::server {
 
 /// Upgrades the schema to the current version in one transaction. Fails with StoreTooNew, without writing, if
 /// the schema is newer. The flat collection of \p schema describes the records of versions 1 to 4.
-Result<void> migrate(Database &database, const Schema &schema);
+///
+/// \p database must be a connection to \p location. An SQLite database with an older schema is first copied
+/// to `LOCATION.before-schema-N`, where N is the current version. If the copy fails, nothing is upgraded.
+Result<void> migrate(Database &database, const QString &location, const Schema &schema);
 
 /// The schema versions that openReadOnly() accepts.
 enum class RequiredSchema { Current, CurrentOrOlder };

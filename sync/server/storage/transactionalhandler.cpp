@@ -16,6 +16,13 @@ TransactionExecutor::Task makeTask(TransactionalHandler handler, ResponseCallbac
             }};
 }
 
+Result<void> toResult(TransactionExecutor::Outcome outcome)
+{
+    if (outcome == TransactionExecutor::Outcome::Committed)
+        return {};
+    return Error{ErrorKind::StoreUnavailable, QStringLiteral("The database is unavailable.")};
+}
+
 ServerResponse storageErrorResponse(TransactionExecutor::Outcome outcome)
 {
     switch (outcome) {

@@ -14,5 +14,7 @@ TransactionExecutor::Task makeTask(TransactionalHandler handler, ResponseCallbac
 
 /// Returns the error response for a transaction that did not commit.
 ServerResponse storageErrorResponse(TransactionExecutor::Outcome outcome);
+/// Returns a StoreUnavailable error unless \p outcome is Committed.
+Result<void> toResult(TransactionExecutor::Outcome outcome);
 
 } // namespace daybook::server

@@ -107,7 +107,7 @@ Result<std::unique_ptr<TransactionExecutor>> TransactionExecutor::open(const QSt
                                                                        const Schema &schema)
 {
     TRY_ASSIGN(auto database, Database::open(location));
-    TRY(migrate(*database, schema));
+    TRY(migrate(*database, location, schema));
     return std::unique_ptr<TransactionExecutor>(
         new TransactionExecutor(location, database->hasConcurrentWriters()));
 }

@@ -64,10 +64,10 @@ private Q_SLOTS:
     {
         Notifier notifier;
         QSignalSpy activatedSpy(&notifier, &Notifier::activated);
-        notifier.setText(Notification::Conflict, QStringLiteral("a conflict"));
+        notifier.setText(Notification::Conflict, QStringLiteral("a <b>conflict"));
         notifier.setText(Notification::SignInAgain, QStringLiteral("sign in"));
         WAIT_COMPARE(m_service.notifications.values(),
-                     (QStringList{QStringLiteral("a conflict"), QStringLiteral("sign in")}));
+                     (QStringList{QStringLiteral("a &lt;b&gt;conflict"), QStringLiteral("sign in")}));
         Q_EMIT m_service.ActionInvoked(77, QStringLiteral("default")); // Belongs to another application.
         Q_EMIT m_service.ActionInvoked(2, QStringLiteral("default"));
         WAIT_COMPARE(activatedSpy.size(), 1);

@@ -79,7 +79,7 @@ private:
     {
         const QByteArrayList list = statements.split(';');
         const auto database = Database::open(location);
-        bool ok = database.has_value() && (!createSchema || migrate(**database, {}).has_value());
+        bool ok = database.has_value() && (!createSchema || migrate(**database, location, {}).has_value());
         for (const QByteArray &statement : list)
             ok = ok && (*database)->run(statement.constData());
         return ok;

@@ -135,17 +135,32 @@ private Q_SLOTS:
     void upgradesOlderSchemaOnlyWhenRestoring()
     {
         const QString older = m_folder->filePath(u"older.sqlite"_s);
-        const QString dump =
-            QString::fromUtf8(fileContents(QFINDTESTDATA("../../sync/server/storage/version4/sqlite.sql")));
-        const auto database = Database::open(older).value();
-        for (const QString &statement : dump.split(";\n"_L1, Qt::SkipEmptyParts))
-            QVERIFY(database->run(qUtf8Printable(statement)));
+        QVERIFY(createVersion4Database(older));
         QVERIFY(QFile::remove(m_backup));
         QCOMPARE(ServerProcess(older).run({u"backup"_s, m_backup}), 0);
         QCOMPARE(m_server->run({u"restore"_s, m_backup}), 0);
         QCOMPARE(m_server->run({u"check"_s}), 0);
         QCOMPARE(query(m_database, countAccounts), query(older, countAccounts));
         QCOMPARE(query(m_backup, "PRAGMA user_version"), "4");
+    }
+
+    void snapshotPrecedesUpgrade()
+    {
+        m_database = m_folder->filePath(u"older.sqlite"_s);
+        QVERIFY(createVersion4Database(m_database));
+        const QString snapshot = m_database + ".before-schema-7"_L1;
+        QVERIFY(QDir().mkdir(snapshot)); // The snapshot cannot replace a folder.
+        QCOMPARE(runQuietly({u"purge"_s}), 1);
+        QVERIFY2(m_errorOutput.contains(snapshot.toUtf8()), m_errorOutput);
+        QCOMPARE(query(m_database, "PRAGMA user_version"), "4");
+
+        QVERIFY(QDir().rmdir(snapshot));
+        QCOMPARE(runQuietly({u"purge"_s}), 0);
+        QCOMPARE(filesIn(*m_folder).keys().filter(u"before"_s), QStringList{QFileInfo(snapshot).fileName()});
+        QVERIFY(isPrivate(snapshot));
+        QCOMPARE(query(snapshot, "PRAGMA user_version"), "4");
+        QCOMPARE(query(snapshot, "SELECT count(*) FROM entries"),
+                 query(m_database, "SELECT count(*) FROM records"));
     }
 
     void refersToPostgresqlTools()
@@ -159,6 +174,16 @@ private Q_SLOTS:
 
 private:
     static constexpr auto countAccounts = "SELECT count(*) FROM accounts";
+
+    static bool createVersion4Database(const QString &path)
+    {
+        const QString dump =
+            QString::fromUtf8(fileContents(QFINDTESTDATA("../../sync/server/storage/version4/sqlite.sql")));
+        const auto database = Database::open(path).value();
+        return std::ranges::all_of(dump.split(";\n"_L1, Qt::SkipEmptyParts), [&](const QString &statement) {
+            return database->run(qUtf8Printable(statement));
+        });
+    }
 
     /// Returns the first value that \p sql selects from the database \p path.
     static QByteArray query(const QString &path, const char *sql)

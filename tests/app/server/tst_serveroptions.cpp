@@ -251,6 +251,7 @@ private Q_SLOTS:
         row("serve --volume 11", "volume");
         row("serve --listen", "listen");
         row("serve --listen 8640", "--listen");
+        row("serve --admin-listen 9640", "--admin-listen");
         row("serve --listen example.org:80", "--listen");
         row("serve --listen 127.0.0.1:65536", "--listen");
         row("serve --listen 127.0.0.1:-1", "--listen");

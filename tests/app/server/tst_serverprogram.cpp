@@ -1,5 +1,6 @@
 #include "sync/server/storage/database.h"
 #include "tests/support/childprocess.h"
+#include "tests/support/files.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
 #include "tests/sync/server/rawclient.h"
@@ -54,6 +55,13 @@ QByteArray exchange(const QUrl &server, const QByteArray &request)
     while (socket.waitForReadyRead(processTimeoutMs))
         response += socket.readAll();
     return response;
+}
+
+int statusOf(const QUrl &server, const QByteArray &path)
+{
+    RawClient client(server);
+    client.send(get(path));
+    return client.receive().status;
 }
 
 /// Signs in and returns the raw HTTP response.
@@ -156,6 +164,10 @@ private Q_SLOTS:
             "/none");
         row("port in use", QStringLiteral("serve --database sqlite://%1/new.sqlite --listen 127.0.0.1:%2"), 1,
             "in use");
+        row("admin port in use",
+            QStringLiteral(
+                "serve --database sqlite://%1/new.sqlite --listen 127.0.0.1:0 --admin-listen 127.0.0.1:%2"),
+            1, "--admin-listen");
         row("folder cannot be created", QStringLiteral("serve --database sqlite://%1/file/new.sqlite"), 1,
             "/file");
         row("not a database", QStringLiteral("serve --database sqlite://%1/file"), 1, "/file");
@@ -271,6 +283,73 @@ private Q_SLOTS:
         client.send(get("/readyz"));
         QCOMPARE(client.receive().status, 200);
         QCOMPARE(server.terminate(), 0);
+    }
+
+    void hangupReloadsCertificate()
+    {
+        QTemporaryDir folder;
+        const SelfSignedCertificate original;
+        const SelfSignedCertificate renewed;
+        const QString certificate = folder.filePath(QStringLiteral("certificate.pem"));
+        const QString log = folder.filePath(QStringLiteral("log"));
+        QVERIFY(QFile::copy(original.certificatePath(), certificate));
+        ServerProcess server(
+            folder.filePath(QStringLiteral("server.sqlite")),
+            {QStringLiteral("--tls-cert"), certificate, QStringLiteral("--tls-key"), original.keyPath()});
+        server.setErrorFile(log);
+        QVERIFY(server.start());
+        const auto process = static_cast<pid_t>(server.processId());
+        RawClient openClient(server.url(), original.certificatePath());
+
+        // The reload fails while only one of the two files is renewed.
+        QVERIFY(overwriteFile(certificate, fileContents(renewed.certificatePath())));
+        QCOMPARE(::kill(process, SIGHUP), 0);
+        WAIT_VERIFY(fileContents(log).contains("The previous certificate stays in use."));
+        QVERIFY(RawClient(server.url(), original.certificatePath()).isConnected());
+
+        QVERIFY(overwriteFile(original.keyPath(), fileContents(renewed.keyPath())));
+        QCOMPARE(::kill(process, SIGHUP), 0);
+        WAIT_VERIFY(RawClient(server.url(), renewed.certificatePath()).isConnected());
+        openClient.send(get("/livez", "Connection: close\r\n"));
+        QCOMPARE(openClient.receive().status, 200);
+        openClient.close();
+        QCOMPARE(server.terminate(), 0);
+    }
+
+    void hangupIsHarmlessWithoutTls()
+    {
+        QTemporaryDir folder;
+        ServerProcess server(folder.filePath(QStringLiteral("server.sqlite")));
+        QVERIFY(server.start());
+        QCOMPARE(::kill(static_cast<pid_t>(server.processId()), SIGHUP), 0);
+        QCOMPARE(statusOf(server.url(), "/livez"), 200);
+        QCOMPARE(server.terminate(), 0);
+    }
+
+    void adminListenerServesOnlyMonitoring()
+    {
+        QTemporaryDir folder;
+        const QUrl admin(QStringLiteral("http://127.0.0.1:%1").arg(reserveLoopbackPort()));
+        ServerProcess server(folder.filePath(QStringLiteral("server.sqlite")),
+                             {QStringLiteral("--admin-listen"), admin.authority()});
+        QVERIFY(server.start());
+        QCOMPARE(statusOf(server.url(), "/metrics"), 404);
+        QCOMPARE(statusOf(admin, "/metrics"), 200);
+        for (const char *path : {"/livez", "/readyz"}) {
+            QCOMPARE(statusOf(server.url(), path), 200);
+            QCOMPARE(statusOf(admin, path), 200);
+        }
+        for (const char *path : {"/v1/config", "/v1/changes", "/openapi.json"})
+            QCOMPARE(statusOf(admin, path), 404);
+
+        RawClient slow(server.url()); // Delays the exit.
+        slow.send(post("Expect: 100-continue\r\nContent-Length: 5\r\n"));
+        QCOMPARE(slow.receive(false).status, 100);
+        QCOMPARE(::kill(static_cast<pid_t>(server.processId()), SIGTERM), 0);
+        WAIT_VERIFY(!RawClient(server.url()).isConnected());
+        QCOMPARE(statusOf(admin, "/readyz"), 503);
+        slow.close();
+        QCOMPARE(server.waitForExit(), 0);
     }
 
     void accountsSurviveCrash()

@@ -1,7 +1,7 @@
 #include "models/statistics/figuretext.h"
-#include "models/statistics/readinglist.h"
 #include "models/tracker/trackertemplates.h"
 #include "models/tracker/valuetext.h"
+#include "tests/support/readinglist.h"
 #include "tests/support/testing.h"
 
 namespace daybook::tst_statistics {

@@ -1,5 +1,5 @@
-#include "models/statistics/readinglist.h"
 #include "models/store/readingquery.h"
+#include "tests/support/readinglist.h"
 #include "tests/support/storefixture.h"
 #include "tests/support/testing.h"
 

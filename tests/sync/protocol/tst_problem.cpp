@@ -32,6 +32,7 @@ constexpr Row rows[] = {
     {ProblemCode::InvalidCredentials, "INVALID_CREDENTIALS", 401, false},
     {ProblemCode::Forbidden, "FORBIDDEN", 403, false},
     {ProblemCode::AccountMismatch, "ACCOUNT_MISMATCH", 403, false},
+    {ProblemCode::AccountDisabled, "ACCOUNT_DISABLED", 403, true},
     {ProblemCode::RegistrationClosed, "REGISTRATION_CLOSED", 403, false},
     {ProblemCode::EntryNotFound, "ENTRY_NOT_FOUND", 404, false},
     {ProblemCode::OperationUnknown, "OPERATION_UNKNOWN", 404, false},

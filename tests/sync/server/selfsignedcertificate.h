@@ -11,18 +11,19 @@ namespace daybook::server {
 class SelfSignedCertificate
 {
 public:
-    /// Runs openssl with \p environment, which allows tests to fake the date.
+    /// Runs openssl with \p environment, which allows tests to fake the date. \p keyType is the argument of
+    /// `-newkey`.
     explicit SelfSignedCertificate(
         const QString &address = QStringLiteral("127.0.0.1"),
-        const QProcessEnvironment &environment = QProcessEnvironment::systemEnvironment())
+        const QProcessEnvironment &environment = QProcessEnvironment::systemEnvironment(),
+        const QString &keyType = QStringLiteral("ec -pkeyopt ec_paramgen_curve:prime256v1"))
     {
         ChildProcess openssl;
         openssl.setProcessEnvironment(environment);
         openssl.start(QStringLiteral("openssl"),
-                      QStringLiteral("req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 "
-                                     "-nodes -days 2 -subj /CN=%1 "
+                      QStringLiteral("req -x509 -newkey %4 -nodes -days 2 -subj /CN=%1 "
                                      "-addext subjectAltName=IP:%1 -keyout %2 -out %3")
-                          .arg(address, keyPath(), certificatePath())
+                          .arg(address, keyPath(), certificatePath(), keyType)
                           .split(QLatin1Char(' ')));
         if (!openssl.waitForFinished() || openssl.exitCode() != 0)
             qFatal("%s", openssl.readAllStandardError().constData());

@@ -58,6 +58,8 @@ void TestService::lockedDatabaseReturns503WithoutRecord()
         QCOMPARE(m_service->send({"GET", "/readyz", {}, {}, {}}).status, 503);
         QVERIFY(locker->run("ROLLBACK"));
     }
+    QCOMPARE(m_service->send({"GET", "/readyz", {}, {}, {}}).status, 503); // The failure is cached.
+    m_service->clock.advance(1s);
     QCOMPARE(m_service->send({"GET", "/readyz", {}, {}, {}}).status, 200);
     m_service->runSteps({create("k1", "1.5").expect(201, "\"1\"", "false")});
 }

@@ -46,6 +46,24 @@ private Q_SLOTS:
         QVERIFY(!button->isVisible());
     }
 
+    void disabledAccountShowsBannerAndStatus()
+    {
+        WindowFixture fixture(std::make_unique<ListEntrySource>());
+        const auto *banner = childNamed<QWidget>(fixture.window, "accountDisabledBanner");
+        const QSignalSpy syncRequests(&fixture.window, &MainWindow::syncNowRequested);
+        ViewState state = WindowFixture::signedInState();
+        state.isAccountDisabled = true;
+        fixture.window.setViewState(state);
+        QVERIFY(banner->isVisible());
+        QCOMPARE(visibleText(fixture.window, "connectionLabel"), u"Account disabled"_s);
+        QVERIFY(childNamed<QLabel>(fixture.window, "connectionLabel")->toolTip().contains(u"are kept"));
+        childNamed<QPushButton>(*banner, "accountDisabledButton")->click();
+        QCOMPARE(syncRequests.size(), 1);
+
+        fixture.window.setViewState(WindowFixture::signedInState());
+        QVERIFY(!banner->isVisible());
+    }
+
     void onlyLoopbackHostsDefaultToHttp()
     {
         QCOMPARE(serverOriginFromText(u"127.example.org"_s), u"https://127.example.org"_s);
@@ -71,6 +89,7 @@ private Q_SLOTS:
         auto *signUp = dialog.findChild<QCheckBox *>(u"signUpCheckBox"_s);
         QVERIFY(server && password && signUp);
         password->setText(u"a long password"_s);
+        childNamed<QLineEdit>(dialog, "confirmationEdit")->setText(password->text());
         signUp->setChecked(isSignUp);
         dialog.show();
         QSignalSpy signIns(&dialog, &SignInDialog::signInRequested);

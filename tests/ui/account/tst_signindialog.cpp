@@ -78,6 +78,48 @@ private Q_SLOTS:
         QCOMPARE(requests.value(0), expected);
     }
 
+    void signUpRequiresMatchingConfirmation()
+    {
+        SignInDialog dialog({});
+        const QSignalSpy requests(&dialog, &SignInDialog::signUpRequested);
+        fill(dialog, QStringLiteral("example.org"), QStringLiteral("ann"), QStringLiteral("a secret"));
+        QLineEdit *confirmation = field(dialog, "confirmationEdit");
+        QVERIFY(!confirmation->isVisibleTo(&dialog));
+        childNamed<QCheckBox>(dialog, "signUpCheckBox")->setChecked(true);
+        confirmation->setText(QStringLiteral("a secert"));
+        dialog.show();
+        submit(dialog);
+        QCOMPARE(requests.size(), 0);
+        QCOMPARE(dialog.focusWidget(), confirmation);
+        QVERIFY(error(dialog)->isVisible());
+    }
+
+    void showsErrorBelowField()
+    {
+        SignInDialog dialog({});
+        childNamed<QCheckBox>(dialog, "signUpCheckBox")->setChecked(true);
+        dialog.show();
+        const auto showsErrorBetween = [&dialog](FormError::Field at, const char *above, const char *below) {
+            dialog.showError(QStringLiteral("No."), at);
+            const auto top = [&dialog](const char *name) {
+                return childNamed<QWidget>(dialog, name)->mapTo(&dialog, QPoint()).y();
+            };
+            return top(above) < top("errorMessage") && top("errorMessage") < top(below);
+        };
+        using enum FormError::Field;
+        QVERIFY(showsErrorBetween(Username, "usernameEdit", "displayNameEdit"));
+        QVERIFY(showsErrorBetween(DisplayName, "displayNameEdit", "passwordEdit"));
+        QVERIFY(showsErrorBetween(Password, "passwordEdit", "confirmationEdit"));
+        QVERIFY(showsErrorBetween(None, "keepInFileCheckBox", "signInButton"));
+    }
+
+    void explainsServerAndForgottenPassword()
+    {
+        const SignInDialog dialog({});
+        VERIFY_CONTAINS(visibleText(dialog, "serverHintLabel"), "daybook-server");
+        VERIFY_CONTAINS(visibleText(dialog, "passwordHintLabel"), "administrator");
+    }
+
     void reportsEmptyFields()
     {
         SignInDialog dialog({});
@@ -270,6 +312,7 @@ private:
         field(dialog, "serverEdit")->setText(server);
         field(dialog, "usernameEdit")->setText(username);
         field(dialog, "passwordEdit")->setText(password);
+        field(dialog, "confirmationEdit")->setText(password);
     }
     static QAbstractButton *button(const SignInDialog &dialog)
     {

@@ -1,6 +1,6 @@
 #include "ui/chart/trackerchart.h"
 
-#include "models/statistics/readinglist.h"
+#include "tests/support/readinglist.h"
 #include "tests/ui/textchecks.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/chart/chartrenderer.h"

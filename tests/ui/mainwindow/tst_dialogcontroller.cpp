@@ -47,7 +47,7 @@ private Q_SLOTS:
         childNamed<QPushButton>(*dialog, "signInButton")->click();
         QCOMPARE(signInSpy.size(), 1);
         const Error error{ErrorKind::Credentials, {}, QStringLiteral("INVALID_CREDENTIALS")};
-        window().signInFailed(error);
+        window().signInFailed({errorText(error)});
         QVERIFY(dialog->isVisible());
         QCOMPARE(dialog->findChild<InlineMessage *>()->text(), errorText(error));
         QVERIFY(errorText(error) != errorText({ErrorKind::Credentials, {}}));

@@ -73,7 +73,7 @@ private Q_SLOTS:
         for (const QAction *action : window().findChildren<QAction *>()) {
             const QString shortcut = action->shortcut().toString();
             // Rename has the shortcut of Edit, which takes precedence in the table.
-            if (shortcut.isEmpty() || action == window().trackerActions().renameAction())
+            if (shortcut.isEmpty() || action == childNamed<QAction>(window(), "renameTrackerAction"))
                 continue;
             QVERIFY2(!shortcuts.contains(shortcut), qPrintable(shortcut));
             shortcuts.insert(shortcut);
@@ -84,7 +84,7 @@ private Q_SLOTS:
     void f2RenamesTrackerUnlessTableHasFocus()
     {
         showTracker();
-        QSignalSpy renameSpy(window().trackerActions().renameAction(), &QAction::triggered);
+        QSignalSpy renameSpy(childNamed<QAction>(window(), "renameTrackerAction"), &QAction::triggered);
         QSignalSpy editSpy(&m_fixture->action("editAction"), &QAction::triggered);
         m_fixture->valueEdit().setFocus();
         QTest::keyClick(&m_fixture->valueEdit(), Qt::Key_F2);

@@ -42,6 +42,8 @@ struct Fixture
         actions->setTrackers(TrackerList(records, {{u"Scale"_s, Instant()}}));
     }
 
+    QAction *action(const char *name) const { return childNamed<QAction>(*actions, name); }
+
     QDialog *dialog() const
     {
         const QList<QDialog *> dialogs = visibleChildren<QDialog>(window);
@@ -70,7 +72,7 @@ struct Fixture
         click("acceptButton");
         store(saved.last());
         actions->requestSucceeded();
-        actions->editAction()->trigger();
+        action("editTrackerAction")->trigger();
         click("moreOptionsButton");
     }
 
@@ -160,7 +162,7 @@ private Q_SLOTS:
         QFETCH(QString, text);
         QFETCH(QString, message);
         Fixture f;
-        f.actions->editAction()->trigger();
+        f.action("editTrackerAction")->trigger();
         f.click("moreOptionsButton");
         f.type("maximumEdit", u"135"_s);
         f.type(name, text, index);
@@ -186,7 +188,7 @@ private Q_SLOTS:
         naps.reminder = Reminder{QTime(6, 5), 0x41};
         naps.isArchived = true;
         f.store(naps);
-        f.actions->editAction()->trigger();
+        f.action("editTrackerAction")->trigger();
         QVERIFY(!f.actions->hasUnsavedChanges());
         f.click("acceptButton");
         QVERIFY(f.saved.value(0).toFields() == naps.toFields());
@@ -195,7 +197,7 @@ private Q_SLOTS:
     void removedFieldKeepsKeyAndCanBeRestored()
     {
         Fixture f;
-        f.actions->editAction()->trigger();
+        f.action("editTrackerAction")->trigger();
         f.click("moreOptionsButton");
         QVERIFY(f.control<QToolButton>("removeFieldButton", 0)->isHidden());
         f.type("fieldNameEdit", u"Upper"_s);
@@ -225,7 +227,7 @@ private Q_SLOTS:
     void renameKeepsKeyAndConcurrentChanges()
     {
         Fixture f(u"Scale"_s);
-        f.actions->renameAction()->trigger();
+        f.action("renameTrackerAction")->trigger();
         Tracker changed = Tracker::forCategory(u"Scale"_s);
         changed.fields[0].unit = u"lb"_s;
         f.store(changed);
@@ -241,7 +243,7 @@ private Q_SLOTS:
         QStringList keys;
         connect(f.actions, &TrackerActions::mergeRequested, this,
                 [&keys](const Tracker &source, const Tracker &target) { keys << source.key << target.key; });
-        f.actions->mergeAction()->trigger();
+        f.action("mergeTrackerAction")->trigger();
         QCOMPARE(f.control<QTreeWidget>("choiceList")->topLevelItemCount(), 1);
         VERIFY_CONTAINS(f.control<QLabel>("noteLabel", 0)->text(), u"Expenses");
         VERIFY_CONTAINS(f.control<QLabel>("noteLabel", 1)->text(), u"Blood Pressure", u"Glucose");
@@ -249,7 +251,7 @@ private Q_SLOTS:
         QCOMPARE(keys, QStringList({u"Weight"_s, u"Scale"_s}));
 
         f.actions->setCurrentTracker(u"Expenses"_s);
-        f.actions->mergeAction()->trigger();
+        f.action("mergeTrackerAction")->trigger();
         QVERIFY(!f.control<QPushButton>("acceptButton")->isEnabled());
     }
 
@@ -257,10 +259,10 @@ private Q_SLOTS:
     {
         Fixture f;
         const QSignalSpy failed(f.actions, &TrackerActions::failed);
-        f.actions->archiveAction()->trigger();
+        f.action("archiveTrackerAction")->trigger();
         QVERIFY(f.saved.last().isArchived);
         f.store(f.saved.last());
-        f.actions->archiveAction()->trigger();
+        f.action("archiveTrackerAction")->trigger();
         QVERIFY(!f.saved.last().isArchived);
         f.actions->requestFailed({ErrorKind::DiskFull, {}});
         QCOMPARE(failed.size(), 1);
@@ -272,19 +274,19 @@ private Q_SLOTS:
         QStringList keys;
         connect(f.actions, &TrackerActions::deleteRequested, this,
                 [&keys](const Tracker &tracker) { keys << tracker.key; });
-        f.actions->deleteAction()->trigger();
+        f.action("deleteTrackerAction")->trigger();
         QTest::keyClick(f.dialog(), Qt::Key_Return);
         QVERIFY(!f.dialog());
-        f.actions->deleteAction()->trigger();
+        f.action("deleteTrackerAction")->trigger();
         f.actions->closeDialogs();
         QVERIFY(!f.dialog());
         QVERIFY(keys.isEmpty());
 
-        f.actions->deleteAction()->trigger();
+        f.action("deleteTrackerAction")->trigger();
         f.actions->setCurrentTracker(std::nullopt);
         f.click("acceptButton");
         QCOMPARE(keys, {u"Blood Pressure"_s});
-        QVERIFY(!f.actions->deleteAction()->isEnabled());
+        QVERIFY(!f.action("deleteTrackerAction")->isEnabled());
     }
 };
 

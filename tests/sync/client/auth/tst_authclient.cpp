@@ -1,9 +1,11 @@
 #include "sync/client/auth/authclient.h"
 #include "sync/protocol/messages.h"
+#include "sync/protocol/problem.h"
 #include "tests/support/faketransport.h"
 #include "tests/support/testing.h"
 
 #include <QSignalSpy>
+#include <QSysInfo>
 
 namespace daybook::tst_authclient {
 
@@ -30,14 +32,14 @@ struct AuthFixture
         QObject::connect(&client, &AuthClient::signedUp, [this](const Account &a) { accounts.append(a); });
         QObject::connect(&client, &AuthClient::signedIn,
                          [this](const AuthClient::SignInResult &o) { results.append(o); });
-        QObject::connect(&client, &AuthClient::failed, [this](const Error &e) { errors.append(e); });
+        QObject::connect(&client, &AuthClient::failed, [this](const AccountError &e) { errors.append(e); });
     }
 
     FakeTransport &network;
     AuthClient client;
     QList<Account> accounts;
     QList<AuthClient::SignInResult> results;
-    QList<Error> errors;
+    QList<AccountError> errors;
 };
 
 } // namespace
@@ -55,7 +57,10 @@ private Q_SLOTS:
     void normalizesServerOrigin();
     void reportsFailures_data();
     void reportsFailures();
+    void signUpReportsFieldAndReason_data();
+    void signUpReportsFieldAndReason();
     void cancelAbortsRequest();
+    void cancelDiscardsQueuedFailure();
     void destructorAbortsRequest();
 };
 
@@ -81,6 +86,8 @@ void TestAuthClient::signsIn()
 {
     AuthFixture fixture;
     fixture.client.signIn(server, username, password);
+    QCOMPARE(fixture.network.lastRequest().body,
+             encodeSignIn({username, password, QSysInfo::machineHostName()}));
     fixture.network.respondToLast(sessionReply());
     QCOMPARE(fixture.results.size(), 1);
     QCOMPARE(fixture.results[0].account.serverAccountId, kim.accountId);
@@ -175,6 +182,8 @@ void TestAuthClient::reportsFailures_data()
     row("wrong password", problemReply(401, "INVALID_CREDENTIALS"), ErrorKind::Credentials,
         "INVALID_CREDENTIALS");
     row("name taken", problemReply(409, "USERNAME_TAKEN"), ErrorKind::Rejected, "USERNAME_TAKEN");
+    row("disabled", problemReply(403, "ACCOUNT_DISABLED"), ErrorKind::Rejected, "ACCOUNT_DISABLED");
+    row("rate limit", problemReply(429, "RATE_LIMITED"), ErrorKind::Rejected, "RATE_LIMITED");
     row("closed", problemReply(403, "REGISTRATION_CLOSED"), ErrorKind::Rejected, "REGISTRATION_CLOSED");
 }
 
@@ -195,6 +204,50 @@ void TestAuthClient::reportsFailures()
     }
     QVERIFY(fixture.results.isEmpty());
     QVERIFY(fixture.accounts.isEmpty());
+}
+
+void TestAuthClient::signUpReportsFieldAndReason_data()
+{
+    using enum AccountError::Field;
+    QTest::addColumn<QByteArray>("body");
+    QTest::addColumn<int>("status");
+    QTest::addColumn<AccountError::Field>("field");
+    const QString reason = QStringLiteral("the reason");
+    const auto row = [&reason](const char *pointer, AccountError::Field field) {
+        QTest::newRow(pointer) << encodeProblem(validationFailed({{QString::fromLatin1(pointer), reason}}))
+                               << 422 << field;
+    };
+    row("/username", Username);
+    row("/password", Password);
+    row("/displayName", DisplayName);
+    row("/unknown", None);
+    QTest::newRow("taken") << encodeProblem({ProblemCode::UsernameTaken, reason}) << 409 << Username;
+}
+
+void TestAuthClient::signUpReportsFieldAndReason()
+{
+    QFETCH(const QByteArray, body);
+    QFETCH(const int, status);
+    AuthFixture fixture;
+    fixture.client.signUp(server, username, password, {});
+    fixture.network.respondToLast(serverReply(status, body));
+    QCOMPARE(fixture.errors.size(), 1);
+    QTEST(fixture.errors[0].field, "field");
+    QCOMPARE(fixture.errors[0].serverReason, QStringLiteral("the reason"));
+}
+
+void TestAuthClient::cancelDiscardsQueuedFailure()
+{
+    AuthFixture fixture;
+    fixture.client.signIn(QStringLiteral("not an address"), username, password);
+    fixture.client.cancel();
+    QCoreApplication::processEvents();
+    QVERIFY(fixture.errors.isEmpty());
+
+    fixture.client.signIn(QStringLiteral("not an address"), username, password);
+    fixture.client.signIn(server, username, password);
+    QCoreApplication::processEvents();
+    QVERIFY(fixture.errors.isEmpty());
 }
 
 void TestAuthClient::cancelAbortsRequest()

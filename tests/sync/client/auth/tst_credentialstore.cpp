@@ -20,6 +20,7 @@ private Q_SLOTS:
     void keepsTokensInMemoryUnlessAllowed();
     void storesTokensInPrivateFileIfAllowed();
     void reusesExistingTokenFile();
+    void fileReplacesTokensInMemory();
     void isolatesAccounts();
     void ignoresTokensOfOtherAccount();
     void clearRemovesTokens();
@@ -161,6 +162,17 @@ void TestCredentialStore::reusesExistingTokenFile()
     QCOMPARE(load(laterStore), secondTokens);
 }
 
+void TestCredentialStore::fileReplacesTokensInMemory()
+{
+    CredentialScope sharedScope = scope("a", false);
+    CredentialStore inMemory(sharedScope);
+    QVERIFY(save(inMemory, firstTokens));
+    sharedScope.isFileAllowed = true;
+    CredentialStore inFile(sharedScope);
+    QVERIFY(save(inFile, secondTokens));
+    QCOMPARE(load(inMemory), secondTokens);
+}
+
 void TestCredentialStore::isolatesAccounts()
 {
     CredentialStore a(scope("a", true));
@@ -216,7 +228,11 @@ void TestCredentialStore::clearFailsUntilKeychainIsUnlocked()
 
     keychain.isLocked = true;
     CredentialStore restartedStore(keychain.attachTo(scope("a", false)));
-    QCOMPARE(load(restartedStore), std::nullopt);
+    QString errorCode;
+    restartedStore.load([&errorCode](const Result<std::optional<TokenPair>> &loaded) {
+        errorCode = loaded ? QString() : loaded.error().code;
+    });
+    WAIT_COMPARE(errorCode, QString(keychainLockedCode));
     QVERIFY(!clear(restartedStore));
     QVERIFY(!clear(restartedStore));
 

@@ -135,6 +135,12 @@ QString OpenApiDocument::validateValue(const QJsonObject &reference, const QJson
         return u"is not in the enum"_s;
     if (schema.contains("const"_L1) && schema["const"_L1] != value)
         return u"differs from the constant"_s;
+    const QJsonArray alternatives = schema["anyOf"_L1].toArray();
+    const auto matches = [&](const QJsonValue &alternative) {
+        return validateValue(alternative.toObject(), value).isEmpty();
+    };
+    if (!alternatives.isEmpty() && std::none_of(alternatives.begin(), alternatives.end(), matches))
+        return u"matches no alternative"_s;
     if (value.isObject() && schema.contains("properties"_L1))
         return validateObject(schema, value.toObject());
     for (const QJsonValue &item : value.toArray())

@@ -21,6 +21,10 @@ public:
     /// Returns the problem codes that any operation can return.
     QStringList commonCodes() const;
 
+    /// Returns the definition of the operation \p name, such as `GET /livez`.
+    QJsonObject operation(const QString &name) const;
+    /// Returns the target of the `$ref` in \p object, or \p object if it is not a reference.
+    QJsonObject resolved(const QJsonObject &object) const;
     QJsonObject schema(const QString &name) const;
     /// Returns how \p response to \p operation violates the document, or an empty string.
     QString validateResponse(const QString &operation, const ServerResponse &response) const;
@@ -33,8 +37,6 @@ public:
     QStringList brokenReferences() const;
 
 private:
-    QJsonObject resolved(const QJsonObject &object) const;
-    QJsonObject operation(const QString &name) const;
     QString validateObject(const QJsonObject &schema, const QJsonObject &value) const;
     QStringList brokenReferences(const QJsonValue &value) const;
 

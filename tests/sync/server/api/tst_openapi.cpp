@@ -1,4 +1,7 @@
+#include "app/server/readingrequest.h"
 #include "sync/protocol/batchmessages.h"
+#include "sync/protocol/credentialmessages.h"
+#include "sync/protocol/endpoints.h"
 #include "sync/server/api/router.h"
 #include "sync/server/records/changecursor.h"
 #include "sync/server/webhooks/webhookdispatcher.h"
@@ -110,6 +113,7 @@ class TestOpenApi : public QObject
 private Q_SLOTS:
     void initTestCase()
     {
+        m_fixture.options.decodeReading = decodeReadingRequest;
         m_fixture.start();
         const ServerResponse response = m_fixture.send(jsonRequest("GET", "/openapi.json", {}));
         QCOMPARE(response.status, 200);
@@ -126,6 +130,42 @@ private Q_SLOTS:
         QStringList operations = m_api->operations();
         operations.sort();
         QCOMPARE(operations, routes);
+    }
+
+    void operationsHaveUniqueIds()
+    {
+        QSet<QString> ids;
+        for (const QString &name : m_api->operations()) {
+            const QString id = m_api->operation(name).value("operationId"_L1).toString();
+            QVERIFY2(!id.isEmpty() && !ids.contains(id), qPrintable(name));
+            ids.insert(id);
+        }
+    }
+
+    void responsesDocumentProtocolHeader()
+    {
+        for (const QString &name : m_api->operations()) {
+            const QJsonObject responses = m_api->operation(name).value("responses"_L1).toObject();
+            for (const QJsonValue &response : responses) {
+                const QJsonValue headers = m_api->resolved(response.toObject()).value("headers"_L1);
+                const QJsonObject protocol =
+                    m_api->resolved(headers[QLatin1StringView(header::protocol)].toObject());
+                QVERIFY2(protocol["schema"_L1]["const"_L1] == QLatin1StringView(protocolVersion),
+                         qPrintable(name));
+            }
+        }
+    }
+
+    void batchBodiesHaveSchemas()
+    {
+        const QJsonObject schema =
+            m_api->schema(u"BatchOperation"_s).value("properties"_L1)["body"_L1].toObject();
+        for (const QString &name : {u"NewEntry"_s, u"EntryChange"_s, u"NewRecord"_s, u"RecordChange"_s}) {
+            QJsonObject body = m_api->schema(name).value("examples"_L1)[0].toObject();
+            QCOMPARE(m_api->validateValue(schema, body), QString());
+            body.remove("schemaVersion"_L1);
+            QVERIFY(!m_api->validateValue(schema, body).isEmpty());
+        }
     }
 
     void problemCodesMatchProtocol()
@@ -166,7 +206,15 @@ private Q_SLOTS:
         QTest::newRow("Refresh") << encodeRefresh(u"token"_s) << accepts(decodeRefresh);
         QTest::newRow("PasswordChange") << encodePasswordChange({u"a long secret"_s, u"another secret"_s})
                                         << accepts(decodePasswordChange);
-        const QByteArray batch = encodeBatch({{u"key"_s, "PUT", "/v1/entries/" + entryOne, "\"1\"", "{}"}});
+        QTest::newRow("NewApiToken") << encodeApiTokenRequest(
+                                            {u"scale"_s, AccessScope::AddOnly, u"Asia/Seoul"_s})
+                                     << accepts(decodeApiTokenRequest);
+        QTest::newRow("Reading") << QByteArray(
+                                        R"({"tracker":"t","value":1,"values":{"a":2},"label":"l","note":"n",)"
+                                        R"("recordedAt":"2026-01-13T09:10:00+09:00"})")
+                                 << accepts(decodeReadingRequest);
+        const QByteArray change = R"({"schemaVersion":1,"value":1,"recordedAt":"2026-01-13T09:10:00+09:00"})";
+        const QByteArray batch = encodeBatch({{u"key"_s, "PUT", "/v1/entries/" + entryOne, "\"1\"", change}});
         QTest::newRow("Batch") << batch << Accepts(acceptsBatch);
         QTest::newRow("BatchOperation") << batch.mid(15).chopped(2) << Accepts(acceptsOperation);
     }
@@ -231,10 +279,16 @@ private Q_SLOTS:
         const TestAccount expired = signUp(m_fixture, u"ann"_s);
         m_fixture.clock.advance(2h);
         m_ann = signIn(m_fixture, u"ann"_s, secret);
+        m_apiTokens = {createApiToken(u"add"_s, AccessScope::AddOnly),
+                       createApiToken(u"read"_s, AccessScope::ReadOnly)};
 
         for (const ServerRequest &request : validRequests()) {
             for (const ServerRequest &invalid : invalidVariants(request, expired))
                 sendAndValidate(invalid);
+            if (!request.headerValues("Authorization").isEmpty()) {
+                sendWithApiTokens(request);
+                sendWhileDisabled(request);
+            }
             sendAndValidate(request);
         }
         sendRejectedEntryRequests();
@@ -275,13 +329,51 @@ private:
     }
     void sendAndValidate(const Step &step) { sendAndValidate(makeRequest(step, m_ann)); }
 
-    /// Returns one request per operation, in an order in which all succeed.
-    QList<ServerRequest> validRequests() const
+    void sendWithApiTokens(const ServerRequest &request)
     {
-        const auto requestAsAnn = [this](const QByteArray &method, const QByteArray &target,
-                                         const QByteArray &body) {
-            return authenticated(jsonRequest(method, target, body), m_ann);
-        };
+        for (const NewApiToken &token : std::as_const(m_apiTokens))
+            sendAndValidate(withHeader(request, "Authorization", "Bearer " + token.secret.toLatin1()));
+    }
+
+    void sendWhileDisabled(const ServerRequest &request)
+    {
+        m_fixture.executeSql(u"UPDATE accounts SET disabled = 1"_s);
+        sendAndValidate(request);
+        m_fixture.executeSql(u"UPDATE accounts SET disabled = 0"_s);
+    }
+
+    ServerRequest requestAsAnn(const QByteArray &method, const QByteArray &target,
+                               const QByteArray &body = {}) const
+    {
+        return authenticated(jsonRequest(method, target, body), m_ann);
+    }
+
+    ServerRequest readingRequest(const QByteArray &value) const
+    {
+        return withHeader(
+            requestAsAnn("POST", "/v1/readings", R"({"tracker":"Weight","value":)" + value + '}'),
+            "Idempotency-Key", "reading");
+    }
+
+    NewApiToken createApiToken(const QString &name, AccessScope scope)
+    {
+        const QByteArray body = encodeApiTokenRequest({name, scope});
+        return decodeNewApiToken(m_fixture.send(requestAsAnn("POST", "/v1/tokens", body)).body).value();
+    }
+
+    /// Signs in on another device and returns the ID of that session.
+    QString createOtherSession()
+    {
+        m_fixture.send(jsonRequest("POST", "/v1/sessions", encodeSignIn({u"ann"_s, secret, u"other"_s})));
+        const auto sessions =
+            decodeCredentials(m_fixture.send(requestAsAnn("GET", "/v1/sessions")).body).value();
+        return std::ranges::find(sessions, u"other"_s, &Credential::name)->id;
+    }
+
+    /// Returns one request per operation, in an order in which all succeed.
+    QList<ServerRequest> validRequests()
+    {
+        const QString tokenId = createApiToken(u"old"_s, AccessScope::AddOnly).credential.id;
         QList<ServerRequest> requests;
         for (const Step &step : {create("k1", "1"), update("k2", "\"1\"", "2"), read(), receipt("k1"),
                                  withdraw("k1"), remove("k3", "\"2\"")})
@@ -292,7 +384,13 @@ private:
                      jsonRequest("POST", "/v1/sessions", encodeSignIn({u"bob"_s, secret, {}})),
                      jsonRequest("POST", "/v1/sessions/refresh",
                                  encodeRefresh(QString::fromLatin1(m_ann.refreshToken))),
-                     requestAsAnn("GET", "/v1/changes", {}),
+                     requestAsAnn("GET", "/v1/changes"),
+                     readingRequest("1"),
+                     requestAsAnn("GET", "/v1/sessions"),
+                     requestAsAnn("DELETE", "/v1/sessions/" + createOtherSession().toLatin1()),
+                     requestAsAnn("POST", "/v1/tokens", encodeApiTokenRequest({u"new"_s})),
+                     requestAsAnn("GET", "/v1/tokens"),
+                     requestAsAnn("DELETE", "/v1/tokens/" + tokenId.toLatin1()),
                      requestAsAnn("PUT", "/v1/accounts/me/password", encodePasswordChange({secret, secret}))};
         for (const char *path : {"/v1/config", "/livez", "/readyz", "/metrics", "/openapi.json"})
             requests.append(jsonRequest("GET", path, {}));
@@ -311,6 +409,7 @@ private:
               receipt("none"), withdraw("none")})
             sendAndValidate(step);
         sendAndValidate(withBody(makeRequest(remove("k15", "\"1\""), m_ann), "{}"));
+        sendAndValidate(readingRequest("2"));
         for (const char *query : {"limit=0", "cursor=none", "collections=A", "collections=entries,notes"})
             sendAndValidate(authenticated(jsonRequest("GET", QByteArray("/v1/changes?") + query, {}), m_ann));
         const ChangeCursor foreignCursor{{}, u"another"_s, u"database"_s, {}, 1};
@@ -334,6 +433,9 @@ private:
         sendAndValidate(
             jsonRequest("POST", "/v1/sessions", encodeSignIn({u"ann"_s, u"another secret"_s, {}})));
         sendAndValidate(jsonRequest("POST", "/v1/sessions/refresh", encodeRefresh(u"none"_s)));
+        sendWhileDisabled(jsonRequest("POST", "/v1/sessions", encodeSignIn({u"ann"_s, secret, {}})));
+        for (const char *path : {"/v1/sessions/0123456789abcdef", "/v1/tokens/0123456789abcdef"})
+            sendAndValidate(requestAsAnn("DELETE", path));
         const QByteArray wrongPassword = encodePasswordChange({u"another secret"_s, u"a third secret"_s});
         sendAndValidate(authenticated(jsonRequest("PUT", "/v1/accounts/me/password", wrongPassword), m_ann));
     }
@@ -352,10 +454,15 @@ private:
         for (const Step &step : {create("k4", "1", entryTwo), update("k16", "\"1\"", "3", entryTwo),
                                  remove("k17", "\"2\"", entryTwo)})
             sendAndValidate(step);
+        sendAndValidate(readingRequest("1"));
+        const QJsonDocument reading = QJsonDocument::fromJson(m_fixture.send(readingRequest("1")).body);
+        sendAndValidate(remove("k19", "\"1\"", reading["clientEntryId"_L1].toString().toLatin1()));
+        sendAndValidate(readingRequest("1"));
         sendAndValidate(jsonRequest("POST", "/v1/accounts", encodeSignUp({u"cem"_s, secret, {}})));
         const ServerRequest signOut = authenticated(jsonRequest("DELETE", "/v1/sessions/current", {}), m_ann);
         for (const ServerRequest &invalid : invalidVariants(signOut, before))
             sendAndValidate(invalid);
+        sendWithApiTokens(signOut);
         sendAndValidate(signOut);
     }
 
@@ -363,6 +470,7 @@ private:
     ServiceFixture m_fixture;
     std::unique_ptr<OpenApiDocument> m_api;
     TestAccount m_ann;
+    QList<NewApiToken> m_apiTokens;
     QSet<QString> m_observed;
     QStringList m_violations;
 };

@@ -1,3 +1,4 @@
+#include "sync/server/auth/accountservice.h"
 #include "tests/support/testing.h"
 #include "tests/sync/server/servicefixture.h"
 
@@ -57,7 +58,15 @@ private Q_SLOTS:
     void passwordChangeIsIdempotent();
     void passwordChangeRequiresCredentials();
     void rateLimitsPasswordAttempts();
+    void rateLimitsSpreadAttempts_data();
+    void rateLimitsSpreadAttempts();
     void signInFloodDoesNotBlockOtherAddresses();
+    void idleSessionEnds();
+    void sessionRowsAreBounded();
+    void listsDevicesByLastActivity();
+    void disabledAccountResumesAfterEnabling();
+    void validatesNewCredentials_data();
+    void validatesNewCredentials();
 
 private:
     int statusWith(const QByteArray &accessToken);
@@ -119,6 +128,8 @@ void TestSessions::rotatesTokens_data()
     QTest::newRow("previous token after grace period revokes session")
         << QStringLiteral("r1 u2 +61 r1! u2! r2! u1!");
     QTest::newRow("older token revokes session") << QStringLiteral("r1 r2 r1! u3! r3! u1! u2!");
+    QTest::newRow("token of a purged pair revokes session")
+        << QStringLiteral("r1 r2 r3 r4 r5 r6 r7 r8 r9 u10 r1! u10! r10!");
     QTest::newRow("grace period starts at first use") << QStringLiteral("r1 u2 +50 u2 +11 r1! u2!");
 }
 
@@ -189,7 +200,7 @@ void TestSessions::accessTokenExpires()
         m_fixture->send(authenticated({"GET", "/v1/receipts", {}, {}, {}}, m_ann));
     QCOMPARE(response.status, 401);
     QCOMPARE(problemCode(response), QStringLiteral("TOKEN_EXPIRED"));
-    m_fixture->clock.advance(std::chrono::hours(24 * 365));
+    m_fixture->clock.advance(m_fixture->options.sessionIdleTimeout - std::chrono::hours(2));
     QCOMPARE(statusWith(refreshed(m_ann.refreshToken).accessToken), 404);
 }
 
@@ -371,21 +382,147 @@ void TestSessions::rateLimitsPasswordAttempts()
     QCOMPARE(m_fixture->send(signInRequest(QStringLiteral("ann"), wrongPassword)).status, 401);
 }
 
-/// Each attempt uses a different user name, so only the per-address queue limit applies.
+void TestSessions::rateLimitsSpreadAttempts_data()
+{
+    QTest::addColumn<bool>("variesUsername");
+    QTest::addColumn<int>("allowedCount");
+    QTest::newRow("one address, many usernames") << true << 30;
+    QTest::newRow("one username, many addresses") << false << 50;
+}
+
+void TestSessions::rateLimitsSpreadAttempts()
+{
+    QFETCH(const bool, variesUsername);
+    QFETCH(const int, allowedCount);
+    const ServerRequest fromHome = signInRequest(QStringLiteral("ann"), secret);
+    QCOMPARE(m_fixture->send(fromHome).status, 201);
+    for (int i = 0; i < 80; ++i) {
+        ServerRequest guess = signInRequest(variesUsername ? QString::number(i) : QStringLiteral("ann"),
+                                            QStringLiteral("a guess"));
+        guess.clientKey = QStringLiteral("192.0.2.%1").arg(variesUsername ? 1 : i);
+        QTest::ignoreMessage(QtWarningMsg, "Authentication failed from " + guess.clientKey.toLatin1());
+        QCOMPARE(m_fixture->send(guess).status, i < allowedCount ? 401 : 429);
+    }
+    QCOMPARE(m_fixture->send(fromHome).status, 201);
+}
+
+/// Five addresses fill their queues. The user's request waits for at most one further check of each.
 void TestSessions::signInFloodDoesNotBlockOtherAddresses()
 {
     std::vector<std::future<ServerResponse>> flood;
-    for (int i = 0; i < 100; ++i)
-        flood.push_back(m_fixture->sendAsync(signInRequest(QStringLiteral("nobody%1").arg(i), secret)));
-    ServerRequest fromOtherAddress = signInRequest(QStringLiteral("ann"), secret);
-    fromOtherAddress.clientKey = QStringLiteral("192.0.2.7");
-    QCOMPARE(m_fixture->send(fromOtherAddress).status, 201);
+    for (int i = 0; i < 100; ++i) {
+        ServerRequest guess = signInRequest(QStringLiteral("nobody%1").arg(i), secret);
+        guess.clientKey = QStringLiteral("192.0.2.%1").arg(i % 5);
+        flood.push_back(m_fixture->sendAsync(guess));
+    }
+    QCOMPARE(m_fixture->send(signInRequest(QStringLiteral("ann"), secret)).status, 201);
+    m_fixture->stop();
     QStringList codes;
     for (auto &future : flood)
         codes.append(problemCode(future.get()));
-    QVERIFY(codes.count(QStringLiteral("INVALID_CREDENTIALS")) >= 16);
-    QCOMPARE(codes.count(QStringLiteral("INVALID_CREDENTIALS")) + codes.count(QStringLiteral("RATE_LIMITED")),
-             100);
+    QVERIFY(codes.contains(QStringLiteral("RATE_LIMITED")));
+    QVERIFY(codes.count(QStringLiteral("STORAGE_UNAVAILABLE")) >= 40); // These attempts were still queued.
+}
+
+void TestSessions::idleSessionEnds()
+{
+    m_fixture->clock.advance(m_fixture->options.sessionIdleTimeout);
+    const TestAccount active = refreshed(m_ann.refreshToken);
+    m_fixture->clock.advance(Milliseconds(1));
+    QCOMPARE(m_fixture->send(refreshRequest(m_annSecondSession.refreshToken)).status, 401);
+    QVERIFY(m_fixture->service().purge());
+    QCOMPARE(m_fixture->querySql(QStringLiteral("SELECT count(*) FROM sessions")), QStringLiteral("1"));
+    QCOMPARE(statusWith(active.accessToken), 404);
+}
+
+void TestSessions::sessionRowsAreBounded()
+{
+    TestAccount active = m_ann;
+    m_fixture->clock.advance(std::chrono::seconds(1));
+    for (int i = 0; i < 30; ++i)
+        active = refreshed(active.refreshToken);
+    QCOMPARE(m_fixture->querySql(QStringLiteral("SELECT count(*) FROM token_pairs")), QStringLiteral("9"));
+
+    m_fixture->executeSql(QStringLiteral(
+        "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 98)"
+        " INSERT INTO sessions (actor_id, name, created_at, public_id, last_used_at)"
+        " SELECT actor_id, '', 0, 'id' || i, (SELECT max(last_used_at) FROM sessions) FROM accounts, n"));
+    signIn(*m_fixture, QStringLiteral("ann"), secret);
+    QCOMPARE(m_fixture->querySql(QStringLiteral("SELECT count(*) FROM sessions")), QStringLiteral("100"));
+    QCOMPARE(statusWith(m_annSecondSession.accessToken), 401);
+    QCOMPARE(statusWith(active.accessToken), 404);
+}
+
+void TestSessions::listsDevicesByLastActivity()
+{
+    const Instant start = m_fixture->clock.now();
+    const TestAccount laptop = accountFromSession(m_fixture->send(jsonRequest(
+        "POST", "/v1/sessions", encodeSignIn({QStringLiteral("ann"), secret, QStringLiteral("laptop")}))));
+    for (int i = 0; i < 2; ++i) {
+        m_fixture->clock.advance(std::chrono::minutes(10));
+        QCOMPARE(statusWith(laptop.accessToken), 404);
+    }
+    m_fixture->clock.advance(std::chrono::minutes(10));
+    const QList<Credential> devices =
+        decodeCredentials(m_fixture->send(authenticated(jsonRequest("GET", "/v1/sessions", {}), m_ann)).body)
+            .value();
+    QCOMPARE(devices.size(), 3);
+    QVERIFY(devices[0].isCurrent);
+    QVERIFY(devices[1] == Credential({devices[1].id, QStringLiteral("laptop"), AccessScope::Device, start,
+                                      start + std::chrono::minutes(20)}));
+
+    const ServerRequest signOut =
+        authenticated(jsonRequest("DELETE", "/v1/sessions/" + devices[1].id.toLatin1(), {}), m_ann);
+    QCOMPARE(m_fixture->send(signOut).status, 204);
+    QCOMPARE(m_fixture->send(refreshRequest(laptop.refreshToken)).status, 401);
+    // SQLite gives the next session the same row ID, which a retry must not revoke.
+    const TestAccount next = signIn(*m_fixture, QStringLiteral("ann"), secret);
+    QCOMPARE(m_fixture->send(signOut).status, 404);
+    QCOMPARE(statusWith(next.accessToken), 404);
+}
+
+void TestSessions::disabledAccountResumesAfterEnabling()
+{
+    QVERIFY(m_fixture->service().accounts().setDisabled(QStringLiteral("ann"), true));
+    const ServerResponse response = m_fixture->send(signInRequest(QStringLiteral("ann"), secret));
+    QCOMPARE(problemCode(response), QStringLiteral("ACCOUNT_DISABLED"));
+    // Older clients do not know the code, and keep their operations because of this header.
+    QCOMPARE(headerValue(response, "Retry-After"), QByteArray("60"));
+    QCOMPARE(m_fixture->send(signInRequest(QStringLiteral("ann"), QStringLiteral("not the secret"))).status,
+             401);
+    const TestAccount device = refreshed(m_ann.refreshToken);
+    QCOMPARE(statusWith(device.accessToken), 403);
+
+    QVERIFY(m_fixture->service().accounts().setDisabled(QStringLiteral("ann"), false));
+    QCOMPARE(statusWith(device.accessToken), 404);
+}
+
+void TestSessions::validatesNewCredentials_data()
+{
+    using namespace Qt::StringLiterals;
+    QTest::addColumn<QString>("username");
+    QTest::addColumn<QString>("password");
+    QTest::addColumn<int>("status");
+    for (const char32_t invisible : {U'\u00A0', U'\u00AD', U'\u200B', U'\u202E', U'\u2800', U'\u3164',
+                                     U'\uFE0F', U'\uFEFF', U'\U000E0041'})
+        QTest::addRow("U+%04X", unsigned(invisible))
+            << u"ann"_s.append(QStringView(QChar::fromUcs4(invisible))) << secret << 422;
+    QTest::newRow("line break in password") << u"carl"_s << QString(secret + "\r\n"_L1) << 201;
+    QTest::newRow("decomposed characters") << u"\uD55C\uAE00e\u0301"_s << u"caf\u0065\u0301 au lait"_s << 201;
+}
+
+void TestSessions::validatesNewCredentials()
+{
+    QFETCH(const QString, username);
+    QFETCH(const QString, password);
+    QFETCH(const int, status);
+    QCOMPARE(m_fixture->send(signUpRequest(username, password)).status, status);
+    if (status == 201)
+        QCOMPARE(m_fixture
+                     ->send(signInRequest(username.normalized(QString::NormalizationForm_C) + u' ',
+                                          password.normalized(QString::NormalizationForm_C).trimmed()))
+                     .status,
+                 201);
 }
 
 DAYBOOK_TEST(TestSessions)

@@ -3,6 +3,8 @@
 #include "tests/sync/server/rawclient.h"
 #include "tests/sync/server/selfsignedcertificate.h"
 
+#include <QSslCipher>
+
 namespace daybook::server::tst_tls {
 
 using namespace std::chrono_literals;
@@ -93,6 +95,8 @@ private Q_SLOTS:
                                 << QStringLiteral("/does/not/exist");
         QTest::newRow("mismatched key") << m_certificate.certificatePath() << m_otherCertificate.keyPath()
                                         << m_otherCertificate.keyPath();
+        QTest::newRow("key for another algorithm")
+            << m_rsaCertificate.certificatePath() << m_certificate.keyPath() << m_certificate.keyPath();
     }
 
     void reportsUnusableTlsFile()
@@ -106,6 +110,37 @@ private Q_SLOTS:
         QVERIFY2(server.error().detail.contains(expectedText), qPrintable(server.error().detail));
     }
 
+    void acceptsOnlyForwardSecretAeadCiphers_data()
+    {
+        QTest::addColumn<QString>("cipherName");
+        QTest::addColumn<bool>("isAccepted");
+        const auto row = [](const char *name, bool isAccepted) {
+            QTest::newRow(name) << QString::fromLatin1(name) << isAccepted;
+        };
+        row("ECDHE-RSA-AES128-GCM-SHA256", true);
+        row("ECDHE-RSA-CHACHA20-POLY1305", true);
+        row("ECDHE-RSA-AES128-SHA256", false);
+        row("AES128-GCM-SHA256", false);
+        row("AES256-SHA", false);
+    }
+
+    void acceptsOnlyForwardSecretAeadCiphers()
+    {
+        QFETCH(QString, cipherName);
+        EchoServer server(HttpOptions{.tlsCertificate = m_rsaCertificate.certificatePath(),
+                                      .tlsKey = m_rsaCertificate.keyPath()});
+        const QSslCipher cipher(cipherName);
+        QVERIFY(!cipher.isNull());
+        QSslConfiguration configuration = QSslConfiguration::defaultConfiguration();
+        configuration.setProtocol(QSsl::TlsV1_2);
+        configuration.setCiphers({cipher});
+        configuration.setPeerVerifyMode(QSslSocket::VerifyNone);
+        QSslSocket socket;
+        socket.setSslConfiguration(configuration);
+        socket.connectToHostEncrypted(server.url().host(), static_cast<quint16>(server.url().port()));
+        QTEST(socket.waitForEncrypted(testTimeoutMs), "isAccepted");
+    }
+
 private:
     HttpOptions options() const
     {
@@ -114,6 +149,8 @@ private:
 
     const SelfSignedCertificate m_certificate;
     const SelfSignedCertificate m_otherCertificate;
+    const SelfSignedCertificate m_rsaCertificate{
+        QStringLiteral("127.0.0.1"), QProcessEnvironment::systemEnvironment(), QStringLiteral("rsa:2048")};
 };
 
 DAYBOOK_TEST(TestTls)

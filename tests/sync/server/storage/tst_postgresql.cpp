@@ -282,8 +282,10 @@ void TestPostgresql::recoversAfterDatabaseRestart()
     QCOMPARE(m_first->send(ready).status, 200);
     m_server.stop();
     verifyRetryable(m_first->send(request(create("k1", "1"))), "STORAGE_UNAVAILABLE");
+    m_first->clock.advance(1s); // Expires the cached readiness.
     verifyRetryable(m_first->send(ready), "STORAGE_UNAVAILABLE");
     m_server.start();
+    m_first->clock.advance(1s);
     QCOMPARE(m_first->send(ready).status, 200);
     const ServerResponse executedResponse = m_first->send(request(create("k1", "1")));
     QCOMPARE(executedResponse.status, 201);

@@ -166,7 +166,7 @@ void TestTransactionExecutor::failedGroupIsRolledBack_data()
     QTest::addColumn<QStringList>("statements");
     QTest::newRow("COMMIT fails") << QStringList{
         QStringLiteral("PRAGMA defer_foreign_keys = ON"),
-        QStringLiteral("INSERT INTO sessions (actor_id, device_name, created_at) VALUES (999, '', 0)")};
+        QStringLiteral("INSERT INTO sessions (actor_id, name, created_at) VALUES (999, '', 0)")};
     // like SQLite's automatic rollback
     QTest::newRow("RELEASE fails") << QStringList{QStringLiteral("ROLLBACK")};
 }

@@ -1,0 +1,14 @@
+#pragma once
+
+#include "sync/client/auth/accounterror.h"
+#include "ui/account/formutils.h"
+
+namespace daybook {
+
+/// The Error::code of a request that was not sent because the user works offline.
+inline constexpr QLatin1StringView workingOfflineCode("WORKING_OFFLINE");
+
+/// Returns the translated message for \p error, and the input field that caused it.
+FormError toFormError(const AccountError &error);
+
+} // namespace daybook

@@ -1,0 +1,187 @@
+#include "app/cli/awaiter.h"
+#include "app/cli/commands.h"
+#include "app/cli/formatting.h"
+#include "app/platform/passwordprompt.h"
+#include "app/platform/platform.h"
+#include "app/profile/accountregistry.h"
+#include "app/profile/accountselector.h"
+#include "sync/client/auth/accountclient.h"
+#include "sync/client/network/networktransport.h"
+#include "sync/core/text.h"
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Runs the requests of an AccountClient for the current account, one at a time.
+class BlockingAccountClient
+{
+public:
+    static Result<BlockingAccountClient> open(const CommandContext &context)
+    {
+        TRY_ASSIGN(const Account account, currentAccount(context.paths));
+        if (account.isLocalOnly() || !account.signedIn)
+            return notSignedInError();
+        return BlockingAccountClient(context, account);
+    }
+
+    const Account &account() const { return m_account; }
+
+    Result<QList<Credential>> devices() const
+    {
+        return call<QList<Credential>>(&AccountClient::devicesListed, &AccountClient::listDevices);
+    }
+
+    Result<QList<Credential>> apiTokens() const
+    {
+        return call<QList<Credential>>(&AccountClient::apiTokensListed, &AccountClient::listApiTokens);
+    }
+
+    /// Calls \p function with \p arguments, and returns the argument of \p signal or the error.
+    template<typename T, typename Signal, typename Function, typename... Args>
+    Result<T> call(Signal signal, Function function, const Args &...arguments) const
+    {
+        Awaiter<Result<T>> awaiter;
+        const QObject receiver;
+        if constexpr (std::is_void_v<T>)
+            QObject::connect(m_client.get(), signal, &receiver, [&] { awaiter.callback()({}); });
+        else
+            QObject::connect(m_client.get(), signal, &receiver, awaiter.callback());
+        QObject::connect(m_client.get(), &AccountClient::failed, &receiver,
+                         [&](const AccountError &error) { awaiter.callback()(toCommandError(error)); });
+        std::invoke(function, *m_client, arguments...);
+        return awaiter.wait();
+    }
+
+private:
+    BlockingAccountClient(const CommandContext &context, const Account &account)
+        : m_account(account),
+          m_client(std::make_unique<AccountClient>(
+              account, std::make_unique<CredentialStore>(context.credentialScope(account)),
+              std::make_unique<NetworkTransport>(TrustedCertificates(context.paths.certificatesPath()))))
+    {
+    }
+
+    Account m_account;
+    std::unique_ptr<AccountClient> m_client;
+};
+
+void printCredentials(Console &console, const QString &jsonKey, const QList<Credential> &credentials)
+{
+    QJsonArray array;
+    QString text;
+    for (const Credential &credential : credentials) {
+        array.append(toJson(credential));
+        text += toLine(credential);
+    }
+    console.printResult({{jsonKey, array}}, text);
+}
+
+} // namespace
+
+Result<ExitCode> runPassword(const CommandContext &context)
+{
+    TRY_ASSIGN(const auto client, BlockingAccountClient::open(context));
+    const Account &account = client.account();
+    TRY_ASSIGN(const QString currentPassword,
+               readPassword(escapeControlCharacters(u"Current password for %1 at %2: "_s.arg(
+                   toSingleLine(account.username), account.serverOrigin))));
+    const Result<QString> newPassword = readConfirmedPassword(u"New password: "_s);
+    if (!newPassword && newPassword.error().kind == ErrorKind::InvalidArgument && !isTerminal(stdin))
+        return Error{ErrorKind::InvalidArgument,
+                     u"No new password was given. Write it to standard input as the second line."_s};
+    TRY(newPassword);
+    const auto changed = client.call<void>(&AccountClient::passwordChanged, &AccountClient::changePassword,
+                                           currentPassword, *newPassword);
+    if (!changed && changed.error().code == "INVALID_CREDENTIALS"_L1) // The session is still valid.
+        return Error{ErrorKind::Rejected,
+                     u"The current password is incorrect. If you have forgotten it, ask the server "
+                     "administrator to reset it."_s,
+                     changed.error().code};
+    TRY(changed);
+    context.console.printResult(
+        {{u"username"_s, account.username}},
+        u"Changed the password. All other devices were signed out. API tokens stay valid.\n"_s);
+    return ExitCode::Success;
+}
+
+Result<ExitCode> runDeviceList(const CommandContext &context)
+{
+    TRY_ASSIGN(const auto client, BlockingAccountClient::open(context));
+    TRY_ASSIGN(const auto devices, client.devices());
+    printCredentials(context.console, u"devices"_s, devices);
+    return ExitCode::Success;
+}
+
+Result<ExitCode> runDeviceSignOut(const CommandContext &context)
+{
+    TRY_ASSIGN(const auto client, BlockingAccountClient::open(context));
+    TRY_ASSIGN(const auto devices, client.devices());
+    const QString &id = context.arguments.credential;
+    const auto device = std::ranges::find(devices, id, &Credential::id);
+    if (device == devices.end())
+        return Error{ErrorKind::NotFound,
+                     u"No device has the id '%1'. Run 'daybook-cli device list' to see the ids."_s.arg(id)};
+    if (device->isCurrent)
+        return Error{ErrorKind::InvalidArgument,
+                     u"That id belongs to this device. Run 'daybook-cli sign-out' instead."_s};
+    TRY(client.call<void>(&AccountClient::deviceSignedOut, &AccountClient::signOutDevice, id));
+    context.console.printResult(toJson(*device),
+                                u"Signed out the device %1. Its entries stay on that device.\n"_s.arg(
+                                    device->name.isEmpty() ? id : u"'%1'"_s.arg(toSingleLine(device->name))));
+    return ExitCode::Success;
+}
+
+Result<ExitCode> runTokenCreate(const CommandContext &context)
+{
+    TRY_ASSIGN(const auto client, BlockingAccountClient::open(context));
+    const AccessScope scope = context.arguments.tokenScope;
+    TRY_ASSIGN(const NewApiToken token,
+               client.call<NewApiToken>(&AccountClient::apiTokenCreated, &AccountClient::createApiToken,
+                                        context.arguments.credential, scope));
+    QJsonObject json = toJson(token.credential);
+    json[u"token"_s] = token.secret;
+    context.console.printResult(json, toSingleLine(token.secret) + u'\n');
+    if (context.console.isJson())
+        return ExitCode::Success;
+    // Redirected standard error often goes to a log, which must not contain the secret.
+    const QString secret = isTerminal(stderr) ? token.secret : QString();
+    context.console.printDiagnostic(u"Store this token now. It is shown only once. %1:\n  %2\n"_s.arg(
+        scope == AccessScope::ReadOnly ? u"To read the records"_s
+                                       : u"To add a reading (with a new key each time)"_s,
+        toSingleLine(exampleCurlCommand(client.account().serverOrigin, scope, secret).join(u' '))));
+    return ExitCode::Success;
+}
+
+Result<ExitCode> runTokenList(const CommandContext &context)
+{
+    TRY_ASSIGN(const auto client, BlockingAccountClient::open(context));
+    TRY_ASSIGN(const auto tokens, client.apiTokens());
+    printCredentials(context.console, u"tokens"_s, tokens);
+    if (tokens.isEmpty() && !context.console.isJson())
+        context.console.printDiagnostic(
+            u"The account has no API tokens. Run 'daybook-cli token create' to create one.\n"_s);
+    return ExitCode::Success;
+}
+
+Result<ExitCode> runTokenRevoke(const CommandContext &context)
+{
+    TRY_ASSIGN(const auto client, BlockingAccountClient::open(context));
+    TRY_ASSIGN(const auto tokens, client.apiTokens());
+    const QString &nameOrId = context.arguments.credential;
+    auto token = std::ranges::find(tokens, nameOrId, &Credential::id);
+    if (token == tokens.end())
+        token = std::ranges::find(tokens, nameOrId.trimmed(), &Credential::name);
+    if (token == tokens.end())
+        return Error{ErrorKind::NotFound,
+                     u"No API token has the name or id '%1'. Run 'daybook-cli token list' to see them."_s.arg(
+                         nameOrId)};
+    TRY(client.call<void>(&AccountClient::apiTokenRevoked, &AccountClient::revokeApiToken, token->id));
+    context.console.printResult(toJson(*token),
+                                u"Revoked the API token '%1'.\n"_s.arg(toSingleLine(token->name)));
+    return ExitCode::Success;
+}
+
+} // namespace daybook

@@ -1,0 +1,190 @@
+#include "app/credentialcontroller.h"
+
+#include "app/accounterrortext.h"
+#include "app/profile/accountselector.h"
+#include "app/sessioncontroller.h"
+#include "sync/client/auth/accountclient.h"
+#include "sync/client/network/networktransport.h"
+#include "ui/account/changepassworddialog.h"
+#include "ui/account/credentialsdialog.h"
+#include "ui/account/newtokendialog.h"
+#include "ui/account/tokensecretdialog.h"
+#include "ui/mainwindow/mainwindow.h"
+
+namespace daybook {
+
+CredentialController::CredentialController(ProfilePaths paths, const Clock &clock,
+                                           SessionController &sessions, MainWindow &window, QObject *parent)
+    : QObject(parent),
+      m_paths(std::move(paths)),
+      m_clock(clock),
+      m_sessions(sessions),
+      m_window(window)
+{
+    connect(&window, &MainWindow::passwordChangeRequested, this, &CredentialController::openPasswordDialog);
+    connect(&window, &MainWindow::credentialsRequested, this, &CredentialController::openCredentialsDialog);
+    connect(&sessions, &SessionController::sessionAboutToClose, this, &CredentialController::closeAll);
+}
+
+/// Returns a client for one request. The client calls \p onSuccess when it emits \p succeeded, or otherwise
+/// \p onError, and then deletes itself. In offline mode, calls \p onError and returns null.
+template<typename Signal, typename Handler>
+AccountClient *CredentialController::createClient(Signal succeeded, Handler onSuccess,
+                                                  const ErrorHandler &onError)
+{
+    if (m_sessions.isWorkingOffline()) {
+        onError(Error{ErrorKind::Network, {}, workingOfflineCode});
+        return nullptr;
+    }
+    const AccountSession &session = *m_sessions.session();
+    auto *client = new AccountClient(
+        session.account(), std::make_unique<CredentialStore>(session.credentials()),
+        createNetworkTransport(TrustedCertificates(m_paths.certificatesPath()), session.transportDecorator()),
+        this);
+    connect(client, succeeded, this, onSuccess);
+    connect(client, succeeded, client, &QObject::deleteLater);
+    connect(client, &AccountClient::failed, this, onError);
+    connect(client, &AccountClient::failed, client, &QObject::deleteLater);
+    return client;
+}
+
+void CredentialController::openPasswordDialog()
+{
+    m_passwordDialog = new ChangePasswordDialog(&m_window);
+    m_passwordDialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(m_passwordDialog, &ChangePasswordDialog::changeRequested, this,
+            &CredentialController::changePassword);
+    m_passwordDialog->open();
+}
+
+void CredentialController::changePassword(const QString &currentPassword, const QString &newPassword)
+{
+    const auto onSuccess = [this, dialog = m_passwordDialog] {
+        if (dialog)
+            dialog->accept();
+        m_window.showSuccess(tr("Your password was changed, and your other devices were signed out."));
+    };
+    const auto onError = [this, dialog = m_passwordDialog](const AccountError &error) {
+        FormError formError = toFormError(error);
+        if (error.reason == AccountError::Reason::WrongPassword)
+            formError = {tr("The current password is incorrect."), FormError::Field::CurrentPassword};
+        else if (error.code == clientcode::noReply)
+            formError = {tr("The server did not respond, so the password may or may not have been changed. "
+                            "Try again with the same passwords.")};
+        if (dialog)
+            dialog->showError(formError);
+        else
+            m_window.showWarning(tr("The password change was not confirmed. %1").arg(formError.text));
+    };
+    if (AccountClient *client = createClient(&AccountClient::passwordChanged, onSuccess, onError))
+        client->changePassword(currentPassword, newPassword);
+}
+
+void CredentialController::openCredentialsDialog()
+{
+    m_credentialsDialog = new CredentialsDialog(m_clock, &m_window);
+    m_credentialsDialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(m_credentialsDialog, &CredentialsDialog::refreshRequested, this,
+            &CredentialController::loadCredentials);
+    connect(m_credentialsDialog, &CredentialsDialog::revokeRequested, this, &CredentialController::revoke);
+    connect(m_credentialsDialog, &CredentialsDialog::newTokenRequested, this,
+            &CredentialController::openNewTokenDialog);
+    m_credentialsDialog->open();
+    loadCredentials();
+}
+
+void CredentialController::loadCredentials()
+{
+    if (!m_credentialsDialog)
+        return;
+    m_credentialsDialog->showBusy();
+    const auto onError = [dialog = m_credentialsDialog](const AccountError &error) {
+        if (dialog)
+            dialog->showError(toFormError(error).text);
+    };
+    const auto loadTokens = [this, onError, dialog = m_credentialsDialog](const QList<Credential> &devices) {
+        const auto onSuccess = [dialog, devices](const QList<Credential> &tokens) {
+            if (dialog)
+                dialog->setCredentials(devices, tokens);
+        };
+        if (AccountClient *client = createClient(&AccountClient::apiTokensListed, onSuccess, onError))
+            client->listApiTokens();
+    };
+    if (AccountClient *client = createClient(&AccountClient::devicesListed, loadTokens, onError))
+        client->listDevices();
+}
+
+void CredentialController::revoke(const Credential &credential)
+{
+    m_credentialsDialog->showBusy();
+    const auto onSuccess = [this, credential] {
+        if (m_credentialsDialog)
+            m_credentialsDialog->showRevoked(credential);
+        loadCredentials();
+    };
+    const auto onError = [this, onSuccess](const AccountError &error) {
+        if (error.kind == ErrorKind::NotFound) // Another device or an earlier attempt has revoked it.
+            onSuccess();
+        else if (m_credentialsDialog)
+            m_credentialsDialog->showError(toFormError(error).text);
+        else
+            m_window.showWarning(tr("The device or API token may still have access to your account. %1")
+                                     .arg(toFormError(error).text));
+    };
+    if (credential.scope == AccessScope::Device) {
+        if (AccountClient *client = createClient(&AccountClient::deviceSignedOut, onSuccess, onError))
+            client->signOutDevice(credential.id);
+    } else if (AccountClient *client = createClient(&AccountClient::apiTokenRevoked, onSuccess, onError)) {
+        client->revokeApiToken(credential.id);
+    }
+}
+
+void CredentialController::openNewTokenDialog()
+{
+    m_newTokenDialog = new NewTokenDialog(m_credentialsDialog);
+    m_newTokenDialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(m_newTokenDialog, &NewTokenDialog::createRequested, this, &CredentialController::createToken);
+    m_newTokenDialog->open();
+}
+
+void CredentialController::createToken(const QString &name, AccessScope scope)
+{
+    const auto onSuccess = [this, dialog = m_newTokenDialog](const NewApiToken &token) {
+        if (dialog)
+            dialog->accept();
+        loadCredentials();
+        showToken(token);
+    };
+    const auto onError = [this, dialog = m_newTokenDialog](const AccountError &error) {
+        FormError formError = toFormError(error);
+        if (error.code == clientcode::noReply) {
+            formError = {tr("The server did not respond. If the token appears in the list, revoke it and "
+                            "create it again.")};
+            loadCredentials();
+        }
+        if (dialog)
+            dialog->showError(formError);
+    };
+    if (AccountClient *client = createClient(&AccountClient::apiTokenCreated, onSuccess, onError))
+        client->createApiToken(name, scope);
+}
+
+void CredentialController::showToken(const NewApiToken &token)
+{
+    QWidget *parent = m_credentialsDialog ? static_cast<QWidget *>(m_credentialsDialog) : &m_window;
+    const QStringList command = exampleCurlCommand(m_sessions.session()->account().serverOrigin,
+                                                   token.credential.scope, token.secret);
+    auto *dialog = new TokenSecretDialog(token, command.join(QLatin1StringView(" \\\n  ")), parent);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(&m_sessions, &SessionController::sessionAboutToClose, dialog, &QDialog::reject);
+    dialog->open();
+}
+
+void CredentialController::closeAll()
+{
+    qDeleteAll(findChildren<AccountClient *>());
+    delete m_passwordDialog;
+    delete m_credentialsDialog;
+}
+
+} // namespace daybook

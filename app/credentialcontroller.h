@@ -1,0 +1,59 @@
+#pragma once
+
+#include "app/profile/profilepaths.h"
+#include "sync/core/credential.h"
+
+#include <QObject>
+#include <QPointer>
+
+#include <functional>
+
+namespace daybook {
+
+class AccountClient;
+struct AccountError;
+class ChangePasswordDialog;
+class CredentialsDialog;
+class MainWindow;
+class NewTokenDialog;
+class SessionController;
+
+/// Carries out Change Password and Devices and API Tokens by connecting their dialogs to AccountClient.
+///
+/// Closing a dialog does not abort its request, because the server may already have executed it. Closing the
+/// account aborts the requests and closes the dialogs. Lives on the GUI thread.
+class CredentialController final : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// \p clock, \p sessions and \p window must outlive the controller.
+    CredentialController(ProfilePaths paths, const Clock &clock, SessionController &sessions,
+                         MainWindow &window, QObject *parent = nullptr);
+
+private:
+    using ErrorHandler = std::function<void(const AccountError &)>;
+
+    void openPasswordDialog();
+    void changePassword(const QString &currentPassword, const QString &newPassword);
+    void openCredentialsDialog();
+    void loadCredentials();
+    void revoke(const Credential &credential);
+    void openNewTokenDialog();
+    void createToken(const QString &name, AccessScope scope);
+    void showToken(const NewApiToken &token);
+    void closeAll();
+
+    template<typename Signal, typename Handler>
+    AccountClient *createClient(Signal succeeded, Handler onSuccess, const ErrorHandler &onError);
+
+    ProfilePaths m_paths;
+    const Clock &m_clock;
+    SessionController &m_sessions;
+    MainWindow &m_window;
+    QPointer<ChangePasswordDialog> m_passwordDialog;
+    QPointer<CredentialsDialog> m_credentialsDialog;
+    QPointer<NewTokenDialog> m_newTokenDialog;
+};
+
+} // namespace daybook

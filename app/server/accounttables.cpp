@@ -1,0 +1,64 @@
+#include "app/server/accounttables.h"
+
+#include "sync/core/text.h"
+
+#include <QDateTime>
+
+namespace daybook::server {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QString timeText(std::optional<Instant> time)
+{
+    return time ? toUtcDateTime(*time).toString(Qt::ISODate) : u"-"_s;
+}
+
+/// Aligns the cells of \p rows in columns. Escapes control characters, because users choose the names.
+QStringList alignColumns(QList<QStringList> rows)
+{
+    QList<qsizetype> widths(rows.first().size());
+    for (QStringList &row : rows) {
+        for (qsizetype column = 0; column < row.size(); ++column) {
+            row[column] = escapeControlCharacters(toSingleLine(row[column]));
+            widths[column] = std::max(widths[column], row[column].size());
+        }
+    }
+    QStringList lines;
+    for (QStringList &row : rows) {
+        for (qsizetype column = 0; column < row.size(); ++column)
+            row[column] = row[column].leftJustified(widths[column]);
+        lines.append(row.join("  "_L1).trimmed());
+    }
+    return lines;
+}
+
+} // namespace
+
+QStringList accountTable(const QList<AccountSummary> &accounts)
+{
+    QList<QStringList> rows = {
+        {u"USERNAME"_s, u"STATUS"_s, u"DEVICES"_s, u"TOKENS"_s, u"CREATED"_s, u"LAST-USED"_s, u"NAME"_s}};
+    for (const AccountSummary &summary : accounts) {
+        const QList<Credential> &credentials = summary.credentials;
+        const auto devices = std::ranges::count(credentials, AccessScope::Device, &Credential::scope);
+        rows.append({summary.account.username, summary.isDisabled ? u"disabled"_s : u"enabled"_s,
+                     QString::number(devices), QString::number(credentials.size() - devices),
+                     timeText(summary.createdAt), timeText(credentials.value(0).lastUsedAt),
+                     summary.account.displayName});
+    }
+    return alignColumns(rows);
+}
+
+QStringList sessionTable(const QList<AccountSummary> &accounts)
+{
+    QList<QStringList> rows = {{u"ID"_s, u"USERNAME"_s, u"SCOPE"_s, u"CREATED"_s, u"LAST-USED"_s, u"NAME"_s}};
+    for (const AccountSummary &summary : accounts)
+        for (const Credential &credential : summary.credentials)
+            rows.append({credential.id, summary.account.username, accessScopeName(credential.scope),
+                         timeText(credential.createdAt), timeText(credential.lastUsedAt), credential.name});
+    return alignColumns(rows);
+}
+
+} // namespace daybook::server

@@ -1,0 +1,10 @@
+#pragma once
+
+#include "sync/server/records/recorddraft.h"
+
+namespace daybook::server {
+
+/// Decodes the body of `POST /v1/readings` into a draft of an entry. See "Adding a reading" in protocol.md.
+Decoded<RecordDraft> decodeReadingRequest(const QByteArray &body);
+
+} // namespace daybook::server

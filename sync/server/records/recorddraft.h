@@ -1,0 +1,34 @@
+#pragma once
+
+#include "sync/protocol/problem.h"
+#include "sync/record/record.h"
+
+#include <functional>
+
+namespace daybook::server {
+
+/// The data with which the server completes a RecordDraft.
+struct DraftContext
+{
+    Instant now;
+    QString timeZone; ///< the IANA ID that was stored with the API token; may be empty or unknown
+    /// Returns the ID and fields of the account's records in a collection without a FlatEndpoint.
+    std::function<QList<Record>(const QString &collection)> records;
+};
+
+/// A request to add a record whose ID and remaining fields the server fills in. It lets a client without a
+/// local database, such as a sensor, add records.
+struct RecordDraft
+{
+    Collection collection;
+    /// The content of the request. The fingerprint covers only this content, so that a retry is recognized
+    /// although it would get another ID and time.
+    Fields requested;
+    /// Returns all fields of the new record, or a 422 problem. Runs on a database thread.
+    std::function<Decoded<Fields>(const DraftContext &)> complete;
+};
+
+/// Decodes the body of `POST /v1/readings`.
+using DraftDecoder = std::function<Decoded<RecordDraft>(const QByteArray &body)>;
+
+} // namespace daybook::server

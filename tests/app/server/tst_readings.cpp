@@ -1,0 +1,226 @@
+#include "app/server/readingrequest.h"
+#include "models/tracker/accountsettings.h"
+#include "sync/protocol/credentialmessages.h"
+#include "sync/protocol/endpoints.h"
+#include "tests/support/testing.h"
+#include "tests/support/testtrackers.h"
+#include "tests/sync/server/servicefixture.h"
+
+namespace daybook::server::tst_readings {
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+const QByteArray weight = R"({"tracker":"Weight","value":72.4})";
+
+/// Tests API tokens and `POST /v1/readings`. The account has the tracker testtrackers::bloodPressure().
+class TestReadings : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init()
+    {
+        m_fixture.emplace();
+        m_fixture->options.decodeReading = decodeReadingRequest;
+        m_fixture->start();
+        m_ann = signUp(*m_fixture, u"ann"_s);
+        m_token = createToken({u"scale"_s, AccessScope::AddOnly, u"Asia/Seoul"_s});
+        const Tracker tracker = testtrackers::bloodPressure();
+        QCOMPARE(store(trackerCollection(), tracker.id(), tracker.toFields()), 201);
+    }
+
+    void cleanup() { QCOMPARE(m_fixture->service().checkIntegrity().value(), QStringList()); }
+
+    void fillsInEntry_data()
+    {
+        QTest::addColumn<QByteArray>("body");
+        QTest::addColumn<QByteArray>("expected"); // The stored entry, or the pointer of the error.
+        const auto addRow = [](const char *name, const QByteArray &body, const QByteArray &expected) {
+            QTest::newRow(name) << body << expected;
+        };
+        addRow("new tracker", weight, "Weight 72.4 2026-01-13T17:00:00+09:00");
+        addRow("renamed tracker", R"({"tracker":" blood pressure","value":120})",
+               "bp 120 2026-01-13T17:00:00+09:00");
+        addRow("all members",
+               R"({"tracker":"bp","value":120,"values":{"DIASTOLIC":80,"pulse":64},)"
+               R"("recordedAt":"2026-01-02T03:04:05-05:00","label":"left","note":"seated"})",
+               "bp 120 2026-01-02T03:04:05-05:00 diastolic=80 pulse=64 left seated");
+        addRow("no tracker", R"({"value":1})", "/tracker");
+        addRow("blank tracker", R"({"tracker":" ","value":1})", "/tracker");
+        addRow("no value", R"({"tracker":"Weight"})", "/value");
+        addRow("four fraction digits", R"({"tracker":"Weight","value":1.2345})", "/value");
+        addRow("time without offset", R"({"tracker":"Weight","value":1,"recordedAt":"2026-01-02T03:04:05"})",
+               "/recordedAt");
+        addRow("values are not numbers", R"({"tracker":"bp","value":1,"values":{"pulse":"high"}})",
+               "/values");
+        addRow("hidden field", R"({"tracker":"bp","value":1,"values":{"old":1}})", "/values/old");
+        addRow("unknown member", R"({"tracker":"Weight","value":1,"unit":"kg"})", "/unit");
+    }
+
+    void fillsInEntry()
+    {
+        QFETCH(const QByteArray, body);
+        QFETCH(const QByteArray, expected);
+        const ServerResponse response = post("k", body);
+        if (!expected.startsWith('/')) {
+            QCOMPARE(response.status, 201);
+            QCOMPARE(entries(), QStringList{QString::fromUtf8(expected)});
+            return;
+        }
+        QCOMPARE(response.status, 422);
+        QCOMPARE(decodeProblem(response.body, 422)->errors.first().pointer.toUtf8(), expected);
+        QCOMPARE(post("k", weight).status, 201); // The key was not consumed.
+        QCOMPARE(entries().size(), 1);
+    }
+
+    void prefersAccountTimeZoneToTokenAndUtc()
+    {
+        const auto postedTime = [this](const QByteArray &key) {
+            const auto entry = decodeRecord(entryCollection(), post(key, weight).body);
+            return entry ? EntryFields::from(entry->fields).recordedAt.toRfc3339() : QString();
+        };
+        m_token = createToken({u"unknown zone"_s, AccessScope::AddOnly, u"../zoneinfo/Asia/Seoul"_s});
+        QCOMPARE(postedTime("k1"), u"2026-01-13T08:00:00Z"_s);
+        m_token = createToken({u"berlin"_s, AccessScope::AddOnly, u"Europe/Berlin"_s});
+        QCOMPARE(postedTime("k2"), u"2026-01-13T09:00:00+01:00"_s);
+        const RecordChange setting = AccountSettings{.timeZone = "America/New_York"}.changesTo({}).first();
+        QCOMPARE(store(settingCollection(), setting.id, *setting.after), 201);
+        QCOMPARE(postedTime("k3"), u"2026-01-13T03:00:00-05:00"_s);
+    }
+
+    void repeatAddsNothing()
+    {
+        std::vector<std::future<ServerResponse>> concurrent;
+        for (int i = 0; i < 8; ++i)
+            concurrent.push_back(m_fixture->sendAsync(request("k", weight)));
+        const QByteArray firstBody = post("k", weight).body;
+        for (auto &response : concurrent)
+            QCOMPARE(response.get().body, firstBody);
+
+        m_fixture->clock.advance(24h);
+        const ServerResponse replay = post("k", R"({"value": 72.40, "tracker": "Weight", "note": null})");
+        QCOMPARE(replay.body, firstBody);
+        QCOMPARE(headerValue(replay, "Idempotent-Replayed"), "true");
+        QCOMPARE(problemCode(post("k", R"({"tracker":"Weight","value":72.5})")),
+                 u"IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD"_s);
+        QCOMPARE(problemCode(post({}, weight)), u"IDEMPOTENCY_KEY_MISSING"_s);
+
+        m_fixture->clock.advance(24h * 365); // The stored response and the device's session expire.
+        QVERIFY(m_fixture->service().purge());
+        QCOMPARE(post("k", weight).body, firstBody);
+        QCOMPARE(entries().size(), 1);
+    }
+
+    void keysAreScopedToTokenName()
+    {
+        QCOMPARE(post("today", weight).status, 201);
+        QCOMPARE(send("DELETE", "/v1/tokens/" + m_token.credential.id.toLatin1()).status, 204);
+        m_token = createToken({u"scale"_s});
+        QCOMPARE(headerValue(post("today", weight), "Idempotent-Replayed"), "true");
+        m_token = createToken({u"second scale"_s});
+        QCOMPARE(headerValue(post("today", weight), "Idempotent-Replayed"), "false");
+        QCOMPARE(entries().size(), 2);
+    }
+
+    void wakesLongPoll()
+    {
+        const auto page = decodeChangePage(m_fixture->options.schema, send("GET", "/v1/changes").body);
+        auto poll = m_fixture->sendAsync(authenticated(
+            jsonRequest("GET", "/v1/changes?wait=30&cursor=" + page->nextCursor.toLatin1(), {}), m_ann));
+        QVERIFY(poll.wait_for(100ms) == std::future_status::timeout);
+        QCOMPARE(post("k", weight).status, 201);
+        QVERIFY(poll.wait_for(Milliseconds(beforeExpiryTimeoutMs)) == std::future_status::ready);
+        QVERIFY(poll.get().body.contains("72.4"));
+    }
+
+    void tokenIsListedWithoutItsSecret()
+    {
+        QCOMPARE(decodeCredentials(send("GET", "/v1/tokens").body).value(), QList{m_token.credential});
+        QCOMPARE(post("k", weight).status, 201);
+        const QByteArray list = send("GET", "/v1/tokens").body;
+        QVERIFY(decodeCredentials(list)->first().lastUsedAt == m_fixture->clock.now());
+        QVERIFY(!list.contains(m_token.secret.toLatin1()));
+        for (const QString &table : {u"sessions"_s, u"token_pairs"_s})
+            QVERIFY(!m_fixture->querySql("SELECT * FROM "_L1 + table).contains(m_token.secret.right(20)));
+    }
+
+    void rejectsInvalidTokenRequests()
+    {
+        for (const char *body : {R"({"name":"SCALE","scope":"read"})", R"({"name":" ","scope":"add"})",
+                                 R"({"name":"x","scope":"device"})", R"({"name":"x"})"})
+            QVERIFY2(send("POST", "/v1/tokens", body).status == 422, body);
+        for (int i = 2; i <= 51; ++i)
+            QCOMPARE(send("POST", "/v1/tokens", encodeApiTokenRequest({QString::number(i)})).status,
+                     i <= 50 ? 201 : 422);
+    }
+
+    void onlyOperatorResetRevokesTokens()
+    {
+        QCOMPARE(send("PUT", path::password, encodePasswordChange({u"a long secret"_s, u"another secret"_s}))
+                     .status,
+                 204);
+        QCOMPARE(post("k1", weight).status, 201);
+        QVERIFY(m_fixture->service().changePassword(u"ann"_s, u"a third secret"_s));
+        QCOMPARE(post("k2", weight).status, 401);
+    }
+
+private:
+    ServerResponse send(const QByteArray &method, const QByteArray &target, const QByteArray &body = {})
+    {
+        return m_fixture->send(authenticated(jsonRequest(method, target, body), m_ann));
+    }
+
+    NewApiToken createToken(const ApiTokenRequest &request)
+    {
+        return decodeNewApiToken(send("POST", "/v1/tokens", encodeApiTokenRequest(request)).body).value();
+    }
+
+    int store(const Collection &collection, const RecordId &id, const Fields &fields)
+    {
+        const QByteArray body = encodeRecordRequest(collection, {OperationType::Create, id, fields});
+        ServerRequest request = authenticated(jsonRequest("POST", path::records(collection), body), m_ann);
+        request.headers.emplaceBack("Idempotency-Key", id.toString().toLatin1());
+        return m_fixture->send(request).status;
+    }
+
+    ServerRequest request(const QByteArray &key, const QByteArray &body) const
+    {
+        ServerRequest request = jsonRequest("POST", "/v1/readings", body);
+        request.headers.emplaceBack("Authorization", "Bearer " + m_token.secret.toLatin1());
+        if (!key.isEmpty())
+            request.headers.emplaceBack("Idempotency-Key", key);
+        return request;
+    }
+
+    ServerResponse post(const QByteArray &key, const QByteArray &body)
+    {
+        return m_fixture->send(request(key, body));
+    }
+
+    /// Returns the category, value, time, further values, label and note of each stored entry.
+    QStringList entries() const
+    {
+        QStringList lines;
+        for (const OwnedRecord &owned : m_fixture->records()) {
+            if (owned.record.collection.name != entryCollection().name)
+                continue;
+            const EntryFields entry = EntryFields::from(owned.record.resource.fields);
+            QStringList parts = {entry.category, entry.value.toString(), entry.recordedAt.toRfc3339()};
+            for (const auto &[key, value] : entry.values.asKeyValueRange())
+                parts.append(key + u'=' + value.toString());
+            lines.append((parts << entry.label << entry.note).join(u' ').trimmed());
+        }
+        return lines;
+    }
+
+    std::optional<ServiceFixture> m_fixture;
+    TestAccount m_ann;
+    NewApiToken m_token;
+};
+
+DAYBOOK_TEST(TestReadings)
+
+} // namespace daybook::server::tst_readings
+
+#include "tst_readings.moc"

@@ -1,0 +1,254 @@
+#include "app/application.h"
+
+#include "tests/app/applicationhelpers.h"
+#include "tests/app/windowdriver.h"
+#include "tests/support/installation.h"
+#include "tests/support/serverprocess.h"
+#include "tests/support/testing.h"
+#include "tests/ui/textchecks.h"
+#include "ui/account/changepassworddialog.h"
+#include "ui/account/credentialsdialog.h"
+#include "ui/account/newtokendialog.h"
+#include "ui/account/tokensecretdialog.h"
+#include "ui/widgets/inlinemessage.h"
+
+#include <QApplication>
+#include <QClipboard>
+#include <QProcess>
+#include <QTemporaryDir>
+#include <QTreeWidget>
+
+namespace daybook::tst_accountmanagement {
+
+using namespace Qt::StringLiterals;
+
+const QString ana = u"ana"_s;
+const QString password = u"correct horse battery"_s;
+
+QString messageIn(const QWidget &dialog)
+{
+    return dialog.findChild<InlineMessage *>(QString(), Qt::FindDirectChildrenOnly)->text();
+}
+
+/// Runs the curl \p command in a shell and returns the HTTP status.
+int httpStatus(const QString &command)
+{
+    QProcess shell;
+    shell.start(u"sh"_s, {u"-c"_s, command + u" --noproxy '*' -o /dev/null -w '%{http_code}'"_s});
+    shell.waitForFinished(testTimeoutMs);
+    return shell.readAllStandardOutput().toInt();
+}
+
+/// Operates the account dialogs of an Application that is signed in to a real server.
+class TestAccountManagement : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init()
+    {
+        m_folder = std::make_unique<QTemporaryDir>();
+        qputenv("XDG_CONFIG_HOME", m_folder->filePath(u"config"_s).toUtf8());
+        qunsetenv("DBUS_SESSION_BUS_ADDRESS"); // Disables the keychain.
+        m_server = std::make_unique<ServerProcess>(m_folder->filePath(u"server.sqlite"_s),
+                                                   QStringList{u"--registration"_s, u"open"_s});
+        QVERIFY(m_server->start());
+        QVERIFY(m_server->addAccount(ana, password));
+        m_application = std::make_unique<Application>(ProfilePaths(m_folder->filePath(u"data"_s)));
+        QVERIFY(m_application->start());
+        driver().signIn(m_server->url(), ana, password);
+    }
+
+    void cleanup() { m_application.reset(); }
+
+    void changesPassword()
+    {
+        QCOMPARE(signInOtherDevice(password), 0);
+        driver().trigger("changePasswordAction");
+        const QPointer dialog(driver().dialog<ChangePasswordDialog>());
+        const QString newPassword = u"a new password"_s;
+        for (QLineEdit *edit : dialog->findChildren<QLineEdit *>())
+            edit->setText(newPassword);
+        WindowDriver::click(*dialog, "changePasswordButton");
+        WAIT_COMPARE(messageIn(*dialog), u"The current password is incorrect."_s);
+
+        childNamed<QLineEdit>(*dialog, "currentPasswordEdit")->setText(password);
+        WindowDriver::click(*dialog, "changePasswordButton");
+        WAIT_VERIFY(!dialog);
+        QVERIFY(otherDevice().runCli({u"sync"_s}).exitCode != 0);
+        QCOMPARE(signInOtherDevice(newPassword), 0);
+    }
+
+    void signsOutOtherDevice()
+    {
+        QCOMPARE(signInOtherDevice(password), 0);
+        QCOMPARE(otherDevice().runCli({u"sync"_s}).exitCode, 0);
+        const CredentialsDialog &dialog = openCredentials();
+        auto *devices = childNamed<QTreeWidget>(dialog, "deviceList");
+        WAIT_COMPARE(devices->topLevelItemCount(), 2);
+        const bool isFirstCurrent = devices->topLevelItem(0)->text(0).contains(u"this device");
+        devices->setCurrentItem(devices->topLevelItem(isFirstCurrent ? 1 : 0));
+        WindowDriver::click(dialog, "signOutButton");
+        driver().clickMessageBoxButton(QMessageBox::AcceptRole);
+        WAIT_COMPARE(devices->topLevelItemCount(), 1);
+        QVERIFY(otherDevice().runCli({u"sync"_s}).exitCode != 0);
+    }
+
+    void copiedCommandWorksUntilTokenIsRevoked_data()
+    {
+        QTest::addColumn<bool>("isReadOnly");
+        QTest::newRow("add-only") << false;
+        QTest::newRow("read-only") << true;
+    }
+
+    void copiedCommandWorksUntilTokenIsRevoked()
+    {
+        QFETCH(bool, isReadOnly);
+        const CredentialsDialog &dialog = openCredentials();
+        submitToken(isReadOnly);
+        WAIT_VERIFY(driver().dialog<TokenSecretDialog>());
+        WindowDriver::click(*driver().dialog<TokenSecretDialog>(), "copyCommandButton");
+        driver().dialog<TokenSecretDialog>()->reject();
+        const QString command = QApplication::clipboard()->text();
+        QCOMPARE(httpStatus(command), isReadOnly ? 200 : 201);
+        WAIT_COMPARE(storedNotes(*m_application).size(), isReadOnly ? 0 : 1);
+
+        submitToken(isReadOnly); // The name is now taken.
+        NewTokenDialog *form = driver().dialog<NewTokenDialog>();
+        WAIT_VERIFY(messageIn(*form).contains(u"rejected this value"));
+        form->reject();
+
+        auto *tokens = childNamed<QTreeWidget>(dialog, "tokenList");
+        QCOMPARE(tokens->topLevelItemCount(), 1);
+        tokens->setCurrentItem(tokens->topLevelItem(0));
+        WindowDriver::click(dialog, "revokeButton");
+        driver().clickMessageBoxButton(QMessageBox::AcceptRole);
+        WAIT_COMPARE(tokens->topLevelItemCount(), 0);
+        QCOMPARE(httpStatus(command), 401);
+    }
+
+    void explainsUnavailableList_data()
+    {
+        QTest::addColumn<QString>("text");
+        for (const char *text : {"working offline", "cannot be reached", "session has ended"})
+            QTest::newRow(text) << QString::fromLatin1(text);
+    }
+
+    void explainsUnavailableList()
+    {
+        QFETCH(QString, text);
+        if (text == u"working offline")
+            driver().setWorkingOffline(true);
+        else if (text == u"cannot be reached")
+            m_server->kill();
+        else
+            QCOMPARE(m_server->run({u"session"_s, u"revoke"_s, u"--all"_s}), 0);
+        const CredentialsDialog &dialog = openCredentials();
+        WAIT_VERIFY(!messageIn(dialog).isEmpty());
+        VERIFY_CONTAINS(messageIn(dialog), text);
+    }
+
+    void accountChangeClosesDialogs()
+    {
+        openCredentials();
+        submitToken(false);
+        WAIT_VERIFY(driver().dialog<TokenSecretDialog>());
+        driver().trigger("changePasswordAction");
+        m_application->sessions().signOut();
+        QVERIFY(!driver().dialog<QDialog>());
+        QVERIFY(!driver().action("credentialsAction").isVisible());
+    }
+
+    void disabledAccountKeepsChanges()
+    {
+        const auto *banner = childNamed<QWidget>(m_application->window(), "accountDisabledBanner");
+        const auto queue = [this] { return m_application->sessions().session()->viewState().queue; };
+        QCOMPARE(m_server->run({u"account"_s, u"disable"_s, u"--username"_s, ana}), 0);
+        addEntry(*m_application, u"kept"_s);
+        WAIT_VERIFY(banner->isVisible());
+        QCOMPARE(queue().queued(), 1);
+
+        driver().submitSignIn(m_server->url(), ana, password);
+        SignInDialog *dialog = driver().dialog<SignInDialog>();
+        WAIT_VERIFY(messageIn(*dialog).contains(u"has disabled this account"));
+        dialog->reject();
+
+        QCOMPARE(m_server->run({u"account"_s, u"enable"_s, u"--username"_s, ana}), 0);
+        WindowDriver::click(*banner, "accountDisabledButton");
+        WAIT_COMPARE(queue().unfinished(), 0);
+        WAIT_VERIFY(!banner->isVisible());
+    }
+
+    void signUpShowsReasonAtField_data()
+    {
+        QTest::addColumn<QString>("username");
+        QTest::addColumn<QString>("displayName");
+        QTest::addColumn<QString>("field");
+        QTest::addColumn<QString>("text");
+        QTest::newRow("taken") << ana << ana << u"usernameEdit"_s << u"already taken"_s;
+        QTest::newRow("too long") << u"bob"_s << QString(500, u'x') << u"displayNameEdit"_s
+                                  << u"rejected this value"_s;
+    }
+
+    void signUpShowsReasonAtField()
+    {
+        QFETCH(QString, username);
+        QFETCH(QString, displayName);
+        QFETCH(QString, text);
+        driver().trigger("switchAccountAction");
+        SignInDialog *dialog = driver().dialog<SignInDialog>();
+        WindowDriver::click(*dialog, "signUpCheckBox");
+        childNamed<QLineEdit>(*dialog, "usernameEdit")->setText(username);
+        childNamed<QLineEdit>(*dialog, "displayNameEdit")->setText(displayName);
+        for (const char *name : {"passwordEdit", "confirmationEdit"})
+            childNamed<QLineEdit>(*dialog, name)->setText(u"another password"_s);
+        childNamed<QLineEdit>(*dialog, "serverEdit")->setFocus();
+        dialog->submit();
+        WAIT_VERIFY(!messageIn(*dialog).isEmpty());
+        VERIFY_CONTAINS(messageIn(*dialog), text);
+        QTEST(dialog->focusWidget()->objectName(), "field");
+    }
+
+private:
+    WindowDriver driver() const { return WindowDriver(*m_application); }
+    Installation otherDevice() const { return Installation(m_folder->filePath(u"other"_s)); }
+
+    /// Returns the exit code of `daybook-cli sign-in`.
+    int signInOtherDevice(const QString &input) const
+    {
+        return otherDevice()
+            .runCli({u"sign-in"_s, u"--keep-session-in-file"_s, u"--username"_s, ana, u"--server"_s,
+                     m_server->url().toString()},
+                    input.toUtf8() + '\n')
+            .exitCode;
+    }
+
+    const CredentialsDialog &openCredentials() const
+    {
+        driver().trigger("credentialsAction");
+        return *driver().dialog<CredentialsDialog>();
+    }
+
+    /// Waits until the open CredentialsDialog is idle, and requests a token named "scale".
+    void submitToken(bool isReadOnly) const
+    {
+        auto *button = childNamed<QPushButton>(*driver().dialog<CredentialsDialog>(), "newTokenButton");
+        WAIT_VERIFY(button->isEnabled());
+        button->click();
+        const auto *form = driver().dialog<NewTokenDialog>();
+        childNamed<QLineEdit>(*form, "nameEdit")->setText(u"scale"_s);
+        if (isReadOnly)
+            WindowDriver::click(*form, "readOnlyButton");
+        WindowDriver::click(*form, "createButton");
+    }
+
+    std::unique_ptr<QTemporaryDir> m_folder;
+    std::unique_ptr<ServerProcess> m_server;
+    std::unique_ptr<Application> m_application;
+};
+
+DAYBOOK_TEST(TestAccountManagement)
+
+} // namespace daybook::tst_accountmanagement
+
+#include "tst_accountmanagement.moc"

@@ -1,0 +1,163 @@
+#include "tests/support/fakeclock.h"
+#include "tests/support/testing.h"
+#include "tests/ui/textchecks.h"
+#include "tests/ui/widgetlookup.h"
+#include "ui/account/changepassworddialog.h"
+#include "ui/account/credentialsdialog.h"
+#include "ui/account/newtokendialog.h"
+#include "ui/account/tokensecretdialog.h"
+#include "ui/presentation/timetext.h"
+#include "ui/widgets/inlinemessage.h"
+
+#include <QApplication>
+#include <QClipboard>
+#include <QLineEdit>
+#include <QMessageBox>
+#include <QProgressBar>
+#include <QPushButton>
+#include <QSignalSpy>
+#include <QTreeWidget>
+
+namespace daybook::tst_credentialdialogs {
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+class TestCredentialDialogs : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void validatesPasswords_data()
+    {
+        QTest::addColumn<QStringList>("inputs");
+        QTest::addColumn<QString>("invalidField");
+        const QString valid = u"a long password"_s;
+        QTest::newRow("valid") << QStringList{u"old"_s, valid, valid} << QString();
+        QTest::newRow("no current") << QStringList{QString(), valid, valid} << u"currentPasswordEdit"_s;
+        QTest::newRow("short") << QStringList{u"old"_s, u"short"_s, u"short"_s} << u"newPasswordEdit"_s;
+        QTest::newRow("mismatch") << QStringList{u"old"_s, valid, valid + u' '} << u"confirmationEdit"_s;
+    }
+
+    void validatesPasswords()
+    {
+        QFETCH(QStringList, inputs);
+        QFETCH(QString, invalidField);
+        ChangePasswordDialog dialog;
+        const QSignalSpy requests(&dialog, &ChangePasswordDialog::changeRequested);
+        dialog.show();
+        QVERIFY(QTest::qWaitForWindowActive(&dialog));
+        for (const QString &input : inputs) {
+            QTest::keyClicks(dialog.focusWidget(), input);
+            QTest::keyClick(dialog.focusWidget(), Qt::Key_Tab);
+        }
+        for (int i = 0; i < 2; ++i) // The busy state prevents a second request.
+            QTest::keyClick(childNamed<QLineEdit>(dialog, "confirmationEdit"), Qt::Key_Return);
+        QCOMPARE(requests.size(), invalidField.isEmpty() ? 1 : 0);
+        if (invalidField.isEmpty()) {
+            QCOMPARE(requests.first(), QVariantList({inputs[0], inputs[1]}));
+        } else {
+            QCOMPARE(dialog.focusWidget()->objectName(), invalidField);
+            QVERIFY(dialog.findChild<InlineMessage *>()->isVisible());
+        }
+    }
+
+    void listsCredentials()
+    {
+        CredentialsDialog dialog(m_clock);
+        dialog.setCredentials({m_thisDevice, m_otherDevice}, {m_token});
+        const auto *devices = childNamed<QTreeWidget>(dialog, "deviceList");
+        VERIFY_CONTAINS(devices->topLevelItem(0)->text(0), "desktop", "this device");
+        QCOMPARE(devices->topLevelItem(1)->text(0), u"lost laptop"_s);
+        QCOMPARE(devices->topLevelItem(1)->text(2), timeText(m_clock.now() - 48h, m_clock.now()));
+        const QTreeWidgetItem *token = childNamed<QTreeWidget>(dialog, "tokenList")->topLevelItem(0);
+        QCOMPARE(token->text(1), u"Read-only"_s);
+        QCOMPARE(token->text(3), u"Never"_s);
+    }
+
+    void signsOutOnlyOtherDevicesAfterConfirmation()
+    {
+        CredentialsDialog dialog(m_clock);
+        const QSignalSpy requests(&dialog, &CredentialsDialog::revokeRequested);
+        dialog.setCredentials({m_thisDevice, m_otherDevice}, {});
+        dialog.show();
+        QVERIFY(QTest::qWaitForWindowActive(&dialog));
+        auto *devices = childNamed<QTreeWidget>(dialog, "deviceList");
+        auto *button = childNamed<QPushButton>(dialog, "signOutButton");
+        devices->setFocus();
+        devices->setCurrentItem(devices->topLevelItem(0));
+        QVERIFY(!button->isEnabled());
+
+        QTest::keyClick(devices, Qt::Key_Down);
+        QTest::keyClick(devices, Qt::Key_Delete);
+        QVERIFY(dialog.findChild<QMessageBox *>());
+        dialog.findChild<QMessageBox *>()->defaultButton()->click();
+        WAIT_VERIFY(!dialog.findChild<QMessageBox *>());
+        QCOMPARE(requests.size(), 0);
+
+        dialog.setCredentials({m_otherDevice, m_thisDevice}, {}); // The selection follows the device.
+        button->click();
+        const auto *box = dialog.findChild<QMessageBox *>();
+        QVERIFY(box);
+        for (QAbstractButton *choice : box->buttons())
+            if (box->buttonRole(choice) == QMessageBox::AcceptRole)
+                choice->click();
+        QCOMPARE(requests.size(), 1);
+        QCOMPARE(requests.first().first().value<Credential>(), m_otherDevice);
+    }
+
+    void busyStateDisablesCommands()
+    {
+        CredentialsDialog dialog(m_clock);
+        const auto enabledButtonCount = [&dialog] {
+            return std::ranges::count_if(dialog.findChildren<QPushButton *>(), &QWidget::isEnabled);
+        };
+        dialog.setCredentials({m_otherDevice}, {m_token});
+        for (QTreeWidget *list : dialog.findChildren<QTreeWidget *>())
+            list->setCurrentItem(list->topLevelItem(0));
+        dialog.showBusy();
+        QCOMPARE(enabledButtonCount(), 1); // Close
+        QCOMPARE(visibleChildren<QProgressBar>(dialog).size(), 1);
+        dialog.showError(u"No."_s);
+        QCOMPARE(enabledButtonCount(), 5);
+        QCOMPARE(visibleChildren<QProgressBar>(dialog).size(), 0);
+    }
+
+    void newTokenRequiresName()
+    {
+        NewTokenDialog dialog;
+        const QSignalSpy requests(&dialog, &NewTokenDialog::createRequested);
+        auto *button = childNamed<QPushButton>(dialog, "createButton");
+        button->click();
+        QCOMPARE(requests.size(), 0);
+        childNamed<QLineEdit>(dialog, "nameEdit")->setText(u" scale "_s);
+        button->click();
+        QVERIFY(!button->isEnabled());
+        dialog.showError({u"No."_s});
+        childNamed<QAbstractButton>(dialog, "readOnlyButton")->click();
+        button->click();
+        QCOMPARE(requests.value(0), QVariantList({u"scale"_s, QVariant::fromValue(AccessScope::AddOnly)}));
+        QCOMPARE(requests.value(1), QVariantList({u"scale"_s, QVariant::fromValue(AccessScope::ReadOnly)}));
+    }
+
+    void enterCopiesSecretWithoutClosing()
+    {
+        TokenSecretDialog dialog({m_token, u"daybook_secret"_s}, u"curl"_s);
+        dialog.show();
+        QTest::keyClick(dialog.focusWidget(), Qt::Key_Return);
+        QCOMPARE(QApplication::clipboard()->text(), u"daybook_secret"_s);
+        QVERIFY(dialog.isVisible());
+    }
+
+private:
+    FakeClock m_clock;
+    const Credential m_thisDevice{u"1"_s, u"desktop"_s, AccessScope::Device, {}, m_clock.now(), true};
+    const Credential m_otherDevice{u"2"_s, u"lost\nlaptop"_s, AccessScope::Device, {}, m_clock.now() - 48h};
+    const Credential m_token{u"3"_s, u"script"_s, AccessScope::ReadOnly};
+};
+
+DAYBOOK_TEST(TestCredentialDialogs)
+
+} // namespace daybook::tst_credentialdialogs
+
+#include "tst_credentialdialogs.moc"

@@ -1,0 +1,234 @@
+#include "ui/account/credentialsdialog.h"
+
+#include "ui/presentation/timetext.h"
+#include "ui/widgets/inlinemessage.h"
+#include "ui/widgets/treerows.h"
+#include "ui/widgets/widgetutils.h"
+
+#include <QDialogButtonBox>
+#include <QGridLayout>
+#include <QHeaderView>
+#include <QLabel>
+#include <QMessageBox>
+#include <QProgressBar>
+#include <QPushButton>
+#include <QScreen>
+#include <QShortcut>
+#include <QTreeWidget>
+
+namespace daybook {
+
+namespace {
+
+constexpr int credentialRole = Qt::UserRole + 1; // updateChildItems() uses Qt::UserRole.
+
+/// Returns the name on one line, because the server accepts any device name.
+QString credentialName(const Credential &credential)
+{
+    const QString name = credential.name.simplified();
+    return name.isEmpty() ? CredentialsDialog::tr("Unnamed device") : name;
+}
+
+std::optional<Credential> selectedCredential(const QTreeWidget &list)
+{
+    const QList<QTreeWidgetItem *> items = list.selectedItems();
+    if (items.isEmpty())
+        return std::nullopt;
+    return items.first()->data(0, credentialRole).value<Credential>();
+}
+
+} // namespace
+
+CredentialsDialog::CredentialsDialog(const Clock &clock, QWidget *parent)
+    : QDialog(parent),
+      m_clock(clock),
+      m_signOutButton(new QPushButton(tr("&Sign Out…"))),
+      m_newTokenButton(new QPushButton(tr("&New Token…"))),
+      m_revokeButton(new QPushButton(tr("Re&voke…"))),
+      m_refreshButton(new QPushButton(tr("&Refresh"))),
+      m_progressBar(new QProgressBar),
+      m_message(new InlineMessage)
+{
+    setWindowTitle(tr("Devices and API Tokens"));
+    m_signOutButton->setObjectName(QStringLiteral("signOutButton"));
+    m_newTokenButton->setObjectName(QStringLiteral("newTokenButton"));
+    m_revokeButton->setObjectName(QStringLiteral("revokeButton"));
+    m_refreshButton->setObjectName(QStringLiteral("refreshButton"));
+    m_deviceList =
+        createList("deviceList", {tr("Name"), tr("Signed In"), tr("Last Active")}, m_signOutButton);
+    m_deviceList->setAccessibleName(tr("Devices"));
+    m_tokenList =
+        createList("tokenList", {tr("Name"), tr("Access"), tr("Created"), tr("Last Used")}, m_revokeButton);
+    m_tokenList->setAccessibleName(tr("API tokens"));
+    auto *deviceLabel = new QLabel(tr("&Devices:"));
+    deviceLabel->setBuddy(m_deviceList);
+    auto *tokenLabel = new QLabel(tr("API &tokens:"));
+    tokenLabel->setBuddy(m_tokenList);
+    QLabel *tokenHint = createWrappingLabel();
+    tokenHint->setText(tr("With an API token, a sensor or a script can add or read entries without your "
+                          "password."));
+    tokenHint->setForegroundRole(QPalette::PlaceholderText);
+    m_progressBar->setRange(0, 0);
+    m_progressBar->setTextVisible(false);
+    m_progressBar->setAccessibleName(tr("Waiting for the server"));
+    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close);
+
+    auto *grid = new QGridLayout(this);
+    grid->addWidget(deviceLabel, 0, 0);
+    grid->addWidget(m_deviceList, 1, 0);
+    grid->addWidget(m_signOutButton, 1, 1, Qt::AlignTop);
+    grid->setRowMinimumHeight(2, fontMetrics().height() / 2);
+    grid->addWidget(tokenLabel, 3, 0);
+    grid->addWidget(m_tokenList, 4, 0);
+    auto *tokenButtons = new QVBoxLayout;
+    grid->addLayout(tokenButtons, 4, 1);
+    tokenButtons->addWidget(m_newTokenButton);
+    tokenButtons->addWidget(m_revokeButton);
+    tokenButtons->addStretch();
+    grid->addWidget(tokenHint, 5, 0, 1, 2);
+    grid->addWidget(m_message, 6, 0, 1, 2);
+    auto *bottomRow = new QHBoxLayout;
+    grid->addLayout(bottomRow, 7, 0, 1, 2);
+    bottomRow->addWidget(m_refreshButton);
+    bottomRow->addWidget(m_progressBar);
+    bottomRow->addWidget(buttons, 1);
+    grid->setRowStretch(1, 1);
+    grid->setRowStretch(4, 1);
+
+    connect(m_refreshButton, &QPushButton::clicked, this, [this] {
+        m_message->clear();
+        Q_EMIT refreshRequested();
+    });
+    connect(m_newTokenButton, &QPushButton::clicked, this, [this] {
+        m_message->clear();
+        Q_EMIT newTokenRequested();
+    });
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    buttons->button(QDialogButtonBox::Close)->setDefault(true);
+    setBusy(false);
+    resize(QSize(fontMetrics().averageCharWidth() * 125, fontMetrics().lineSpacing() * 26)
+               .boundedTo(screen()->availableSize() * 9 / 10));
+}
+
+QTreeWidget *CredentialsDialog::createList(const char *name, const QStringList &headers,
+                                           QPushButton *revokeButton)
+{
+    auto *list = new QTreeWidget;
+    list->setObjectName(QLatin1StringView(name));
+    list->setHeaderLabels(headers);
+    list->setRootIsDecorated(false);
+    list->setAllColumnsShowFocus(true);
+    list->header()->setSectionsMovable(false);
+    list->header()->setStretchLastSection(false);
+    const QString timeWithDate = timeText(m_clock.now() - std::chrono::years(1), m_clock.now());
+    list->header()->setDefaultSectionSize(fontMetrics().horizontalAdvance(timeWithDate) +
+                                          fontMetrics().averageCharWidth() * 4);
+    list->header()->setSectionResizeMode(0, QHeaderView::Stretch);
+    connect(list, &QTreeWidget::itemSelectionChanged, this, &CredentialsDialog::updateButtons);
+    connect(revokeButton, &QPushButton::clicked, this, [this, list] {
+        if (const auto credential = selectedCredential(*list))
+            confirmRevocation(*credential);
+    });
+    auto *shortcut = new QShortcut(QKeySequence::Delete, list, nullptr, nullptr, Qt::WidgetShortcut);
+    connect(shortcut, &QShortcut::activated, revokeButton, &QPushButton::click);
+    return list;
+}
+
+void CredentialsDialog::showBusy() { setBusy(true); }
+
+void CredentialsDialog::setCredentials(const QList<Credential> &devices, const QList<Credential> &tokens)
+{
+    fillList(m_deviceList, devices);
+    fillList(m_tokenList, tokens);
+    m_isLoaded = true;
+    setBusy(false);
+}
+
+void CredentialsDialog::showError(const QString &text)
+{
+    setBusy(false);
+    m_message->showError(text);
+}
+
+void CredentialsDialog::showRevoked(const Credential &credential)
+{
+    const QString text = credential.scope == AccessScope::Device ? tr("The device “%1” was signed out.")
+                                                                 : tr("The API token “%1” was revoked.");
+    m_message->showSuccess(text.arg(credentialName(credential)));
+}
+
+/// Updates the rows of \p list. Keeps the selection if its credential is still listed.
+void CredentialsDialog::fillList(QTreeWidget *list, const QList<Credential> &credentials)
+{
+    const auto selected = selectedCredential(*list);
+    const Instant now = m_clock.now();
+    QStringList ids;
+    for (const Credential &credential : credentials)
+        ids << credential.id;
+    updateChildItems(list->invisibleRootItem(), ids);
+    list->selectionModel()->clear(); // Removing the selected row selects its neighbor.
+    for (int row = 0; row < credentials.size(); ++row) {
+        const Credential &credential = credentials[row];
+        const QString name = credentialName(credential);
+        QStringList texts{credential.isCurrent ? tr("%1 (this device)").arg(name) : name};
+        if (credential.scope != AccessScope::Device)
+            texts << (credential.scope == AccessScope::AddOnly ? tr("Add-only") : tr("Read-only"));
+        texts << timeText(credential.createdAt, now)
+              << (credential.lastUsedAt ? timeText(*credential.lastUsedAt, now) : tr("Never"));
+        QTreeWidgetItem *item = list->topLevelItem(row);
+        for (int column = 0; column < texts.size(); ++column)
+            item->setText(column, texts[column]);
+        item->setData(0, credentialRole, QVariant::fromValue(credential));
+        item->setToolTip(0, plainToolTip(texts.first()));
+        if (credential.isCurrent) { // Unlike a suffix, a device name cannot imitate the font.
+            QFont font = list->font();
+            font.setBold(true);
+            item->setFont(0, font);
+        }
+        if (selected && selected->id == credential.id)
+            list->setCurrentItem(item);
+    }
+}
+
+void CredentialsDialog::confirmRevocation(const Credential &credential)
+{
+    const bool isDevice = credential.scope == AccessScope::Device;
+    const QString question = isDevice ? tr("Sign out the device “%1”?") : tr("Revoke the API token “%1”?");
+    auto *box = new QMessageBox(QMessageBox::Question, isDevice ? tr("Sign Out Device") : tr("Revoke Token"),
+                                question.arg(credentialName(credential)), QMessageBox::Cancel, this);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->setInformativeText(
+        isDevice ? tr("The device stops syncing until you sign in on it again. Its entries are not erased.")
+                 : tr("Sensors and scripts that use this token will stop working. This cannot be undone."));
+    disableRichText(*box);
+    connect(box->addButton(isDevice ? tr("&Sign Out") : tr("Re&voke"), QMessageBox::AcceptRole),
+            &QPushButton::clicked, this, [this, credential] {
+                m_message->clear();
+                Q_EMIT revokeRequested(credential);
+            });
+    box->setDefaultButton(QMessageBox::Cancel);
+    box->open();
+}
+
+void CredentialsDialog::setBusy(bool busy)
+{
+    // Otherwise, disabling the focused button would move the focus to Close.
+    if (const QWidget *focused = focusWidget(); busy && qobject_cast<const QPushButton *>(focused))
+        (focused == m_newTokenButton || focused == m_revokeButton ? m_tokenList : m_deviceList)->setFocus();
+    m_isBusy = busy;
+    m_progressBar->setVisible(busy);
+    updateButtons();
+}
+
+void CredentialsDialog::updateButtons()
+{
+    const auto device = selectedCredential(*m_deviceList);
+    m_signOutButton->setEnabled(!m_isBusy && device && !device->isCurrent);
+    m_signOutButton->setToolTip(
+        device && device->isCurrent ? tr("To sign out this device, choose Account > Sign Out.") : QString());
+    m_newTokenButton->setEnabled(!m_isBusy && m_isLoaded);
+    m_revokeButton->setEnabled(!m_isBusy && selectedCredential(*m_tokenList));
+    m_refreshButton->setEnabled(!m_isBusy);
+}
+
+} // namespace daybook

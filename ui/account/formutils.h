@@ -1,0 +1,34 @@
+#pragma once
+
+#include <QString>
+
+class QDialog;
+class QLineEdit;
+
+namespace daybook {
+
+class InlineMessage;
+
+/// A translated error message for an account dialog, and the input field that caused the error.
+struct FormError
+{
+    /// In ChangePasswordDialog, Password is the new password.
+    enum class Field { None, Username, DisplayName, Password, CurrentPassword, TokenName };
+
+    QString text;
+    Field field = Field::None;
+};
+
+/// Shows the error \p text in \p message below \p field, and focuses the field. If \p field is null, the
+/// message appears above the buttons.
+///
+/// \p dialog must have a grid layout with an empty row below each field and above the last row.
+void showFormError(QDialog &dialog, InlineMessage &message, const QString &text, QLineEdit *field = nullptr);
+
+/// Returns an error message if the server would reject the length of \p password, otherwise an empty string.
+/// The minimum length applies only if \p isNew is true.
+QString passwordLengthError(const QString &password, bool isNew);
+/// Returns an error message if \p confirmation differs from \p password, otherwise an empty string.
+QString passwordConfirmationError(const QString &password, const QString &confirmation);
+
+} // namespace daybook
