@@ -42,16 +42,21 @@ Error withDatabaseName(const Error &error, const QString &location)
                                            .arg(withoutPassword(location))};
 }
 
-/// Opens the service. Only `serve` and `account add` create a missing database; for other commands, a missing
-/// database is an error, because the path is probably mistyped.
+/// Opens the service.
+///
+/// Only `serve` and `account add` create a missing database; for other commands, the path is probably
+/// mistyped. Only `serve` and `restored` upgrade the schema, because an older server may still be using the
+/// database.
 Result<std::unique_ptr<Service>> openService(const ServerOptions &options, const Clock &clock)
 {
+    using enum ServerOptions::Command;
     const QString &path = options.service.databaseLocation;
-    const bool canCreate = options.command == ServerOptions::Command::Serve ||
-                           options.command == ServerOptions::Command::AddAccount;
-    if (!canCreate)
-        if (const auto existing = openReadOnly(path, RequiredSchema::CurrentOrOlder); !existing)
+    if (options.command != Serve) {
+        const auto existing = openReadOnly(
+            path, options.command == BeginEpoch ? RequiredSchema::CurrentOrOlder : RequiredSchema::Current);
+        if (!existing && (options.command != AddAccount || existing.error().kind != ErrorKind::NotFound))
             return withDatabaseName(existing.error(), path);
+    }
     auto service = Service::open(options.service, clock);
     if (service)
         return service;

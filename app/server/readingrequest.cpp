@@ -2,7 +2,6 @@
 
 #include "models/tracker/accountsettings.h"
 #include "models/tracker/trackerlist.h"
-#include "sync/protocol/json/jsonwriter.h"
 #include "sync/protocol/json/objectreader.h"
 
 #include <QTimeZone>
@@ -21,20 +20,46 @@ struct ReadingRequest
     bool hasTime = false;
 };
 
+/// Rounds the number \p json to three fraction digits, because sensors send values such as 72.400001526. A
+/// double represents every Decimal exactly enough for this.
+Result<Decimal> toRoundedDecimal(const JsonValue *json)
+{
+    const auto *number = json ? std::get_if<JsonNumber>(&json->content) : nullptr;
+    bool isFinite = false;
+    const double value = number ? QByteArray::fromStdString(number->text).toDouble(&isFinite) : 0;
+    if (!isFinite)
+        return Error{ErrorKind::InvalidValue, u"must be a number, such as 72.4"_s};
+    return Decimal::fromJsonNumber(QByteArray::number(value, 'f', 3).toStdString());
+}
+
+EntryValues readValues(ObjectReader &members)
+{
+    EntryValues values;
+    const JsonValue *object = members.any("values") ? members.object("values") : nullptr;
+    if (object == nullptr)
+        return values;
+    for (const JsonMember &member : std::get<JsonObject>(object->content)) {
+        if (const Result<Decimal> value = toRoundedDecimal(&member.value))
+            values.insert(member.name.toString(), *value);
+        else
+            members.reject("values", member.name.toString() + ": "_L1 + value.error().detail);
+    }
+    return values;
+}
+
 ReadingRequest readReadingRequest(ObjectReader &members)
 {
     ReadingRequest request;
     EntryFields &entry = request.entry;
     entry.category = members.text("tracker", maximumTrackerNameCodePoints).trimmed();
-    if (entry.category.isEmpty() && members.isValid())
-        members.reject("tracker", u"must not be empty"_s);
-    entry.value = members.decimal("value");
-    if (const JsonValue *values = members.any("values")) {
-        if (const auto decoded = decodeEntryValues(serializeJson(*values)))
-            entry.values = *decoded;
-        else
-            members.reject("values", u"must be an object of numbers, such as {\"diastolic\": 80}"_s);
-    }
+    const auto isControl = [](QChar c) { return c.category() == QChar::Other_Control; };
+    if (members.isValid() && (entry.category.isEmpty() || std::ranges::any_of(entry.category, isControl)))
+        members.reject("tracker", u"must not be empty or contain control characters"_s);
+    if (const Result<Decimal> value = toRoundedDecimal(members.any("value")))
+        entry.value = *value;
+    else
+        members.reject("value", value.error().detail);
+    entry.values = readValues(members);
     request.hasTime = members.any("recordedAt") != nullptr;
     if (request.hasTime)
         entry.recordedAt = members.time("recordedAt");
@@ -72,7 +97,8 @@ Decoded<EntryValues> resolveFieldNames(const Tracker &tracker, const EntryValues
         if (field == fields.end())
             return validationFailed(
                 {{u"/values/"_s + name,
-                  u"is not a further field of this tracker; check its name in Daybook"_s}});
+                  u"is not a field of this tracker, or is its first field, which belongs in "
+                  "\"value\""_s}});
         resolved.insert(field->key, value);
     }
     return resolved;

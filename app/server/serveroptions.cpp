@@ -309,10 +309,10 @@ const QList<CommandSpec> commands = {
     {Command::BeginEpoch,
      nullptr,
      "restored",
-     "Announce a restore or failover to Daybook 0.1 clients",
+     "Prepare a database that another tool has restored",
      {},
-     "Makes all clients download their entries again. Current clients detect a restore\n"
-     "without this command, and \"restore\" includes it.\n\n"
+     "Upgrades the schema, and makes all clients download their entries again. Daybook 0.1\n"
+     "detects a restore only in this way. \"restore\" includes this command.\n\n"
      "Example:\n  daybook-server restored"},
 };
 

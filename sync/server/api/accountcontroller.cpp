@@ -136,8 +136,8 @@ void AccountController::createApiToken(const ServerRequest &request, ResponseCal
                             Transaction &transaction, const Actor &actor) {
         if (const auto *problem = std::get_if<Problem>(&decoded))
             return problemResponse(*problem);
-        const Decoded<NewApiToken> token = m_authenticator.sessions(transaction)
-                                               .createApiToken(actor.id, std::get<ApiTokenRequest>(decoded));
+        const Decoded<NewApiToken> token =
+            m_authenticator.sessions(transaction).createApiToken(actor, std::get<ApiTokenRequest>(decoded));
         if (const auto *problem = std::get_if<Problem>(&token))
             return problemResponse(*problem);
         return jsonResponse(201, encodeNewApiToken(std::get<NewApiToken>(token)));

@@ -1,7 +1,6 @@
 #include "sync/server/api/recordcontroller.h"
 
 #include "sync/core/logging.h"
-#include "sync/core/random.h"
 #include "sync/protocol/endpoints.h"
 #include "sync/protocol/fieldcodec.h"
 #include "sync/server/api/batch.h"
@@ -171,15 +170,24 @@ void RecordController::handleDraft(const DraftDecoder &decode, const ServerReque
 ServerResponse RecordController::executeDraft(Transaction &transaction, const Actor &actor,
                                               const QByteArray &key, const RecordDraft &draft) const
 {
-    SystemRandom random;
     // Two sensors may both use the date as their key. The separator is not a valid character in a key, so a
     // token cannot address the operations of devices either.
+    const QByteArray operationId = shortHash(actor.sessionName.toUtf8()) + '#' + key;
+    // If the server loses the record in a rollback, a device uploads it again. A retry must get the same ID.
+    const RecordId recordId(QUuid::createUuidV5(QUuid(actor.account.accountId), operationId));
     RecordOperation operation{
-        .id = shortHash(actor.sessionName.toUtf8()) + '#' + key,
+        .id = operationId,
         .collection = draft.collection,
-        .request = {.id = RecordId::timeOrdered(random, m_clock.now())},
+        .request = {.id = recordId},
         .fingerprint = QCryptographicHash::hash(encodeFields(draft.requested), QCryptographicHash::Sha256)};
     const RecordRepository records(transaction, m_schema, actor.id);
+    // Unless the gate replays the response, this problem avoids a conflict that would reveal the record.
+    if (records.find(recordId))
+        return gate(transaction, actor)
+            .execute(operation, Problem{ProblemCode::OperationResultExpired,
+                                        QStringLiteral("A reading with this Idempotency-Key was already "
+                                                       "added. Use a new key for a new reading.")})
+            .response;
     const Decoded<Fields> fields = draft.complete(
         {m_clock.now(), actor.timeZone, [&records](const QString &name) { return records.all(name); }});
     // A retry is replayed even if the draft can no longer be completed.

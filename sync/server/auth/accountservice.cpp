@@ -180,21 +180,25 @@ ServerResponse AccountService::changePassword(const Actor &actor, const Password
     std::optional<StoredAccount> stored;
     if (const Outcome outcome = findAccount(actor.account.username, stored); outcome != Outcome::Committed)
         return storageErrorResponse(outcome);
-    if (!stored || !verifyPassword(change.currentPassword, stored->passwordHash))
-        return stored && verifyPassword(change.newPassword, stored->passwordHash) ? success
-                                                                                  : invalidCredentials();
+    if (!stored)
+        return invalidCredentials();
+    if (!verifyPassword(change.currentPassword, stored->passwordHash)) {
+        const bool isRetry = stored->passwordChangedBy == actor.sessionId &&
+                             verifyPassword(change.newPassword, stored->passwordHash);
+        return isRetry ? success : invalidCredentials();
+    }
 
     const QByteArray passwordHash = hashPassword(change.newPassword);
     if (passwordHash.isEmpty())
         return storageErrorResponse(Outcome::Unavailable);
     bool changed = false;
     const Outcome outcome = m_executor.writeBlocking([&](Transaction &transaction) {
-        changed =
-            transaction
-                .execute("UPDATE accounts SET password_hash = ? WHERE actor_id = ? AND password_hash = ?",
-                         {QString::fromLatin1(passwordHash), stored->actorId,
-                          QString::fromLatin1(stored->passwordHash)})
-                .hasAffectedRows();
+        changed = transaction
+                      .execute("UPDATE accounts SET password_hash = ?, password_changed_by = ?"
+                               " WHERE actor_id = ? AND password_hash = ?",
+                               {QString::fromLatin1(passwordHash), actor.sessionId, stored->actorId,
+                                QString::fromLatin1(stored->passwordHash)})
+                      .hasAffectedRows();
         if (changed)
             m_authenticator.sessions(transaction).revokeOtherDevices(actor);
     });
@@ -305,13 +309,14 @@ TransactionExecutor::Outcome AccountService::findAccount(const QString &username
 {
     return m_executor.readBlocking([&](Transaction &transaction) {
         Rows rows = transaction.execute("SELECT actor_id, account_id, username, display_name, password_hash,"
-                                        " disabled FROM accounts WHERE username_key = ?",
+                                        " disabled, password_changed_by FROM accounts WHERE username_key = ?",
                                         {usernameKey(username)});
         if (rows.next())
             stored = StoredAccount{rows.integer(0),
                                    {rows.text(1), rows.text(2), rows.text(3)},
                                    rows.text(4).toLatin1(),
-                                   rows.flag(5)};
+                                   rows.flag(5),
+                                   rows.integer(6)};
     });
 }
 

@@ -30,8 +30,8 @@ public:
     ServerResponse signUp(const SignUpRequest &request);
     /// Starts a session and returns 201, 401 if the credentials are wrong, or 403 if the account is disabled.
     ServerResponse signIn(const SignInRequest &request);
-    /// Changes the password of \p actor, signs out the account's other devices and returns 204. A retry also
-    /// returns 204 if the new password is already set.
+    /// Changes the password of \p actor, signs out the account's other devices and returns 204. A retry from
+    /// the same session also returns 204.
     ServerResponse changePassword(const Actor &actor, const PasswordChange &change);
     /// Sets the password without checking the old one and revokes all sessions and API tokens.
     Result<void> changePassword(const QString &username, const QString &newPassword);
@@ -57,6 +57,7 @@ private:
         AccountResource account;
         QByteArray passwordHash;
         bool isDisabled = false;
+        qint64 passwordChangedBy = 0; ///< a session ID
     };
 
     TransactionExecutor::Outcome findAccount(const QString &username, std::optional<StoredAccount> &stored);

@@ -18,6 +18,17 @@ constexpr int maxApiTokens = 50; ///< per account
 /// Lets users and secret scanners recognize an API token.
 constexpr QLatin1StringView apiTokenPrefix("daybook_");
 
+QString newCredentialId() { return QString::fromLatin1(tokenHash(newToken()).left(8).toHex()); }
+
+/// Returns the secret that all refresh tokens of a session share. A token has the form
+/// `FAMILY.NUMBER.RANDOM`. A token from before version 1.0 has no periods. Its family is derived from it, and
+/// does not reveal it.
+QString familyOf(const QString &refreshToken)
+{
+    return refreshToken.contains(u'.') ? refreshToken.section(u'.', 0, 0)
+                                       : QString::fromLatin1(tokenHash(u'.' + refreshToken).toHex());
+}
+
 void logRefreshTokenReuse() { qCWarning(lcServer, "An old refresh token was reused; revoking its session"); }
 
 Problem unauthenticated(const char *detail)
@@ -70,7 +81,9 @@ Decoded<Actor> SessionRepository::authenticate(const ServerRequest &request)
                  .sessionName = rows.text(10),
                  .timeZone = rows.text(11)};
         number = rows.integer(1);
-        needsWrite = rows.isNull(3) || m_now - fromEpochMilliseconds(rows.integer(12)) >= activityResolution;
+        needsWrite =
+            rows.isNull(3) || m_now - fromEpochMilliseconds(rows.integer(12)) >=
+                                  std::min<std::chrono::seconds>(activityResolution, m_lifetimes.idle / 2);
     }
     if (!needsWrite)
         return actor;
@@ -91,13 +104,15 @@ SessionResource SessionRepository::create(qint64 actorId, const AccountResource 
                           " (SELECT session_id FROM sessions WHERE actor_id = ? AND scope = 'device'"
                           " ORDER BY last_used_at DESC, session_id DESC LIMIT ?)",
                           {actorId, actorId, maxDevices - 1});
-    return addPair(insertSession(actorId, deviceName, AccessScope::Device, {}), 1, account);
+    return addPair(insertSession(actorId, {newCredentialId(), deviceName}, {}), newToken(), 1, account);
 }
 
-Decoded<NewApiToken> SessionRepository::createApiToken(qint64 actorId, const ApiTokenRequest &request)
+Decoded<NewApiToken> SessionRepository::createApiToken(const Actor &actor, const ApiTokenRequest &request)
 {
-    m_transaction.lock("SELECT 1 FROM accounts WHERE actor_id = ? FOR NO KEY UPDATE", {actorId});
-    QList<Credential> tokens = list(actorId);
+    lockAccount(actor.id);
+    QList<Credential> tokens = list(actor.id, actor.sessionId);
+    if (std::ranges::none_of(tokens, &Credential::isCurrent))
+        return unauthenticated("The session has ended.");
     tokens.removeIf([](const Credential &credential) { return credential.scope == AccessScope::Device; });
     const QString pointer = QStringLiteral("/name");
     if (std::ranges::any_of(tokens, [&request](const Credential &token) {
@@ -111,22 +126,28 @@ Decoded<NewApiToken> SessionRepository::createApiToken(qint64 actorId, const Api
             {{pointer, QStringLiteral("would exceed the limit of %1 tokens; revoke a token first")
                            .arg(maxApiTokens)}});
 
-    const SessionKeys session = insertSession(actorId, request.name, request.scope, request.timeZone);
+    const Credential credential{newCredentialId(), request.name, request.scope, m_now};
+    const qint64 sessionId = insertSession(actor.id, credential, request.timeZone);
     const QString secret = apiTokenPrefix + newToken();
     // The refresh token is discarded, so that an API token cannot be exchanged for another token.
-    insertPair(session.id, 1, secret, newToken(), std::numeric_limits<qint64>::max());
-    return NewApiToken{{session.publicId, request.name, request.scope, m_now}, secret};
+    insertPair(sessionId, 1, secret, newToken(), std::numeric_limits<qint64>::max());
+    return NewApiToken{credential, secret};
 }
 
-SessionRepository::SessionKeys SessionRepository::insertSession(qint64 actorId, const QString &name,
-                                                                AccessScope scope, const QString &timeZone)
+qint64 SessionRepository::insertSession(qint64 actorId, const Credential &credential, const QString &timeZone)
 {
-    const QString publicId = QString::fromLatin1(tokenHash(newToken()).left(8).toHex());
-    Rows rows = m_transaction.execute(
-        "INSERT INTO sessions (actor_id, public_id, name, scope, time_zone, created_at)"
-        " VALUES (?, ?, ?, ?, ?, ?) RETURNING session_id",
-        {actorId, publicId, name, accessScopeName(scope), timeZone, toEpochMilliseconds(m_now)});
-    return {rows.next() ? rows.integer(0) : 0, publicId};
+    Rows rows =
+        m_transaction.execute("INSERT INTO sessions (actor_id, public_id, name, scope, time_zone, created_at)"
+                              " VALUES (?, ?, ?, ?, ?, ?) RETURNING session_id",
+                              {actorId, credential.id, credential.name, accessScopeName(credential.scope),
+                               timeZone, toEpochMilliseconds(m_now)});
+    return rows.next() ? rows.integer(0) : 0;
+}
+
+/// Serializes the creation of API tokens with revokeAll(), which would miss an uncommitted token.
+void SessionRepository::lockAccount(qint64 actorId)
+{
+    m_transaction.lock("SELECT 1 FROM accounts WHERE actor_id = ? FOR NO KEY UPDATE", {actorId});
 }
 
 Decoded<SessionResource> SessionRepository::refresh(const QString &refreshToken)
@@ -135,12 +156,12 @@ Decoded<SessionResource> SessionRepository::refresh(const QString &refreshToken)
     m_transaction.lock("SELECT 1 FROM sessions WHERE session_id = (SELECT session_id FROM token_pairs"
                        " WHERE refresh_hash = ?) FOR UPDATE",
                        {tokenHash(refreshToken)});
-    SessionKeys session;
+    qint64 sessionId = 0;
     qint64 number = 0;
     AccountResource account;
     {
         Rows rows = m_transaction.execute(
-            "SELECT session_id, public_id, number, account_id, username, display_name FROM token_pairs"
+            "SELECT session_id, number, account_id, username, display_name FROM token_pairs"
             " JOIN sessions USING (session_id) JOIN accounts USING (actor_id)"
             " WHERE refresh_hash = ? AND last_used_at >= ?",
             {tokenHash(refreshToken), idleCutoff()});
@@ -148,31 +169,30 @@ Decoded<SessionResource> SessionRepository::refresh(const QString &refreshToken)
             revokeIfPairWasPurged(refreshToken);
             return invalidToken;
         }
-        session = {rows.integer(0), rows.text(1)};
-        number = rows.integer(2);
-        account = {rows.text(3), rows.text(4), rows.text(5)};
+        sessionId = rows.integer(0);
+        number = rows.integer(1);
+        account = {rows.text(2), rows.text(3), rows.text(4)};
     }
-    const NewestPairs newest = newestPairs(session.id);
-    if (number == newest.current || (number == newest.previous && deleteIfUnused(session.id, newest.current)))
-        return addPair(session, newest.current + 1, account);
+    const NewestPairs newest = newestPairs(sessionId);
+    if (number == newest.current || (number == newest.previous && deleteIfUnused(sessionId, newest.current)))
+        return addPair(sessionId, familyOf(refreshToken), newest.current + 1, account);
     if (number == newest.previous && m_now - newest.currentUsedAt.value_or(m_now) <= refreshGracePeriod)
         return invalidToken;
     logRefreshTokenReuse();
-    revoke(session.id);
+    revoke(sessionId);
     return invalidToken;
 }
 
-/// Detects the reuse of a refresh token that is older than all stored pairs. The token names its session and
-/// pair, so a thief cannot hide by refreshing until the owner's pair has been purged.
+/// Detects the reuse of a refresh token that is older than all stored pairs, so that a thief cannot hide by
+/// refreshing until the owner's pair has been purged.
 void SessionRepository::revokeIfPairWasPurged(const QString &refreshToken)
 {
-    const QStringList parts = refreshToken.split(u'.');
-    if (parts.size() == 3 &&
+    const qint64 number = refreshToken.section(u'.', 1, 1).toLongLong();
+    if (number > 0 &&
         m_transaction
-            .execute(
-                "DELETE FROM sessions WHERE public_id = ? AND scope = 'device' AND ? <"
-                " (SELECT min(number) FROM token_pairs WHERE token_pairs.session_id = sessions.session_id)",
-                {parts[0], std::max<qint64>(parts[1].toLongLong(), 1)})
+            .execute("DELETE FROM sessions WHERE family_hash = ? AND ? < (SELECT min(number) FROM token_pairs"
+                     " WHERE token_pairs.session_id = sessions.session_id)",
+                     {tokenHash(familyOf(refreshToken)), number})
             .hasAffectedRows())
         logRefreshTokenReuse();
 }
@@ -231,6 +251,7 @@ void SessionRepository::revokeOtherDevices(const Actor &actor)
 
 int SessionRepository::revokeAll(qint64 actorId)
 {
+    lockAccount(actorId);
     const auto count = static_cast<int>(list(actorId).size());
     m_transaction.execute("DELETE FROM sessions WHERE actor_id = ?", {actorId});
     return count;
@@ -242,19 +263,19 @@ void SessionRepository::purgeIdle()
 }
 
 /// Issues the pair \p number and purges the oldest pairs.
-SessionResource SessionRepository::addPair(const SessionKeys &session, qint64 number,
+SessionResource SessionRepository::addPair(qint64 sessionId, const QString &family, qint64 number,
                                            const AccountResource &account)
 {
-    const QString refreshToken =
-        QStringLiteral("%1.%2.%3").arg(session.publicId, QString::number(number), newToken());
+    const QString refreshToken = QStringLiteral("%1.%2.%3").arg(family, QString::number(number), newToken());
     const SessionResource resource{newToken(), m_lifetimes.accessToken, refreshToken, account};
-    recordActivity(session.id);
-    insertPair(session.id, number, resource.accessToken, refreshToken,
+    m_transaction.execute("UPDATE sessions SET last_used_at = ?, family_hash = ? WHERE session_id = ?",
+                          {toEpochMilliseconds(m_now), tokenHash(family), sessionId});
+    insertPair(sessionId, number, resource.accessToken, refreshToken,
                toEpochMilliseconds(m_now + m_lifetimes.accessToken));
     m_transaction.execute(
         "DELETE FROM token_pairs WHERE session_id = ? AND number NOT IN"
         " (SELECT number FROM token_pairs WHERE session_id = ? ORDER BY number DESC LIMIT ?)",
-        {session.id, session.id, maxPairsPerSession});
+        {sessionId, sessionId, maxPairsPerSession});
     return resource;
 }
 

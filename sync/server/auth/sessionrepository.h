@@ -45,8 +45,9 @@ public:
     Decoded<Actor> authenticate(const ServerRequest &request);
     /// Starts a session for a device. If the account has too many devices, revokes the least recently used.
     SessionResource create(qint64 actorId, const AccountResource &account, const QString &deviceName);
-    /// Returns a 422 problem if the name is in use or the account has too many API tokens.
-    Decoded<NewApiToken> createApiToken(qint64 actorId, const ApiTokenRequest &request);
+    /// Returns a 422 problem if the name is in use or the account has too many API tokens, and a 401 problem
+    /// if the session of \p actor has just been revoked.
+    Decoded<NewApiToken> createApiToken(const Actor &actor, const ApiTokenRequest &request);
     /// Exchanges \p refreshToken for a new pair, as specified in protocol.md. Reuse of an old refresh token
     /// revokes the session.
     Decoded<SessionResource> refresh(const QString &refreshToken);
@@ -65,13 +66,6 @@ public:
     void purgeIdle();
 
 private:
-    /// The keys of a row in the table `sessions`.
-    struct SessionKeys
-    {
-        qint64 id = 0;
-        QString publicId; ///< Credential::id
-    };
-
     /// The numbers of the two newest pairs of a session, or 0 for a missing pair.
     struct NewestPairs
     {
@@ -80,12 +74,13 @@ private:
         std::optional<Instant> currentUsedAt;
     };
 
-    SessionKeys insertSession(qint64 actorId, const QString &name, AccessScope scope,
-                              const QString &timeZone);
+    qint64 insertSession(qint64 actorId, const Credential &credential, const QString &timeZone);
+    void lockAccount(qint64 actorId);
     void insertPair(qint64 sessionId, qint64 number, const QString &accessToken, const QString &refreshToken,
                     qint64 expiresAt);
     NewestPairs newestPairs(qint64 sessionId);
-    SessionResource addPair(const SessionKeys &session, qint64 number, const AccountResource &account);
+    SessionResource addPair(qint64 sessionId, const QString &family, qint64 number,
+                            const AccountResource &account);
     void revokeIfPairWasPurged(const QString &refreshToken);
     void recordActivity(qint64 sessionId);
     bool recordFirstUse(qint64 sessionId, qint64 number);

@@ -50,7 +50,7 @@ ServerResponse shuttingDownResponse()
 Problem accountDisabledProblem()
 {
     return {ProblemCode::AccountDisabled,
-            QStringLiteral("This account is disabled. Ask the server's operator to enable it.")};
+            QStringLiteral("This account is disabled. Ask the server administrator to enable it.")};
 }
 
 Problem invalidCollectionProblem()

@@ -151,6 +151,8 @@ constexpr const char *v6History[] = {
 
 constexpr const char *v7Credentials[] = {
     "ALTER TABLE accounts ADD COLUMN disabled INTEGER NOT NULL DEFAULT 0",
+    // The session that last changed the password. Only that session can be retrying the change.
+    "ALTER TABLE accounts ADD COLUMN password_changed_by INTEGER NOT NULL DEFAULT 0",
 
     // An API token is a session whose scope is not 'device'. public_id is needed because SQLite reuses
     // session_id. last_used_at is 0 for an unused API token.
@@ -163,6 +165,9 @@ constexpr const char *v7Credentials[] = {
     " (SELECT max(first_used_at) FROM token_pairs WHERE token_pairs.session_id = sessions.session_id), "
     "created_at)",
     "CREATE UNIQUE INDEX sessions_by_public_id ON sessions (public_id)",
+    // The hash of the secret that all refresh tokens of the session share.
+    "ALTER TABLE sessions ADD COLUMN family_hash BLOB",
+    "CREATE INDEX sessions_by_family ON sessions (family_hash)",
 
     // Omits the flat collection, which has most of the records and is never read as a whole.
     "CREATE INDEX records_by_collection ON records (actor_id, collection) WHERE length(server_id) = 0",

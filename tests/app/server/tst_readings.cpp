@@ -49,7 +49,13 @@ private Q_SLOTS:
         addRow("no tracker", R"({"value":1})", "/tracker");
         addRow("blank tracker", R"({"tracker":" ","value":1})", "/tracker");
         addRow("no value", R"({"tracker":"Weight"})", "/value");
-        addRow("four fraction digits", R"({"tracker":"Weight","value":1.2345})", "/value");
+        addRow("sensor float", R"({"tracker":"bp","value":72.400001525878906,"values":{"pulse":-1e-9}})",
+               "bp 72.4 2026-01-13T17:00:00+09:00 pulse=0");
+        addRow("largest value", R"({"tracker":"x","value":999999999999.999})",
+               "x 999999999999.999 2026-01-13T17:00:00+09:00");
+        addRow("value out of range", R"({"tracker":"Weight","value":1e999})", "/value");
+        addRow("control character", R"({"tracker":"a\nb","value":1})", "/tracker");
+        addRow("values is an array", R"({"tracker":"bp","value":1,"values":[1]})", "/values");
         addRow("time without offset", R"({"tracker":"Weight","value":1,"recordedAt":"2026-01-02T03:04:05"})",
                "/recordedAt");
         addRow("values are not numbers", R"({"tracker":"bp","value":1,"values":{"pulse":"high"}})",
@@ -109,6 +115,26 @@ private Q_SLOTS:
         m_fixture->clock.advance(24h * 365); // The stored response and the device's session expire.
         QVERIFY(m_fixture->service().purge());
         QCOMPARE(post("k", weight).body, firstBody);
+        QCOMPARE(entries().size(), 1);
+    }
+
+    void repeatAfterRollbackAddsNothing()
+    {
+        const auto postedEntry = [this] {
+            return decodeRecord(entryCollection(), post("k", weight).body).value();
+        };
+        const auto rollBack = [this] {
+            for (const QString &table : {u"records"_s, u"idempotency_records"_s, u"history"_s})
+                m_fixture->executeSql("DELETE FROM "_L1 + table);
+            m_fixture->executeSql(u"UPDATE accounts SET last_change = 0"_s);
+        };
+        const RecordResource first = postedEntry();
+        rollBack();
+        QVERIFY(postedEntry().id == first.id);
+
+        rollBack();
+        QCOMPARE(store(entryCollection(), first.id, first.fields), 201); // A device repairs the loss first.
+        QCOMPARE(problemCode(post("k", weight)), u"OPERATION_RESULT_EXPIRED"_s);
         QCOMPARE(entries().size(), 1);
     }
 

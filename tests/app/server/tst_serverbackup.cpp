@@ -149,13 +149,14 @@ private Q_SLOTS:
         m_database = m_folder->filePath(u"older.sqlite"_s);
         QVERIFY(createVersion4Database(m_database));
         const QString snapshot = m_database + ".before-schema-7"_L1;
-        QVERIFY(QDir().mkdir(snapshot)); // The snapshot cannot replace a folder.
-        QCOMPARE(runQuietly({u"purge"_s}), 1);
+        QCOMPARE(runQuietly({u"account"_s, u"list"_s}), 1); // An older server may be running.
+        QVERIFY(QDir().mkdir(snapshot));                    // The snapshot cannot replace a folder.
+        QCOMPARE(runQuietly({u"restored"_s}), 1);
         QVERIFY2(m_errorOutput.contains(snapshot.toUtf8()), m_errorOutput);
         QCOMPARE(query(m_database, "PRAGMA user_version"), "4");
 
         QVERIFY(QDir().rmdir(snapshot));
-        QCOMPARE(runQuietly({u"purge"_s}), 0);
+        QCOMPARE(runQuietly({u"restored"_s}), 0);
         QCOMPARE(filesIn(*m_folder).keys().filter(u"before"_s), QStringList{QFileInfo(snapshot).fileName()});
         QVERIFY(isPrivate(snapshot));
         QCOMPARE(query(snapshot, "PRAGMA user_version"), "4");

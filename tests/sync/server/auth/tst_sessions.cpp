@@ -349,6 +349,7 @@ void TestSessions::passwordChangeRequiresCredentials()
     const ServerResponse wrongPassword =
         m_fixture->send(passwordRequest(m_ann, QStringLiteral("not the secret"), newPassword));
     QCOMPARE(problemCode(wrongPassword), QStringLiteral("INVALID_CREDENTIALS"));
+    QCOMPARE(m_fixture->send(passwordRequest(m_ann, QStringLiteral("not the secret"), secret)).status, 401);
     QCOMPARE(m_fixture->send(passwordRequest(m_ann, secret, QStringLiteral("short"))).status, 422);
     QCOMPARE(m_fixture->send(passwordRequest({}, secret, newPassword)).status, 401);
     QCOMPARE(statusWith(m_annSecondSession.accessToken), 404);
@@ -442,6 +443,12 @@ void TestSessions::sessionRowsAreBounded()
     for (int i = 0; i < 30; ++i)
         active = refreshed(active.refreshToken);
     QCOMPARE(m_fixture->querySql(QStringLiteral("SELECT count(*) FROM token_pairs")), QStringLiteral("9"));
+    // Only a real token of the session can revoke it. The ID of a device is not secret.
+    const QByteArray id =
+        m_fixture
+            ->querySql(QStringLiteral("SELECT public_id FROM sessions ORDER BY last_used_at DESC LIMIT 1"))
+            .toLatin1();
+    QCOMPARE(m_fixture->send(refreshRequest(id + ".1.x")).status, 401);
 
     m_fixture->executeSql(QStringLiteral(
         "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 98)"

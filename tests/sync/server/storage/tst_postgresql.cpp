@@ -1,4 +1,5 @@
 #include "sync/protocol/changemessages.h"
+#include "sync/server/auth/accountservice.h"
 #include "sync/server/storage/postgresdatabase.h"
 #include "sync/server/storage/transactionexecutor.h"
 #include "tests/support/postgresqlserver.h"
@@ -36,6 +37,7 @@ private Q_SLOTS:
     void concurrentRefreshYieldsOneValidPair();
     void firstUseAndRefreshAreMutuallyExclusive();
     void rejectsWriteDuringAccountRemoval();
+    void revocationAndTokenCreationAreMutuallyExclusive();
     void readinessIgnoresLocksOfOtherInstances();
     void writesSucceedBehindPgBouncer();
     void longPollWakesBehindPgBouncer_data();
@@ -367,6 +369,28 @@ void TestPostgresql::firstUseAndRefreshAreMutuallyExclusive()
     waitForLock();
     QVERIFY(refresher->run("COMMIT"));
     QCOMPARE(firstUseResponse.get().status, 401);
+}
+
+/// Races the creation of an API token against the revocation of all credentials, in both orders.
+void TestPostgresql::revocationAndTokenCreationAreMutuallyExclusive()
+{
+    const TestAccount ann = signIn(*m_first, QStringLiteral("ann"), QStringLiteral("a long secret"));
+    QCOMPARE(m_first->send(makeRequest(read(), ann)).status, 404); // Later requests do not lock the session.
+    const auto revoker = openTransaction("UPDATE accounts SET disabled = 0; DELETE FROM sessions");
+    auto creation = m_first->sendAsync(
+        authenticated(jsonRequest("POST", "/v1/tokens", R"({"name":"x","scope":"read"})"), ann));
+    waitForLock();
+    QVERIFY(revoker->run("COMMIT"));
+    QCOMPARE(creation.get().status, 401);
+
+    const auto creator = openTransaction(
+        "UPDATE accounts SET disabled = 0; INSERT INTO sessions (actor_id, name, created_at, scope)"
+        " SELECT min(actor_id), 'x', 0, 'read' FROM accounts");
+    auto revocation = std::async(std::launch::async,
+                                 [this] { return m_first->service().accounts().revokeAllCredentials(); });
+    waitForLock();
+    QVERIFY(creator->run("COMMIT"));
+    QCOMPARE(revocation.get().value(), 1);
 }
 
 /// The request is authenticated, then blocks on the account row while the account is removed.
