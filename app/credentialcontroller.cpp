@@ -29,7 +29,7 @@ CredentialController::CredentialController(ProfilePaths paths, const Clock &cloc
 /// Returns a client for one request. The client calls \p onSuccess when it emits \p succeeded, or otherwise
 /// \p onError, and then deletes itself. In offline mode, calls \p onError and returns null.
 template<typename Signal, typename Handler>
-AccountClient *CredentialController::createClient(Signal succeeded, Handler onSuccess,
+AccountClient *CredentialController::createClient(Signal succeeded, const Handler &onSuccess,
                                                   const ErrorHandler &onError)
 {
     if (m_sessions.isWorkingOffline()) {

@@ -45,7 +45,7 @@ private:
     void closeAll();
 
     template<typename Signal, typename Handler>
-    AccountClient *createClient(Signal succeeded, Handler onSuccess, const ErrorHandler &onError);
+    AccountClient *createClient(Signal succeeded, const Handler &onSuccess, const ErrorHandler &onError);
 
     ProfilePaths m_paths;
     const Clock &m_clock;

@@ -161,9 +161,9 @@ constexpr const char *v7Credentials[] = {
     "ALTER TABLE sessions ADD COLUMN time_zone TEXT NOT NULL DEFAULT ''",
     "ALTER TABLE sessions ADD COLUMN public_id TEXT NOT NULL DEFAULT ''",
     "ALTER TABLE sessions ADD COLUMN last_used_at INTEGER NOT NULL DEFAULT 0",
-    "UPDATE sessions SET public_id = substr(lower(hex(randomblob(16))), 1, 16), last_used_at = coalesce("
-    " (SELECT max(first_used_at) FROM token_pairs WHERE token_pairs.session_id = sessions.session_id), "
-    "created_at)",
+    "UPDATE sessions SET public_id = substr(lower(hex(randomblob(16))), 1, 16)",
+    ("UPDATE sessions SET last_used_at = coalesce((SELECT max(first_used_at) FROM token_pairs"
+     " WHERE token_pairs.session_id = sessions.session_id), created_at)"),
     "CREATE UNIQUE INDEX sessions_by_public_id ON sessions (public_id)",
     // The hash of the secret that all refresh tokens of the session share.
     "ALTER TABLE sessions ADD COLUMN family_hash BLOB",
