@@ -1,5 +1,7 @@
 #include "app/application.h"
 
+#include "app/accounterrortext.h"
+#include "sync/record/attempt.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/app/windowdriver.h"
 #include "tests/support/installation.h"
@@ -28,6 +30,11 @@ const QString password = u"correct horse battery"_s;
 QString messageIn(const QWidget &dialog)
 {
     return dialog.findChild<InlineMessage *>(QString(), Qt::FindDirectChildrenOnly)->text();
+}
+
+QString messageFor(AccountError::Reason reason, const QString &code = {})
+{
+    return toFormError({Error{ErrorKind::Rejected, {}, code}, reason}).text;
 }
 
 /// Runs the curl \p command in a shell and returns the HTTP status.
@@ -70,7 +77,7 @@ private Q_SLOTS:
         for (QLineEdit *edit : dialog->findChildren<QLineEdit *>())
             edit->setText(newPassword);
         WindowDriver::click(*dialog, "changePasswordButton");
-        WAIT_COMPARE(messageIn(*dialog), u"The current password is incorrect."_s);
+        WAIT_COMPARE(messageIn(*dialog), CredentialController::tr("The current password is incorrect."));
 
         childNamed<QLineEdit>(*dialog, "currentPasswordEdit")->setText(password);
         WindowDriver::click(*dialog, "changePasswordButton");
@@ -86,7 +93,7 @@ private Q_SLOTS:
         const CredentialsDialog &dialog = openCredentials();
         auto *devices = childNamed<QTreeWidget>(dialog, "deviceList");
         WAIT_COMPARE(devices->topLevelItemCount(), 2);
-        const bool isFirstCurrent = devices->topLevelItem(0)->text(0).contains(u"this device");
+        const bool isFirstCurrent = devices->topLevelItem(0)->font(0).bold();
         devices->setCurrentItem(devices->topLevelItem(isFirstCurrent ? 1 : 0));
         WindowDriver::click(dialog, "signOutButton");
         driver().clickMessageBoxButton(QMessageBox::AcceptRole);
@@ -115,7 +122,7 @@ private Q_SLOTS:
 
         submitToken(isReadOnly); // The name is now taken.
         NewTokenDialog *form = driver().dialog<NewTokenDialog>();
-        WAIT_VERIFY(messageIn(*form).contains(u"rejected this value"));
+        WAIT_VERIFY(messageIn(*form).contains(u"is used by another token"));
         form->reject();
 
         auto *tokens = childNamed<QTreeWidget>(dialog, "tokenList");
@@ -129,23 +136,25 @@ private Q_SLOTS:
 
     void explainsUnavailableList_data()
     {
-        QTest::addColumn<QString>("text");
-        for (const char *text : {"working offline", "cannot be reached", "session has ended"})
-            QTest::newRow(text) << QString::fromLatin1(text);
+        using enum AccountError::Reason;
+        QTest::addColumn<QString>("message");
+        QTest::newRow("offline") << messageFor(Other, workingOfflineCode);
+        QTest::newRow("unreachable") << messageFor(NoConnection, clientcode::notReachable);
+        QTest::newRow("session ended") << messageFor(SessionEnded);
     }
 
     void explainsUnavailableList()
     {
-        QFETCH(QString, text);
-        if (text == u"working offline")
+        const QByteArray cause = QTest::currentDataTag();
+        if (cause == "offline")
             driver().setWorkingOffline(true);
-        else if (text == u"cannot be reached")
+        else if (cause == "unreachable")
             m_server->kill();
         else
             QCOMPARE(m_server->run({u"session"_s, u"revoke"_s, u"--all"_s}), 0);
         const CredentialsDialog &dialog = openCredentials();
         WAIT_VERIFY(!messageIn(dialog).isEmpty());
-        VERIFY_CONTAINS(messageIn(dialog), text);
+        QTEST(messageIn(dialog), "message");
     }
 
     void accountChangeClosesDialogs()
@@ -170,7 +179,7 @@ private Q_SLOTS:
 
         driver().submitSignIn(m_server->url(), ana, password);
         SignInDialog *dialog = driver().dialog<SignInDialog>();
-        WAIT_VERIFY(messageIn(*dialog).contains(u"has disabled this account"));
+        WAIT_COMPARE(messageIn(*dialog), messageFor(AccountError::Reason::AccountDisabled));
         dialog->reject();
 
         QCOMPARE(m_server->run({u"account"_s, u"enable"_s, u"--username"_s, ana}), 0);
@@ -185,9 +194,10 @@ private Q_SLOTS:
         QTest::addColumn<QString>("displayName");
         QTest::addColumn<QString>("field");
         QTest::addColumn<QString>("text");
-        QTest::newRow("taken") << ana << ana << u"usernameEdit"_s << u"already taken"_s;
+        QTest::newRow("taken") << ana << ana << u"usernameEdit"_s
+                               << messageFor(AccountError::Reason::InvalidField, u"USERNAME_TAKEN"_s);
         QTest::newRow("too long") << u"bob"_s << QString(500, u'x') << u"displayNameEdit"_s
-                                  << u"rejected this value"_s;
+                                  << u"at most 64"_s;
     }
 
     void signUpShowsReasonAtField()

@@ -67,12 +67,13 @@ private Q_SLOTS:
         CredentialsDialog dialog(m_clock);
         dialog.setCredentials({m_thisDevice, m_otherDevice}, {m_token});
         const auto *devices = childNamed<QTreeWidget>(dialog, "deviceList");
-        VERIFY_CONTAINS(devices->topLevelItem(0)->text(0), "desktop", "this device");
+        QCOMPARE(devices->topLevelItem(0)->text(0),
+                 CredentialsDialog::tr("%1 (this device)").arg(u"desktop"));
         QCOMPARE(devices->topLevelItem(1)->text(0), u"lost laptop"_s);
         QCOMPARE(devices->topLevelItem(1)->text(2), timeText(m_clock.now() - 48h, m_clock.now()));
         const QTreeWidgetItem *token = childNamed<QTreeWidget>(dialog, "tokenList")->topLevelItem(0);
-        QCOMPARE(token->text(1), u"Read-only"_s);
-        QCOMPARE(token->text(3), u"Never"_s);
+        QCOMPARE(token->text(1), CredentialsDialog::tr("Read-only"));
+        QCOMPARE(token->text(3), CredentialsDialog::tr("Never"));
     }
 
     void signsOutOnlyOtherDevicesAfterConfirmation()

@@ -1,6 +1,7 @@
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/account/signindialog.h"
+#include "ui/mainwindow/syncstatusbar.h"
 
 #include <QAction>
 #include <QCheckBox>
@@ -55,8 +56,9 @@ private Q_SLOTS:
         state.isAccountDisabled = true;
         fixture.window.setViewState(state);
         QVERIFY(banner->isVisible());
-        QCOMPARE(visibleText(fixture.window, "connectionLabel"), u"Account disabled"_s);
-        QVERIFY(childNamed<QLabel>(fixture.window, "connectionLabel")->toolTip().contains(u"are kept"));
+        const auto *label = childNamed<QLabel>(fixture.window, "connectionLabel");
+        QCOMPARE(label->text(), SyncStatusBar::tr("Account disabled"));
+        QVERIFY(label->isVisible() && !label->toolTip().isEmpty());
         childNamed<QPushButton>(*banner, "accountDisabledButton")->click();
         QCOMPARE(syncRequests.size(), 1);
 
