@@ -15,6 +15,7 @@ function(install_program program component section)
   install(TARGETS ${program} DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT ${component})
   set(page ${program}.${section}.gz)
   add_compressed_file(${program}_manual ${program}.${section} ${page})
+  add_dependencies(${program}_manual daybook_news) # The release preset builds only the listed targets.
   install(FILES ${CMAKE_CURRENT_BINARY_DIR}/${page} DESTINATION ${CMAKE_INSTALL_MANDIR}/man${section} COMPONENT ${component})
   install(FILES copyright ${CMAKE_CURRENT_BINARY_DIR}/NEWS.gz
     DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/${program} COMPONENT ${component})
