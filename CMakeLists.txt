@@ -22,7 +22,7 @@ option(CMAKE_UNITY_BUILD "Compile several source files as one translation unit" 
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 10 CACHE STRING "Source files per translation unit")
 
 find_package(Qt6 6.4 REQUIRED COMPONENTS Core Network Sql)
-find_package(Boost 1.81 CONFIG REQUIRED COMPONENTS json)
+find_package(Boost 1.81 CONFIG REQUIRED)
 if(DAYBOOK_LIBRARY_ONLY)
   set(DAYBOOK_SERVER OFF)
   set(DAYBOOK_PRECOMPILED_HEADERS OFF)

@@ -48,10 +48,12 @@ add_library(daybook_protocol STATIC
   protocol/recordcodec.cpp protocol/recordcodec.h
   protocol/recordmessages.cpp
   protocol/sessionmessages.cpp
+  protocol/json/boostjson.cpp
   protocol/json/jsonreader.cpp protocol/json/jsonreader.h
   protocol/json/jsonwriter.cpp protocol/json/jsonwriter.h
   protocol/json/objectreader.cpp protocol/json/objectreader.h)
-target_link_libraries(daybook_protocol PUBLIC daybook_core PRIVATE Boost::json)
+target_link_libraries(daybook_protocol PUBLIC daybook_core PRIVATE $<BUILD_INTERFACE:Boost::headers>)
+set_source_files_properties(protocol/json/boostjson.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 
 # The client's SQLite database: records and the operation queue.
 add_library(daybook_store STATIC

@@ -65,7 +65,7 @@ SqlFragment categoryCondition(const QStringList &spellings)
 SqlFragment filterCondition(const EntryFilter &filter, const QStringList &spellings, AccountId account)
 {
     const auto startOfUtcDay = [&filter](QDate date) {
-        return fromEpochMilliseconds(date.startOfDay(Qt::UTC).toMSecsSinceEpoch()) +
+        return fromEpochMilliseconds(date.startOfDay(utcZone).toMSecsSinceEpoch()) +
                std::chrono::hours(filter.dayStartHour);
     };
     SqlFragment condition;

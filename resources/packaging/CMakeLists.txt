@@ -49,12 +49,15 @@ set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 
+# On Debian 12, Qt reads the proxy settings of GNOME and KDE only if these plugins are installed.
+set(client_depends "libproxy1-plugin-gsettings, libproxy1-plugin-kconfig, libqt6sql6-sqlite, tzdata")
+
 set(CPACK_COMPONENT_APP_DESCRIPTION "offline-first tracker for measurements and expenses
 Daybook records timestamped values such as weight, blood glucose, meter
 readings and expenses. Entries are saved locally and synced between devices
 when a network is available. This package contains the desktop application.")
 set(CPACK_DEBIAN_APP_PACKAGE_SECTION utils)
-set(CPACK_DEBIAN_APP_PACKAGE_DEPENDS "libqt6sql6-sqlite, libqt6svg6, tzdata")
+set(CPACK_DEBIAN_APP_PACKAGE_DEPENDS "${client_depends}, qt6-svg-plugins | libqt6svg6 (<< 6.5)")
 set(CPACK_DEBIAN_APP_PACKAGE_RECOMMENDS "ca-certificates, daybook-cli, qt6-wayland")
 set(CPACK_DEBIAN_APP_PACKAGE_SUGGESTS daybook-server) # Runs the scenarios of the Sync Inspector.
 
@@ -62,7 +65,7 @@ set(CPACK_COMPONENT_CLI_DESCRIPTION "command-line client for Daybook
 Adds, edits, imports, exports and syncs Daybook entries. It can run alongside
 the desktop application, and prints JSON and Prometheus metrics for scripts.")
 set(CPACK_DEBIAN_CLI_PACKAGE_SECTION utils)
-set(CPACK_DEBIAN_CLI_PACKAGE_DEPENDS "libqt6sql6-sqlite, tzdata")
+set(CPACK_DEBIAN_CLI_PACKAGE_DEPENDS "${client_depends}")
 set(CPACK_DEBIAN_CLI_PACKAGE_RECOMMENDS ca-certificates)
 set(CPACK_DEBIAN_CLI_PACKAGE_SUGGESTS daybook) # Draws PDF reports.
 

@@ -15,7 +15,7 @@ namespace {
 
 constexpr int postgresqlTimeoutMs = 30'000;
 const QString databaseOwner = QStringLiteral("daybook");
-const QString postgresqlProgramFolder = QStringLiteral("/usr/lib/postgresql/15/bin"); // Debian's location
+const QString postgresqlProgramFolder = QStringLiteral(DAYBOOK_POSTGRESQL_FOLDER);
 
 /// Returns the user to switch to, or null if no switch is needed. PostgreSQL does not run as root.
 const passwd *unprivilegedUser() { return geteuid() == 0 ? getpwnam("nobody") : nullptr; }
