@@ -9,11 +9,11 @@ daybook_test_group(protocol FOLDERS sync/protocol LINK daybook_entry daybook_pro
 daybook_test_group(store
   FOLDERS sync/sql sync/queue sync/store models/store
   LINK daybook_entrystore daybook_protocol rapidcheck
-  LABELS asan_long)
+  LABELS asan)
 # QAbstractItemModelTester needs Qt GUI types.
 daybook_test_group(items WIDGETS FOLDERS models/items LINK daybook_items LABELS asan)
-daybook_test_group(client FOLDERS sync/client LINK daybook_client daybook_entrystore daybook_protocol LABELS asan_long)
-daybook_test_group(ui WIDGETS LINK daybook_ui daybook_client daybook_protocol)
+daybook_test_group(client FOLDERS sync/client LINK daybook_client daybook_entrystore daybook_protocol LABELS asan)
+daybook_test_group(ui WIDGETS LINK daybook_ui daybook_client daybook_protocol LABELS asan_long)
 daybook_test_group(bench SOURCES bench/durations.cpp)
 
 daybook_rapidcheck_parameters("max_success=1000" tst_protocolproperties)
@@ -72,7 +72,7 @@ daybook_test_group(server
   SOURCES sync/server/api/openapidocument.cpp
   LINK daybook_service_fixture daybook_server_options rapidcheck
   PROGRAMS daybook-server
-  LABELS asan_long tsan)
+  LABELS asan tsan)
 daybook_test_group(blackbox
   LINK daybook_blackbox
   PROGRAMS daybook-server daybook-servers
@@ -83,6 +83,8 @@ daybook_test_group(integration WIDGETS
   FULL tst_deployment
   LINK daybook_programs daybook_blackbox daybook_profile daybook_protocol daybook_store SQLite::SQLite3
   PROGRAMS daybook daybook-cli daybook-server)
+daybook_test_group(compatibility LINK daybook_programs PROGRAMS daybook-cli daybook-server)
+daybook_add_test(compatibility tst_version1 SUFFIX _postgresql ENVIRONMENT DAYBOOK_TEST_POSTGRESQL=1)
 daybook_test_group(robustness WIDGETS
   FOLDERS integration/robustness
   SOURCES integration/robustness/httpsystem.cpp integration/robustness/inprocesssystem.cpp
@@ -94,6 +96,7 @@ endif()
 daybook_test_group(app WIDGETS
   LINK daybook_application daybook_programs daybook_server_http rapidcheck Qt6::PrintSupport
   PROGRAMS daybook daybook-cli daybook-server
+  LABELS asan_long
   EXCLUDE server/ ${excluded_tests})
 
 daybook_test_group(library WIDGETS

@@ -11,13 +11,13 @@
 
 #include <QRegularExpression>
 
+#include <array>
+
 using namespace Qt::StringLiterals;
 
 namespace daybook {
 
 namespace {
-
-constexpr int firstCheckpointsVersion = 10;
 
 enum class SchemaPart { Tables, Indexes };
 
@@ -62,11 +62,10 @@ Result<void> addCheckpoints(Connection &connection)
     return executeSchemaSql(connection, SchemaPart::Tables, u"CREATE TABLE record_tombstones"_s);
 }
 
-Result<void> upgradeDatabase(Connection &connection, Transaction &transaction, const Schema &schema, int from)
+/// Upgrades any version before 10.
+Result<void> upgradeToCheckpoints(Connection &connection, Transaction &transaction, const Schema &schema,
+                                  int from)
 {
-    // The tables are the same. Version 11 only locks out older clients, which cannot read storedPayload().
-    if (from == firstCheckpointsVersion)
-        return connection.setUserVersion(latestSchemaVersion);
     TRY(from < firstCollectionsVersion
             ? upgradeLegacyDatabase(connection, transaction, schema, from, firstCollectionsVersion)
             : addCheckpoints(connection));
@@ -82,8 +81,28 @@ Result<void> upgradeDatabase(Connection &connection, Transaction &transaction, c
                     u"UPDATE \"%1\" SET sync_state = 1, sync_error = '' WHERE (account_id, local_id) IN "
                     "(SELECT account_id, local_entity_id FROM offline_operations WHERE %2)"_s.arg(
                         name, isLostChange)));
-    TRY(execute(connection,
-                u"UPDATE offline_operations SET state = 0, last_error_code = '' WHERE "_s + isLostChange));
+    return execute(connection,
+                   u"UPDATE offline_operations SET state = 0, last_error_code = '' WHERE "_s + isLostChange);
+}
+
+struct SchemaMigration
+{
+    int version; ///< applies to databases with a lower version
+    /// Changes the tables, or is null if they stay the same. Receives the version before all migrations.
+    Result<void> (*apply)(Connection &, Transaction &, const Schema &, int from);
+};
+
+constexpr std::array schemaMigrations = {
+    SchemaMigration{10, upgradeToCheckpoints},
+    SchemaMigration{11, nullptr}, // Daybook 1.0. Locks out older clients, which cannot read storedPayload().
+};
+static_assert(schemaMigrations.back().version == latestSchemaVersion);
+
+Result<void> upgradeDatabase(Connection &connection, Transaction &transaction, const Schema &schema, int from)
+{
+    for (const SchemaMigration &migration : schemaMigrations)
+        if (from < migration.version && migration.apply)
+            TRY(migration.apply(connection, transaction, schema, from));
     return connection.setUserVersion(latestSchemaVersion);
 }
 

@@ -21,6 +21,18 @@ private Q_SLOTS:
         QCOMPARE(Preferences(paths).language(), QStringLiteral("pt_BR"));
     }
 
+    void readsSettingsOfVersion1()
+    {
+        const QTemporaryDir folder;
+        QVERIFY(QFile::copy(QFINDTESTDATA("../compatibility/sqlite/settings.ini"),
+                            folder.filePath(QStringLiteral("settings.ini"))));
+        const Preferences preferences{ProfilePaths(folder.path())};
+        QCOMPARE(preferences.language(), QStringLiteral("ko"));
+        QCOMPARE(preferences.theme(), Theme::Dark);
+        QVERIFY(preferences.isWorkingOffline());
+        QVERIFY(!preferences.windowState().isEmpty());
+    }
+
     void readsLegacyLanguageIndex_data()
     {
         QTest::addColumn<int>("index");

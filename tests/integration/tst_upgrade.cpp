@@ -1,6 +1,7 @@
 #include "tests/blackbox/testuser.h"
 #include "tests/integration/systemfixture.h"
 #include "tests/support/files.h"
+#include "tests/support/jsonsubset.h"
 #include "tests/support/testing.h"
 
 #include <QDir>
@@ -26,23 +27,6 @@ bool executeScript(const QString &path, const QByteArray &script)
         qWarning("%s", sqlite3_errmsg(database));
     sqlite3_close(database);
     return isDone;
-}
-
-/// Returns \p actual without the members that \p expected lacks, on all levels.
-QJsonValue restrictedTo(const QJsonValue &actual, const QJsonValue &expected)
-{
-    if (actual.isArray()) {
-        QJsonArray array = actual.toArray();
-        for (qsizetype i = 0; i < array.size(); ++i)
-            array[i] = restrictedTo(array[i], expected[i]);
-        return array;
-    }
-    if (!actual.isObject())
-        return actual;
-    QJsonObject object;
-    for (const QString &key : expected.toObject().keys())
-        object.insert(key, restrictedTo(actual[key], expected[key]));
-    return object;
 }
 
 } // namespace
