@@ -87,6 +87,7 @@ add_library(daybook_store STATIC
   store/pulltypes.h
   store/syncstore.cpp store/syncstore.h
   store/history/checkpointlog.cpp store/history/checkpointlog.h
+  store/history/daysofuse.cpp store/history/daysofuse.h
   store/history/rollbackrepair.cpp store/history/rollbackrepair.h
   store/integrity/btreescanner.cpp store/integrity/btreescanner.h
   store/integrity/databaseinfo.cpp store/integrity/databaseinfo.h
@@ -140,6 +141,7 @@ add_library(daybook_client STATIC
   client/inspection/trafficlog.cpp client/inspection/trafficlog.h
   client/network/httpjob.cpp client/network/httpjob.h
   client/network/networktransport.cpp client/network/networktransport.h
+  client/network/proxy.cpp client/network/proxy.h
   client/network/requestbuilder.cpp client/network/requestbuilder.h
   client/network/transport.cpp client/network/transport.h
   client/network/trustedcertificates.cpp client/network/trustedcertificates.h

@@ -2047,6 +2047,14 @@
         <source>Changes are kept on this device and will be sent after the account is enabled.</source>
         <translation>변경 사항은 이 기기에 보관되며 계정이 활성화되면 전송됩니다.</translation>
     </message>
+    <message>
+        <source>the server cannot be reached through the proxy</source>
+        <translation>프록시를 통해 서버에 연결할 수 없습니다</translation>
+    </message>
+    <message>
+        <source>Check the proxy settings of your system and the environment variables https_proxy and all_proxy.</source>
+        <translation>시스템의 프록시 설정과 환경 변수 https_proxy, all_proxy를 확인하세요.</translation>
+    </message>
 </context>
 <context>
     <name>RecoveryFlow</name>

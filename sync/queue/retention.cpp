@@ -4,6 +4,7 @@
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/database.h"
+#include "sync/store/history/daysofuse.h"
 #include "sync/testhooks/failpoint.h"
 
 #include <QThread>
@@ -71,7 +72,7 @@ Result<QList<Retention::Candidate>> Retention::candidates(int limit) const
 /// therefore never purged before its predecessor.
 ///
 /// The latest acknowledged operation is kept, because it records the time of the last sync. If its record is
-/// deleted, it expires with the record's revisions, because it contains the record's content.
+/// deleted, it expires after deletedRecordRetention, because it contains the record's content.
 Result<qint64> Retention::purgeOperations(Transaction &, const QList<Candidate> &candidates, int rows)
 {
     const QString deletion =
@@ -104,15 +105,17 @@ Result<bool> Retention::purgeHistory(int rows)
 {
     if (!m_historyPosition)
         return false;
-    const Instant expiry = m_context.clock.now() - deletedRecordRetention;
-    TRY_ASSIGN(const auto ids, m_context.revisions.expiredRecords(expiry, *m_historyPosition, rows));
+    TRY_ASSIGN(const auto expiry, advanceRevisionExpiry(*m_context.connection, m_context.clock.now()));
+    if (!expiry)
+        return false;
+    TRY_ASSIGN(const auto ids, m_context.revisions.expiredRecords(*expiry, *m_historyPosition, rows));
     if (ids.isEmpty()) {
         m_historyPosition.reset();
         return false;
     }
     return runInTransaction(*m_context.connection, [&](Transaction &transaction) -> Result<bool> {
         for (const RecordId &id : ids) {
-            TRY_ASSIGN(const auto purged, m_context.revisions.purgeIfExpired(transaction, id, expiry));
+            TRY_ASSIGN(const auto purged, m_context.revisions.purgeIfExpired(transaction, id, *expiry));
             m_historyPosition = id;
             rows -= purged;
             if (rows <= 0)

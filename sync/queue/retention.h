@@ -9,7 +9,7 @@ namespace daybook {
 
 constexpr Milliseconds operationRetention = std::chrono::hours(7 * 24);
 constexpr int maxFinishedOperations = 10'000;
-/// How long the history of a deleted record is kept, counted from its latest revision.
+/// The minimum time for which the content of a deleted record is kept. See also retainedDaysOfUse.
 constexpr Milliseconds deletedRecordRetention = std::chrono::days(30);
 
 /// Purges the finished operations of one account, with their attempts, when they are too old or too many.

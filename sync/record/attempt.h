@@ -42,6 +42,7 @@ namespace clientcode {
 inline constexpr QLatin1StringView noReply{"NO_REPLY"};                 ///< no response before the timeout
 inline constexpr QLatin1StringView unexpectedReply{"UNEXPECTED_REPLY"}; ///< not a valid Daybook response
 inline constexpr QLatin1StringView notReachable{"NOT_REACHABLE"};       ///< nothing was sent
+inline constexpr QLatin1StringView proxyFailed{"PROXY_FAILED"};         ///< like notReachable, with a proxy
 inline constexpr QLatin1StringView certificateUntrusted{"CERTIFICATE_UNTRUSTED"}; ///< nothing was sent
 inline constexpr QLatin1StringView certificateChanged{"CERTIFICATE_CHANGED"};     ///< differs from the pin
 inline constexpr QLatin1StringView aborted{"ABORTED"}; ///< the client aborted the request

@@ -4,6 +4,7 @@
 #include "sync/sql/sqlerror.h"
 #include "sync/sql/statement.h"
 #include "sync/store/collectiontable.h"
+#include "sync/store/history/daysofuse.h"
 
 namespace daybook {
 
@@ -16,8 +17,10 @@ QString recordIdsSql(const Schema &schema)
 
 } // namespace
 
-Result<void> RevisionLog::append(Transaction &, const Record &record, RevisionReason reason, Instant now)
+Result<void> RevisionLog::append(Transaction &transaction, const Record &record, RevisionReason reason,
+                                 Instant now)
 {
+    TRY(recordDayOfUse(m_connection, transaction, now)); // Protects the revision if the clock is behind.
     const std::optional<qint64> version =
         record.server ? std::optional(record.server->version) : std::nullopt;
     return execute(

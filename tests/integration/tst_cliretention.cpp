@@ -42,9 +42,11 @@ private Q_SLOTS:
         QCOMPARE(device.runCli({u"delete"_s, id}).exitCode, 0);
         QCOMPARE(rowCount(device, u"record_history"_s), 1);
 
-        device.setClockOffset(std::chrono::days(800));
-        QCOMPARE(device.runCli({u"add"_s, u"2"_s}).exitCode, 0);
-        QCOMPARE(rowCount(device, u"record_history"_s), 0);
+        for (int day = 1; day <= 31; ++day) {
+            device.setClockOffset(std::chrono::days(800 + day));
+            QCOMPARE(device.runCli({u"add"_s, u"2"_s}).exitCode, 0);
+            QCOMPARE(rowCount(device, u"record_history"_s), day <= 30 ? 1 : 0);
+        }
     }
 
 private:

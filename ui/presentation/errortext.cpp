@@ -142,6 +142,10 @@ constexpr std::array problemTextRows = {
             "If this network requires a sign-in, complete it in a browser. Daybook retries automatically.")},
     ProblemTextRow{"NOT_REACHABLE", QT_TRANSLATE_NOOP("ProblemText", "the server cannot be reached"),
                    networkAdvice},
+    ProblemTextRow{"PROXY_FAILED",
+                   QT_TRANSLATE_NOOP("ProblemText", "the server cannot be reached through the proxy"),
+                   QT_TRANSLATE_NOOP("ProblemText", "Check the proxy settings of your system and the "
+                                                    "environment variables https_proxy and all_proxy.")},
     ProblemTextRow{"CERTIFICATE_UNTRUSTED",
                    QT_TRANSLATE_NOOP("ProblemText", "the server certificate is not trusted"),
                    certificateAdvice},
@@ -246,6 +250,9 @@ QString errorText(const Error &error)
     case ErrorKind::Network:
         if (error.code == clientcode::certificateUntrusted || error.code == clientcode::certificateChanged)
             return ErrorText::tr("The request was not sent: %1.").arg(problemText(error.code).reason);
+        if (error.code == clientcode::proxyFailed)
+            return ErrorText::tr("The request was not sent: %1.").arg(problemText(error.code).reason) + u' ' +
+                   problemText(error.code).advice;
         if (error.code == clientcode::unexpectedReply)
             return ErrorText::tr("The response did not come from a Daybook server. Check the address and "
                                  "whether this network requires a sign-in.");

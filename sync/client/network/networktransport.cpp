@@ -1,6 +1,7 @@
 #include "sync/client/network/networktransport.h"
 
 #include "sync/client/network/httpjob.h"
+#include "sync/client/network/proxy.h"
 
 namespace daybook {
 
@@ -20,6 +21,23 @@ private:
     QPointer<HttpJob> m_job;
 };
 
+/// Returns a handler that names \p proxy in a connection error, and then calls \p handler.
+Transport::Handler withProxyErrors(const Result<QNetworkProxy> &proxy, Transport::Handler handler)
+{
+    if (proxy && proxy->type() == QNetworkProxy::NoProxy)
+        return handler;
+    return [proxy, handler = std::move(handler)](TransportReply reply) {
+        if (reply.completion == TransportReply::Completion::NotConnected) {
+            reply.isProxyFailure = true;
+            reply.errorText =
+                proxy ? QStringLiteral("%1 (proxy %2:%3)")
+                            .arg(reply.errorText, proxy->hostName(), QString::number(proxy->port()))
+                      : proxy.error().detail;
+        }
+        handler(reply);
+    };
+}
+
 } // namespace
 
 NetworkTransport::NetworkTransport(TrustedCertificates trusted) : m_trusted(std::move(trusted))
@@ -30,7 +48,10 @@ NetworkTransport::NetworkTransport(TrustedCertificates trusted) : m_trusted(std:
 
 std::unique_ptr<TransportCall> NetworkTransport::send(const TransportRequest &request, Handler handler)
 {
-    auto *job = new HttpJob(m_network, m_trusted, request, std::move(handler));
+    const Result<QNetworkProxy> proxy = proxyForUrl(request.url);
+    // An FTP proxy cannot carry HTTP, so Qt fails the request without opening a connection.
+    m_network.setProxy(proxy ? *proxy : QNetworkProxy(QNetworkProxy::FtpCachingProxy));
+    auto *job = new HttpJob(m_network, m_trusted, request, withProxyErrors(proxy, std::move(handler)));
     QObject::connect(job, &HttpJob::finished, &m_deliveryTimer, [this, job] {
         m_finishedJobs.emplace_back(job);
         m_deliveryTimer.start(0);

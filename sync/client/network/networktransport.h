@@ -14,6 +14,7 @@ namespace daybook {
 class HttpJob;
 
 /// A Transport that uses QNetworkAccessManager with HTTP/1.1 and without redirects, cookies or caching.
+/// It connects through proxyForUrl().
 ///
 /// A manager opens at most six connections per host. Push, pull and token refresh therefore use separate
 /// instances, so that they cannot delay each other.

@@ -52,6 +52,7 @@ struct TransportReply
     QByteArray body;
     QString errorText;                                       ///< for the log and the attempt history
     std::optional<ServerCertificate> untrustedCertificate{}; ///< set if it prevented the request
+    bool isProxyFailure = false; ///< the connection through a configured proxy failed
 
     /// Returns the value of the header called \p name, ignoring case, or no value if it is missing or
     /// repeated.

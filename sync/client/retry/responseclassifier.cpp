@@ -60,7 +60,7 @@ ClassifiedResponse acknowledgedResponse(Kind kind, const TransportReply &reply,
 QLatin1StringView notReachableErrorCode(const TransportReply &reply)
 {
     if (!reply.untrustedCertificate)
-        return clientcode::notReachable;
+        return reply.isProxyFailure ? clientcode::proxyFailed : clientcode::notReachable;
     return reply.untrustedCertificate->hasChanged ? clientcode::certificateChanged
                                                   : clientcode::certificateUntrusted;
 }
@@ -148,7 +148,7 @@ ClassifiedResponse classifyError(const TransportReply &reply, const std::optiona
         return classifyIncomplete(reply);
     if (reply.status == 407)
         return withoutBackoff(makeResponse(Kind::NotReachable, AttemptResult::NotReachable, reply,
-                                           clientcode::notReachable,
+                                           clientcode::proxyFailed,
                                            QStringLiteral("HTTP 407, the proxy requires authentication")));
 
     const std::optional<Milliseconds> delay = retryAfter(reply, now);

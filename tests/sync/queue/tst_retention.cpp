@@ -316,8 +316,10 @@ void TestRetention::countsAndPurgesEveryCollection()
 
     unwrap(fixture().store->remove({task}));
     fixture().acknowledge(fixture().lease(), {{}, 2, {}, true});
-    fixture().clock.advance(deletedRecordRetention);
-    purge();
+    for (int day = 0; day < 31; ++day) {
+        fixture().clock.advance(24h);
+        purge();
+    }
     QCOMPARE(fixture().queryNumber(countOperations), 0);
     QCOMPARE(fixture().history(task).size(), 0);
 }

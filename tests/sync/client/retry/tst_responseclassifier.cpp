@@ -246,6 +246,7 @@ void TestResponseClassifier::addUnexpectedResponseRows()
     using Completion = TransportReply::Completion;
     addRow("no connection", create, incompleteReply(Completion::NotConnected), notReachable);
     Expected proxy = notReachable;
+    proxy.code = code(clientcode::proxyFailed);
     addRow("proxy requires authentication", create, foreignReply(407, page), proxy);
     addRow("no reply", create, incompleteReply(Completion::NoReply),
            {Kind::Unknown, AttemptResult::Unknown, code(clientcode::noReply)});
