@@ -2,6 +2,7 @@
 
 #include "models/entry/textsearch.h"
 
+#include <QHash>
 #include <QSet>
 
 namespace daybook {
@@ -22,10 +23,21 @@ void numberDuplicateNames(QMap<QString, Tracker> &trackers)
         else
             renamed.append(&tracker);
     }
+    // Each numbered name is tried only once. A longer number can shorten different names to the same text, so
+    // each count of digits is a separate series, identified by its first name.
+    QHash<QString, int> triedCounts;
     for (Tracker *tracker : std::as_const(renamed)) {
-        const QString name = tracker->name;
-        for (int counter = 2; names.contains(foldCategory(tracker->name)); ++counter)
-            tracker->name = fitTrackerName(name, QStringLiteral(" (%1)").arg(counter));
+        const auto numbered = [name = tracker->name](int number) {
+            return fitTrackerName(name, QStringLiteral(" (%1)").arg(number));
+        };
+        bool isTaken = names.contains(foldCategory(tracker->name));
+        for (int first = 2, end = 10; isTaken; first = end, end *= 10) {
+            for (int &tried = triedCounts[foldCategory(numbered(first))]; isTaken && first + tried < end;
+                 ++tried) {
+                tracker->name = numbered(first + tried);
+                isTaken = names.contains(foldCategory(tracker->name));
+            }
+        }
         names.insert(foldCategory(tracker->name));
     }
 }

@@ -23,6 +23,35 @@ class TestTracker : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void numbersManyDuplicateNames_data()
+    {
+        QTest::addColumn<QString>("prefix");
+        QTest::addColumn<int>("nameCount");
+        QTest::newRow("one name") << u"Weight"_s << 1;
+        QTest::newRow("names that are equal when shortened")
+            << QString(maximumTrackerNameCodePoints - 4, u'x') << testSize(900, 9000);
+    }
+
+    /// At the full size, a quadratic algorithm exceeds the test's timeout.
+    void numbersManyDuplicateNames()
+    {
+        QFETCH(const QString, prefix);
+        QFETCH(const int, nameCount);
+        const int count = testSize(3000, 30'000);
+        QList<Record> records;
+        QStringList names;
+        for (int i = 0; i < count; ++i) {
+            Tracker tracker = Tracker::forCategory(QString::number(count + i));
+            tracker.name = prefix + QString::number(1000 + i % nameCount);
+            records.append(Record{trackerCollection(), tracker.id(), tracker.toFields()});
+            names.append(
+                fitTrackerName(tracker.name, i < nameCount ? QString() : u" (%1)"_s.arg(i - nameCount + 2)));
+        }
+        const TrackerList trackers(records, {});
+        for (int i = 0; i < count; ++i)
+            QCOMPARE(trackers.forCategory(QString::number(count + i)).name, names.at(i));
+    }
+
     void templatesAreValidAndConvertLosslessly()
     {
         for (const TrackerTemplate &item : trackerTemplates()) {
