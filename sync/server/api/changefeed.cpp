@@ -38,9 +38,16 @@ Decoded<FeedRequest> parseFeedRequest(const ServerRequest &request)
 {
     const QUrlQuery items(QString::fromLatin1(request.target.mid(request.target.indexOf('?') + 1)));
     const auto text = [&items](const char *name) { return items.queryItemValue(QLatin1StringView(name)); };
+    for (const char *name : {"cursor", "skip", "limit", "wait", "changeNumbers"}) {
+        const QStringList values = items.allQueryItemValues(QLatin1StringView(name));
+        if (values.count(text(name)) != values.size())
+            return Problem{ProblemCode::MalformedRequest,
+                           QStringLiteral("The %1 parameter has several values. Send only one.")
+                               .arg(QLatin1StringView(name))};
+    }
     ChangeQuery query;
     if (const QString name = QStringLiteral("collections"); items.hasQueryItem(name)) {
-        query.collections = items.queryItemValue(name, QUrl::FullyDecoded).split(QLatin1Char(','));
+        query.collections = items.allQueryItemValues(name, QUrl::FullyDecoded).join(u',').split(u',');
         query.collections.sort();
         query.collections.removeDuplicates();
         if (!std::all_of(query.collections.cbegin(), query.collections.cend(), isValidCollectionName))

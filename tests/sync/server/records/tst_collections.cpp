@@ -99,6 +99,26 @@ private Q_SLOTS:
                  u"CURSOR_EXPIRED"_s);
     }
 
+    void repeatedCollectionsAreCombined()
+    {
+        m_service->runSteps({create("k1", "1").expect(201, "\"1\"", "false"),
+                             createNote("k2", "{}", entryTwo).expect(201, "\"1\"", "false")});
+        const ServerResponse response =
+            m_service->send(changesRequest("collections=notes&collections=entries,x"));
+        QCOMPARE(decode(response).changes.size(), std::size_t(2));
+        QCOMPARE(response.body, m_service->send(changesRequest("collections=entries,notes,x")).body);
+        QCOMPARE(problemCode(m_service->send(changesRequest("collections=notes&collections=X"))),
+                 u"INVALID_COLLECTION"_s);
+    }
+
+    void rejectsContradictoryParameters()
+    {
+        for (const char *query : {"cursor=other", "limit=1&limit=2", "wait=0&wait=1", "skip=1-2&skip=4-5",
+                                  "changeNumbers=false&changeNumbers=true"})
+            QVERIFY2(problemCode(m_service->send(changesRequest(query))) == "MALFORMED_REQUEST"_L1, query);
+        QCOMPARE(m_service->send(changesRequest("limit=1&limit=1")).status, 200);
+    }
+
     void rejectedCreateStoresNothing()
     {
         const QByteArray tooDeep = "{\"a\":" + QByteArray(8, '[') + QByteArray(8, ']') + '}';
