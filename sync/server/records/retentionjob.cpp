@@ -39,14 +39,19 @@ qint64 lastSerialOfBatch(Transaction &transaction, qint64 after)
 
 /// Deletes the expired idempotency records in \p range and stores the creation time of the newest of them.
 /// The integrity check reports a missing operation only if its record was written after that time.
+///
+/// Keeps the operation that wrote a tombstone. A device that cancels this deletion may have the last copy of
+/// the record, and uploads it again only if it gets the receipt.
 void purgeExpiredRecords(Transaction &transaction, const SerialRange &range, qint64 now)
 {
     qint64 newestCreatedAt = 0;
     {
-        Rows rows =
-            transaction.execute("DELETE FROM idempotency_records WHERE serial_number > ?"
-                                " AND serial_number <= ? AND tombstone_expires_at <= ? RETURNING created_at",
-                                {range.after, range.last, now});
+        Rows rows = transaction.execute(
+            "DELETE FROM idempotency_records AS o WHERE serial_number > ? AND serial_number <= ?"
+            " AND tombstone_expires_at <= ? AND (SELECT 1 FROM records r WHERE r.actor_id = o.actor_id"
+            " AND r.record_id = o.record_id AND deleted = 1 AND last_operation_id = o.operation_id) IS NULL"
+            " RETURNING created_at",
+            {range.after, range.last, now});
         while (rows.next())
             newestCreatedAt = std::max(newestCreatedAt, rows.integer(0));
     }

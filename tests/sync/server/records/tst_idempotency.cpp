@@ -221,6 +221,7 @@ void TestIdempotency::purgedKeyCannotBeReused()
          remove("k1", "\"1\"").expect(409, keyReusedCode), create("k1", "1.5").expect(200, "\"1\"", "false"),
          remove("k2", "\"1\"").expect(204, "\"2\"", "false")});
     m_service->purgeAllRecords();
+    m_service->executeSql(QStringLiteral("DELETE FROM idempotency_records")); // 1.0 also purged deletions.
     m_service->runSteps({update("k2", "\"2\"", "9").expect(409, keyReusedCode),
                          remove("k2", "\"1\"").expect(204, "\"2\"", "false")});
     QCOMPARE(m_service->entries(), QStringLiteral("ann 2 0 deleted"));

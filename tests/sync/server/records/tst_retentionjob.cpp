@@ -17,6 +17,10 @@ private Q_SLOTS:
     void redactsNestedFields_data();
     void redactsNestedFields();
     void redactedResponseReportsNoDifferingFields();
+    void purgeNeitherLosesNorRepeatsChanges_data();
+    void purgeNeitherLosesNorRepeatsChanges();
+    void keepsReceiptOfDeletionUntilRestored();
+    void emptyDatabaseRejectsKnownDevice();
     void purgesMultipleBatches();
     void runsPeriodically();
     void accountRemovalDeletesAllRows();
@@ -156,6 +160,86 @@ void TestRetentionJob::redactedResponseReportsNoDifferingFields()
     QVERIFY(problem);
     QCOMPARE(problem->code, ProblemCode::IdempotencyKeyReused);
     QCOMPARE(problem->differingFields, QStringList());
+}
+
+void TestRetentionJob::purgeNeitherLosesNorRepeatsChanges_data()
+{
+    // The server's clock, in years from now
+    QTest::addColumn<int>("writtenAt");
+    QTest::addColumn<int>("purgedAt");
+    QTest::addColumn<int>("retriedAt");
+    QTest::newRow("long absence") << 0 << 10 << 10;
+    QTest::newRow("clock ahead during the purge") << 0 << 10 << 0;
+    QTest::newRow("clock behind during the purge") << 0 << -50 << 0;
+    QTest::newRow("clock ahead during the writes") << 10 << 0 << 0;
+    QTest::newRow("clock behind during the writes") << -50 << 0 << 0;
+}
+
+void TestRetentionJob::purgeNeitherLosesNorRepeatsChanges()
+{
+    QFETCH(const int, writtenAt);
+    QFETCH(const int, purgedAt);
+    QFETCH(const int, retriedAt);
+    const auto purgeAt = [this, now = m_service->clock.now()](int years) {
+        m_service->clock.setNow(now + 24h * 365 * years);
+        advanceAndPurge(0h);
+    };
+    const auto readFeed = [this](const QString &cursor) {
+        return m_service
+            ->send(authenticated(jsonRequest("GET", "/v1/changes?cursor=" + cursor.toLatin1(), {}), m_ann))
+            .body;
+    };
+    purgeAt(writtenAt);
+    const QList<Step> steps = {create("k1", "1"),          create("k2", "2", entryTwo),
+                               update("k3", "\"1\"", "3"), remove("k4", "\"2\""),
+                               update("k5", "\"3\"", "5"), remove("k6", "\"1\"", entryTwo)};
+    QCOMPARE(sendAsAnn(steps.first()).status, 201);
+    const QString cursor = decodeChangePage(m_service->options.schema, readFeed({})).value().nextCursor;
+    for (const Step &step : steps)
+        QVERIFY(sendAsAnn(step).status < 300);
+    const QByteArray changes = readFeed(cursor);
+    const ServerRequest delayedDeletion = makeRequest(remove("k7", "\"4\""), m_ann);
+    QCOMPARE(sendAsAnn(withdraw("k7")).status, 404);
+
+    purgeAt(purgedAt);
+    purgeAt(retriedAt);
+    QVERIFY(m_service->send(delayedDeletion).status >= 400);
+    for (const Step &step : steps) {
+        QVERIFY(sendAsAnn(step).status < 500);
+        QCOMPARE(m_service->entries(), QStringLiteral("ann 4 5000; ann 2 0 deleted"));
+    }
+    QCOMPARE(readFeed(cursor), changes);
+}
+
+/// A device that cancels a deletion has the last copy, and uploads it only if it gets the receipt.
+void TestRetentionJob::keepsReceiptOfDeletionUntilRestored()
+{
+    m_service->runSteps({create("k1", "1").expect(201, "\"1\"", "false"),
+                         remove("k2", "\"1\"").expect(204, "\"2\"", "false")});
+    advanceAndPurge(24h * 3650);
+    const auto deletion = decodeReceipt(sendAsAnn(withdraw("k2")).body);
+    QVERIFY(deletion);
+    QCOMPARE(deletion->status, 204);
+    QCOMPARE(deletion->version, 2);
+    QCOMPARE(sendAsAnn(update("k3", "\"2\"", "1")).status, 200);
+    advanceAndPurge(24h * 400);
+    QCOMPARE(selectFromRecords(QStringLiteral("count(*)")), QStringLiteral("0"));
+    QCOMPARE(m_service->entries(), QStringLiteral("ann 3 1000"));
+}
+
+/// A device must not mistake a new database for its account without entries.
+void TestRetentionJob::emptyDatabaseRejectsKnownDevice()
+{
+    ServiceFixture empty;
+    empty.start();
+    QVERIFY(empty.service().purge());
+    TestAccount device = m_seed.accounts.at(Ann);
+    const ServerRequest feed = jsonRequest("GET", "/v1/changes", {});
+    QCOMPARE(empty.send(authenticated(feed, device)).status, 401);
+    device.accessToken = signUp(empty, QStringLiteral("ann")).accessToken;
+    QCOMPARE(problemCode(empty.send(authenticated(feed, device))), QStringLiteral("ACCOUNT_MISMATCH"));
+    QCOMPARE(problemCode(empty.send(makeRequest(create("k1", "1"), device))),
+             QStringLiteral("ACCOUNT_MISMATCH"));
 }
 
 void TestRetentionJob::purgesMultipleBatches()
