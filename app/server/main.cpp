@@ -6,6 +6,7 @@
 #include "sync/core/outputcheck.h"
 #include "sync/core/text.h"
 #include "sync/server/api/requestlog.h"
+#include "sync/server/common/timerthread.h"
 #include "sync/server/http/httpserver.h"
 #include "sync/server/service.h"
 #include "sync/server/storage/integritycheck.h"
@@ -17,6 +18,7 @@
 
 #include <csignal>
 #include <cstdio>
+#include <cstdlib>
 #include <iostream>
 #include <pthread.h>
 #include <sys/resource.h>
@@ -29,6 +31,8 @@ namespace {
 enum ExitCode { Success = 0, GeneralFailure = 1, UsageError = 2 };
 
 constexpr std::chrono::seconds drainTimeout(30);
+/// Bounds the shutdown if a thread is in a call without a deadline, such as a disk write or a DNS lookup.
+constexpr std::chrono::seconds shutdownTimeout(45);
 
 int fail(ExitCode status, const Error &error)
 {
@@ -51,13 +55,15 @@ Result<std::unique_ptr<Service>> openService(const ServerOptions &options, const
 {
     using enum ServerOptions::Command;
     const QString &path = options.service.databaseLocation;
+    ServiceOptions serviceOptions = options.service;
     if (options.command != Serve) {
+        serviceOptions.databaseTimeLimit = TimeLimit::None;
         const auto existing = openReadOnly(
             path, options.command == BeginEpoch ? RequiredSchema::CurrentOrOlder : RequiredSchema::Current);
         if (!existing && (options.command != AddAccount || existing.error().kind != ErrorKind::NotFound))
             return withDatabaseName(existing.error(), path);
     }
-    auto service = Service::open(options.service, clock);
+    auto service = Service::open(serviceOptions, clock);
     if (service)
         return service;
     return withDatabaseName(service.error(), path);
@@ -116,13 +122,30 @@ Result<std::unique_ptr<HttpServer>> listenForAdmin(const ServerOptions &options,
         });
 }
 
+/// Calls openService(), but exits if one of the blocked \p terminationSignals arrives while it waits for
+/// PostgreSQL, which then rolls back the migration.
+Result<std::unique_ptr<Service>> openServiceOrExit(const ServerOptions &options, const Clock &clock,
+                                                   const sigset_t &terminationSignals)
+{
+    if (!isPostgres(options.service.databaseLocation))
+        return openService(options, clock);
+    const std::jthread watcher([&terminationSignals](const std::stop_token &stopToken) {
+        constexpr timespec interval{0, 10'000'000};
+        while (!stopToken.stop_requested())
+            if (sigtimedwait(&terminationSignals, nullptr, &interval) > 0)
+                std::_Exit(Success);
+    });
+    return openService(options, clock);
+}
+
 int serve(const ServerOptions &options, const Clock &clock)
 {
     installJsonLogger(options.logLevel);
     const sigset_t terminationSignals = blockTerminationSignals();
     const sigset_t handledSignals = blockReloadSignal(terminationSignals);
     raiseFileDescriptorLimit();
-    const auto service = openService(options, clock);
+    TimerThread watchdog; // Outlives the service.
+    const auto service = openServiceOrExit(options, clock, terminationSignals);
     if (!service)
         return fail(GeneralFailure, service.error());
     // The service connects on demand. This connection keeps SQLite's file locks, which `restore` checks.
@@ -156,6 +179,10 @@ int serve(const ServerOptions &options, const Clock &clock)
                       qUtf8Printable(reloaded.error().detail));
     }
     pthread_sigmask(SIG_UNBLOCK, &terminationSignals, nullptr); // A second signal terminates immediately.
+    watchdog.schedule(shutdownTimeout, [] {
+        qCWarning(lcServer, "The shutdown timed out. Check the database and its disk.");
+        std::_Exit(GeneralFailure);
+    });
     (*service)->beginShutdown();
     (*server)->drain(drainTimeout);
     return Success;

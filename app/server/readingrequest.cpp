@@ -69,9 +69,8 @@ ReadingRequest readReadingRequest(ObjectReader &members)
 }
 
 /// Returns the current time in the time zone of the account, or else of the API token, or else in UTC.
-OffsetDateTime currentTime(const DraftContext &context)
+OffsetDateTime currentTime(const DraftContext &context, const AccountSettings &settings)
 {
-    const AccountSettings settings = AccountSettings::from(context.records(settingCollection().name));
     for (const QByteArray &id : {settings.timeZone, context.timeZone.toUtf8()}) {
         // QTimeZone would interpret an ID that is not in its list as a file path.
         if (!QTimeZone::isTimeZoneIdAvailable(id))
@@ -106,16 +105,21 @@ Decoded<EntryValues> resolveFieldNames(const Tracker &tracker, const EntryValues
 
 Decoded<Fields> completeReading(const ReadingRequest &request, const DraftContext &context)
 {
+    const auto trackers = context.records(trackerCollection().name);
+    const auto settings = context.records(settingCollection().name);
+    if (!trackers || !settings)
+        return validationFailed(
+            {{u"/tracker"_s,
+              u"cannot be looked up, because the account has too many trackers or settings; add the entry on a signed-in device"_s}});
     EntryFields entry = request.entry;
-    const Tracker tracker =
-        TrackerList(context.records(trackerCollection().name), {}).resolve(entry.category);
+    const Tracker tracker = TrackerList(*trackers, {}).resolve(entry.category);
     const Decoded<EntryValues> values = resolveFieldNames(tracker, entry.values);
     if (const auto *problem = std::get_if<Problem>(&values))
         return *problem;
     entry.category = tracker.key;
     entry.values = std::get<EntryValues>(values);
     if (!request.hasTime)
-        entry.recordedAt = currentTime(context);
+        entry.recordedAt = currentTime(context, AccountSettings::from(*settings));
     return Fields(entry);
 }
 

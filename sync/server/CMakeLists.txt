@@ -23,7 +23,6 @@ add_library(daybook_server_core STATIC
   auth/passwordworker.cpp auth/passwordworker.h
   auth/ratelimiter.cpp auth/ratelimiter.h
   auth/sessionrepository.cpp auth/sessionrepository.h
-  common/blockingqueue.h
   common/compression.cpp common/compression.h
   common/crypto.cpp common/crypto.h
   common/metrics.cpp common/metrics.h
@@ -42,8 +41,8 @@ add_library(daybook_server_core STATIC
   records/recordrepository.cpp records/recordrepository.h
   records/retentionjob.cpp records/retentionjob.h
   storage/database.cpp storage/database.h
+  storage/fairqueue.h
   storage/integritycheck.cpp storage/integritycheck.h
-  storage/keyedserialqueue.h
   storage/legacytables.cpp storage/legacytables.h
   storage/migrations.cpp storage/migrations.h
   storage/postgresdatabase.cpp storage/postgresdatabase.h

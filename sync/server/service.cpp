@@ -147,7 +147,8 @@ Result<std::unique_ptr<Service>> Service::open(const ServiceOptions &options, co
     if (!initCrypto())
         return Error{ErrorKind::Internal, QStringLiteral("Cannot initialize libsodium.")};
     TRY(options.schema.check());
-    TRY_ASSIGN(auto executor, TransactionExecutor::open(options.databaseLocation, options.schema));
+    TRY_ASSIGN(auto executor, TransactionExecutor::open(options.databaseLocation, options.schema,
+                                                        options.databaseTimeLimit));
     return std::unique_ptr<Service>(
         new Service(std::make_unique<Private>(options, clock, std::move(executor))));
 }

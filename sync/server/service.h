@@ -6,6 +6,7 @@
 #include "sync/server/common/metrics.h"
 #include "sync/server/common/request.h"
 #include "sync/server/records/recorddraft.h"
+#include "sync/server/storage/database.h"
 #include "sync/server/webhooks/httpclient.h"
 
 #include <chrono>
@@ -32,6 +33,7 @@ struct ServiceOptions
     int requestsPerMinute = 0; ///< per account, counting each operation of a batch; 0 for no limit
     std::chrono::milliseconds purgeInterval = std::chrono::hours(1);
     HttpClient::Options webhooks;
+    TimeLimit databaseTimeLimit = TimeLimit::PerStatement;
 };
 
 /// The sync server without its HTTP transport. Owns the controllers, the database threads and the background

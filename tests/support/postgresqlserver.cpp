@@ -8,6 +8,7 @@
 #include <pwd.h>
 #include <sys/prctl.h>
 #include <sys/syscall.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 namespace daybook {
@@ -179,8 +180,33 @@ bool PostgresqlServer::isReady() const
     return lines.startsWith(QByteArray::number(m_process.processId()) + '\n') && lines.contains("\nready");
 }
 
+void PostgresqlServer::suspend()
+{
+    const auto suspendProcess = [this](pid_t id) {
+        ::kill(id, SIGSTOP);
+        m_suspendedIds.append(id);
+    };
+    const auto postmasterId = static_cast<pid_t>(m_process.processId());
+    suspendProcess(postmasterId);
+    siginfo_t stopped;
+    ::waitid(P_PID, static_cast<id_t>(postmasterId), &stopped, WSTOPPED);
+    // Each child has its own process group.
+    const QByteArray parentLine = "\nPPid:\t" + QByteArray::number(postmasterId) + '\n';
+    const QStringList ids = QDir(QStringLiteral("/proc")).entryList({QStringLiteral("[1-9]*")}, QDir::Dirs);
+    for (const QString &id : ids)
+        if (fileContents(QStringLiteral("/proc/%1/status").arg(id)).contains(parentLine))
+            suspendProcess(id.toInt());
+}
+
+void PostgresqlServer::resume()
+{
+    while (!m_suspendedIds.isEmpty())
+        ::kill(m_suspendedIds.takeLast(), SIGCONT);
+}
+
 void PostgresqlServer::shutDown(int signal)
 {
+    resume();
     if (m_process.state() == QProcess::NotRunning)
         return;
     ::kill(static_cast<pid_t>(m_process.processId()), signal);

@@ -47,6 +47,9 @@ public:
     void stop() { shutDown(SIGINT); }
     /// Performs an immediate shutdown. The next start() runs crash recovery.
     void crash() { shutDown(SIGQUIT); }
+    /// Simulates a hung server. Connections stay open and new ones are accepted, but none gets a response.
+    void suspend();
+    void resume();
 
 private:
     void changeFolderOwner() const;
@@ -62,6 +65,7 @@ private:
     QProcess m_process;
     QProcess m_pooler;
     QString m_poolerPort;
+    QList<pid_t> m_suspendedIds;
 };
 
 } // namespace daybook

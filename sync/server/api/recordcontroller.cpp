@@ -199,13 +199,12 @@ ServerResponse RecordController::executeDraft(Transaction &transaction, const Ac
         .response;
 }
 
-/// Queues \p handler so that writes with the same access token run one at a time. With PostgreSQL, they would
-/// otherwise occupy several writer threads while waiting for the account's row lock.
+/// Queues \p handler so that writes with the same access token run in arrival order.
 void RecordController::submitWrite(const ServerRequest &request, TransactionalHandler handler,
                                    ResponseCallback respond)
 {
     TransactionExecutor::Task task = makeTask(std::move(handler), std::move(respond));
-    task.serialKey = bearerToken(request).toLatin1();
+    task.serialKey = "token " + bearerToken(request).toLatin1();
     m_executor.write(std::move(task));
 }
 

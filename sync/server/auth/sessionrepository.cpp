@@ -85,6 +85,8 @@ Decoded<Actor> SessionRepository::authenticate(const ServerRequest &request)
             rows.isNull(3) || m_now - fromEpochMilliseconds(rows.integer(12)) >=
                                   std::min<std::chrono::seconds>(activityResolution, m_lifetimes.idle / 2);
     }
+    if (!m_transaction.admit(actor.id))
+        return Problem(); // The executor discards the result.
     if (!needsWrite)
         return actor;
     if (!m_transaction.isWritable()) {
@@ -153,6 +155,10 @@ void SessionRepository::lockAccount(qint64 actorId)
 Decoded<SessionResource> SessionRepository::refresh(const QString &refreshToken)
 {
     const Problem invalidToken = unauthenticated("The refresh token is no longer valid.");
+    if (Rows owner = m_transaction.execute("SELECT actor_id FROM sessions WHERE family_hash = ?",
+                                           {tokenHash(familyOf(refreshToken))});
+        owner.next() && !m_transaction.admit(owner.integer(0)))
+        return invalidToken;
     m_transaction.lock("SELECT 1 FROM sessions WHERE session_id = (SELECT session_id FROM token_pairs"
                        " WHERE refresh_hash = ?) FOR UPDATE",
                        {tokenHash(refreshToken)});

@@ -12,8 +12,9 @@ struct DraftContext
 {
     Instant now;
     QString timeZone; ///< the IANA ID that was stored with the API token; may be empty or unknown
-    /// Returns the ID and fields of the account's records in a collection without a FlatEndpoint.
-    std::function<QList<Record>(const QString &collection)> records;
+    /// Returns the ID and fields of the account's records in a collection without a FlatEndpoint, or nothing
+    /// if the collection is too large for one request.
+    std::function<std::optional<QList<Record>>(const QString &collection)> records;
 };
 
 /// A request to add a record whose ID and remaining fields the server fills in. It lets a client without a

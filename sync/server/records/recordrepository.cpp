@@ -60,9 +60,17 @@ std::optional<StoredRecord> RecordRepository::find(const RecordId &id) const
     return rows.next() ? std::optional(recordFromRow(rows)) : std::nullopt;
 }
 
-QList<Record> RecordRepository::all(const QString &collection) const
+std::optional<QList<Record>> RecordRepository::all(const QString &collection) const
 {
+    constexpr int maxRecords = 5000;
+    constexpr int maxCharacters = 2'000'000;
     // The condition on server_id selects the partial index records_by_collection.
+    Rows size = m_transaction.execute(
+        "SELECT count(*), sum(size) FROM (SELECT length(fields) AS size FROM records"
+        " WHERE actor_id = ? AND collection = ? AND length(server_id) = 0 LIMIT ?) AS sizes",
+        {m_actorId, collection, maxRecords + 1});
+    if (!size.next() || size.integer(0) > maxRecords || size.integer(1) > maxCharacters)
+        return std::nullopt;
     Rows rows = m_transaction.execute(
         "SELECT fields, collection, server_id, record_id, version, deleted, created_at, updated_at,"
         " last_operation_id, change_number FROM records"

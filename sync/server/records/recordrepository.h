@@ -47,8 +47,9 @@ public:
     /// Returns the record \p id, which may belong to any collection.
     std::optional<StoredRecord> find(const RecordId &id) const;
     /// Returns the ID and fields of the records in \p collection that are not deleted. The collection must
-    /// not have a FlatEndpoint.
-    QList<Record> all(const QString &collection) const;
+    /// not have a FlatEndpoint. Returns nothing if it exceeds 5,000 records, including tombstones, or 2
+    /// million characters.
+    std::optional<QList<Record>> all(const QString &collection) const;
     /// Returns the records of \p collections whose change number is greater than \p number and not in \p
     /// skipped: at most \p limit, and no more than fit into a ResponseBudget.
     ChangedRecords changedAfter(qint64 number, ChangeRange skipped, const QStringList &collections,

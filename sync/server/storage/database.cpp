@@ -19,4 +19,10 @@ std::optional<int> Database::queryInt(const char *sql)
     return rows->next() ? std::optional(static_cast<int>(rows->integer(0))) : std::nullopt;
 }
 
+QDeadlineTimer Database::statementDeadline() const
+{
+    return m_timeLimit == TimeLimit::None ? QDeadlineTimer(QDeadlineTimer::Forever)
+                                          : QDeadlineTimer(statementTimeout);
+}
+
 } // namespace daybook::server

@@ -4,10 +4,18 @@
 #include "sync/server/storage/resultset.h"
 #include "sync/server/storage/sqlvalue.h"
 
+#include <QDeadlineTimer>
+
 #include <memory>
 #include <span>
 
 namespace daybook::server {
+
+/// The time within which a statement must finish under TimeLimit::PerStatement.
+inline constexpr std::chrono::milliseconds statementTimeout(5000);
+
+/// Whether statementTimeout applies. Migrations and operator commands can take much longer.
+enum class TimeLimit { None, PerStatement };
 
 /// A database connection with a cache of prepared statements. Subclasses implement the differences between
 /// SQLite and PostgreSQL.
@@ -31,6 +39,9 @@ public:
     /// Returns whether write transactions run concurrently. If so, they must lock the rows that they depend
     /// on.
     bool hasConcurrentWriters() const { return m_hasConcurrentWriters; }
+
+    /// Sets the limit for later statements. The default is TimeLimit::None.
+    void setTimeLimit(TimeLimit limit) { m_timeLimit = limit; }
 
     /// Begins a transaction that reads from one snapshot.
     virtual std::optional<Failure> beginRead() = 0;
@@ -59,9 +70,12 @@ protected:
 
     /// Returns the first column of the first row, or nothing on failure.
     std::optional<int> queryInt(const char *sql);
+    /// Returns the deadline of a statement that starts now.
+    QDeadlineTimer statementDeadline() const;
 
 private:
     const bool m_hasConcurrentWriters;
+    TimeLimit m_timeLimit = TimeLimit::None;
 };
 
 } // namespace daybook::server

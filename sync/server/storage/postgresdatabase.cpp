@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdlib>
+#include <poll.h>
 #include <vector>
 
 namespace daybook::server {
@@ -20,6 +21,12 @@ namespace {
 /// idle timeout releases the locks of a stalled process.
 const QByteArray transactionSettings =
     "; SET LOCAL lock_timeout = 2000; SET LOCAL idle_in_transaction_session_timeout = 10000";
+
+/// PostgreSQL cancels a slow statement before the deadline, so that only a hung database misses the deadline.
+const QByteArray statementTimeoutSetting =
+    "; SET LOCAL statement_timeout = " + QByteArray::number(qint64(statementTimeout.count()) - 1000);
+/// poll() does not report input that the TLS library has buffered, so it must not wait indefinitely.
+constexpr int postgresPollIntervalMs = 100;
 
 // Type OIDs from the catalog pg_type. They are the same in all versions of PostgreSQL.
 constexpr Oid inferredOid = 0;
@@ -143,7 +150,8 @@ Failure classifyPostgresError(const PGconn *connection, const PGresult *result, 
 class PostgresResultSet final : public ResultSet
 {
 public:
-    /// \p result is null if \p sql could not be sent.
+    explicit PostgresResultSet(Failure failure) : m_result(nullptr), m_failure(failure) {}
+    /// \p result is null if the connection has failed.
     PostgresResultSet(const PGconn *connection, PGresult *result, const char *sql) : m_result(result)
     {
         const ExecStatusType status = PQresultStatus(result);
@@ -207,7 +215,12 @@ Result<std::unique_ptr<PostgresDatabase>> PostgresDatabase::open(const QString &
     // By default, libpq prints notices to standard error, where they would corrupt the JSON log.
     PQsetNoticeProcessor(
         connection, [](void *, const char *) {}, nullptr);
-    const auto processId = database->isOpen() ? database->queryInt("SELECT pg_backend_pid()") : std::nullopt;
+    database->setTimeLimit(TimeLimit::PerStatement); // A pooler accepts connections while PostgreSQL hangs.
+    const bool isConnected = database->isOpen() && PQsetnonblocking(connection, 1) == 0;
+    const auto processId = isConnected ? database->queryInt("SELECT pg_backend_pid()") : std::nullopt;
+    database->setTimeLimit(TimeLimit::None);
+    if (database->m_hasTimedOut)
+        return error(QStringLiteral("PostgreSQL does not respond. Check the database server."));
     if (!processId)
         return error(QStringLiteral("Cannot connect to PostgreSQL: %1")
                          .arg(QString::fromUtf8(PQerrorMessage(connection)).simplified()));
@@ -218,46 +231,88 @@ Result<std::unique_ptr<PostgresDatabase>> PostgresDatabase::open(const QString &
 
 PostgresDatabase::~PostgresDatabase() { PQfinish(m_connection); }
 
+std::optional<Failure> PostgresDatabase::begin(const char *sql)
+{
+    QByteArray statements = sql + transactionSettings;
+    if (!statementDeadline().isForever())
+        statements += statementTimeoutSetting;
+    return execute(statements.constData());
+}
+
 std::optional<Failure> PostgresDatabase::beginRead()
 {
-    return execute(("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY" + transactionSettings).constData());
+    return begin("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY");
 }
 
 std::optional<Failure> PostgresDatabase::beginWrite()
 {
-    return execute(("BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE" + transactionSettings).constData());
+    // All other values of synchronous_commit flush the commit before confirming it.
+    return begin("BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE;"
+                 " SELECT set_config('synchronous_commit', 'local', true)"
+                 " WHERE current_setting('synchronous_commit') = 'off'");
 }
 
 std::optional<Failure> PostgresDatabase::execute(const char *sql)
 {
-    return PostgresResultSet(m_connection, PQexec(m_connection, sql), sql).failure();
+    return receiveResult(PQsendQuery(m_connection, sql), sql)->failure();
+}
+
+std::unique_ptr<ResultSet> PostgresDatabase::receiveResult(int sendStatus, const char *sql)
+{
+    const QDeadlineTimer deadline = statementDeadline();
+    std::unique_ptr<PGresult, decltype(&PQclear)> last(nullptr, PQclear);
+    while (sendStatus == 1 && waitForResult(deadline)) {
+        PGresult *next = PQgetResult(m_connection);
+        if (next == nullptr)
+            return std::make_unique<PostgresResultSet>(m_connection, last.release(), sql);
+        last.reset(next);
+    }
+    if (!m_hasTimedOut)
+        return std::make_unique<PostgresResultSet>(m_connection, nullptr, sql);
+    qCWarning(lcServer, "PostgreSQL did not respond in time: %s", sql);
+    return std::make_unique<PostgresResultSet>(Failure::NoResponse);
+}
+
+bool PostgresDatabase::waitForResult(QDeadlineTimer deadline)
+{
+    // Read once more after the deadline, because this process may have been suspended.
+    for (bool isOverdue = false; PQisBusy(m_connection) == 1;) {
+        m_hasTimedOut = std::exchange(isOverdue, deadline.hasExpired());
+        const int flushStatus = PQflush(m_connection);
+        if (m_hasTimedOut || flushStatus < 0)
+            return false;
+        pollfd descriptor{socket(), static_cast<short>(flushStatus == 0 ? POLLIN : POLLIN | POLLOUT), 0};
+        ::poll(&descriptor, 1, postgresPollIntervalMs);
+        if (PQconsumeInput(m_connection) == 0)
+            return false;
+    }
+    return true;
 }
 
 std::unique_ptr<ResultSet> PostgresDatabase::query(const char *sql, std::span<const SqlValue> values)
 {
     const PostgresParameters parameters(values);
-    const auto toResultSet = [this, sql](PGresult *result) {
-        return std::make_unique<PostgresResultSet>(m_connection, result, sql);
-    };
+    const auto toResultSet = [this, sql](int sendStatus) { return receiveResult(sendStatus, sql); };
     if (m_isPooled)
-        return toResultSet(PQexecParams(m_connection, withNumberedPlaceholders(sql).constData(),
-                                        parameters.count, parameters.types.data(), parameters.data.data(),
-                                        parameters.sizes.data(), parameters.formats.data(), 0));
+        return toResultSet(PQsendQueryParams(m_connection, withNumberedPlaceholders(sql).constData(),
+                                             parameters.count, parameters.types.data(),
+                                             parameters.data.data(), parameters.sizes.data(),
+                                             parameters.formats.data(), 0));
     QByteArray name = m_statementNames.value(QByteArray::fromRawData(sql, qsizetype(qstrlen(sql))));
     if (name.isEmpty()) {
         // The name depends only on the text, so it cannot refer to another statement even in a shared
         // session.
         name = QCryptographicHash::hash(QByteArrayView(sql), QCryptographicHash::Sha224).toHex();
-        auto prepared =
-            toResultSet(PQprepare(m_connection, name.constData(), withNumberedPlaceholders(sql).constData(),
-                                  parameters.count, parameters.types.data()));
+        auto prepared = toResultSet(PQsendPrepare(m_connection, name.constData(),
+                                                  withNumberedPlaceholders(sql).constData(), parameters.count,
+                                                  parameters.types.data()));
         if (prepared->failure())
             return prepared;
         m_statementNames.insert(sql, name);
     }
-    return toResultSet(PQexecPrepared(m_connection, name.constData(), parameters.count,
-                                      parameters.data.data(), parameters.sizes.data(),
-                                      parameters.formats.data(), 0));
+    return toResultSet(PQsendQueryPrepared(m_connection, name.constData(), parameters.count,
+                                           parameters.data.data(), parameters.sizes.data(),
+                                           parameters.formats.data(), 0));
 }
 
 std::optional<int> PostgresDatabase::schemaVersion()
@@ -294,7 +349,7 @@ bool PostgresDatabase::endMigration(int version)
            run("COMMIT");
 }
 
-bool PostgresDatabase::isOpen() const { return PQstatus(m_connection) == CONNECTION_OK; }
+bool PostgresDatabase::isOpen() const { return !m_hasTimedOut && PQstatus(m_connection) == CONNECTION_OK; }
 
 int PostgresDatabase::socket() const { return PQsocket(m_connection); }
 

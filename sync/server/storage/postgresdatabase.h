@@ -45,7 +45,14 @@ public:
 private:
     explicit PostgresDatabase(pg_conn *connection) : Database(true), m_connection(connection) {}
 
+    std::optional<Failure> begin(const char *sql);
+    /// Waits for the last result of \p sql. \p sendStatus is the return value of libpq's send function.
+    std::unique_ptr<ResultSet> receiveResult(int sendStatus, const char *sql);
+    /// Returns false if the connection fails or \p deadline expires before the next result is complete.
+    bool waitForResult(QDeadlineTimer deadline);
+
     pg_conn *const m_connection;
+    bool m_hasTimedOut = false; ///< libpq rejects further statements, because one is still in progress
     bool m_isPooled = true;
     QHash<QByteArray, QByteArray> m_statementNames; ///< by SQL text; empty behind a pooler
 };

@@ -59,6 +59,8 @@ void PostgresNotifier::onTimeout()
         connectAndListen();
     if (m_database != nullptr && m_database->isPooled())
         pollAccounts();
+    else if (m_database != nullptr)
+        m_database->run("LISTEN daybook_changes"); // Has no effect, but detects a hung database.
     flush();
 }
 
@@ -68,6 +70,7 @@ void PostgresNotifier::connectAndListen()
     auto opened = PostgresDatabase::open(m_url);
     if (!opened)
         return;
+    (*opened)->setTimeLimit(TimeLimit::PerStatement);
     if (!(*opened)->isPooled()) {
         if (!(*opened)->run("SET synchronous_commit = off; LISTEN daybook_changes"))
             return;

@@ -15,6 +15,8 @@ enum class Failure {
     LockTimeout,   ///< another transaction held a row lock for too long
     ClaimTimeout,  ///< a lock timeout on an idempotency record: the operation is running elsewhere
     Retryable,     ///< a deadlock or a lost connection; an immediate retry may succeed
+    NoResponse,    ///< the database did not respond in time; the connection is unusable
+    Deferred,      ///< the task must wait for other tasks of its account; see Transaction::admit()
 };
 
 /// The rows and the status of an executed statement. Must not outlive its Database.

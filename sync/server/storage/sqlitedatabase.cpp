@@ -15,6 +15,7 @@ namespace {
 
 /// How long to wait for a lock that another process holds, such as `account add` or `purge`.
 constexpr int sqliteBusyTimeoutMs = 1000;
+constexpr int instructionsPerDeadlineCheck = 10'000;
 
 /// The last three settings reduce disk writes. Savepoint journals stay in memory, and the index of the random
 /// idempotency keys stays in the cache and is checkpointed less often.
@@ -148,7 +149,15 @@ Result<std::unique_ptr<Database>> SqliteDatabase::open(const QString &path, Open
     sqlite3_file_control(connection, "main", SQLITE_FCNTL_HAS_MOVED, &hasMoved);
     if (hasMoved != 0)
         return Error{ErrorKind::StoreBusy, QStringLiteral("The database file was replaced. Try again.")};
+    sqlite3_progress_handler(connection, instructionsPerDeadlineCheck, isOverdue, database.get());
     return std::unique_ptr<Database>(std::move(database));
+}
+
+int SqliteDatabase::isOverdue(void *database)
+{
+    const auto *self = static_cast<const SqliteDatabase *>(database);
+    // A slow COMMIT that has ended the transaction must not be reported as failed.
+    return self->m_deadline.hasExpired() && sqlite3_get_autocommit(self->m_connection) == 0 ? 1 : 0;
 }
 
 SqliteDatabase::~SqliteDatabase()
@@ -160,6 +169,7 @@ SqliteDatabase::~SqliteDatabase()
 
 std::unique_ptr<ResultSet> SqliteDatabase::query(const char *sql, std::span<const SqlValue> values)
 {
+    m_deadline = statementDeadline();
     sqlite3_stmt *statement = m_statements.value(QByteArray::fromRawData(sql, qsizetype(qstrlen(sql))));
     int code = SQLITE_OK;
     if (statement == nullptr) {

@@ -31,8 +31,12 @@ public:
 private:
     SqliteDatabase() : Database(false) {}
 
+    /// The progress handler. Returns 1 to interrupt the current statement of \p database.
+    static int isOverdue(void *database);
+
     sqlite3 *m_connection = nullptr;
-    QHash<QByteArray, sqlite3_stmt *> m_statements; ///< by SQL text
+    QDeadlineTimer m_deadline{QDeadlineTimer::Forever}; ///< of the latest statement
+    QHash<QByteArray, sqlite3_stmt *> m_statements;     ///< by SQL text
 };
 
 } // namespace daybook::server

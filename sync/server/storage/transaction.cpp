@@ -24,6 +24,13 @@ Rows Transaction::execute(const char *sql, std::initializer_list<SqlValue> value
     return {*this, hasFailed() ? nullptr : std::move(results)};
 }
 
+bool Transaction::admit(qint64 actorId)
+{
+    if (!hasFailed() && m_admission && !m_admission(actorId))
+        fail(Failure::Deferred);
+    return !hasFailed();
+}
+
 bool Transaction::lock(const char *sql, std::initializer_list<SqlValue> values)
 {
     return !m_database.hasConcurrentWriters() || execute(sql, values).next();

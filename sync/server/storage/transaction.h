@@ -52,7 +52,21 @@ class Transaction
 public:
     enum class Access { Read, Write };
 
-    Transaction(Database &database, Access access) : m_database(database), m_access(access) {}
+    /// Returns whether the task may now work for the account with the given actor ID.
+    using Admission = std::function<bool(qint64)>;
+
+    Transaction(Database &database, Access access, Admission admission = {})
+        : m_database(database),
+          m_access(access),
+          m_admission(std::move(admission))
+    {
+    }
+
+    /// Assigns the task to the account \p actorId. Call this before locking any row.
+    ///
+    /// If the account has other tasks, fails the transaction and returns false. The executor then runs the
+    /// task again after them.
+    bool admit(qint64 actorId);
 
     /// Executes \p sql with positional \p values. Only one Rows object per statement may exist at a time.
     Rows execute(const char *sql, std::initializer_list<SqlValue> values = {});
@@ -96,6 +110,7 @@ private:
 
     Database &m_database;
     Access m_access;
+    Admission m_admission;
     bool m_needsRestartAsWrite = false;
     bool m_isPreviousCommitInDoubt = false;
     bool m_hasClaimTimedOut = false; ///< shortens later claim waits, so that a batch waits only once

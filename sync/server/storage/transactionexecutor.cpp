@@ -4,6 +4,7 @@
 #include "sync/server/storage/migrations.h"
 #include "sync/server/storage/postgresdatabase.h"
 
+#include <algorithm>
 #include <future>
 
 namespace daybook::server {
@@ -15,10 +16,12 @@ constexpr int postgresReaderCount = 4;
 const int postgresWriterCount = std::clamp(2 * static_cast<int>(std::thread::hardware_concurrency()), 4, 32);
 /// Bounds the latency of the first task in a group, and the size of a commit.
 constexpr std::size_t maxGroupSize = 256;
+/// After this time, a group takes no further tasks, so that a busy account cannot delay the commit.
+constexpr std::chrono::milliseconds groupTimeSlice(10);
 /// The maximum number of runs of a task that keeps failing with a retryable error.
 constexpr int maxAttempts = 4;
-/// After a connection attempt fails slowly, tasks without a connection fail immediately for this long. An
-/// attempt that is refused quickly does not trigger this, so that recovery is not delayed.
+/// After a timeout or a slow connection failure, tasks without a connection fail immediately for this long.
+/// An attempt that is refused quickly does not trigger this, so that recovery is not delayed.
 constexpr std::chrono::milliseconds failFastPeriod(500);
 constexpr std::chrono::seconds slowConnectThreshold(1);
 /// How long to keep reconnecting after the connection was lost during COMMIT.
@@ -27,24 +30,17 @@ constexpr std::chrono::seconds lostCommitTimeout(2);
 using SteadyClock = std::chrono::steady_clock;
 using Outcome = TransactionExecutor::Outcome;
 using Access = Transaction::Access;
+using TaskQueue = FairQueue<TransactionExecutor::Task>;
 
-/// Opens \p database if it is null, retrying for up to \p timeout. Returns null on failure.
-Database *ensureConnected(std::unique_ptr<Database> &database, const QString &location,
-                          std::chrono::milliseconds timeout = {})
+/// Returns an admission that gives \p task the key of its account, and succeeds if the task was queued under
+/// that key or the key is free.
+Transaction::Admission admissionFor(TransactionExecutor::Task &task, TaskQueue &queue,
+                                    QByteArrayList &heldKeys)
 {
-    const auto deadline = SteadyClock::now() + timeout;
-    while (database == nullptr) {
-        auto opened = Database::open(location);
-        if (opened) {
-            database = std::move(opened).value();
-        } else if (SteadyClock::now() >= deadline) {
-            qCWarning(lcServer, "%s", qUtf8Printable(opened.error().detail));
-            break;
-        } else {
-            std::this_thread::sleep_for(std::chrono::milliseconds(50));
-        }
-    }
-    return database.get();
+    return [&task, &queue, &heldKeys](qint64 actorId) {
+        const QByteArray key = "account " + QByteArray::number(actorId);
+        return std::exchange(task.serialKey, key) == key || queue.tryAcquire(key, heldKeys);
+    };
 }
 
 /// Runs \p task in its own transaction. Sets \p isCommitInDoubt if the COMMIT of a write failed but may have
@@ -55,39 +51,61 @@ std::optional<Failure> runTransaction(Database &database, const TransactionExecu
     if (const auto failure = transaction.isWritable() ? database.beginWrite() : database.beginRead())
         return failure;
     task.run(transaction);
-    if (transaction.hasFailed())
-        return database.run("ROLLBACK") ? transaction.failure() : Failure::Retryable;
+    if (const auto failure = transaction.failure()) {
+        const bool isFinal =
+            failure == Failure::NoResponse || database.run("ROLLBACK") || failure == Failure::Deferred;
+        return isFinal ? failure : Failure::Retryable;
+    }
     const auto failure = database.execute("COMMIT");
-    isCommitInDoubt |= failure == Failure::Retryable && transaction.isWritable();
+    isCommitInDoubt |=
+        (failure == Failure::Retryable || failure == Failure::NoResponse) && transaction.isWritable();
     return failure;
 }
 
 /// Returns false if the enclosing group transaction has failed.
-bool runInSavepoint(Database &database, const TransactionExecutor::Task &task, Outcome &outcome)
+bool runInSavepoint(Database &database, const TransactionExecutor::Task &task, Transaction &transaction)
 {
     if (!database.run("SAVEPOINT work"))
         return false;
-    Transaction transaction(database, Transaction::Access::Write);
     task.run(transaction);
-    outcome = TransactionExecutor::toOutcome(transaction.failure());
-    if (outcome != Outcome::Committed && !database.run("ROLLBACK TO work"))
+    if (transaction.hasFailed() && !database.run("ROLLBACK TO work"))
         return false;
     return database.run("RELEASE work");
 }
 
-bool commitGroup(Database &database, const std::vector<TransactionExecutor::Task> &group,
-                 std::vector<Outcome> &outcomes)
+/// Runs \p group in one transaction, and appends an outcome for each task. Moves deferred tasks back to \p
+/// queue, and extends the group by one task per held key while time remains.
+bool commitGroup(Database &database, TaskQueue &queue, QByteArrayList &heldKeys,
+                 std::vector<TransactionExecutor::Task> &group, std::vector<Outcome> &outcomes)
 {
     if (!database.run("BEGIN IMMEDIATE"))
         return false;
-    for (std::size_t i = 0; i < group.size(); ++i) {
-        if (!runInSavepoint(database, group[i], outcomes[i]))
+    const QDeadlineTimer timeSlice(groupTimeSlice);
+    while (outcomes.size() < group.size()) {
+        const auto task = group.begin() + std::ssize(outcomes);
+        Transaction transaction(database, Access::Write, admissionFor(*task, queue, heldKeys));
+        if (!runInSavepoint(database, *task, transaction))
             return false;
+        if (transaction.failure() == Failure::Deferred) {
+            queue.requeue(std::move(*task));
+            group.erase(task);
+        } else {
+            outcomes.push_back(TransactionExecutor::toOutcome(transaction.failure()));
+        }
+        if (outcomes.size() == group.size() && group.size() < maxGroupSize && !timeSlice.hasExpired())
+            std::ranges::move(queue.takeNext(heldKeys), std::back_inserter(group));
     }
     return database.run("COMMIT");
 }
 
 } // namespace
+
+/// The database connection of one thread.
+struct TransactionExecutor::Connection
+{
+    std::unique_ptr<Database> database; ///< null while disconnected
+    SteadyClock::time_point openedAt;
+};
 
 TransactionExecutor::Outcome TransactionExecutor::toOutcome(std::optional<Failure> failure)
 {
@@ -98,27 +116,30 @@ TransactionExecutor::Outcome TransactionExecutor::toOutcome(std::optional<Failur
     case Failure::ClaimTimeout: return Outcome::InProgress;
     case Failure::Unavailable:
     case Failure::LockTimeout:
+    case Failure::NoResponse:
+    case Failure::Deferred:
     case Failure::Retryable: break;
     }
     return Outcome::Unavailable;
 }
 
-Result<std::unique_ptr<TransactionExecutor>> TransactionExecutor::open(const QString &location,
-                                                                       const Schema &schema)
+Result<std::unique_ptr<TransactionExecutor>>
+TransactionExecutor::open(const QString &location, const Schema &schema, TimeLimit timeLimit)
 {
     TRY_ASSIGN(auto database, Database::open(location));
     TRY(migrate(*database, location, schema));
     return std::unique_ptr<TransactionExecutor>(
-        new TransactionExecutor(location, database->hasConcurrentWriters()));
+        new TransactionExecutor(location, database->hasConcurrentWriters(), timeLimit));
 }
 
-TransactionExecutor::TransactionExecutor(const QString &location, bool concurrentWriters)
-    : m_location(location)
+TransactionExecutor::TransactionExecutor(const QString &location, bool concurrentWriters, TimeLimit timeLimit)
+    : m_location(location),
+      m_timeLimit(timeLimit)
 {
     for (int i = 0; i < (concurrentWriters ? postgresReaderCount : sqliteReaderCount); ++i)
-        m_readers.emplace_back([this] { runReader(); });
+        m_readers.emplace_back([this] { runTasks(m_reads, Access::Read); });
     for (int i = 0; concurrentWriters && i < postgresWriterCount; ++i)
-        m_writers.emplace_back([this] { runWriter(); });
+        m_writers.emplace_back([this] { runTasks(m_writes, Access::Write); });
     if (!concurrentWriters)
         m_writers.emplace_back([this] { runGroupCommit(); });
 }
@@ -130,56 +151,83 @@ TransactionExecutor::~TransactionExecutor()
     m_writes.close();
 }
 
-void TransactionExecutor::runReader()
+Database *TransactionExecutor::ensureConnected(Connection &connection,
+                                               std::chrono::milliseconds timeout) const
 {
-    std::unique_ptr<Database> connection;
-    for (auto tasks = m_reads.take(1); !tasks.empty(); tasks = m_reads.take(1)) {
-        Task &task = tasks.front();
-        if (const auto outcome = runWithRetries(task, Access::Read, connection))
-            task.finished(*outcome);
-        else
-            write(std::move(task));
-    }
-}
-
-void TransactionExecutor::runWriter()
-{
-    std::unique_ptr<Database> connection;
-    for (auto tasks = m_writes.take(1); !tasks.empty(); tasks = m_writes.take(1)) {
-        auto task = m_serialQueue.enqueue(std::move(tasks.front()));
-        while (task) {
-            const Outcome outcome = runWithRetries(*task, Access::Write, connection).value();
-            m_lastGroupSize = 1;
-            task->finished(outcome);
-            task = m_serialQueue.takeNext(task->serialKey);
+    const auto deadline = SteadyClock::now() + timeout;
+    while (connection.database == nullptr) {
+        auto opened = Database::open(m_location);
+        if (opened) {
+            connection = {std::move(opened).value(), SteadyClock::now()};
+            connection.database->setTimeLimit(m_timeLimit);
+        } else if (SteadyClock::now() >= deadline) {
+            qCWarning(lcServer, "%s", qUtf8Printable(opened.error().detail));
+            break;
+        } else {
+            std::this_thread::sleep_for(std::chrono::milliseconds(50));
         }
     }
+    return connection.database.get();
 }
 
-std::optional<TransactionExecutor::Outcome>
-TransactionExecutor::runWithRetries(const Task &task, Access access, std::unique_ptr<Database> &connection)
+void TransactionExecutor::runTasks(FairQueue<Task> &queue, Access access)
 {
+    Connection connection;
+    for (;;) {
+        QByteArrayList heldKeys;
+        auto tasks = queue.take(1, heldKeys);
+        if (tasks.empty())
+            return;
+        const auto outcome = runWithRetries(tasks.front(), access, connection, heldKeys);
+        queue.release(heldKeys);
+        if (access == Access::Write)
+            m_lastGroupSize = 1;
+        if (outcome)
+            tasks.front().finished(*outcome);
+    }
+}
+
+std::optional<TransactionExecutor::Outcome> TransactionExecutor::runWithRetries(Task &task, Access access,
+                                                                                Connection &connection,
+                                                                                QByteArrayList &heldKeys)
+{
+    // Otherwise, each connection to a hung host would cost another request the full timeout.
+    if (connection.openedAt < m_lastNoResponseAt.load())
+        connection.database.reset();
+    FairQueue<Task> &queue = access == Access::Read ? m_reads : m_writes;
     std::optional<Failure> failure = Failure::Retryable;
     bool isCommitInDoubt = false;
     for (int attempt = 0; attempt < maxAttempts && failure == Failure::Retryable; ++attempt) {
-        if (connection == nullptr && !isCommitInDoubt && SteadyClock::now() < m_unavailableUntil.load())
+        if (connection.database == nullptr && !isCommitInDoubt &&
+            SteadyClock::now() < m_unavailableUntil.load())
             break;
         const auto startedAt = SteadyClock::now();
-        Database *database = ensureConnected(connection, m_location,
-                                             isCommitInDoubt ? lostCommitTimeout : lostCommitTimeout.zero());
+        Database *database =
+            ensureConnected(connection, isCommitInDoubt ? lostCommitTimeout : lostCommitTimeout.zero());
         if (database == nullptr) {
             if (!isCommitInDoubt && SteadyClock::now() - startedAt > slowConnectThreshold)
                 m_unavailableUntil = SteadyClock::now() + failFastPeriod;
             break;
         }
-        Transaction transaction(*database, access);
+        Transaction transaction(*database, access, admissionFor(task, queue, heldKeys));
         if (isCommitInDoubt)
             transaction.setPreviousCommitInDoubt();
         failure = runTransaction(*database, task, transaction, isCommitInDoubt);
-        if (!failure && transaction.needsRestartAsWrite())
+        if (failure == Failure::Deferred) {
+            queue.requeue(std::move(task));
             return std::nullopt;
+        }
+        if (!failure && transaction.needsRestartAsWrite()) {
+            write(std::move(task));
+            return std::nullopt;
+        }
         if (failure == Failure::Retryable || failure == Failure::Unavailable)
-            connection.reset();
+            connection.database.reset();
+    }
+    if (failure == Failure::NoResponse) {
+        connection.database.reset();
+        m_lastNoResponseAt = SteadyClock::now();
+        m_unavailableUntil = SteadyClock::now() + failFastPeriod;
     }
     const Outcome outcome = toOutcome(failure);
     return isCommitInDoubt && outcome == Outcome::Unavailable ? Outcome::Unknown : outcome;
@@ -188,15 +236,24 @@ TransactionExecutor::runWithRetries(const Task &task, Access access, std::unique
 // Callbacks run only after the whole group has committed or failed.
 void TransactionExecutor::runGroupCommit()
 {
-    std::unique_ptr<Database> connection;
-    for (auto group = m_writes.take(maxGroupSize); !group.empty(); group = m_writes.take(maxGroupSize)) {
-        std::vector<Outcome> outcomes(group.size(), Outcome::Unavailable);
-        Database *database = ensureConnected(connection, m_location);
-        m_lastCommitFailed = database == nullptr || !commitGroup(*database, group, outcomes);
+    Connection connection;
+    for (;;) {
+        QByteArrayList heldKeys;
+        auto group = m_writes.take(maxGroupSize, heldKeys);
+        if (group.empty())
+            return;
+        std::vector<Outcome> outcomes;
+        Database *database = ensureConnected(connection);
+        m_lastCommitFailed =
+            database == nullptr || !commitGroup(*database, m_writes, heldKeys, group, outcomes);
         if (m_lastCommitFailed) {
-            connection.reset(); // Closing the connection rolls back the transaction in any state.
+            // Fail the waiting tasks too. Otherwise, each of them would wait for the lock in its own group.
+            for (auto next = m_writes.takeNext(heldKeys); !next.empty(); next = m_writes.takeNext(heldKeys))
+                std::ranges::move(next, std::back_inserter(group));
+            connection.database.reset(); // Closing the connection rolls back the transaction in any state.
             outcomes.assign(group.size(), Outcome::Unavailable);
         }
+        m_writes.release(heldKeys);
         m_lastGroupSize = group.size();
         for (std::size_t i = 0; i < group.size(); ++i)
             group[i].finished(outcomes[i]);

@@ -2,8 +2,7 @@
 
 #include "sync/core/result.h"
 #include "sync/record/collection.h"
-#include "sync/server/common/blockingqueue.h"
-#include "sync/server/storage/keyedserialqueue.h"
+#include "sync/server/storage/fairqueue.h"
 #include "sync/server/storage/transaction.h"
 
 #include <atomic>
@@ -19,13 +18,16 @@ namespace daybook::server {
 /// With SQLite, a single writer commits the queued writes in groups, one transaction per group. With
 /// PostgreSQL, several writers run each task in its own transaction. Thread-safe. The destructor finishes all
 /// queued tasks.
+///
+/// An account occupies at most one reader and one writer, and accounts are served in round-robin order. The
+/// account of a task is known only after authentication; see Transaction::admit().
 class TransactionExecutor
 {
 public:
     enum class Outcome {
         Committed,     ///< succeeded; any writes are durable
         Unavailable,   ///< rolled back because of a disk, lock or connection error; may succeed later
-        Unknown,       ///< the connection was lost during COMMIT
+        Unknown,       ///< the connection was lost or timed out during COMMIT
         InProgress,    ///< rolled back because another transaction is running the operation
         InternalError, ///< rolled back because of a bug or corrupt data
     };
@@ -39,13 +41,13 @@ public:
         /// are valid.
         std::function<void(Transaction &)> run;
         std::function<void(Outcome)> finished; ///< runs on an executor thread and must not block
-        QByteArray serialKey = {};             ///< writes with the same key run one at a time
+        QByteArray serialKey = {};             ///< tasks with the same key run one at a time
     };
 
     /// Opens and migrates the database at \p location (see Database::open() and migrate()), and starts the
-    /// threads.
-    static Result<std::unique_ptr<TransactionExecutor>> open(const QString &location,
-                                                             const Schema &schema = {});
+    /// threads. \p timeLimit applies to the tasks, but not to the migration.
+    static Result<std::unique_ptr<TransactionExecutor>>
+    open(const QString &location, const Schema &schema = {}, TimeLimit timeLimit = TimeLimit::PerStatement);
     ~TransactionExecutor();
     Q_DISABLE_COPY_MOVE(TransactionExecutor)
 
@@ -54,7 +56,7 @@ public:
     void read(Task task) { submit(m_reads, std::move(task)); }
     void write(Task task) { submit(m_writes, std::move(task)); }
 
-    std::size_t pendingWrites() const { return m_writes.size() + m_serialQueue.size(); }
+    std::size_t pendingWrites() const { return m_writes.size(); }
     /// Returns the number of tasks in the last commit.
     std::size_t lastGroupSize() const { return m_lastGroupSize; }
     /// Returns whether the last group commit failed. Always false for PostgreSQL.
@@ -68,29 +70,33 @@ public:
 private:
     using Access = Transaction::Access;
 
-    TransactionExecutor(const QString &location, bool concurrentWriters);
+    struct Connection;
 
-    static void submit(BlockingQueue<Task> &queue, Task task)
+    TransactionExecutor(const QString &location, bool concurrentWriters, TimeLimit timeLimit);
+
+    static void submit(FairQueue<Task> &queue, Task task)
     {
         if (const auto rejected = queue.push(std::move(task)))
             rejected->finished(Outcome::Unavailable);
     }
-    void runReader();
-    /// Runs each write in its own transaction, concurrently with other writer threads.
-    void runWriter();
+    /// Runs each task of \p queue in its own transaction, concurrently with other threads.
+    void runTasks(FairQueue<Task> &queue, Access access);
     /// Runs the queued writes in groups. Each group is one transaction, with a savepoint for each write.
     void runGroupCommit();
-    /// Returns nothing if a read task must be restarted as a write.
-    std::optional<Outcome> runWithRetries(const Task &task, Access access,
-                                          std::unique_ptr<Database> &connection);
+    /// Returns nothing if \p task was moved to a queue, because it is deferred or must restart as a write.
+    std::optional<Outcome> runWithRetries(Task &task, Access access, Connection &connection,
+                                          QByteArrayList &heldKeys);
+    /// Opens \p connection if it is closed, retrying for up to \p timeout. Returns null on failure.
+    Database *ensureConnected(Connection &connection, std::chrono::milliseconds timeout = {}) const;
 
     const QString m_location;
-    BlockingQueue<Task> m_reads;
-    BlockingQueue<Task> m_writes;
-    KeyedSerialQueue<Task> m_serialQueue;
+    const TimeLimit m_timeLimit;
+    FairQueue<Task> m_reads;
+    FairQueue<Task> m_writes;
     std::atomic<std::size_t> m_lastGroupSize = 0;
     std::atomic<bool> m_lastCommitFailed = false;
     std::atomic<std::chrono::steady_clock::time_point> m_unavailableUntil{};
+    std::atomic<std::chrono::steady_clock::time_point> m_lastNoResponseAt{};
     std::vector<std::jthread> m_readers;
     std::vector<std::jthread> m_writers;
 };

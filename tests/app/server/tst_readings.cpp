@@ -138,6 +138,47 @@ private Q_SLOTS:
         QCOMPARE(entries().size(), 1);
     }
 
+    void repeatAfterPurgeAddsNothing()
+    {
+        QCOMPARE(post("k", weight).status, 201);
+        m_fixture->clock.advance(24h * 3650);
+        QVERIFY(m_fixture->service().purge());
+        QCOMPARE(problemCode(post("k", weight)), u"OPERATION_RESULT_EXPIRED"_s);
+        QCOMPARE(entries().size(), 1);
+        QCOMPARE(post("next", weight).status, 201);
+    }
+
+    void limitsRecordsPerReading_data()
+    {
+        QTest::addColumn<QString>("collection");
+        QTest::addColumn<int>("count");
+        QTest::addColumn<int>("size");
+        QTest::addColumn<int>("status");
+        QTest::newRow("5,000 trackers") << u"trackers"_s << 4999 << 300 << 201;
+        QTest::newRow("5,001 trackers") << u"trackers"_s << 5000 << 1 << 422;
+        QTest::newRow("large trackers") << u"trackers"_s << 150 << 16'000 << 422;
+        QTest::newRow("5,001 settings") << u"settings"_s << 5001 << 1 << 422;
+    }
+
+    void limitsRecordsPerReading()
+    {
+        QFETCH(const QString, collection);
+        QFETCH(const int, count);
+        QFETCH(const int, size);
+        QCOMPARE(post("earlier", weight).status, 201);
+        m_fixture->executeSql(
+            u"WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < %1) INSERT INTO "
+            u"records"
+            " SELECT actor_id, CAST('' || (1000000000000000 + i) AS %2), '%3', server_id, 1, 0, 0, 0, -i,"
+            " last_operation_id, '{\"a\":\"%4\"}' FROM records, n WHERE collection = 'trackers'"_s.arg(
+                QString::number(count),
+                qEnvironmentVariableIsSet("DAYBOOK_TEST_POSTGRESQL") ? u"BYTEA"_s : u"BLOB"_s, collection,
+                QString(size, u'x')));
+        QTEST(post("k", weight).status, "status");
+        QCOMPARE(post("earlier", weight).status, 201);
+        m_fixture->executeSql(u"DELETE FROM records WHERE change_number < 0"_s);
+    }
+
     void keysAreScopedToTokenName()
     {
         QCOMPARE(post("today", weight).status, 201);

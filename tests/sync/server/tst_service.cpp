@@ -30,6 +30,8 @@ private Q_SLOTS:
     void fullDiskReturns503WithoutRecord();
     void rejectsSignInWhenQueueIsFull();
     void shutdownRejectsQueuedSignIns();
+    void accountsTakeTurnsWriting();
+    void endlessStatementReturns503();
     void duplicateTimesOutAsInProgress();
     void rateLimitsRequestsPerAccount();
     void reportsLivenessAndReadiness();
@@ -132,6 +134,45 @@ void TestService::shutdownRejectsQueuedSignIns()
     QCOMPARE(response.status, 503);
     QCOMPARE(problemCode(response), QStringLiteral("STORAGE_UNAVAILABLE"));
     QVERIFY(headerValue(response, "Retry-After").toInt() > 0);
+}
+
+void TestService::accountsTakeTurnsWriting()
+{
+    QList<TestAccount> devices;
+    for (int i = 0; i < 4; ++i)
+        devices.append(signIn(*m_service, QStringLiteral("ann"), QStringLiteral("a long secret")));
+    std::promise<void> startPromise;
+    std::promise<void> release;
+    m_service->service().handle(m_service->request(receipt("k")), [&](const ServerResponse &) {
+        startPromise.set_value();
+        release.get_future().wait();
+    });
+    startPromise.get_future().wait();
+    QByteArray order; // The single writer calls all callbacks.
+    const auto submit = [&](const TestAccount &account, char initial) {
+        const QByteArray id = QUuid::createUuid().toByteArray(QUuid::WithoutBraces);
+        m_service->service().handle(makeRequest(create(id, "1", id), account),
+                                    [&order, initial](const ServerResponse &response) {
+                                        order += response.status == 201 ? initial : '!';
+                                    });
+    };
+    for (int i = 0; i < 40; ++i)
+        submit(devices.at(i % 4), 'a');
+    submit(m_seed.accounts.at(Bob), 'b');
+    release.set_value();
+    m_service->stop();
+    QCOMPARE(order, QByteArray("ab" + QByteArray(39, 'a')));
+}
+
+void TestService::endlessStatementReturns503()
+{
+    m_service->executeSql(QStringLiteral("CREATE VIEW endless AS WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL "
+                                         "SELECT i FROM n) SELECT i FROM n"));
+    m_service->executeSql(QStringLiteral(
+        "CREATE TRIGGER delay AFTER INSERT ON records BEGIN SELECT count(*) FROM endless; END"));
+    m_service->runSteps({create("k1", "1").expect(503, "STORAGE_UNAVAILABLE")});
+    m_service->executeSql(QStringLiteral("DROP TRIGGER delay"));
+    m_service->runSteps({create("k1", "1").expect(201, "\"1\"", "false")});
 }
 
 /// The writer is blocked for more than two seconds. The original request keeps waiting, while duplicates get

@@ -27,6 +27,9 @@ private Q_SLOTS:
     void lockedAccountReturns503WithoutRecord();
     void retriesAfterDeadlock();
     void busySessionDoesNotBlockWriters();
+    void accountOccupiesOneWriter();
+    void commitSurvivesCrashWithoutSynchronousCommit();
+    void hungCommitReportsInProgress();
     void commitFailsOnClosedConnection();
     void lostCommitIsResolvedByRetry();
     void unresolvedCommitReportsInProgress();
@@ -210,6 +213,58 @@ void TestPostgresql::busySessionDoesNotBlockWriters()
     QCOMPARE(finishedCount.load(), 0);
     releasePromise.set_value();
     WAIT_COMPARE(finishedCount.load(), 50);
+}
+
+/// Ann has more sessions than there are writers, and all of her writes wait for a lock.
+void TestPostgresql::accountOccupiesOneWriter()
+{
+    const TestAccount bob = signUp(*m_first, QStringLiteral("bob"));
+    QList<ServerRequest> requests;
+    for (int i = 0; i < 36; ++i) {
+        const TestAccount ann = signIn(*m_first, QStringLiteral("ann"), QStringLiteral("a long secret"));
+        requests << makeRequest(create(QByteArray::number(i), "1"), ann)
+                 << makeRequest(read(), ann) // The first use of a token is a write.
+                 << jsonRequest("POST", "/v1/sessions/refresh",
+                                encodeRefresh(QString::fromLatin1(ann.refreshToken)))
+                 << authenticated(jsonRequest("DELETE", "/v1/sessions/current", {}), ann);
+    }
+    const auto blocker = openTransaction(
+        "SELECT 1 FROM sessions JOIN accounts USING (actor_id) WHERE username = 'ann' FOR UPDATE");
+    std::vector<std::future<ServerResponse>> responses;
+    for (const ServerRequest &blocked : std::as_const(requests))
+        responses.push_back(m_first->sendAsync(blocked));
+    auto bobsWrite = m_first->sendAsync(makeRequest(create("k1", "1"), bob));
+    QCOMPARE(bobsWrite.wait_for(Milliseconds(testTimeoutMs)), std::future_status::ready);
+    QCOMPARE(bobsWrite.get().status, 201);
+    waitForLock();
+    QVERIFY(blocker->run("ROLLBACK"));
+    const auto timedOutCount =
+        std::ranges::count_if(responses, [](auto &response) { return response.get().status == 503; });
+    QVERIFY(timedOutCount < 30);
+}
+
+void TestPostgresql::commitSurvivesCrashWithoutSynchronousCommit()
+{
+    PostgresqlServer server(
+        {QStringLiteral("synchronous_commit=off"), QStringLiteral("wal_writer_delay=10s")});
+    const auto service = startService(server.createDatabase());
+    const TestAccount ann = signUp(*service, QStringLiteral("ann"));
+    server.query(QStringLiteral("CHECKPOINT"));
+    QCOMPARE(service->send(makeRequest(create("k1", "1"), ann)).status, 201);
+    QCOMPARE(service->send(makeRequest(create("k2", "2", entryTwo), ann)).status, 201);
+    server.crash();
+    server.start();
+    QCOMPARE(service->records().size(), std::size_t(2));
+}
+
+/// The commit is neither confirmed by the standby nor rolled back, so both 201 and 503 would be wrong.
+void TestPostgresql::hungCommitReportsInProgress()
+{
+    verifyRetryable(sendWithLostCommit([] {}), "OPERATION_IN_PROGRESS");
+    m_first->querySql(QString(waitingForStandbys).replace(u'*', QStringLiteral("pg_terminate_backend(pid)")));
+    WAIT_COMPARE(headerValue(m_first->send(request(create("k1", "1"))), "Idempotent-Replayed"),
+                 QByteArray("true"));
+    QCOMPARE(m_first->records().size(), std::size_t(1));
 }
 
 void TestPostgresql::concurrentPurgesSucceed()
