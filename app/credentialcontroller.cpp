@@ -11,6 +11,8 @@
 #include "ui/account/tokensecretdialog.h"
 #include "ui/mainwindow/mainwindow.h"
 
+#include <QMessageBox>
+
 namespace daybook {
 
 CredentialController::CredentialController(ProfilePaths paths, const Clock &clock,
@@ -55,6 +57,12 @@ void CredentialController::openPasswordDialog()
     connect(m_passwordDialog, &ChangePasswordDialog::changeRequested, this,
             &CredentialController::changePassword);
     m_passwordDialog->open();
+    const auto showNotice = [dialog = m_passwordDialog](const QList<Credential> &devices,
+                                                        const QList<Credential> &tokens) {
+        if (dialog)
+            dialog->setTokenNotice(tokenRevocationNotice(tokensAffectedByPasswordChange(devices + tokens)));
+    };
+    requestCredentials(showNotice, [](const AccountError &) {}); // The dialog also states the general rule.
 }
 
 void CredentialController::changePassword(const QString &currentPassword, const QString &newPassword)
@@ -63,6 +71,7 @@ void CredentialController::changePassword(const QString &currentPassword, const 
         if (dialog)
             dialog->accept();
         m_window.showSuccess(tr("Your password was changed, and your other devices were signed out."));
+        offerRevocation(tokensAffectedByPasswordChange);
     };
     const auto onError = [this, dialog = m_passwordDialog](const AccountError &error) {
         FormError formError = toFormError(error);
@@ -86,7 +95,8 @@ void CredentialController::openCredentialsDialog()
     m_credentialsDialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(m_credentialsDialog, &CredentialsDialog::refreshRequested, this,
             &CredentialController::loadCredentials);
-    connect(m_credentialsDialog, &CredentialsDialog::revokeRequested, this, &CredentialController::revoke);
+    connect(m_credentialsDialog, &CredentialsDialog::revokeRequested, this,
+            [this](const Credential &credential) { revoke({credential}); });
     connect(m_credentialsDialog, &CredentialsDialog::newTokenRequested, this,
             &CredentialController::openNewTokenDialog);
     m_credentialsDialog->open();
@@ -102,34 +112,75 @@ void CredentialController::loadCredentials()
         if (dialog)
             dialog->showError(toFormError(error).text);
     };
-    const auto loadTokens = [this, onError, dialog = m_credentialsDialog](const QList<Credential> &devices) {
-        const auto onSuccess = [dialog, devices](const QList<Credential> &tokens) {
-            if (dialog)
-                dialog->setCredentials(devices, tokens);
+    const auto onSuccess = [dialog = m_credentialsDialog](const QList<Credential> &devices,
+                                                          const QList<Credential> &tokens) {
+        if (dialog)
+            dialog->setCredentials(devices, tokens);
+    };
+    requestCredentials(onSuccess, onError);
+}
+
+void CredentialController::requestCredentials(const ListHandler &onSuccess, const ErrorHandler &onError)
+{
+    const auto loadTokens = [this, onSuccess, onError](const QList<Credential> &devices) {
+        const auto onListed = [onSuccess, devices](const QList<Credential> &tokens) {
+            onSuccess(devices, tokens);
         };
-        if (AccountClient *client = createClient(&AccountClient::apiTokensListed, onSuccess, onError))
+        if (AccountClient *client = createClient(&AccountClient::apiTokensListed, onListed, onError))
             client->listApiTokens();
     };
     if (AccountClient *client = createClient(&AccountClient::devicesListed, loadTokens, onError))
         client->listDevices();
 }
 
-void CredentialController::revoke(const Credential &credential)
+/// Reloads the credentials, and offers to revoke the affected tokens that are still valid. These include
+/// read-only tokens if the server has version 1.0, or if the device has signed itself out in the meantime.
+void CredentialController::offerRevocation(const TokenFilter &affectedTokens)
 {
-    m_credentialsDialog->showBusy();
-    const auto onSuccess = [this, credential] {
+    const auto onSuccess = [this, affectedTokens](const QList<Credential> &devices,
+                                                  const QList<Credential> &tokens) {
+        if (m_credentialsDialog)
+            m_credentialsDialog->setCredentials(devices, tokens);
+        const QList<Credential> affected = affectedTokens(devices + tokens);
+        if (affected.isEmpty())
+            return;
+        const QMessageBox *box = openTokenRevocationOffer(
+            affected, [this, affected] { revoke(affected); }, dialogParent());
+        connect(&m_sessions, &SessionController::sessionAboutToClose, box, &QDialog::reject);
+    };
+    requestCredentials(onSuccess, [this](const AccountError &error) {
+        showAccessWarning(tr("The API tokens of signed-out devices could not be checked. Review them in "
+                             "Account > Devices and API Tokens. %1")
+                              .arg(toFormError(error).text));
+    });
+}
+
+/// Revokes one device, or one or more API tokens in order. Stops at the first error.
+void CredentialController::revoke(const QList<Credential> &credentials)
+{
+    if (m_credentialsDialog)
+        m_credentialsDialog->showBusy();
+    const Credential &credential = credentials.first();
+    const auto onSuccess = [this, credential, remaining = credentials.mid(1)] {
         if (m_credentialsDialog)
             m_credentialsDialog->showRevoked(credential);
-        loadCredentials();
+        if (credential.scope == AccessScope::Device)
+            offerRevocation([id = credential.id](const QList<Credential> &all) {
+                return tokensAffectedBySignOut(all, id);
+            });
+        else if (!remaining.isEmpty())
+            revoke(remaining);
+        else if (m_credentialsDialog)
+            loadCredentials();
+        else
+            m_window.showSuccess(tr("The API tokens were revoked."));
     };
     const auto onError = [this, onSuccess](const AccountError &error) {
         if (error.kind == ErrorKind::NotFound) // Another device or an earlier attempt has revoked it.
             onSuccess();
-        else if (m_credentialsDialog)
-            m_credentialsDialog->showError(toFormError(error).text);
         else
-            m_window.showWarning(tr("The device or API token may still have access to your account. %1")
-                                     .arg(toFormError(error).text));
+            showAccessWarning(tr("The device or API token may still have access to your account. %1")
+                                  .arg(toFormError(error).text));
     };
     if (credential.scope == AccessScope::Device) {
         if (AccountClient *client = createClient(&AccountClient::deviceSignedOut, onSuccess, onError))
@@ -137,6 +188,19 @@ void CredentialController::revoke(const Credential &credential)
     } else if (AccountClient *client = createClient(&AccountClient::apiTokenRevoked, onSuccess, onError)) {
         client->revokeApiToken(credential.id);
     }
+}
+
+void CredentialController::showAccessWarning(const QString &text)
+{
+    if (m_credentialsDialog)
+        m_credentialsDialog->showError(text);
+    else
+        m_window.showWarning(text);
+}
+
+QWidget *CredentialController::dialogParent() const
+{
+    return m_credentialsDialog ? static_cast<QWidget *>(m_credentialsDialog) : &m_window;
 }
 
 void CredentialController::openNewTokenDialog()
@@ -171,10 +235,9 @@ void CredentialController::createToken(const QString &name, AccessScope scope)
 
 void CredentialController::showToken(const NewApiToken &token)
 {
-    QWidget *parent = m_credentialsDialog ? static_cast<QWidget *>(m_credentialsDialog) : &m_window;
     const QStringList command = exampleCurlCommand(m_sessions.session()->account().serverOrigin,
                                                    token.credential.scope, token.secret);
-    auto *dialog = new TokenSecretDialog(token, command.join(QLatin1StringView(" \\\n  ")), parent);
+    auto *dialog = new TokenSecretDialog(token, command.join(QLatin1StringView(" \\\n  ")), dialogParent());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(&m_sessions, &SessionController::sessionAboutToClose, dialog, &QDialog::reject);
     dialog->open();

@@ -33,12 +33,19 @@ public:
 
 private:
     using ErrorHandler = std::function<void(const AccountError &)>;
+    using ListHandler =
+        std::function<void(const QList<Credential> &devices, const QList<Credential> &tokens)>;
+    using TokenFilter = std::function<QList<Credential>(const QList<Credential> &)>;
 
     void openPasswordDialog();
     void changePassword(const QString &currentPassword, const QString &newPassword);
     void openCredentialsDialog();
     void loadCredentials();
-    void revoke(const Credential &credential);
+    void requestCredentials(const ListHandler &onSuccess, const ErrorHandler &onError);
+    void offerRevocation(const TokenFilter &affectedTokens);
+    void revoke(const QList<Credential> &credentials);
+    void showAccessWarning(const QString &text);
+    QWidget *dialogParent() const;
     void openNewTokenDialog();
     void createToken(const QString &name, AccessScope scope);
     void showToken(const NewApiToken &token);

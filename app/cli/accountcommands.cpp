@@ -79,6 +79,35 @@ void printCredentials(Console &console, const QString &jsonKey, const QList<Cred
     console.printResult({{jsonKey, array}}, text);
 }
 
+/// Prints the result of a sign-out or a password change, followed by the state of the \p affected tokens.
+/// Lists the tokens again, because a version 1.0 server revokes none of them.
+void printWithAffectedTokens(Console &console, const BlockingAccountClient &client, QJsonObject json,
+                             QString text, const QList<Credential> &affected)
+{
+    const auto valid = client.apiTokens();
+    if (!valid) {
+        console.printWarning(
+            u"Cannot check which API tokens are still valid. Run 'daybook-cli token list'."_s);
+        return console.printResult(json, text);
+    }
+    QJsonArray revoked;
+    QJsonArray kept;
+    for (const Credential &token : affected) {
+        const QString name = toSingleLine(token.name);
+        if (std::ranges::find(*valid, token.id, &Credential::id) == valid->end()) {
+            revoked.append(toJson(token));
+            text += u"Revoked the API token '%1'.\n"_s.arg(name);
+        } else {
+            kept.append(toJson(token));
+            text += u"The API token '%1' is still valid. To revoke it, run 'daybook-cli token revoke %2'.\n"_s
+                        .arg(name, toSingleLine(token.id));
+        }
+    }
+    json[u"revokedTokens"_s] = revoked;
+    json[u"keptTokens"_s] = kept;
+    console.printResult(json, text);
+}
+
 } // namespace
 
 Result<ExitCode> runPassword(const CommandContext &context)
@@ -93,6 +122,8 @@ Result<ExitCode> runPassword(const CommandContext &context)
         return Error{ErrorKind::InvalidArgument,
                      u"No new password was given. Write it to standard input as the second line."_s};
     TRY(newPassword);
+    TRY_ASSIGN(const auto devices, client.devices());
+    TRY_ASSIGN(const auto tokens, client.apiTokens());
     const auto changed = client.call<void>(&AccountClient::passwordChanged, &AccountClient::changePassword,
                                            currentPassword, *newPassword);
     if (!changed && changed.error().code == "INVALID_CREDENTIALS"_L1) // The session is still valid.
@@ -101,9 +132,9 @@ Result<ExitCode> runPassword(const CommandContext &context)
                      "administrator to reset it."_s,
                      changed.error().code};
     TRY(changed);
-    context.console.printResult(
-        {{u"username"_s, account.username}},
-        u"Changed the password. All other devices were signed out. API tokens stay valid.\n"_s);
+    printWithAffectedTokens(context.console, client, {{u"username"_s, account.username}},
+                            u"Changed the password. All other devices were signed out.\n"_s,
+                            tokensAffectedByPasswordChange(devices + tokens));
     return ExitCode::Success;
 }
 
@@ -127,10 +158,12 @@ Result<ExitCode> runDeviceSignOut(const CommandContext &context)
     if (device->isCurrent)
         return Error{ErrorKind::InvalidArgument,
                      u"That id belongs to this device. Run 'daybook-cli sign-out' instead."_s};
+    TRY_ASSIGN(const auto tokens, client.apiTokens());
     TRY(client.call<void>(&AccountClient::deviceSignedOut, &AccountClient::signOutDevice, id));
-    context.console.printResult(toJson(*device),
-                                u"Signed out the device %1. Its entries stay on that device.\n"_s.arg(
-                                    device->name.isEmpty() ? id : u"'%1'"_s.arg(toSingleLine(device->name))));
+    printWithAffectedTokens(context.console, client, toJson(*device),
+                            u"Signed out the device %1. Its entries stay on that device.\n"_s.arg(
+                                device->name.isEmpty() ? id : u"'%1'"_s.arg(toSingleLine(device->name))),
+                            tokensAffectedBySignOut(tokens, id));
     return ExitCode::Success;
 }
 

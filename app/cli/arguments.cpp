@@ -728,7 +728,8 @@ void ArgumentParser::addCredentialCommands()
     addCommand("password", runPassword, "Change the password", {"< passwords.txt"},
                "On a terminal, the command prompts for the passwords. Otherwise, it reads the\n"
                "current and the new password from standard input, one per line. All other\n"
-               "devices are signed out. API tokens stay valid.");
+               "devices are signed out, and read-only API tokens from other devices are revoked.\n"
+               "Add-only tokens stay valid.");
 
     CLI::App *parent = addCommand("device", nullptr, "List devices and sign them out",
                                   {"list", "sign-out 5d1c0e7a9b3f2468"});
@@ -736,7 +737,9 @@ void ArgumentParser::addCredentialCommands()
                parent);
     CLI::App *command =
         addCommand("sign-out", runDeviceSignOut, "Sign out another device", {"5d1c0e7a9b3f2468"},
-                   "The device stops syncing, but keeps its entries.", parent);
+                   "The device stops syncing, but keeps its entries. The read-only API tokens that\n"
+                   "it may have created are revoked. Add-only tokens stay valid.",
+                   parent);
     addOption(command, "ID", "", "An id from 'device list'", m_arguments.credential, parseNonEmpty)
         ->required();
 

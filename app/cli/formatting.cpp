@@ -415,10 +415,14 @@ QJsonObject toJson(const Credential &credential)
                        {u"name"_s, credential.name},
                        {u"createdAt"_s, formatInstant(credential.createdAt)},
                        {u"lastUsedAt"_s, toJsonOrNull(credential.lastUsedAt)}};
-    if (credential.scope == AccessScope::Device)
+    if (credential.scope == AccessScope::Device) {
         object[u"current"_s] = credential.isCurrent;
-    else
-        object[u"scope"_s] = accessScopeName(credential.scope);
+        return object;
+    }
+    const bool hasDevice = !credential.deviceId.isEmpty();
+    object[u"scope"_s] = accessScopeName(credential.scope);
+    object[u"deviceId"_s] = hasDevice ? QJsonValue(credential.deviceId) : QJsonValue();
+    object[u"deviceName"_s] = hasDevice ? QJsonValue(credential.deviceName) : QJsonValue();
     return object;
 }
 
@@ -435,6 +439,9 @@ QString toLine(const Credential &credential)
           << (credential.name.isEmpty() ? u"(unnamed)"_s : credential.name);
     if (credential.isCurrent)
         parts += u"[this device]"_s;
+    if (!credential.deviceId.isEmpty())
+        parts += u"[created by %1]"_s.arg(credential.deviceName.isEmpty() ? credential.deviceId
+                                                                          : credential.deviceName);
     return toSingleLine(parts.join("  "_L1)) + u'\n';
 }
 

@@ -61,4 +61,18 @@ QStringList sessionTable(const QList<AccountSummary> &accounts)
     return alignColumns(rows);
 }
 
+QStringList affectedTokenLines(const QList<Credential> &tokens)
+{
+    QStringList lines;
+    for (const Credential &token : tokens) {
+        const QString name = escapeControlCharacters(toSingleLine(token.name));
+        lines.append(
+            token.scope == AccessScope::ReadOnly
+                ? u"Revoked the read-only token '%1'."_s.arg(name)
+                : u"The add-only token '%1' is still valid. To revoke it, use \"session revoke %2\"."_s.arg(
+                      name, token.id));
+    }
+    return lines;
+}
+
 } // namespace daybook::server

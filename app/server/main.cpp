@@ -188,6 +188,15 @@ int serve(const ServerOptions &options, const Clock &clock)
     return Success;
 }
 
+int report(const Result<QStringList> &lines)
+{
+    if (!lines)
+        return fail(GeneralFailure, lines.error());
+    for (const QString &line : *lines)
+        std::puts(qPrintable(line));
+    return Success;
+}
+
 int addAccountOrChangePassword(const ServerOptions &options, const Clock &clock)
 {
     const auto password = readPassword(QStringLiteral("Password: "));
@@ -198,13 +207,18 @@ int addAccountOrChangePassword(const ServerOptions &options, const Clock &clock)
     const auto service = openService(options, clock);
     if (!service)
         return fail(GeneralFailure, service.error());
-    const bool isNew = options.command == ServerOptions::Command::AddAccount;
-    const auto result = isNew ? (*service)->addAccount(options.username, *password, options.displayName)
-                              : (*service)->changePassword(options.username, *password);
-    if (!result)
-        return fail(GeneralFailure, result.error());
-    std::printf(isNew ? "Added the account %s.\n" : "Changed the password of %s.\n",
-                qPrintable(options.username));
+    if (options.command == ServerOptions::Command::AddAccount) {
+        if (const auto added = (*service)->addAccount(options.username, *password, options.displayName);
+            !added)
+            return fail(GeneralFailure, added.error());
+        std::printf("Added the account %s.\n", qPrintable(options.username));
+    } else {
+        const auto tokens = (*service)->changePassword(options.username, *password);
+        if (!tokens)
+            return fail(GeneralFailure, tokens.error());
+        std::printf("Changed the password of %s.\n", qPrintable(options.username));
+        report(affectedTokenLines(*tokens));
+    }
     std::printf(isNewDatabase
                     ? "Created the new database %s. If your server uses another database, repeat the "
                       "command with --config or --database.\n"
@@ -229,15 +243,6 @@ int report(const Result<void> &outcome, const char *successMessage)
     if (!outcome)
         return fail(GeneralFailure, outcome.error());
     std::puts(successMessage);
-    return Success;
-}
-
-int report(const Result<QStringList> &lines)
-{
-    if (!lines)
-        return fail(GeneralFailure, lines.error());
-    for (const QString &line : *lines)
-        std::puts(qPrintable(line));
     return Success;
 }
 
@@ -276,8 +281,13 @@ int revokeSessions(const ServerOptions &options, const Clock &clock)
     if (!service)
         return fail(GeneralFailure, service.error());
     AccountService &accounts = (*service)->accounts();
-    if (!options.sessionId.isEmpty())
-        return report(accounts.revokeCredential(options.sessionId), "Revoked the session.");
+    if (!options.sessionId.isEmpty()) {
+        const auto tokens = accounts.revokeCredential(options.sessionId);
+        if (!tokens)
+            return fail(GeneralFailure, tokens.error());
+        std::puts("Revoked the session.");
+        return report(affectedTokenLines(*tokens));
+    }
     const auto count = accounts.revokeAllCredentials(options.username);
     if (!count)
         return fail(GeneralFailure, count.error());

@@ -156,8 +156,7 @@ const QList<OptionSpec> settings = {
      [](auto &options, auto &value) { return assign(options.allowPlainHttp, value); }},
     {u"trusted-proxy"_s, "ADDRESS", "Trust X-Forwarded-For from this IP address", setTrustedProxy},
     {u"registration"_s, "open|closed", "Whether users can sign up (default: closed)", setRegistration},
-    {u"requests-per-minute"_s, "COUNT", "Rate limit per account (default: 0, unlimited)",
-     setRequestsPerMinute},
+    {u"requests-per-minute"_s, "COUNT", "Limit per device or token (default: 0, none)", setRequestsPerMinute},
     {u"response-retention"_s, "TIME", "How long responses are replayed (default: 30d)",
      [](auto &options, auto &value) { return assign(options.service.responseRetention, value); }},
     {u"tombstone-retention"_s, "TIME", "How long retries are recognized (default: 400d)",
@@ -212,7 +211,7 @@ const QList<CommandSpec> commands = {
     {Command::ChangePassword,
      "account",
      "passwd",
-     "Set a new password and revoke all sessions",
+     "Set a new password and sign out all devices",
      {u"username"_s},
      "--username is required. The password is read from standard input.\n\n"
      "Example:\n  daybook-server account passwd --username ana"},

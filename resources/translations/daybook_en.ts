@@ -152,6 +152,23 @@
     </message>
 </context>
 <context>
+    <name>daybook::CredentialsDialog</name>
+    <message numerus="yes">
+        <source>%n read-only API token(s) will be revoked: %1.</source>
+        <translation>
+            <numerusform>%n read-only API token will be revoked: %1.</numerusform>
+            <numerusform>%n read-only API tokens will be revoked: %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>A signed-out device may know %n API token(s): %1. Revoke them too?</source>
+        <translation>
+            <numerusform>A signed-out device may know %n API token: %1. Revoke it too?</numerusform>
+            <numerusform>A signed-out device may know %n API tokens: %1. Revoke them too?</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>daybook::DatabaseErrorDialog</name>
     <message numerus="yes">
         <source>%Ln entry(s) recovered (%1 not synced yet).</source>

@@ -1,5 +1,7 @@
 #include "sync/core/credential.h"
 
+#include <algorithm>
+
 namespace daybook {
 
 QString accessScopeName(AccessScope scope)
@@ -18,6 +20,25 @@ std::optional<AccessScope> accessScopeFromName(QStringView name)
         if (name == accessScopeName(scope))
             return scope;
     return std::nullopt;
+}
+
+QList<Credential> tokensAffectedBySignOut(QList<Credential> credentials, const QString &deviceId)
+{
+    credentials.removeIf([&deviceId](const Credential &credential) {
+        return credential.scope == AccessScope::Device ||
+               (!credential.deviceId.isEmpty() && credential.deviceId != deviceId);
+    });
+    return credentials;
+}
+
+QList<Credential> tokensAffectedByPasswordChange(QList<Credential> credentials)
+{
+    const auto current = std::ranges::find_if(credentials, &Credential::isCurrent);
+    const auto currentId = current == credentials.end() ? std::nullopt : std::optional(current->id);
+    credentials.removeIf([&currentId](const Credential &credential) {
+        return credential.scope == AccessScope::Device || (currentId && credential.deviceId == *currentId);
+    });
+    return credentials;
 }
 
 } // namespace daybook

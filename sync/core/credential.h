@@ -2,6 +2,7 @@
 
 #include "sync/core/clock.h"
 
+#include <QList>
 #include <QString>
 
 #include <optional>
@@ -28,9 +29,23 @@ struct Credential
     Instant createdAt = {};
     std::optional<Instant> lastUsedAt = {}; ///< accurate to five minutes; empty for an unused API token
     bool isCurrent = false;                 ///< true for the session that requested the list
+    /// The device that created this API token. It may have signed out since. Empty for a device, and for a
+    /// token that a version 1.0 server created.
+    QString deviceId = {};
+    QString deviceName = {}; ///< the name of the device `deviceId`
 
     bool operator==(const Credential &) const = default;
 };
+
+/// Returns the API tokens in \p credentials that the device \p deviceId has created, or whose device is
+/// unknown.
+///
+/// When that device is signed out remotely, the server revokes the read-only tokens in the result. Ask the
+/// user about the add-only tokens, because a sensor with a revoked token loses its readings.
+QList<Credential> tokensAffectedBySignOut(QList<Credential> credentials, const QString &deviceId);
+/// Returns the API tokens in \p credentials, except for those of the current device in \p credentials, if
+/// any. A password change treats them as described for tokensAffectedBySignOut().
+QList<Credential> tokensAffectedByPasswordChange(QList<Credential> credentials);
 
 /// A newly created API token. The server stores only a hash, so it cannot return the secret again.
 struct NewApiToken

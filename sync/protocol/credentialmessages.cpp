@@ -18,6 +18,8 @@ JsonWriter writeCredential(const Credential &credential)
         .time("createdAt", credential.createdAt);
     if (credential.lastUsedAt)
         writer.time("lastUsedAt", *credential.lastUsedAt);
+    if (!credential.deviceId.isEmpty())
+        writer.text("deviceId", credential.deviceId).text("deviceName", credential.deviceName);
     return writer.boolean("current", credential.isCurrent);
 }
 
@@ -33,7 +35,9 @@ std::optional<Credential> readCredential(ObjectReader &members)
                       members.time("createdAt").instant,
                       members.has("lastUsedAt") ? std::optional(members.time("lastUsedAt").instant)
                                                 : std::nullopt,
-                      members.boolean("current")};
+                      members.boolean("current"),
+                      members.optionalText("deviceId"),
+                      members.optionalText("deviceName")};
 }
 
 } // namespace

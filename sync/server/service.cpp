@@ -230,7 +230,7 @@ Result<void> Service::addAccount(const QString &username, const QString &passwor
     return toResult(d->accounts.signUp(std::get<SignUpRequest>(decoded)));
 }
 
-Result<void> Service::changePassword(const QString &username, const QString &newPassword)
+Result<QList<Credential>> Service::changePassword(const QString &username, const QString &newPassword)
 {
     TRY(checkNewPassword(newPassword));
     return d->accounts.changePassword(username, newPassword);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sync/core/clock.h"
+#include "sync/core/credential.h"
 #include "sync/core/result.h"
 #include "sync/record/collection.h"
 #include "sync/server/common/metrics.h"
@@ -30,7 +31,7 @@ struct ServiceOptions
     std::chrono::seconds tombstoneRetention = std::chrono::hours(24 * 400);
     std::chrono::seconds accessTokenLifetime = std::chrono::hours(1);
     std::chrono::seconds sessionIdleTimeout = std::chrono::hours(24 * 180);
-    int requestsPerMinute = 0; ///< per account, counting each operation of a batch; 0 for no limit
+    int requestsPerMinute = 0; ///< per credential, counting each operation of a batch; 0 for no limit
     std::chrono::milliseconds purgeInterval = std::chrono::hours(1);
     HttpClient::Options webhooks;
     TimeLimit databaseTimeLimit = TimeLimit::PerStatement;
@@ -57,8 +58,8 @@ public:
     /// Creates an account, even if registration is closed. The protocol's rules for user names and passwords
     /// apply.
     Result<void> addAccount(const QString &username, const QString &password, const QString &displayName);
-    /// Sets the password of \p username and revokes all of the account's sessions and API tokens.
-    Result<void> changePassword(const QString &username, const QString &newPassword);
+    /// Validates \p newPassword and sets it for \p username. See AccountService::changePassword().
+    Result<QList<Credential>> changePassword(const QString &username, const QString &newPassword);
     /// Deletes the account \p username and all of its data.
     Result<void> removeAccount(const QString &username);
     /// Returns the service that lists and disables accounts and revokes their credentials.

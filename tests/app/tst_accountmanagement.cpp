@@ -16,6 +16,7 @@
 
 #include <QApplication>
 #include <QClipboard>
+#include <QLabel>
 #include <QProcess>
 #include <QTemporaryDir>
 #include <QTreeWidget>
@@ -99,6 +100,62 @@ private Q_SLOTS:
         driver().clickMessageBoxButton(QMessageBox::AcceptRole);
         WAIT_COMPARE(devices->topLevelItemCount(), 1);
         QVERIFY(otherDevice().runCli({u"sync"_s}).exitCode != 0);
+    }
+
+    void offersToRevokeTokensOfLostDevice_data()
+    {
+        QTest::addColumn<bool>("isPasswordChange");
+        QTest::addColumn<bool>("isAccepted");
+        QTest::newRow("sign-out, keep") << false << false;
+        QTest::newRow("sign-out, revoke") << false << true;
+        QTest::newRow("password, keep") << true << false;
+        QTest::newRow("password, revoke") << true << true;
+    }
+
+    void offersToRevokeTokensOfLostDevice()
+    {
+        QFETCH(bool, isPasswordChange);
+        QFETCH(bool, isAccepted);
+        QCOMPARE(signInOtherDevice(password), 0);
+        const auto createToken = [this](const QString &name, const QString &scope) -> QString {
+            const QByteArray secret =
+                otherDevice().runCli({u"token"_s, u"create"_s, name, u"--scope"_s, scope}).output;
+            return u"curl %1/v1/changes -H 'Authorization: Bearer %2'"_s.arg(
+                m_server->url().toString(), QString::fromLatin1(secret.trimmed()));
+        };
+        const QString reader = createToken(u"Spy"_s, u"read"_s);
+        const QStringList sensors = {createToken(u"Scale"_s, u"add"_s), createToken(u"Meter"_s, u"add"_s)};
+
+        if (isPasswordChange) {
+            driver().trigger("changePasswordAction");
+            const auto *dialog = driver().dialog<ChangePasswordDialog>();
+            WAIT_VERIFY(childNamed<QLabel>(*dialog, "tokenNotice")->text().contains(u"Spy"));
+            childNamed<QLineEdit>(*dialog, "currentPasswordEdit")->setText(password);
+            for (const char *name : {"newPasswordEdit", "confirmationEdit"})
+                childNamed<QLineEdit>(*dialog, name)->setText(u"a new password"_s);
+            WindowDriver::click(*dialog, "changePasswordButton");
+        } else {
+            const CredentialsDialog &dialog = openCredentials();
+            auto *devices = childNamed<QTreeWidget>(dialog, "deviceList");
+            WAIT_COMPARE(devices->topLevelItemCount(), 2);
+            devices->setCurrentItem(devices->topLevelItem(devices->topLevelItem(0)->font(0).bold() ? 1 : 0));
+            WindowDriver::click(dialog, "signOutButton");
+            QVERIFY(dialog.findChild<QMessageBox *>()->informativeText().contains(u"Spy"));
+            driver().clickMessageBoxButton(QMessageBox::AcceptRole);
+        }
+        const auto offer = [this] {
+            return m_application->window().findChild<QMessageBox *>(u"tokenRevocationOffer"_s);
+        };
+        WAIT_VERIFY(offer());
+        QCOMPARE(httpStatus(reader), 401);
+        QVERIFY(offer()->text().contains(u"Scale") && !offer()->text().contains(u"Spy"));
+        if (isAccepted)
+            driver().clickMessageBoxButton(QMessageBox::AcceptRole);
+        else
+            QTest::keyClick(offer(), Qt::Key_Return);
+        WAIT_VERIFY(!offer());
+        for (const QString &sensor : sensors) // A valid add-only token gets 403 for a read.
+            WAIT_COMPARE(httpStatus(sensor), isAccepted ? 401 : 403);
     }
 
     void copiedCommandWorksUntilTokenIsRevoked_data()

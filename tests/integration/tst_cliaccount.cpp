@@ -51,6 +51,35 @@ private Q_SLOTS:
         QVERIFY2(remaining.count('\n') == 1 && remaining.contains("[this device]"), remaining);
     }
 
+    void reportsTokensOfLostDevice_data()
+    {
+        QTest::addColumn<QByteArray>("command");
+        QTest::newRow("password") << "password --json"_ba;
+        QTest::newRow("sign-out") << "device sign-out DEVICE --json"_ba;
+    }
+
+    void reportsTokensOfLostDevice()
+    {
+        QFETCH(QByteArray, command);
+        const Installation laptop(m_system->path(u"laptop"_s));
+        QVERIFY(m_system->signInOn(laptop));
+        const ProcessResult reader = laptop.runCli(u"token create Reader --scope read"_s.split(u' '));
+        const ProcessResult sensor = laptop.runCli(u"token create Sensor --scope add"_s.split(u' '));
+        const QJsonValue listed = cli("token list --json").json().value("tokens"_L1)[0];
+        const ProcessResult own = cli("token create Own --scope read");
+
+        command.replace("DEVICE", stringField(listed, "deviceId").toLatin1());
+        const QJsonObject result = cli(command, "a long password\na new password\n").json();
+        QCOMPARE(runPrintedCommand(reader), 401);
+        QCOMPARE(runPrintedCommand(sensor), 201);
+        QCOMPARE(runPrintedCommand(own), 200);
+        QCOMPARE(stringField(result.value("revokedTokens"_L1)[0], "name"), u"Reader"_s);
+        const QJsonArray kept = result.value("keptTokens"_L1).toArray();
+        QCOMPARE(kept.size(), 1);
+        QCOMPARE(stringField(kept[0], "name"), u"Sensor"_s);
+        QCOMPARE(stringField(kept[0], "deviceName"), QSysInfo::machineHostName());
+    }
+
     void printedCommandAddsOneReadingUntilTokenIsRevoked()
     {
         const ProcessResult created = cli("token create Scale --scope add");

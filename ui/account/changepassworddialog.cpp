@@ -1,5 +1,6 @@
 #include "ui/account/changepassworddialog.h"
 
+#include "ui/widgets/dialogsize.h"
 #include "ui/widgets/inlinemessage.h"
 #include "ui/widgets/widgetutils.h"
 
@@ -13,6 +14,7 @@ namespace daybook {
 
 ChangePasswordDialog::ChangePasswordDialog(QWidget *parent)
     : QDialog(parent),
+      m_tokenNotice(createWrappingLabel()),
       m_message(new InlineMessage(this))
 {
     setWindowTitle(tr("Change Password"));
@@ -35,9 +37,11 @@ ChangePasswordDialog::ChangePasswordDialog(QWidget *parent)
 
     QLabel *hint = createWrappingLabel();
     hint->setText(tr("Your other devices will be signed out. They keep their unsynced changes until you sign "
-                     "in again. API tokens stay valid."));
+                     "in again. Read-only API tokens from other devices will be revoked."));
     hint->setForegroundRole(QPalette::PlaceholderText);
     grid->addWidget(hint, 6, 0, 1, 2);
+    m_tokenNotice->setObjectName(QStringLiteral("tokenNotice"));
+    grid->addWidget(m_tokenNotice, 7, 0, 1, 2);
     grid->setRowStretch(7, 1);
 
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel);
@@ -58,6 +62,12 @@ void ChangePasswordDialog::showError(const FormError &error)
     showFormError(*this, *m_message, error.text, edit);
     if (edit)
         edit->selectAll();
+}
+
+void ChangePasswordDialog::setTokenNotice(const QString &text)
+{
+    m_tokenNotice->setText(text);
+    growToFit(*this);
 }
 
 void ChangePasswordDialog::submit()

@@ -23,10 +23,18 @@ namespace {
 constexpr int credentialRole = Qt::UserRole + 1; // updateChildItems() uses Qt::UserRole.
 
 /// Returns the name on one line, because the server accepts any device name.
-QString credentialName(const Credential &credential)
+QString credentialName(const QString &storedName)
 {
-    const QString name = credential.name.simplified();
+    const QString name = storedName.simplified();
     return name.isEmpty() ? CredentialsDialog::tr("Unnamed device") : name;
+}
+
+QString quotedTokenNames(const QList<Credential> &tokens)
+{
+    QStringList names;
+    for (const Credential &token : tokens)
+        names << QStringLiteral("“%1”").arg(credentialName(token.name));
+    return names.join(QLatin1StringView(", "));
 }
 
 std::optional<Credential> selectedCredential(const QTreeWidget &list)
@@ -58,8 +66,11 @@ CredentialsDialog::CredentialsDialog(const Clock &clock, QWidget *parent)
         createList("deviceList", {tr("Name"), tr("Signed In"), tr("Last Active")}, m_signOutButton);
     m_deviceList->setAccessibleName(tr("Devices"));
     m_tokenList =
-        createList("tokenList", {tr("Name"), tr("Access"), tr("Created"), tr("Last Used")}, m_revokeButton);
+        createList("tokenList", {tr("Name"), tr("Access"), tr("Created By"), tr("Created"), tr("Last Used")},
+                   m_revokeButton);
     m_tokenList->setAccessibleName(tr("API tokens"));
+    m_tokenList->header()->setSectionResizeMode(1, QHeaderView::ResizeToContents);
+    m_tokenList->header()->setSectionResizeMode(2, QHeaderView::Stretch);
     auto *deviceLabel = new QLabel(tr("&Devices:"));
     deviceLabel->setBuddy(m_deviceList);
     auto *tokenLabel = new QLabel(tr("API &tokens:"));
@@ -140,6 +151,7 @@ void CredentialsDialog::setCredentials(const QList<Credential> &devices, const Q
 {
     fillList(m_deviceList, devices);
     fillList(m_tokenList, tokens);
+    m_tokens = tokens;
     m_isLoaded = true;
     setBusy(false);
 }
@@ -154,7 +166,7 @@ void CredentialsDialog::showRevoked(const Credential &credential)
 {
     const QString text = credential.scope == AccessScope::Device ? tr("The device “%1” was signed out.")
                                                                  : tr("The API token “%1” was revoked.");
-    m_message->showSuccess(text.arg(credentialName(credential)));
+    m_message->showSuccess(text.arg(credentialName(credential.name)));
 }
 
 /// Updates the rows of \p list. Keeps the selection if its credential is still listed.
@@ -169,10 +181,12 @@ void CredentialsDialog::fillList(QTreeWidget *list, const QList<Credential> &cre
     list->selectionModel()->clear(); // Removing the selected row selects its neighbor.
     for (int row = 0; row < credentials.size(); ++row) {
         const Credential &credential = credentials[row];
-        const QString name = credentialName(credential);
+        const QString name = credentialName(credential.name);
         QStringList texts{credential.isCurrent ? tr("%1 (this device)").arg(name) : name};
         if (credential.scope != AccessScope::Device)
-            texts << (credential.scope == AccessScope::AddOnly ? tr("Add-only") : tr("Read-only"));
+            texts << (credential.scope == AccessScope::AddOnly ? tr("Add-only") : tr("Read-only"))
+                  << (credential.deviceId.isEmpty() ? tr("Unknown device")
+                                                    : credentialName(credential.deviceName));
         texts << timeText(credential.createdAt, now)
               << (credential.lastUsedAt ? timeText(*credential.lastUsedAt, now) : tr("Never"));
         QTreeWidgetItem *item = list->topLevelItem(row);
@@ -195,11 +209,14 @@ void CredentialsDialog::confirmRevocation(const Credential &credential)
     const bool isDevice = credential.scope == AccessScope::Device;
     const QString question = isDevice ? tr("Sign out the device “%1”?") : tr("Revoke the API token “%1”?");
     auto *box = new QMessageBox(QMessageBox::Question, isDevice ? tr("Sign Out Device") : tr("Revoke Token"),
-                                question.arg(credentialName(credential)), QMessageBox::Cancel, this);
+                                question.arg(credentialName(credential.name)), QMessageBox::Cancel, this);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setInformativeText(
         isDevice ? tr("The device stops syncing until you sign in on it again. Its entries are not erased.")
                  : tr("Sensors and scripts that use this token will stop working. This cannot be undone."));
+    if (const QString notice = tokenRevocationNotice(tokensAffectedBySignOut(m_tokens, credential.id));
+        isDevice && !notice.isEmpty())
+        box->setInformativeText(box->informativeText() + QLatin1StringView("\n\n") + notice);
     disableRichText(*box);
     connect(box->addButton(isDevice ? tr("&Sign Out") : tr("Re&voke"), QMessageBox::AcceptRole),
             &QPushButton::clicked, this, [this, credential] {
@@ -229,6 +246,39 @@ void CredentialsDialog::updateButtons()
     m_newTokenButton->setEnabled(!m_isBusy && m_isLoaded);
     m_revokeButton->setEnabled(!m_isBusy && selectedCredential(*m_tokenList));
     m_refreshButton->setEnabled(!m_isBusy);
+}
+
+QString tokenRevocationNotice(const QList<Credential> &affectedTokens)
+{
+    QList<Credential> tokens = affectedTokens;
+    tokens.removeIf([](const Credential &token) { return token.scope != AccessScope::ReadOnly; });
+    if (tokens.isEmpty())
+        return {};
+    return CredentialsDialog::tr("%n read-only API token(s) will be revoked: %1.", nullptr,
+                                 static_cast<int>(tokens.size()))
+        .arg(quotedTokenNames(tokens));
+}
+
+QMessageBox *openTokenRevocationOffer(const QList<Credential> &tokens, const std::function<void()> &revoke,
+                                      QWidget *parent)
+{
+    const QString question =
+        CredentialsDialog::tr("A signed-out device may know %n API token(s): %1. Revoke them too?", nullptr,
+                              static_cast<int>(tokens.size()));
+    auto *box = new QMessageBox(QMessageBox::Question, CredentialsDialog::tr("Revoke Tokens"),
+                                question.arg(quotedTokenNames(tokens)), QMessageBox::NoButton, parent);
+    box->setObjectName(QStringLiteral("tokenRevocationOffer"));
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->setInformativeText(CredentialsDialog::tr(
+        "A sensor with a revoked token loses its readings until you give it a new token. You can also revoke "
+        "tokens individually in Account > Devices and API Tokens."));
+    disableRichText(*box);
+    // The box opens when a response arrives, so it has no mnemonics that a stray key could trigger.
+    QObject::connect(box->addButton(CredentialsDialog::tr("Revoke"), QMessageBox::AcceptRole),
+                     &QPushButton::clicked, box, revoke);
+    box->setDefaultButton(box->addButton(CredentialsDialog::tr("Keep"), QMessageBox::RejectRole));
+    box->open();
+    return box;
 }
 
 } // namespace daybook

@@ -4,6 +4,9 @@
 
 #include <QDialog>
 
+#include <functional>
+
+class QMessageBox;
 class QProgressBar;
 class QPushButton;
 class QTreeWidget;
@@ -51,8 +54,18 @@ private:
     InlineMessage *m_message;
     QTreeWidget *m_deviceList = nullptr;
     QTreeWidget *m_tokenList = nullptr;
+    QList<Credential> m_tokens;
     bool m_isBusy = false;
     bool m_isLoaded = false; ///< The lists have been loaded at least once.
 };
+
+/// Returns a sentence that announces the revocation of the read-only tokens among \p affectedTokens, or an
+/// empty string if there are none.
+QString tokenRevocationNotice(const QList<Credential> &affectedTokens);
+
+/// Opens a message box that offers to revoke \p tokens, which are still valid after a sign-out or a password
+/// change. Calls \p revoke if the user agrees. The box deletes itself when it closes.
+QMessageBox *openTokenRevocationOffer(const QList<Credential> &tokens, const std::function<void()> &revoke,
+                                      QWidget *parent);
 
 } // namespace daybook

@@ -28,14 +28,15 @@ public:
                   std::unique_ptr<Transport> transport, QObject *parent = nullptr);
     ~AccountClient() override;
 
-    /// Changes the password and emits passwordChanged(). The server signs out all other devices. API tokens
-    /// stay valid.
+    /// Changes the password and emits passwordChanged(). The server signs out all other devices, and revokes
+    /// the read-only tokens among tokensAffectedByPasswordChange().
     void changePassword(const QString &currentPassword, const QString &newPassword);
 
     /// Requests the signed-in devices and emits devicesListed().
     void listDevices();
     /// Ends the session \p id and emits deviceSignedOut(). Fails with ErrorKind::NotFound if the account has
-    /// no such session. Use AuthClient::signOut() for this device.
+    /// no such session. Use AuthClient::signOut() for this device. The server also revokes the read-only
+    /// tokens among tokensAffectedBySignOut().
     void signOutDevice(const QString &id);
 
     /// Requests the API tokens and emits apiTokensListed().

@@ -72,9 +72,11 @@ void AccountController::signOut(const ServerRequest &request, ResponseCallback r
         return ServerResponse{204, {}, {}, {}};
     };
     m_executor.write(
-        makeTask(m_authenticator.withAuthAndRateLimit(
-                     request, {.accountHeader = AccountHeader::Optional, .allowsDisabledAccount = true},
-                     revokeSession),
+        makeTask(m_authenticator.withAuthAndRateLimit(request,
+                                                      {.accountHeader = AccountHeader::Optional,
+                                                       .allowsDisabledAccount = true,
+                                                       .budget = RequestBudget::AccountManagement},
+                                                      revokeSession),
                  std::move(respond)));
 }
 
@@ -159,9 +161,10 @@ TransactionExecutor::Task AccountController::deviceTask(const ServerRequest &req
                                                         Authenticator::ActorHandler handler,
                                                         ResponseCallback respond)
 {
-    return makeTask(
-        m_authenticator.withAuthAndRateLimit(request, {AccountHeader::Optional}, std::move(handler)),
-        std::move(respond));
+    const AccessRule rule{.accountHeader = AccountHeader::Optional,
+                          .budget = RequestBudget::AccountManagement};
+    return makeTask(m_authenticator.withAuthAndRateLimit(request, rule, std::move(handler)),
+                    std::move(respond));
 }
 
 } // namespace daybook::server

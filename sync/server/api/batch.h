@@ -15,7 +15,7 @@ class Batch
 public:
     using GateFactory = std::function<IdempotencyGate()>;
 
-    /// Counts one operation. Returns a 429 response if the account is over its limit.
+    /// Counts one operation. Returns a 429 response if the device is over its limit.
     using RateLimitCheck = std::function<std::optional<ServerResponse>()>;
 
     /// Receives the result of each valid operation, before the transaction commits.

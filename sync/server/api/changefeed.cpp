@@ -15,7 +15,9 @@ namespace {
 constexpr int defaultPageChanges = 500;
 constexpr int maxLongPollSeconds = 30;
 /// Limits the load, because every write makes each long poll of the account query again.
-constexpr qsizetype maxLongPollsPerAccount = 64;
+/// Devices and API tokens are counted separately, so that tokens cannot block the devices of their owner.
+constexpr int maxLongPollsPerScope = 64;
+constexpr int maxLongPollsPerCredential = maxLongPollsPerScope / 2;
 
 struct FeedRequest
 {
@@ -112,6 +114,7 @@ struct ChangeFeed::Poll
     std::chrono::steady_clock::time_point deadline;
     OnceResponder responder;
     QByteArray accountId;           ///< set by the first check
+    Actor actor;                    ///< set by the first check
     std::atomic_flag isCheckQueued; ///< coalesces wake-ups: a queued check sees all earlier commits
 };
 
@@ -141,8 +144,10 @@ void ChangeFeed::check(const PollPointer &poll, Pass pass)
                               Transaction &transaction, const Actor &actor) {
         if (const auto *problem = std::get_if<Problem>(&parameters))
             return problemResponse(*problem);
-        if (pass == Pass::First)
+        if (pass == Pass::First) {
             poll->accountId = actor.account.accountId.toLatin1();
+            poll->actor = actor;
+        }
         const auto changes =
             findChanges(transaction, m_schema, actor, std::get<FeedRequest>(parameters).query);
         if (const auto *problem = std::get_if<Problem>(&changes))
@@ -174,8 +179,7 @@ void ChangeFeed::startLongPoll(const PollPointer &poll)
 {
     if (!registerLongPoll(poll))
         return poll->responder.respond(withAccountHeader(
-            rateLimitedResponse(QStringLiteral("This account has too many long polls open."),
-                                std::chrono::seconds(5)),
+            rateLimitedResponse(QStringLiteral("Too many long polls are open."), std::chrono::seconds(5)),
             poll->accountId));
     const auto remaining = poll->deadline - std::chrono::steady_clock::now();
     // A weak pointer lets a completed poll be freed before the timer fires.
@@ -187,11 +191,17 @@ void ChangeFeed::startLongPoll(const PollPointer &poll)
     check(poll, Pass::Recheck); // A change may have committed before the poll was registered.
 }
 
-/// Returns false if the account already has the maximum number of long polls.
+/// Returns false if the credential or its scope already has the maximum number of long polls.
 bool ChangeFeed::registerLongPoll(const PollPointer &poll)
 {
     const std::lock_guard lock(m_mutex);
-    const bool hasCapacity = m_longPolls.count(poll->accountId) < maxLongPollsPerAccount;
+    const QList<PollPointer> openPolls = m_longPolls.values(poll->accountId);
+    const auto countWithSame = [&](auto member) {
+        return std::ranges::count_if(
+            openPolls, [&](const PollPointer &other) { return other->actor.*member == poll->actor.*member; });
+    };
+    const bool hasCapacity = countWithSame(&Actor::scope) < maxLongPollsPerScope &&
+                             countWithSame(&Actor::credentialId) < maxLongPollsPerCredential;
     if (hasCapacity)
         m_longPolls.insert(poll->accountId, poll);
     return hasCapacity;

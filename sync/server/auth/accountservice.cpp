@@ -200,7 +200,7 @@ ServerResponse AccountService::changePassword(const Actor &actor, const Password
                                 QString::fromLatin1(stored->passwordHash)})
                       .hasAffectedRows();
         if (changed)
-            m_authenticator.sessions(transaction).revokeOtherDevices(actor);
+            m_authenticator.sessions(transaction).revokeAfterPasswordChange(actor.id, actor.sessionId);
     });
     if (outcome != Outcome::Committed)
         return storageErrorResponse(outcome);
@@ -208,13 +208,14 @@ ServerResponse AccountService::changePassword(const Actor &actor, const Password
     return changed ? success : changePassword(actor, change);
 }
 
-Result<void> AccountService::changePassword(const QString &username, const QString &newPassword)
+Result<QList<Credential>> AccountService::changePassword(const QString &username, const QString &newPassword)
 {
     const Error storeError{ErrorKind::StoreUnavailable, QStringLiteral("Cannot store the password.")};
     const QByteArray passwordHash = hashPassword(newPassword);
     if (passwordHash.isEmpty())
         return storeError;
     bool changed = false;
+    QList<Credential> tokens;
     const Outcome outcome = m_executor.writeBlocking([&](Transaction &transaction) {
         Rows rows = transaction.execute(
             "UPDATE accounts SET password_hash = ? WHERE username_key = ? AND password_hash <> ''"
@@ -222,13 +223,13 @@ Result<void> AccountService::changePassword(const QString &username, const QStri
             {QString::fromLatin1(passwordHash), usernameKey(username)});
         changed = rows.next();
         if (changed)
-            m_authenticator.sessions(transaction).revokeAll(rows.integer(0));
+            tokens = m_authenticator.sessions(transaction).revokeAfterPasswordChange(rows.integer(0));
     });
     if (outcome != Outcome::Committed)
         return storeError;
     if (!changed)
         return unknownAccountError();
-    return {};
+    return tokens;
 }
 
 Result<void> AccountService::removeAccount(const QString &username)
@@ -278,14 +279,14 @@ Result<QList<AccountSummary>> AccountService::summaries(const QString &username)
     return accounts;
 }
 
-Result<void> AccountService::revokeCredential(const QString &id)
+Result<QList<Credential>> AccountService::revokeCredential(const QString &id)
 {
-    bool exists = false;
+    std::optional<QList<Credential>> tokens;
     TRY(toResult(m_executor.writeBlocking([&](Transaction &transaction) {
-        exists = m_authenticator.sessions(transaction).revokeCredential(id);
+        tokens = m_authenticator.sessions(transaction).revokeCredential(id);
     })));
-    if (exists)
-        return {};
+    if (tokens)
+        return *tokens;
     return Error{ErrorKind::NotFound,
                  QStringLiteral("No session with this ID exists. See \"session list\".")};
 }

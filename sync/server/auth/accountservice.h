@@ -30,11 +30,12 @@ public:
     ServerResponse signUp(const SignUpRequest &request);
     /// Starts a session and returns 201, 401 if the credentials are wrong, or 403 if the account is disabled.
     ServerResponse signIn(const SignInRequest &request);
-    /// Changes the password of \p actor, signs out the account's other devices and returns 204. A retry from
-    /// the same session also returns 204.
+    /// Changes the password of \p actor, calls SessionRepository::revokeAfterPasswordChange() and returns
+    /// 204. A retry from the same session also returns 204.
     ServerResponse changePassword(const Actor &actor, const PasswordChange &change);
-    /// Sets the password without checking the old one and revokes all sessions and API tokens.
-    Result<void> changePassword(const QString &username, const QString &newPassword);
+    /// Sets the password without checking the old one, and revokes all devices and read-only tokens.
+    /// \returns the revoked tokens and the add-only tokens, which stay valid.
+    Result<QList<Credential>> changePassword(const QString &username, const QString &newPassword);
     /// Revokes the sessions of \p username, then deletes the account's data in short transactions, so that
     /// other writers are not delayed. If interrupted, the account cannot sign in until another call finishes
     /// the removal.
@@ -45,7 +46,8 @@ public:
     /// Returns the account \p username, or all accounts by name if it is empty.
     Result<QList<AccountSummary>> summaries(const QString &username = {});
     /// Revokes the device or API token whose Credential::id is \p id.
-    Result<void> revokeCredential(const QString &id);
+    /// \returns the affected tokens; see SessionRepository::revokeCredential().
+    Result<QList<Credential>> revokeCredential(const QString &id);
     /// Revokes all devices and API tokens of \p username, or of all accounts if it is empty. Returns their
     /// number.
     Result<int> revokeAllCredentials(const QString &username = {});

@@ -7,6 +7,8 @@
 namespace daybook::server {
 namespace {
 
+constexpr qint64 scopeLimitFactor = 10;
+
 /// Returns a problem if the Daybook-Account header is invalid, names an account other than that of \p actor,
 /// or is missing although required.
 std::optional<Problem> checkAccount(const ServerRequest &request, const Actor &actor,
@@ -43,9 +45,11 @@ Authenticator::Authenticator(const Clock &clock, SessionLifetimes lifetimes, int
     : m_clock(clock),
       m_lifetimes(lifetimes)
 {
-    if (requestsPerMinute > 0)
-        m_rateLimiter.emplace(requestsPerMinute,
-                              std::chrono::microseconds(std::chrono::minutes(1)) / requestsPerMinute);
+    if (requestsPerMinute <= 0)
+        return;
+    const auto interval = std::chrono::microseconds(std::chrono::minutes(1)) / requestsPerMinute;
+    m_credentialLimiter.emplace(requestsPerMinute, interval);
+    m_scopeLimiter.emplace(requestsPerMinute * scopeLimitFactor, interval / scopeLimitFactor);
 }
 
 TransactionalHandler Authenticator::withAuth(const ServerRequest &request, AccessRule rule,
@@ -80,23 +84,32 @@ TransactionalHandler Authenticator::withAuthAndRateLimit(const ServerRequest &re
                                                          ActorHandler handler)
 {
     return withAuth(request, rule,
-                    [this, handler = std::move(handler)](Transaction &transaction, const Actor &actor) {
-                        const auto rejection = checkRateLimit(transaction, actor);
+                    [this, rule, handler = std::move(handler)](Transaction &transaction, const Actor &actor) {
+                        const auto rejection = checkRateLimit(transaction, actor, rule.budget);
                         return rejection ? *rejection : handler(transaction, actor);
                     });
 }
 
 std::optional<ServerResponse> Authenticator::checkRateLimit(const Transaction &transaction,
-                                                            const Actor &actor)
+                                                            const Actor &actor, RequestBudget budget)
 {
     // If the previous commit is in doubt, that attempt has already counted the request.
-    if (!m_rateLimiter || transaction.isPreviousCommitInDoubt())
+    if (!m_credentialLimiter || transaction.isPreviousCommitInDoubt())
         return std::nullopt;
-    const std::chrono::seconds retryAfter =
-        m_rateLimiter->tryAcquire(QByteArray::number(actor.id), m_clock.steady());
-    if (retryAfter == std::chrono::seconds::zero())
-        return std::nullopt;
-    return rateLimitedResponse(QStringLiteral("This account has exceeded its request limit."), retryAfter);
+    const Milliseconds now = m_clock.steady();
+    const QByteArray scopeKey = QByteArray::number(actor.id) + accessScopeName(actor.scope).toLatin1() +
+                                QByteArray::number(static_cast<int>(budget));
+    const QByteArray credentialKey = scopeKey + actor.credentialId.toLatin1();
+    // A rejected request counts toward neither limit. Otherwise, one credential could exhaust the shared
+    // limit.
+    const std::lock_guard lock(m_limiterMutex);
+    if (const auto delay = m_credentialLimiter->retryAfter(credentialKey, now); delay.count() > 0)
+        return rateLimitedResponse(QStringLiteral("This device or API token has exceeded its request limit."),
+                                   delay);
+    if (const auto delay = m_scopeLimiter->tryAcquire(scopeKey, now); delay.count() > 0)
+        return rateLimitedResponse(QStringLiteral("This account has exceeded its request limit."), delay);
+    m_credentialLimiter->tryAcquire(credentialKey, now);
+    return std::nullopt;
 }
 
 } // namespace daybook::server

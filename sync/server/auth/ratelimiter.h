@@ -14,7 +14,7 @@ namespace daybook::server {
 class RateLimiter
 {
 public:
-    RateLimiter(int burst, std::chrono::microseconds interval) : m_burst(burst), m_interval(interval) {}
+    RateLimiter(qint64 burst, std::chrono::microseconds interval) : m_burst(burst), m_interval(interval) {}
 
     /// Counts a request for \p key and returns zero. If the key is over its limit, returns the time until the
     /// next request is allowed instead. \p now must be monotonic.
@@ -28,7 +28,7 @@ private:
     std::chrono::seconds delayAt(std::chrono::microseconds refilledAt, Milliseconds now) const;
     void evictIdleKeys(Milliseconds now);
 
-    const int m_burst;
+    const qint64 m_burst;
     const std::chrono::microseconds m_interval;
     std::mutex m_mutex;
     /// For each key, the time at which the full burst is available again.

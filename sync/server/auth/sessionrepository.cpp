@@ -65,7 +65,7 @@ Decoded<Actor> SessionRepository::authenticate(const ServerRequest &request)
     {
         Rows rows = m_transaction.execute(
             "SELECT session_id, number, access_expires_at, first_used_at, actor_id, account_id, username,"
-            " display_name, disabled, scope, name, time_zone, last_used_at FROM token_pairs"
+            " display_name, disabled, scope, name, time_zone, last_used_at, public_id FROM token_pairs"
             " JOIN sessions USING (session_id) JOIN accounts USING (actor_id)"
             " WHERE access_hash = ? AND (scope <> 'device' OR last_used_at >= ?)",
             {tokenHash(token), idleCutoff()});
@@ -79,7 +79,8 @@ Decoded<Actor> SessionRepository::authenticate(const ServerRequest &request)
                  .isDisabled = rows.flag(8),
                  .scope = rows.required(accessScopeFromName(rows.text(9))),
                  .sessionName = rows.text(10),
-                 .timeZone = rows.text(11)};
+                 .timeZone = rows.text(11),
+                 .credentialId = rows.text(13)};
         number = rows.integer(1);
         needsWrite =
             rows.isNull(3) || m_now - fromEpochMilliseconds(rows.integer(12)) >=
@@ -128,7 +129,12 @@ Decoded<NewApiToken> SessionRepository::createApiToken(const Actor &actor, const
             {{pointer, QStringLiteral("would exceed the limit of %1 tokens; revoke a token first")
                            .arg(maxApiTokens)}});
 
-    const Credential credential{newCredentialId(), request.name, request.scope, m_now};
+    const Credential credential{.id = newCredentialId(),
+                                .name = request.name,
+                                .scope = request.scope,
+                                .createdAt = m_now,
+                                .deviceId = actor.credentialId,
+                                .deviceName = actor.sessionName};
     const qint64 sessionId = insertSession(actor.id, credential, request.timeZone);
     const QString secret = apiTokenPrefix + newToken();
     // The refresh token is discarded, so that an API token cannot be exchanged for another token.
@@ -138,15 +144,15 @@ Decoded<NewApiToken> SessionRepository::createApiToken(const Actor &actor, const
 
 qint64 SessionRepository::insertSession(qint64 actorId, const Credential &credential, const QString &timeZone)
 {
-    Rows rows =
-        m_transaction.execute("INSERT INTO sessions (actor_id, public_id, name, scope, time_zone, created_at)"
-                              " VALUES (?, ?, ?, ?, ?, ?) RETURNING session_id",
-                              {actorId, credential.id, credential.name, accessScopeName(credential.scope),
-                               timeZone, toEpochMilliseconds(m_now)});
+    Rows rows = m_transaction.execute(
+        "INSERT INTO sessions (actor_id, public_id, name, scope, time_zone, created_at,"
+        " device_id, device_name) VALUES (?, ?, ?, ?, ?, ?, ?, ?) RETURNING session_id",
+        {actorId, credential.id, credential.name, accessScopeName(credential.scope), timeZone,
+         toEpochMilliseconds(m_now), credential.deviceId, credential.deviceName});
     return rows.next() ? rows.integer(0) : 0;
 }
 
-/// Serializes the creation of API tokens with revokeAll(), which would miss an uncommitted token.
+/// Serializes the creation of API tokens with their revocation, which would miss an uncommitted token.
 void SessionRepository::lockAccount(qint64 actorId)
 {
     m_transaction.lock("SELECT 1 FROM accounts WHERE actor_id = ? FOR NO KEY UPDATE", {actorId});
@@ -164,10 +170,11 @@ Decoded<SessionResource> SessionRepository::refresh(const QString &refreshToken)
                        {tokenHash(refreshToken)});
     qint64 sessionId = 0;
     qint64 number = 0;
+    QString deviceId;
     AccountResource account;
     {
         Rows rows = m_transaction.execute(
-            "SELECT session_id, number, account_id, username, display_name FROM token_pairs"
+            "SELECT session_id, number, account_id, username, display_name, public_id FROM token_pairs"
             " JOIN sessions USING (session_id) JOIN accounts USING (actor_id)"
             " WHERE refresh_hash = ? AND last_used_at >= ?",
             {tokenHash(refreshToken), idleCutoff()});
@@ -178,6 +185,7 @@ Decoded<SessionResource> SessionRepository::refresh(const QString &refreshToken)
         sessionId = rows.integer(0);
         number = rows.integer(1);
         account = {rows.text(2), rows.text(3), rows.text(4)};
+        deviceId = rows.text(5);
     }
     const NewestPairs newest = newestPairs(sessionId);
     if (number == newest.current || (number == newest.previous && deleteIfUnused(sessionId, newest.current)))
@@ -185,7 +193,7 @@ Decoded<SessionResource> SessionRepository::refresh(const QString &refreshToken)
     if (number == newest.previous && m_now - newest.currentUsedAt.value_or(m_now) <= refreshGracePeriod)
         return invalidToken;
     logRefreshTokenReuse();
-    revoke(sessionId);
+    revokeCredential(deviceId);
     return invalidToken;
 }
 
@@ -194,21 +202,28 @@ Decoded<SessionResource> SessionRepository::refresh(const QString &refreshToken)
 void SessionRepository::revokeIfPairWasPurged(const QString &refreshToken)
 {
     const qint64 number = refreshToken.section(u'.', 1, 1).toLongLong();
-    if (number > 0 &&
-        m_transaction
-            .execute("DELETE FROM sessions WHERE family_hash = ? AND ? < (SELECT min(number) FROM token_pairs"
-                     " WHERE token_pairs.session_id = sessions.session_id)",
-                     {tokenHash(familyOf(refreshToken)), number})
-            .hasAffectedRows())
-        logRefreshTokenReuse();
+    if (number <= 0)
+        return;
+    QString deviceId;
+    {
+        Rows rows = m_transaction.execute(
+            "SELECT public_id FROM sessions WHERE family_hash = ? AND ? < (SELECT min(number)"
+            " FROM token_pairs WHERE token_pairs.session_id = sessions.session_id)",
+            {tokenHash(familyOf(refreshToken)), number});
+        if (!rows.next())
+            return;
+        deviceId = rows.text(0);
+    }
+    logRefreshTokenReuse();
+    revokeCredential(deviceId);
 }
 
 QList<Credential> SessionRepository::list(qint64 actorId, qint64 currentSessionId)
 {
     QList<Credential> credentials;
     Rows rows = m_transaction.execute(
-        "SELECT public_id, name, scope, created_at, last_used_at, session_id FROM sessions"
-        " WHERE actor_id = ? AND (scope <> 'device' OR last_used_at >= ?)"
+        "SELECT public_id, name, scope, created_at, last_used_at, session_id, device_id, device_name"
+        " FROM sessions WHERE actor_id = ? AND (scope <> 'device' OR last_used_at >= ?)"
         " ORDER BY last_used_at DESC, session_id DESC",
         {actorId, idleCutoff()});
     while (rows.next())
@@ -219,7 +234,9 @@ QList<Credential> SessionRepository::list(qint64 actorId, qint64 currentSessionI
                             .lastUsedAt = rows.integer(4) == 0
                                               ? std::nullopt
                                               : std::optional(fromEpochMilliseconds(rows.integer(4))),
-                            .isCurrent = rows.integer(5) == currentSessionId});
+                            .isCurrent = rows.integer(5) == currentSessionId,
+                            .deviceId = rows.text(6),
+                            .deviceName = rows.text(7)});
     return credentials;
 }
 
@@ -244,15 +261,38 @@ void SessionRepository::revoke(qint64 sessionId)
     m_transaction.execute("DELETE FROM sessions WHERE session_id = ?", {sessionId});
 }
 
-bool SessionRepository::revokeCredential(const QString &id)
+std::optional<QList<Credential>> SessionRepository::revokeCredential(const QString &id)
 {
-    return m_transaction.execute("DELETE FROM sessions WHERE public_id = ?", {id}).hasAffectedRows();
+    qint64 actorId = 0;
+    {
+        Rows rows =
+            m_transaction.execute("DELETE FROM sessions WHERE public_id = ? RETURNING actor_id, scope", {id});
+        if (!rows.next())
+            return std::nullopt;
+        if (accessScopeFromName(rows.text(1)) != AccessScope::Device)
+            return QList<Credential>();
+        actorId = rows.integer(0);
+    }
+    lockAccount(actorId);
+    const QList<Credential> tokens = tokensAffectedBySignOut(list(actorId), id);
+    revokeReadOnly(tokens);
+    return tokens;
 }
 
-void SessionRepository::revokeOtherDevices(const Actor &actor)
+QList<Credential> SessionRepository::revokeAfterPasswordChange(qint64 actorId, qint64 currentSessionId)
 {
     m_transaction.execute("DELETE FROM sessions WHERE actor_id = ? AND scope = 'device' AND session_id <> ?",
-                          {actor.id, actor.sessionId});
+                          {actorId, currentSessionId});
+    const QList<Credential> tokens = tokensAffectedByPasswordChange(list(actorId, currentSessionId));
+    revokeReadOnly(tokens);
+    return tokens;
+}
+
+void SessionRepository::revokeReadOnly(const QList<Credential> &tokens)
+{
+    for (const Credential &token : tokens)
+        if (token.scope == AccessScope::ReadOnly)
+            m_transaction.execute("DELETE FROM sessions WHERE public_id = ?", {token.id});
 }
 
 int SessionRepository::revokeAll(qint64 actorId)

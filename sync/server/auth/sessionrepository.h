@@ -15,8 +15,9 @@ struct Actor
     AccountResource account;
     bool isDisabled = false; ///< the operator has disabled the account
     AccessScope scope = AccessScope::Device;
-    QString sessionName = {}; ///< the name of the device or the API token
-    QString timeZone = {};    ///< see ApiTokenRequest::timeZone
+    QString sessionName = {};  ///< the name of the device or the API token
+    QString timeZone = {};     ///< see ApiTokenRequest::timeZone
+    QString credentialId = {}; ///< see Credential::id; unlike `sessionId`, it is never reused
 };
 
 /// Returns the bearer token, or an empty string unless \p request has exactly one.
@@ -49,17 +50,22 @@ public:
     /// if the session of \p actor has just been revoked.
     Decoded<NewApiToken> createApiToken(const Actor &actor, const ApiTokenRequest &request);
     /// Exchanges \p refreshToken for a new pair, as specified in protocol.md. Reuse of an old refresh token
-    /// revokes the session.
+    /// revokes the session like revokeCredential().
     Decoded<SessionResource> refresh(const QString &refreshToken);
 
     /// Returns the devices and API tokens of \p actorId, most recently used first.
     QList<Credential> list(qint64 actorId, qint64 currentSessionId = 0);
 
+    /// Ends a session at the request of its own device. API tokens stay valid.
     void revoke(qint64 sessionId);
-    /// Revokes the device or API token whose Credential::id is \p id. Returns false if there is none.
-    bool revokeCredential(const QString &id);
-    /// Revokes the sessions of the other devices of \p actor. API tokens stay valid.
-    void revokeOtherDevices(const Actor &actor);
+    /// Revokes the device or API token whose Credential::id is \p id. For a device, also revokes the
+    /// read-only tokens among tokensAffectedBySignOut().
+    /// \returns the affected tokens of both scopes, or no value if \p id does not exist.
+    std::optional<QList<Credential>> revokeCredential(const QString &id);
+    /// Revokes the devices of \p actorId other than \p currentSessionId, and the read-only tokens among
+    /// tokensAffectedByPasswordChange(). The caller must have locked the account.
+    /// \returns the affected tokens of both scopes.
+    QList<Credential> revokeAfterPasswordChange(qint64 actorId, qint64 currentSessionId = 0);
     /// Revokes all devices and API tokens of \p actorId, and returns their number.
     int revokeAll(qint64 actorId);
     /// Deletes the sessions that have exceeded SessionLifetimes::idle.
@@ -81,6 +87,7 @@ private:
     NewestPairs newestPairs(qint64 sessionId);
     SessionResource addPair(qint64 sessionId, const QString &family, qint64 number,
                             const AccountResource &account);
+    void revokeReadOnly(const QList<Credential> &tokens);
     void revokeIfPairWasPurged(const QString &refreshToken);
     void recordActivity(qint64 sessionId);
     bool recordFirstUse(qint64 sessionId, qint64 number);

@@ -173,6 +173,14 @@ constexpr const char *v7Credentials[] = {
     "CREATE INDEX records_by_collection ON records (actor_id, collection) WHERE length(server_id) = 0",
 };
 
+// Upgrades the schema of Daybook 1.0.
+constexpr const char *v8Release2[] = {
+    // The public_id and the name of the device that created an API token, or empty if unknown. There is no
+    // foreign key, because a token can outlive the session of its device.
+    "ALTER TABLE sessions ADD COLUMN device_id TEXT NOT NULL DEFAULT ''",
+    "ALTER TABLE sessions ADD COLUMN device_name TEXT NOT NULL DEFAULT ''",
+};
+
 /// Earlier versions have the tables that legacytables.h converts. A new database never gets them.
 constexpr int firstRecordsVersion = 5;
 
@@ -180,7 +188,7 @@ using Migration = std::span<const char *const>;
 /// The migration at index n upgrades version n to n + 1.
 const std::array migrations = {Migration(v1Initial),        Migration(v2Outbox),  Migration(v3LowestVersion),
                                Migration(v4AccountRemoval), Migration(v5Records), Migration(v6History),
-                               Migration(v7Credentials)};
+                               Migration(v7Credentials),    Migration(v8Release2)};
 
 bool applyMigration(Database &database, Migration migration)
 {

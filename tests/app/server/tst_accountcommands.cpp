@@ -86,6 +86,25 @@ private Q_SLOTS:
         QCOMPARE(actual.join(u' '), statuses);
     }
 
+    void namesAffectedTokens_data()
+    {
+        QTest::addColumn<QString>("command");
+        QTest::newRow("password reset") << u"account passwd --username ann"_s;
+        QTest::newRow("sign-out") << u"session revoke DEVICE"_s;
+    }
+
+    void namesAffectedTokens()
+    {
+        QFETCH(QString, command);
+        const auto request = jsonRequest("POST", "/v1/tokens", encodeApiTokenRequest({u"sensor"_s}));
+        const Credential sensor =
+            decodeNewApiToken(m_fixture->send(authenticated(request, m_ann)).body).value().credential;
+        QCOMPARE(run(command.replace("DEVICE"_L1, sensor.deviceId), "another secret\n"), 0);
+        QVERIFY(m_output.contains("Revoked the read-only token 'scale <U+001B>[2J'"_L1));
+        QVERIFY(m_output.contains("session revoke "_L1 + sensor.id));
+        QCOMPARE(run("session revoke "_L1 + sensor.id), 0);
+    }
+
     void addNamesDatabaseAndAcceptsCrlf()
     {
         QCOMPARE(run(u"account add --username carl"_s, "a long secret\r\n"), 0);

@@ -222,14 +222,14 @@ private Q_SLOTS:
                      i <= 50 ? 201 : 422);
     }
 
-    void onlyOperatorResetRevokesTokens()
+    void addOnlyTokenSurvivesPasswordChanges()
     {
         QCOMPARE(send("PUT", path::password, encodePasswordChange({u"a long secret"_s, u"another secret"_s}))
                      .status,
                  204);
         QCOMPARE(post("k1", weight).status, 201);
         QVERIFY(m_fixture->service().changePassword(u"ann"_s, u"a third secret"_s));
-        QCOMPARE(post("k2", weight).status, 401);
+        QCOMPARE(post("k2", weight).status, 201);
     }
 
 private:

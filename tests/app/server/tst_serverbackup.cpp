@@ -148,7 +148,7 @@ private Q_SLOTS:
     {
         m_database = m_folder->filePath(u"older.sqlite"_s);
         QVERIFY(createVersion4Database(m_database));
-        const QString snapshot = m_database + ".before-schema-7"_L1;
+        const QString snapshot = m_database + ".before-schema-8"_L1;
         QCOMPARE(runQuietly({u"account"_s, u"list"_s}), 1); // An older server may be running.
         QVERIFY(QDir().mkdir(snapshot));                    // The snapshot cannot replace a folder.
         QCOMPARE(runQuietly({u"restored"_s}), 1);

@@ -73,7 +73,7 @@ private Q_SLOTS:
         QCOMPARE(devices->topLevelItem(1)->text(2), timeText(m_clock.now() - 48h, m_clock.now()));
         const QTreeWidgetItem *token = childNamed<QTreeWidget>(dialog, "tokenList")->topLevelItem(0);
         QCOMPARE(token->text(1), CredentialsDialog::tr("Read-only"));
-        QCOMPARE(token->text(3), CredentialsDialog::tr("Never"));
+        QCOMPARE(token->text(4), CredentialsDialog::tr("Never"));
     }
 
     void signsOutOnlyOtherDevicesAfterConfirmation()

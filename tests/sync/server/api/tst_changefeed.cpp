@@ -409,7 +409,7 @@ void TestChangeFeed::manyLongPollsDoNotBlockOtherAccounts()
     m_service->runSteps({step});
     const ServerRequest longPollRequest =
         changesRequest(QStringLiteral("wait=30&cursor=") + fetchPage({}).nextCursor);
-    std::vector<std::future<ServerResponse>> longPolls(64 + 1);
+    std::vector<std::future<ServerResponse>> longPolls(32 + 1);
     for (auto &longPoll : longPolls)
         longPoll = m_service->sendAsync(longPollRequest);
     auto rejectedLongPoll = longPolls.end();
