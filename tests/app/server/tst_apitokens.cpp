@@ -46,7 +46,7 @@ private Q_SLOTS:
         QTest::newRow("token revocation") << u"phone"_s;
     }
 
-    /// Each name stands for a read-only token. The add-only token from the same source must stay valid.
+    /// Creates a read-only and an add-only token on each device. The add-only tokens must stay valid.
     void revokesAffectedReadOnlyTokens()
     {
         const auto createBoth = [this](const TestAccount &device, const QString &name) {
