@@ -62,6 +62,9 @@ void AccountController::updateLocalEntryCount()
 
 void AccountController::connectSignIn()
 {
+    connect(&m_window, &MainWindow::signUpRequested, this, [this] { m_isSignUp = true; });
+    connect(&m_window, &MainWindow::signInRequested, this, [this] { m_isSignUp = false; });
+    connect(&m_window, &MainWindow::serverChangeRequested, this, [this] { m_isSignUp = false; });
     connect(&m_window, &MainWindow::signInRequested, &m_sessions, &SessionController::signIn);
     connect(&m_window, &MainWindow::signUpRequested, &m_sessions, &SessionController::signUp);
     connect(&m_window, &MainWindow::signInCanceled, &m_sessions, &SessionController::cancelSignIn);
@@ -78,7 +81,7 @@ void AccountController::connectSignIn()
             [this](const AccountError &error) { m_window.signInFailed(toFormError(error)); });
     connect(&m_sessions, &SessionController::signedIn, this, [this] {
         m_window.signedIn();
-        promptAboutLocalData();
+        promptAboutLocalData(m_isSignUp);
     });
     connect(&m_sessions, &SessionController::accountAdded, this, &AccountController::offerToReplaceAccounts);
     connect(&m_window, &MainWindow::serverChangeRequested, &m_sessions, &SessionController::changeServer);
@@ -147,12 +150,12 @@ void AccountController::handleSignOutError(const Error &error)
 
 /// Offers to move new local entries into the account, and warns if an earlier account with the same username
 /// and server left entries. Called once after each sign-in.
-void AccountController::promptAboutLocalData()
+void AccountController::promptAboutLocalData(bool isNewAccount)
 {
     if (account().isLocalOnly())
         return;
     if (m_localEntryCount > m_preferences.declinedLocalEntryCount())
-        m_window.askAboutLocalEntries(m_localEntryCount);
+        m_window.askAboutLocalEntries(m_localEntryCount, isNewAccount);
     for (const SignedOutAccountSummary &summary : std::as_const(m_signedOutAccounts)) {
         if (summary.isReplaced && !summary.transferCommand.isEmpty())
             m_window.showOrphanedAccountWarning(summary);

@@ -59,7 +59,7 @@ private:
     void connectLocalEntries();
     void signOutAndDiscard(AccountId id, const QList<Record> &unsynced, bool isExported);
     void handleSignOutError(const Error &error);
-    void promptAboutLocalData();
+    void promptAboutLocalData(bool isNewAccount = false);
     void offerToReplaceAccounts(AccountId previous);
     void warnAboutPreviousAddress();
     void moveLocalEntries(std::optional<AccountId> onlySource = {});
@@ -73,6 +73,7 @@ private:
     DataRemovalController m_removal;
     qint64 m_localEntryCount = 0;
     bool m_hasReplacedEntries = false;
+    bool m_isSignUp = false; ///< The latest request of the sign-in dialog creates an account.
     QList<SignedOutAccountSummary> m_signedOutAccounts; ///< Updated together with the local entry count.
 };
 

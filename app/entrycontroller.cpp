@@ -63,6 +63,7 @@ void EntryController::connectCommands()
     connect(&m_window, &MainWindow::addEntryRequested, this, &EntryController::addEntry);
     connect(&m_window, &MainWindow::editEntryRequested, this, &EntryController::editEntry);
     connect(&m_window, &MainWindow::resolveRequested, this, &EntryController::resolveConflict);
+    connect(&m_window, &MainWindow::resolveAllRequested, this, &EntryController::resolveAllConflicts);
     connect(&m_window, &MainWindow::deleteEntriesRequested, this, &EntryController::deleteEntries);
     connect(&m_window, &MainWindow::moveEntriesRequested, this, &EntryController::moveEntries);
     connect(&m_window, &MainWindow::labelChangeRequested, this,
@@ -142,6 +143,14 @@ void EntryController::resolveConflict(const ConflictResolution &resolution)
         return;
     }
     m_window.conflictResolved(resolution.id);
+}
+
+void EntryController::resolveAllConflicts(KeptVersion kept)
+{
+    applyEdit(m_session->viewState().entryCounts.conflicts, [kept](EntryStore &target) -> Result<void> {
+        TRY(target.resolveAllConflicts(kept));
+        return {};
+    });
 }
 
 void EntryController::deleteEntries(const QList<RecordId> &ids)

@@ -63,6 +63,7 @@ private:
     void addEntry(const EntryFields &fields);
     void editEntry(const RecordEdit &edit);
     void resolveConflict(const ConflictResolution &resolution);
+    void resolveAllConflicts(KeptVersion kept);
     void deleteEntries(const QList<RecordId> &ids);
     void moveEntries(const QList<RecordId> &ids, const Tracker &target);
     void retryEntry(const RecordId &id);

@@ -645,7 +645,8 @@ void ArgumentParser::addSyncCommands()
     addOption(command, "--cause", "CODE", "Only changes with this error code", m_arguments.filter.errorCode)
         ->needs(all);
 
-    addEntryId(addCommand("resend", runResend, "Queue the local state of an entry as a new change", {"3f2a"}))
+    addEntryId(addCommand("resend", runResend, "Queue the local state of an entry as a new change", {"3f2a"},
+                          "In a conflict, this chooses the local version and overwrites the server version."))
         ->required();
 
     command = addCommand("discard", runDiscard, "Discard the unsynced changes of an entry",
@@ -657,10 +658,12 @@ void ArgumentParser::addSyncCommands()
         addOption(command, "--cause", "CODE", "The error code", m_arguments.filter.errorCode, parseNonEmpty)
             ->needs(all));
 
-    command = addCommand("resolve", runResolve, "Resolve a conflict", {"3f2a --keep theirs"},
+    command = addCommand("resolve", runResolve, "Resolve one conflict or all conflicts",
+                         {"3f2a --keep theirs", "--all --keep mine"},
                          "'mine' is the local version and 'theirs' is the server version. 'both' keeps\n"
                          "them as separate entries. Run 'daybook-cli show' to compare them.");
-    addEntryId(command)->required();
+    entryId = addEntryId(command);
+    command->add_flag("--all", m_arguments.all, "Resolve all conflicts")->excludes(entryId);
     addChoiceOption(command, "--keep", "VERSION", "The version to keep", m_arguments.keptVersion,
                     Choices<KeptVersion>{{"mine", KeptVersion::Local},
                                          {"theirs", KeptVersion::Remote},

@@ -7,6 +7,7 @@
 #include "models/io/importtypes.h"
 #include "sync/core/credential.h"
 #include "sync/inspection/fault.h"
+#include "sync/record/conflict.h"
 #include "sync/record/operation.h"
 
 #include <QStringList>
@@ -17,9 +18,6 @@ struct CommandContext;
 
 /// Runs one command. The caller prints a returned error and derives the exit status from it.
 using CommandHandler = Result<ExitCode> (*)(const CommandContext &);
-
-/// The version that `resolve` keeps.
-enum class KeptVersion { Local, Remote, Both };
 
 /// The validated command line. Each command reads only the members that its options set.
 struct Arguments

@@ -14,6 +14,7 @@ namespace {
 constexpr int defaultListLimit = 50;
 constexpr int listPageSize = 1000;
 constexpr int meterPageSize = 64;
+constexpr auto keepBothHint = "Only entries can be kept twice. Use --keep with mine or theirs."_L1;
 
 /// Returns the records of all trackers and settings.
 Result<QList<Record>> otherRecords(const EntryStore &store)
@@ -273,6 +274,20 @@ Result<ExitCode> discardAllRejected(const CommandContext &context)
     return ExitCode::Success;
 }
 
+Result<ExitCode> resolveAllConflicts(const CommandContext &context)
+{
+    TRY_ASSIGN(const auto store, context.openStore());
+    const auto resolved = store->resolveAllConflicts(context.arguments.keptVersion);
+    context.notifyDataChanged(); // Earlier batches are saved even after an error.
+    TRY(resolved);
+    TRY_ASSIGN(const RecordCounts counts, store->recordCounts());
+    QString text = u"resolved: %1, remaining: %2\n"_s.arg(*resolved).arg(counts.conflicts);
+    if (counts.conflicts > 0 && context.arguments.keptVersion == KeptVersion::Both)
+        text += QString(keepBothHint) + u'\n';
+    context.console.printResult({{u"resolved"_s, *resolved}, {u"remaining"_s, counts.conflicts}}, text);
+    return counts.conflicts > 0 ? ExitCode::NeedsAttention : ExitCode::Success;
+}
+
 } // namespace
 
 Result<ExitCode> runAdd(const CommandContext &context)
@@ -365,18 +380,20 @@ Result<ExitCode> runRetry(const CommandContext &context)
 
 Result<ExitCode> runResolve(const CommandContext &context)
 {
+    if (context.arguments.all)
+        return resolveAllConflicts(context);
+    if (context.arguments.entryId.isEmpty())
+        return Error{ErrorKind::InvalidArgument, u"Specify an ENTRY-ID or --all."_s};
     const KeptVersion kept = context.arguments.keptVersion;
     return mutateRecord(context, [kept](EntryStore &store, const RecordId &id) -> Result<void> {
         TRY_ASSIGN(const RecordDetails details, store.details(id));
         const auto conflict = findConflict(details);
         if (!conflict)
             return Error{ErrorKind::Stale, u"The entry is not in conflict."_s};
-        if (kept == KeptVersion::Both && conflict->collection.name != entryCollection().name)
-            return Error{ErrorKind::InvalidArgument,
-                         u"Only entries can be kept twice. Use --keep with mine or theirs."_s};
-        return store.resolveConflict({id, conflict->serverVersion,
-                                      kept == KeptVersion::Local ? conflict->local : conflict->remote,
-                                      kept == KeptVersion::Both ? conflict->local : std::nullopt});
+        const auto resolution = makeResolution(*conflict, kept);
+        if (!resolution)
+            return Error{ErrorKind::InvalidArgument, keepBothHint};
+        return store.resolveConflict(*resolution);
     });
 }
 

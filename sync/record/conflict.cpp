@@ -23,4 +23,13 @@ std::optional<RecordConflict> findConflict(const RecordDetails &details)
     return conflict;
 }
 
+std::optional<ConflictResolution> makeResolution(const RecordConflict &conflict, KeptVersion kept)
+{
+    if (kept == KeptVersion::Both && conflict.collection.mergeCreates)
+        return {};
+    return ConflictResolution{conflict.id, conflict.serverVersion,
+                              kept == KeptVersion::Local ? conflict.local : conflict.remote,
+                              kept == KeptVersion::Both ? conflict.local : std::nullopt};
+}
+
 } // namespace daybook

@@ -33,4 +33,17 @@ struct ConflictResolution
     bool operator==(const ConflictResolution &) const = default;
 };
 
+/// Specifies the side of a conflict that the user keeps.
+enum class KeptVersion {
+    Local,
+    Remote,
+    Both, ///< the record takes the server state, and the local state, unless deleted, becomes a new record
+};
+
+/// Returns the resolution of \p conflict that keeps the version \p kept.
+///
+/// Returns no value for KeptVersion::Both if the collection has Collection::mergeCreates, because a record
+/// with a natural key cannot exist twice.
+std::optional<ConflictResolution> makeResolution(const RecordConflict &conflict, KeptVersion kept);
+
 } // namespace daybook

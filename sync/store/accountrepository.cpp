@@ -125,6 +125,11 @@ Result<Account> AccountRepository::signIn(Transaction &, const Account &account)
                selectAccount(m_connection,
                              QLatin1StringView("WHERE server_origin = ? AND server_account_id = ?"),
                              account.serverOrigin, account.serverAccountId));
+    // If a replaced account returns, it must download the records that were transferred out of it.
+    TRY(execute(m_connection,
+                QStringLiteral("UPDATE accounts SET change_cursor = '' WHERE account_id = ? "
+                               "AND ? || account_id IN (SELECT key FROM meta)"),
+                stored.id, replacedAccountKeyPrefix));
     TRY(execute(m_connection, QStringLiteral("DELETE FROM meta WHERE key IN (? || ?, ? || ?, ? || ?)"),
                 pendingRevocationKeyPrefix, stored.id, replacedAccountKeyPrefix, stored.id,
                 pendingRemovalKeyPrefix, stored.id));
@@ -361,9 +366,6 @@ Result<void> AccountRepository::markReplaced(Transaction &, AccountId source, Ac
 
 Result<void> AccountRepository::setReplacement(AccountId source, AccountId target)
 {
-    // If the source signs in again after all, it must download the transferred records again.
-    TRY(execute(m_connection, QStringLiteral("UPDATE accounts SET change_cursor = '' WHERE account_id = ?"),
-                source));
     return execute(m_connection, QStringLiteral("INSERT OR REPLACE INTO meta VALUES (? || ?, ?)"),
                    replacedAccountKeyPrefix, source, QString::number(target.key()));
 }

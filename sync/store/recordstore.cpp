@@ -160,6 +160,50 @@ Result<void> RecordStore::resolveConflict(const ConflictResolution &resolution)
     return {};
 }
 
+Result<qint64> RecordStore::resolveAllConflicts(KeptVersion kept)
+{
+    using Ids = QList<RecordId>;
+    struct Changes
+    {
+        Ids resolved;
+        Ids copies;
+    };
+    const auto resolveBatch = [&](Transaction &transaction, const Ids &batch) -> Result<Changes> {
+        Changes changes;
+        for (const RecordId &id : batch) {
+            // Read under the write lock, because a pull or another process may have ended the conflict.
+            TRY_ASSIGN(const auto stored, d->context->records.find(id));
+            TRY_ASSIGN(const auto head, d->context->queue.head(id));
+            const auto conflict =
+                stored && head ? findConflict({*stored, {OperationDetails{*head, {}}}}) : std::nullopt;
+            const auto resolution = conflict ? makeResolution(*conflict, kept) : std::nullopt;
+            if (!resolution)
+                continue;
+            const RecordId copyId = d->context->newRecordId();
+            TRY(d->writer.resolveConflict(transaction, *resolution, copyId));
+            changes.resolved += id;
+            if (resolution->duplicate)
+                changes.copies += copyId;
+        }
+        return changes;
+    };
+    TRY_ASSIGN(const auto ids, d->context->records.idsInState(SyncState::Conflict));
+    Changes total;
+    const auto result = inBatches(
+        *d->context->connection, ids, resolveBatch,
+        [&total](const Ids &, const Changes &changes) {
+            total.resolved += changes.resolved;
+            total.copies += changes.copies;
+        },
+        d->shouldContinue);
+    if (!total.resolved.isEmpty()) {
+        takeUndoHistory(); // See resolveConflict().
+        notifyChanged(total.resolved + total.copies);
+    }
+    TRY(result);
+    return total.resolved.size();
+}
+
 Result<void> RecordStore::retryChange(const RecordId &id)
 {
     return save(id, [&](Transaction &transaction) { return d->failedOperations.retry(transaction, id); });
@@ -183,7 +227,7 @@ template<typename Work>
 Result<qint64> RecordStore::forEachRejected(const QString &errorCode, const Work &work)
 {
     using Ids = QList<RecordId>;
-    TRY_ASSIGN(const auto rejected, d->context->records.needingAttentionFor(errorCode));
+    TRY_ASSIGN(const auto rejected, d->context->records.idsInState(SyncState::NeedsAttention, errorCode));
     const auto changeBatch = [&](Transaction &transaction, const Ids &batch) -> Result<Ids> {
         Ids changed;
         for (const RecordId &id : batch) {

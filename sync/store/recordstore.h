@@ -47,7 +47,8 @@ public:
     /// Nothing is written on failure.
     Result<RecordId> create(const QString &collection, const Fields &fields);
     /// Applies \p edit. If the record's last operation is unsent, the edit is coalesced with it; otherwise a
-    /// new operation is queued. An edit that changes nothing queues nothing.
+    /// new operation is queued. An edit that changes nothing queues nothing. If the record is in conflict,
+    /// only the local side changes; this also applies to remove(), apply() and undo().
     ///
     /// Fails with NotFound if the record has been deleted.
     Result<void> update(const RecordEdit &edit);
@@ -74,6 +75,11 @@ public:
     /// Fails with Stale if the conflict no longer exists or the server version has changed since it was
     /// displayed.
     Result<void> resolveConflict(const ConflictResolution &resolution);
+    /// Resolves the conflicts of all collections like resolveConflict(), and returns their number. Skips a
+    /// conflict if makeResolution() has no resolution for \p kept.
+    ///
+    /// Works in batches, so some conflicts may have been resolved when an error is returned.
+    Result<qint64> resolveAllConflicts(KeptVersion kept);
 
     /// Makes the record's rejected or backing-off operation pending again.
     ///

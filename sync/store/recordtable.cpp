@@ -111,15 +111,16 @@ Result<QList<Record>> RecordTable::all(const Collection &collection) const
         [&source](const Statement &row) { return source.readRecord(row); }, m_account);
 }
 
-Result<QList<RecordId>> RecordTable::needingAttentionFor(const QString &errorCode) const
+Result<QList<RecordId>> RecordTable::idsInState(SyncState state,
+                                                const std::optional<QString> &errorCode) const
 {
     QList<RecordId> ids;
     for (const CollectionTable &source : m_tables) {
         TRY_ASSIGN(const auto matches,
                    selectAll(m_connection,
                              u"SELECT local_id FROM %1 WHERE account_id = ? AND sync_state BETWEEN 1 AND 6 "
-                             "AND sync_state = ? AND sync_error = ?"_s.arg(source.name()),
-                             readRecordId, m_account, SyncState::NeedsAttention, errorCode));
+                             "AND sync_state = ? AND sync_error = ifnull(?, sync_error)"_s.arg(source.name()),
+                             readRecordId, m_account, state, errorCode));
         ids += matches;
     }
     return ids;

@@ -245,6 +245,30 @@ private Q_SLOTS:
         WAIT_VERIFY(!banner->isVisible());
     }
 
+    void movesLocalEntriesByDefaultOnlyToNewAccount()
+    {
+        const auto prompt = [this] { return driver().dialog<QMessageBox>("localEntriesMessageBox"); };
+        driver().signOut();
+        driver().addEntry(u"72"_s);
+        driver().signIn(m_server->url(), ana, password);
+        QVERIFY(prompt());
+        QCOMPARE(prompt()->buttonRole(prompt()->defaultButton()), QMessageBox::RejectRole);
+        driver().signOut();
+
+        driver().trigger("signInAction");
+        SignInDialog *dialog = driver().dialog<SignInDialog>();
+        WindowDriver::click(*dialog, "signUpCheckBox");
+        childNamed<QLineEdit>(*dialog, "usernameEdit")->setText(u"bob"_s);
+        for (const char *name : {"passwordEdit", "confirmationEdit"})
+            childNamed<QLineEdit>(*dialog, name)->setText(password);
+        childNamed<QAbstractButton>(*dialog, "keepInFileCheckBox")->setChecked(true);
+        dialog->submit();
+        WAIT_VERIFY(prompt());
+        QCOMPARE(prompt()->buttonRole(prompt()->defaultButton()), QMessageBox::AcceptRole);
+        QTest::keyClick(prompt(), Qt::Key_Return);
+        WAIT_COMPARE(m_application->sessions().session()->store().entries({}, {}, 10)->size(), 1);
+    }
+
     void signUpShowsReasonAtField_data()
     {
         QTest::addColumn<QString>("username");

@@ -86,12 +86,12 @@ public:
                driver().showsText(statusSummary(state).section(u'\n', 0, 0));
     }
 
-    /// Selects the only conflicting entry and opens its dialog through the menu action.
-    ConflictDialog *openConflictDialog()
+    /// Selects the first of \p count conflicting entries and opens its dialog through the menu action.
+    ConflictDialog *openConflictDialog(int count = 1)
     {
         driver().trigger("conflictsAction");
         auto &table = *window().findChild<EntryTableView *>();
-        if (!QTest::qWaitFor([&] { return table.model()->rowCount() == 1; }, longTimeoutMs))
+        if (!QTest::qWaitFor([&] { return table.model()->rowCount() == count; }, longTimeoutMs))
             return nullptr;
         table.selectRowInPlace(0);
         if (!QTest::qWaitFor([this] { return driver().action("resolveConflictAction").isEnabled(); },
@@ -130,6 +130,8 @@ private Q_SLOTS:
     void conflictResolutionReachesBothClients();
     void deletionConflictResolutionReachesBothClients_data();
     void deletionConflictResolutionReachesBothClients();
+    void oneChoiceResolvesAllConflicts_data() { conflictResolutionReachesBothClients_data(); }
+    void oneChoiceResolvesAllConflicts();
     void conflictDialogShowsConcurrentChange();
     void undoRestoresDeletedEntryOnBothClients();
     void undoPreservesRemoteEdit();
@@ -229,6 +231,34 @@ void TestTwoClients::conflictResolutionReachesBothClients()
     QVERIFY(waitForConvergence(id, entry));
     QTRY_COMPARE_WITH_TIMEOUT(m_home->store().entries({}, {}, 10)->size(), entries, longTimeoutMs);
     QCOMPARE(m_work->store().entries({}, {}, 10)->size(), entries);
+}
+
+void TestTwoClients::oneChoiceResolvesAllConflicts()
+{
+    QFETCH(QString, choice);
+    QFETCH(QString, entry);
+    QFETCH(int, entries);
+    m_home->add(72);
+    m_home->add(72);
+    WAIT_COMPARE(m_work->store().entries({}, {}, 10)->size(), 2);
+    const QList<Entry> originals = *m_work->store().entries({}, {}, 10);
+    m_work->workOffline(true);
+    for (const Entry &original : originals) {
+        m_work->edit(original.id, 73);
+        m_home->edit(original.id, 74, QStringLiteral("home"));
+    }
+    WAIT_VERIFY(m_home->isSynced());
+    m_work->workOffline(false);
+    const QPointer<ConflictDialog> dialog = m_work->openConflictDialog(2);
+    QVERIFY(dialog);
+    WAIT_VERIFY(childNamed<QAbstractButton>(*dialog, "applyToAllCheckBox")->isVisible());
+    WindowDriver::click(*dialog, "applyToAllCheckBox");
+    WindowDriver::click(*dialog, qPrintable(choice));
+    WindowDriver::click(*dialog, "saveButton");
+    WAIT_VERIFY(!dialog);
+    for (const Entry &original : originals)
+        QVERIFY(waitForConvergence(original.id, entry));
+    WAIT_COMPARE(m_home->store().entries({}, {}, 10)->size(), 2 * entries);
 }
 
 void TestTwoClients::deletionConflictResolutionReachesBothClients_data()

@@ -60,12 +60,12 @@ bool startAndSignIn(ServerProcess &server, const Installation &device)
 }
 
 /// Adds one entry for each value from \p first to \p last.
-bool addValues(const Installation &device, int first, int last)
+bool addValues(const Installation &device, int first, int last, const QStringList &importOptions = {})
 {
     QByteArray csv = "time,value\n";
     for (int value = first; value <= last; ++value)
         csv += "2026-05-01T09:00:00Z," + QByteArray::number(value) + '\n';
-    return device.runCli({u"import"_s, u"-"_s}, csv).exitCode == 0;
+    return device.runCli(QStringList{u"import"_s, u"-"_s} + importOptions, csv).exitCode == 0;
 }
 
 int syncOn(const Installation &device) { return device.runCli({u"sync"_s}).exitCode; }
@@ -97,6 +97,14 @@ QByteArrayList storedEntries(const PostgresqlServer &postgresql, const QString &
                " ORDER BY record_id"_s,
                database)
         .split('\n');
+}
+
+/// Restores the server from the file `backup`, and signs the client and \p laptop in again.
+bool restoreServer(SystemFixture &system, const Installation &laptop)
+{
+    return system.server.terminate() == 0 &&
+           system.server.run({u"restore"_s, system.path(u"backup"_s)}) == 0 && system.server.start() &&
+           system.signInOn(system.client) && system.signInOn(laptop);
 }
 
 } // namespace
@@ -136,6 +144,122 @@ private Q_SLOTS:
         QCOMPARE(syncOn(desktop), 0);
         QCOMPARE(syncOn(laptop), 0);
         QCOMPARE(show(laptop, id)["value"_L1], 250);
+    }
+
+    void conflictSurvivesOtherCommands_data()
+    {
+        QTest::addColumn<QString>("command");
+        QTest::addColumn<bool>("succeeds");
+        QTest::newRow("edit") << "edit ID --note again" << true;
+        QTest::newRow("delete") << "delete ID" << true;
+        QTest::newRow("bulk edit") << "tracker merge Old New" << true;
+        QTest::newRow("import") << "import export.json" << true;
+        QTest::newRow("restore") << "restore device-backup" << false;
+        QTest::newRow("retry") << "retry ID" << false;
+    }
+
+    void conflictSurvivesOtherCommands()
+    {
+        QFETCH(const QString, command);
+        SystemFixture system;
+        const Installation &desktop = system.client;
+        const Installation laptop(system.path(u"laptop"_s));
+        QVERIFY(system.isReady());
+        const QString id =
+            QString::fromLatin1(system.add(u"70"_s, {u"--tracker"_s, u"Old"_s}).output.trimmed());
+        const auto run = [&](const Installation &device, const QString &line) {
+            QStringList arguments = line.split(u' ').replaceInStrings(u"ID"_s, id);
+            for (const QString &file : {u"export.json"_s, u"device-backup"_s})
+                arguments.replaceInStrings(file, system.path(file));
+            return device.runCli(arguments).exitCode == 0;
+        };
+        QVERIFY(run(desktop, u"add 1 --tracker New"_s) && run(desktop, u"sync"_s));
+        QVERIFY(run(desktop, u"export export.json"_s) && run(desktop, u"backup device-backup"_s));
+        QCOMPARE(system.server.run({u"backup"_s, system.path(u"backup"_s)}), 0);
+        QVERIFY(run(desktop, u"edit ID --note first"_s) && run(desktop, u"sync"_s));
+        QVERIFY(restoreServer(system, laptop));
+        QVERIFY(run(laptop, u"sync"_s) && run(laptop, u"edit ID --value 99"_s) && run(laptop, u"sync"_s));
+        QCOMPARE(syncOn(desktop), needsAttentionExitCode);
+
+        QTEST(run(desktop, command), "succeeds");
+        QCOMPARE(syncOn(desktop), needsAttentionExitCode);
+        QCOMPARE(system.syncState(id), u"conflict"_s);
+        QCOMPARE(system.serverEntries().value(id), (SystemFixture::ServerEntry{99'000, 2, false}));
+        QVERIFY(run(desktop, u"verify"_s));
+    }
+
+    void resolvesAllConflictsOfLostMerge_data()
+    {
+        QTest::addColumn<QString>("kept");
+        QTest::addColumn<int>("oldCount");
+        QTest::addColumn<int>("newCount");
+        QTest::addColumn<int>("remaining");
+        QTest::newRow("mine") << "mine" << 0 << 61 << 0;
+        QTest::newRow("theirs") << "theirs" << 60 << 1 << 0;
+        QTest::newRow("both") << "both" << 60 << 61 << 1; // A tracker cannot be kept twice.
+    }
+
+    /// The 60 entries need more than one transaction.
+    void resolvesAllConflictsOfLostMerge()
+    {
+        QFETCH(const QString, kept);
+        QFETCH(const int, remaining);
+        SystemFixture system;
+        const Installation &desktop = system.client;
+        const Installation laptop(system.path(u"laptop"_s));
+        QVERIFY(system.isReady() && system.signInOn(laptop));
+        QCOMPARE(system.server.run({u"backup"_s, system.path(u"backup"_s)}), 0);
+        QCOMPARE(desktop.runCli({u"tracker"_s, u"add"_s, u"Old"_s}).exitCode, 0);
+        QVERIFY(addValues(desktop, 1, 60, {u"--tracker"_s, u"Old"_s}));
+        QCOMPARE(system.add(u"100"_s, {u"--tracker"_s, u"New"_s}).exitCode, 0);
+        QCOMPARE(syncOn(desktop), 0);
+        QCOMPARE(syncOn(laptop), 0);
+        QCOMPARE(desktop.runCli({u"tracker"_s, u"merge"_s, u"Old"_s, u"New"_s}).exitCode, 0);
+        QCOMPARE(syncOn(desktop), 0);
+        QVERIFY(restoreServer(system, laptop));
+        QCOMPARE(syncOn(laptop), 0);
+        QCOMPARE(syncOn(desktop), needsAttentionExitCode);
+
+        const ProcessResult result =
+            desktop.runCli({u"resolve"_s, u"--all"_s, u"--keep"_s, kept, u"--json"_s});
+        QCOMPARE(result.exitCode, remaining > 0 ? needsAttentionExitCode : 0);
+        QCOMPARE(result.json().value("resolved"_L1).toInt(), 61 - remaining);
+        QCOMPARE(result.json().value("remaining"_L1).toInt(), remaining);
+        QCOMPARE(syncOn(desktop), result.exitCode);
+        QCOMPARE(syncOn(laptop), 0);
+        const auto count = [&laptop](const QString &tracker) {
+            const ProcessResult list =
+                laptop.runCli({u"list"_s, u"--all"_s, u"--tracker"_s, tracker, u"--json"_s});
+            return static_cast<int>(list.json().value("entries"_L1).toArray().size());
+        };
+        QTEST(count(u"Old"_s), "oldCount");
+        QTEST(count(u"New"_s), "newCount");
+        QCOMPARE(desktop.runCli({u"verify"_s}).exitCode, 0);
+    }
+
+    void downloadsAdoptedEntriesIfLostDatabaseReturns()
+    {
+        SystemFixture system;
+        const Installation &device = system.client;
+        QVERIFY(system.isReady() && addValues(device, 1, 3));
+        QCOMPARE(syncOn(device), 0);
+        const QByteArrayList entries = syncedEntries(device);
+        QCOMPARE(system.server.run({u"backup"_s, system.path(u"backup"_s)}), 0);
+        QCOMPARE(system.server.terminate(), 0);
+        QVERIFY(QFile::remove(system.path(u"server.sqlite"_s)));
+        QVERIFY(startAndSignIn(system.server, device));
+        QCOMPARE(device.runCli({u"adopt"_s}).exitCode, 0);
+        QCOMPARE(syncOn(device), 0);
+        QCOMPARE(syncedEntries(device), entries);
+
+        QCOMPARE(system.server.terminate(), 0);
+        QVERIFY(overwriteFile(system.path(u"server.sqlite"_s), fileContents(system.path(u"backup"_s))));
+        QVERIFY(system.server.start());
+        QCOMPARE(device.runCli({u"sign-out"_s}).exitCode, 0);
+        QVERIFY(system.signInOn(device));
+        QCOMPARE(syncOn(device), 0);
+        QCOMPARE(syncedEntries(device), entries);
+        QCOMPARE(device.runCli({u"verify"_s}).exitCode, 0);
     }
 
     /// The second device uses the lost change number again, and then moves its entry past that number.

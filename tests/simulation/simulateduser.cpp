@@ -142,14 +142,6 @@ bool SimulatedUser::perform(const ActionInfo &info, const Action &action, const 
     return true;
 }
 
-/// An edit or a deletion does not resolve such a conflict, because the user does not see the server's side.
-bool SimulatedUser::isConflictWithMergeBase(const RecordId &id)
-{
-    const std::optional<Record> record = findRecord(store(), id);
-    return record && record->sync.state == SyncState::Conflict &&
-           findConflict(unwrap(store().details(id)))->base;
-}
-
 /// Records this device as the last writer. A write to another device's record counts as a concurrent edit.
 void SimulatedUser::recordWriter(ExpectedRecord &expected)
 {
@@ -220,25 +212,16 @@ bool SimulatedUser::save(const Editor &editor)
     const Fields base = withLatestTypes(collection, edit.base);
     const auto record = store().record(id);
     const Fields visible = record ? visibleFields(*record).value_or(base) : base;
-    MergeResult mergeResult =
+    const MergeResult mergeResult =
         mergeFields(collection, base, withLatestTypes(collection, edit.fields), visible);
     if (!mergeResult.isConflictFree())
         expectedRecords()[id].isConcurrentlyEdited = true;
-    // An edit overrides a conflict that has no merge base, except in the fields that the device does not
-    // know.
-    if (record && record->sync.state == SyncState::Conflict && mergeResult.fields != visible) {
-        const auto conflict = findConflict(unwrap(store().details(id)));
-        if (!conflict->base && conflict->remote)
-            mergeResult.fields = collection.withUnknownFields(mergeResult.fields,
-                                                              withLatestTypes(collection, *conflict->remote));
-    }
     if (randomInt(2) == 0) {
         edit.base = describedFields(collection, edit.base);
         edit.fields = describedFields(collection, edit.fields);
     }
     return perform({id, mergeResult.fields, false, false},
-                   [&](RecordStore &recordStore) { return recordStore.update(edit); },
-                   {base, !isConflictWithMergeBase(id)});
+                   [&](RecordStore &recordStore) { return recordStore.update(edit); }, {base, false});
 }
 
 bool SimulatedUser::remove()
@@ -246,7 +229,7 @@ bool SimulatedUser::remove()
     const auto id = randomRecord();
     if (!id ||
         !perform({*id, {}, false, false}, [&](RecordStore &recordStore) { return recordStore.remove({*id}); },
-                 {{}, !isConflictWithMergeBase(*id)}))
+                 {.showsConflict = false}))
         return false;
     if (visibleFields(store(), *id))
         m_trace.fail(QStringLiteral("a deleted record is still visible"));

@@ -55,7 +55,6 @@ private:
     };
 
     bool perform(const ActionInfo &info, const Action &action, const RecoveryChecker::View &view = {});
-    bool isConflictWithMergeBase(const RecordId &id);
     void recordWriter(ExpectedRecord &expected);
     bool isAtRecordLimit();
     bool add();

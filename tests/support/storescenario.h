@@ -22,7 +22,7 @@ public:
 private:
     /// Plays a user action: edit, delete, undelete, undo, redo, retry, discard or resend.
     ///
-    /// "mine", "theirs" and "both" resolve a conflict. "undo!" and "redo!" are expected to fail with Stale.
+    /// "mine", "theirs" and "both" resolve a conflict. A step that ends in "!" must fail with Stale.
     bool playUserStep(const QString &step)
     {
         EntryStore &store = *m_fixture.store;
@@ -52,6 +52,8 @@ private:
             return isStale(store.undo());
         else if (step == QLatin1String("redo!"))
             return isStale(store.redo());
+        else if (step == QLatin1String("retry!"))
+            return isStale(store.retryChange(m_id));
         else
             return false;
         return true;

@@ -17,8 +17,8 @@ using Side = ConflictGrid::Side;
 namespace {
 
 /// The grid scrolls if the dialog would not fit into its parent window. Both heights are in lines of text.
-constexpr int gridLinesInSmallWindow = 11;
-constexpr int linesAroundGrid = 24;
+constexpr int gridLinesInSmallWindow = 9;
+constexpr int linesAroundGrid = 27;
 
 } // namespace
 
@@ -40,7 +40,9 @@ ConflictDialog::ConflictDialog(const RecordConflict &conflict, TrackerList track
     for (QPushButton *button : {ui->keepLocalButton, ui->keepServerButton, ui->keepBothButton})
         keepButtonLayout->addWidget(button);
     updateConflict();
+    setConflictCount(1);
 
+    connect(ui->applyToAllCheckBox, &QCheckBox::toggled, this, &ConflictDialog::updateControls);
     connect(ui->keepLocalButton, &QPushButton::clicked, this, [this] { ui->grid->selectAll(Side::Local); });
     connect(ui->keepServerButton, &QPushButton::clicked, this, [this] { ui->grid->selectAll(Side::Server); });
     connect(ui->keepBothButton, &QPushButton::clicked, this, &ConflictDialog::setKeepBoth);
@@ -61,7 +63,10 @@ void ConflictDialog::updateConflict()
     const bool isDeletedOnServer = isEntry && !m_conflict.remote;
     for (const auto &side : {m_conflict.local, m_conflict.remote, m_conflict.base})
         if (side) {
-            ui->headlineLabel->setText(headlineText(m_conflict.collection, *side, m_trackers, locale()));
+            QString headline = headlineText(m_conflict.collection, *side, m_trackers, locale());
+            if (isEntry)
+                headline += u'\n' + recordedAtText(m_conflict.collection, *side, locale());
+            ui->headlineLabel->setText(headline);
             break;
         }
     if (isDeletedLocally) {
@@ -109,6 +114,15 @@ void ConflictDialog::setConflict(const std::optional<RecordConflict> &conflict)
     showError(tr("A version has changed again. Review your selection before saving."));
 }
 
+void ConflictDialog::setConflictCount(qint64 count)
+{
+    ui->applyToAllCheckBox->setText(tr("&Apply to all %Ln conflict(s)", nullptr, static_cast<int>(count)));
+    ui->applyToAllCheckBox->setVisible(count > 1);
+    if (count <= 1)
+        ui->applyToAllCheckBox->setChecked(false);
+    updateGridHeight();
+}
+
 /// Returns false for trackers and settings, whose ids derive from their keys and so cannot be duplicated.
 bool ConflictDialog::canKeepBoth() const
 {
@@ -137,10 +151,35 @@ void ConflictDialog::updateControls()
     ui->keepServerButton->setChecked(!keepsBoth && ui->grid->isAllSelected(Side::Server));
     ui->grid->setDisabled(m_isResolved);
     ui->keepButtonBar->setDisabled(m_isResolved);
-    ui->buttonBox->button(QDialogButtonBox::Save)
-        ->setEnabled(!m_isResolved && (keepsBoth || ui->grid->isComplete()));
+    ui->applyToAllCheckBox->setDisabled(m_isResolved);
+    const bool isComplete = keptVersion() || (ui->grid->isComplete() && !ui->applyToAllCheckBox->isChecked());
+    ui->buttonBox->button(QDialogButtonBox::Save)->setEnabled(!m_isResolved && isComplete);
     ui->outcomeLabel->setText(outcomeText());
     updateGridHeight();
+}
+
+/// Returns no value if the selection is incomplete or combines fields from both sides.
+std::optional<KeptVersion> ConflictDialog::keptVersion() const
+{
+    if (ui->keepBothButton->isChecked())
+        return KeptVersion::Both;
+    const bool keepsLocal = ui->grid->isAllSelected(Side::Local);
+    if (keepsLocal == ui->grid->isAllSelected(Side::Server))
+        return {};
+    return keepsLocal ? KeptVersion::Local : KeptVersion::Remote;
+}
+
+QString ConflictDialog::outcomeForAllText() const
+{
+    const std::optional<KeptVersion> kept = keptVersion();
+    if (kept == KeptVersion::Local)
+        return tr("The local version will be kept in every conflict, even if it is a deletion.");
+    if (kept == KeptVersion::Remote)
+        return tr("The server version will be kept in every conflict, even if it is a deletion.");
+    if (kept == KeptVersion::Both)
+        return tr(
+            "Both versions of every entry will be kept. Conflicts of trackers and settings will remain.");
+    return tr("To resolve all conflicts, select the same version in each row.");
 }
 
 /// Describes the result of saving the current selection.
@@ -148,6 +187,8 @@ QString ConflictDialog::outcomeText() const
 {
     if (m_isResolved)
         return {};
+    if (ui->applyToAllCheckBox->isChecked())
+        return outcomeForAllText();
     if (ui->keepBothButton->isChecked())
         return tr("The server version will be kept, and your version will be saved as a new entry.");
     if (!ui->grid->isComplete())
@@ -164,11 +205,15 @@ QString ConflictDialog::outcomeText() const
 void ConflictDialog::submit()
 {
     ui->errorMessage->clear();
-    if (ui->keepBothButton->isChecked())
-        Q_EMIT resolveRequested(
-            {m_conflict.id, m_conflict.serverVersion, m_conflict.remote, m_conflict.local});
-    else
+    const std::optional<KeptVersion> kept = keptVersion();
+    if (kept && ui->applyToAllCheckBox->isChecked()) {
+        accept();
+        Q_EMIT resolveAllRequested(*kept);
+    } else if (kept == KeptVersion::Both) {
+        Q_EMIT resolveRequested(*makeResolution(m_conflict, *kept));
+    } else {
         Q_EMIT resolveRequested({m_conflict.id, m_conflict.serverVersion, ui->grid->selectedFields(), {}});
+    }
 }
 
 void ConflictDialog::updateGridHeight()

@@ -31,10 +31,15 @@ public:
     /// Updates the versions and keeps the user's selection. If \p conflict is empty or belongs to another
     /// record, the conflict counts as resolved and the controls are disabled.
     void setConflict(const std::optional<RecordConflict> &conflict);
+    /// Sets the number of conflicts in the account. If there are several, the user can apply the choice to
+    /// all.
+    void setConflictCount(qint64 count);
     void showError(const QString &text);
 
 Q_SIGNALS:
     void resolveRequested(const daybook::ConflictResolution &resolution);
+    /// Requests to keep the version \p kept in all conflicts. The dialog has already closed.
+    void resolveAllRequested(daybook::KeptVersion kept);
 
 protected:
     void showEvent(QShowEvent *event) override;
@@ -46,6 +51,8 @@ private:
     void setKeepBoth(bool enabled);
     void updateControls();
     void updateGridHeight();
+    std::optional<KeptVersion> keptVersion() const;
+    QString outcomeForAllText() const;
     QString outcomeText() const;
     void submit();
 

@@ -112,7 +112,7 @@ void DialogController::askAboutCertificate(const ServerCertificate &certificate)
     openMessageBox(box);
 }
 
-void DialogController::askAboutLocalEntries(const Account &account, qint64 count, bool isUserInitiated,
+void DialogController::askAboutLocalEntries(const Account &account, qint64 count, bool movesByDefault,
                                             bool hasReplacedEntries)
 {
     const QString text = tr("Move %Ln local entry(s) to the account “%1”?", nullptr, static_cast<int>(count))
@@ -127,14 +127,13 @@ void DialogController::askAboutLocalEntries(const Account &account, qint64 count
                "again.") +
             QLatin1String("\n\n"));
     box->setInformativeText(explanation);
-    // Unless the user requested it, the box can open while the user is typing. The buttons therefore have no
-    // mnemonics, and in that case the default button postpones the decision.
+    // The box can open while the user is typing, so the buttons have no mnemonics.
     auto *moveButton = box->addButton(tr("Move to Account"), QMessageBox::AcceptRole);
     auto *keepButton = box->addButton(tr("Keep Separate"), QMessageBox::DestructiveRole);
     auto *laterButton = box->addButton(tr("Decide Later"), QMessageBox::RejectRole);
     connect(moveButton, &QPushButton::clicked, this, &DialogController::moveLocalEntriesRequested);
     connect(keepButton, &QPushButton::clicked, this, &DialogController::keepLocalEntriesRequested);
-    box->setDefaultButton(isUserInitiated ? moveButton : laterButton);
+    box->setDefaultButton(movesByDefault ? moveButton : laterButton);
     box->setEscapeButton(laterButton);
     box->setObjectName(QStringLiteral("localEntriesMessageBox"));
     openMessageBox(box);

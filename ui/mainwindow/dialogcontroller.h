@@ -57,8 +57,8 @@ public:
     /// is retried.
     void askAboutCertificate(const ServerCertificate &certificate);
     /// Asks whether to move \p count local entries to \p account. Moving is the default button only if
-    /// \p isUserInitiated is true.
-    void askAboutLocalEntries(const Account &account, qint64 count, bool isUserInitiated,
+    /// \p movesByDefault is true.
+    void askAboutLocalEntries(const Account &account, qint64 count, bool movesByDefault,
                               bool hasReplacedEntries = false);
     /// Closes all dialogs except the sign-in dialog, without emitting their requests.
     void dismissAll();

@@ -168,6 +168,8 @@ void MainWindow::setViewState(const ViewState &viewState)
     dismissOutdatedConfirmation();
     if (SignOutDialog *dialog = m_dialogs->signOutDialog())
         dialog->setViewState(viewState);
+    if (ConflictDialog *dialog = m_dialogs->conflictDialog())
+        dialog->setConflictCount(viewState.entryCounts.conflicts);
 }
 
 void MainWindow::setTrackers(const TrackerList &trackers)
@@ -233,9 +235,9 @@ void MainWindow::setLastAccount(const Account &account)
         dialog->setLastAccount(account);
 }
 
-void MainWindow::askAboutLocalEntries(qint64 count)
+void MainWindow::askAboutLocalEntries(qint64 count, bool isNewAccount)
 {
-    m_dialogs->askAboutLocalEntries(m_viewState.account, count, false, m_viewState.hasReplacedEntries);
+    m_dialogs->askAboutLocalEntries(m_viewState.account, count, isNewAccount, m_viewState.hasReplacedEntries);
 }
 
 void MainWindow::askAboutReplacedAccount(const SignedOutAccountSummary &summary)
@@ -710,7 +712,12 @@ void MainWindow::openConflictDialog(const RecordConflict &conflict)
 {
     if (m_dialogs->conflictDialog())
         return;
-    const ConflictDialog *dialog = m_dialogs->openConflict(conflict);
+    ConflictDialog *dialog = m_dialogs->openConflict(conflict);
+    dialog->setConflictCount(m_viewState.entryCounts.conflicts);
+    connect(dialog, &ConflictDialog::resolveAllRequested, this, [this](KeptVersion kept) {
+        m_message->clear();
+        Q_EMIT resolveAllRequested(kept);
+    });
     connect(dialog, &ConflictDialog::resolveRequested, this, [this](const ConflictResolution &resolution) {
         m_pendingRequest = PendingRequest::Resolve;
         Q_EMIT resolveRequested(resolution);

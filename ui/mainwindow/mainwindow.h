@@ -87,8 +87,9 @@ public:
     void setSignedOutAccounts(const QList<SignedOutAccountSummary> &accounts);
     /// Passes the most recently used account to the open sign-in dialog.
     void setLastAccount(const Account &account);
-    /// Asks whether to move \p count local entries to the account that has just signed in.
-    void askAboutLocalEntries(qint64 count);
+    /// Asks whether to move \p count local entries to the account that has just signed in. If the user
+    /// has just created the account, \p isNewAccount makes moving the default.
+    void askAboutLocalEntries(qint64 count, bool isNewAccount = false);
     /// Asks whether to upload the entries of the previous account, which the current account may replace.
     void askAboutReplacedAccount(const SignedOutAccountSummary &summary);
     /// Warns that this device has entries of a signed-out account with the username of the current account.
@@ -150,6 +151,7 @@ Q_SIGNALS:
     void addEntryRequested(const daybook::EntryFields &fields);
     void editEntryRequested(const daybook::RecordEdit &edit);
     void resolveRequested(const daybook::ConflictResolution &resolution);
+    void resolveAllRequested(daybook::KeptVersion kept);
     void deleteEntriesRequested(const QList<daybook::RecordId> &ids);
     void retryRequested(const daybook::RecordId &id);
     void discardRequested(const daybook::RecordId &id); ///< Already confirmed by the user.

@@ -227,9 +227,6 @@ QString errorText(const Error &error)
         return invalidArgumentText(error);
     case ErrorKind::NotFound: return ErrorText::tr("The entry no longer exists.");
     case ErrorKind::Stale:
-        if (error.code == QLatin1StringView("IN_CONFLICT"))
-            return ErrorText::tr(
-                "This action cannot be undone while the entry has a conflict. Resolve the conflict first.");
         if (error.code == QLatin1StringView("SOME_CHANGED_SINCE"))
             return ErrorText::tr("The action was undone, except for entries that have changed since.");
         if (!error.code.isEmpty()) // The undo would overwrite a later change.

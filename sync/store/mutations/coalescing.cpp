@@ -76,9 +76,9 @@ CoalescingPlan planForFailedHead(const Mutation &mutation, const std::optional<S
         head.mayExistOnServer && head.base && !pending.hasConflict() && !mutation.isDeletion();
     if (isSatisfiedBy(mutation, *server) && !isUpload)
         return noOperationPlan(Supersedes::AllOperations);
-    if (overridesConflict(mutation, pending))
+    if (mutation.resolvesConflict)
         return changePlan(mutation, Supersedes::AllOperations, server->version, server->fields);
-    if (head.base) // Keep the merge base, so that an unresolved conflict is merged or reported again.
+    if (head.base) // Keep the merge base, so that a remote change is merged or reported as a conflict.
         return replacementPlan(pending.operations, mutation, Supersedes::AllOperations);
     // The first operation is a create, and another device has sent the record first.
     if (mutation.isDeletion())
@@ -172,18 +172,12 @@ bool canSupersedeHead(const Mutation &mutation, const PendingOperations &pending
     const Operation &head = pending.operations.first();
     switch (head.state) {
     case OperationState::PermanentFailed: return !pending.mayHaveArrived;
-    case OperationState::Conflict: return true;
     case OperationState::Pending:
     case OperationState::RetryWaiting:
         return !pending.mayHaveArrived &&
                (pending.isServerTooOld() || (mutation.isUndo && !isUnsent(head) && !head.mayExistOnServer));
     default: return false;
     }
-}
-
-bool overridesConflict(const Mutation &mutation, const PendingOperations &pending)
-{
-    return pending.hasConflict() && (mutation.resolvesConflict || !pending.head()->base);
 }
 
 bool cancelsLastOperation(const Mutation &mutation, const std::optional<ServerState> &server,
@@ -210,7 +204,11 @@ CoalescingPlan coalesce(const Mutation &mutation, const std::optional<ServerStat
     if (mutation.revertsImport && operations.last().yieldsToServer && !pending.mayHaveArrived &&
         operations.last().state != OperationState::Sending)
         return noOperationPlan(Supersedes::AllOperations);
-    const bool mayKeepHead = mutation.isUndo || !(pending.isRejected() || pending.hasConflict());
+    // If both sides of a conflict become equal, the user has nothing to choose.
+    const bool matchesServer = server ? isSatisfiedBy(mutation, *server) : mutation.isDeletion();
+    if (pending.hasConflict() && (mutation.resolvesConflict || matchesServer))
+        return planForFailedHead(mutation, server, pending);
+    const bool mayKeepHead = mutation.isUndo || !pending.isRejected();
     if (mayKeepHead && cancelsLastOperation(mutation, server, pending))
         return noOperationPlan(Supersedes::LastOperation);
     if (canSupersedeHead(mutation, pending))

@@ -20,7 +20,7 @@ struct Mutation
     Fields base;                       ///< the values that the user saw before the change
     std::optional<qint64> baseVersion; ///< the server version of base, if any
     bool isUndo = false;               ///< restores an earlier state, even if that is rejected or in conflict
-    bool resolvesConflict = false;     ///< may overwrite the server's side of a conflict
+    bool resolvesConflict = false;     ///< the user has chosen this state to end a conflict
     QStringList unseenFields = {};     ///< would overwrite remote values that the user has not seen
     bool revertsImport = false;        ///< a deletion that undoes the import of the record
 
@@ -102,14 +102,10 @@ std::optional<Fields> stateWithout(const Operation &canceled, const std::optiona
 
 /// Returns true if \p mutation may supersede the record's first operation.
 ///
-/// This requires a conflict, or an operation that cannot have been executed and that the server rejected or
-/// does not support yet. An undo may also supersede an operation whose attempts certainly did not reach the
-/// server.
+/// This requires an operation that cannot have been executed and that the server rejected or does not support
+/// yet. An undo may also supersede an operation whose attempts certainly did not reach the server. Returns
+/// false for a conflict, which needs a resolution.
 bool canSupersedeHead(const Mutation &mutation, const PendingOperations &pending);
-
-/// Returns true if \p mutation overwrites the server's side of a conflict. This applies to an explicit
-/// resolution, and to any mutation after a conflicting create, which has no merge base.
-bool overridesConflict(const Mutation &mutation, const PendingOperations &pending);
 
 /// Returns true if \p mutation restores the state before the last operation and that operation is unsent.
 bool cancelsLastOperation(const Mutation &mutation, const std::optional<ServerState> &server,

@@ -97,9 +97,8 @@ Result<MutationWriter::UndoableChange> MutationWriter::edit(Transaction &transac
     Mutation mutation{merged.fields, base, edit.baseVersion};
     mutation.unseenFields = remotelyWrittenFields(merged.conflicts, before, pending.head());
     TRY(write(transaction, before, mutation, pending));
-    return isUnchanged || pending.hasConflict()
-               ? UndoableChange()
-               : RecordChange{edit.id, before.fields, merged.fields, collection.name};
+    return isUnchanged ? UndoableChange()
+                       : RecordChange{edit.id, before.fields, merged.fields, collection.name};
 }
 
 Result<MutationWriter::UndoableChange> MutationWriter::remove(Transaction &transaction, const RecordId &id)
@@ -108,8 +107,7 @@ Result<MutationWriter::UndoableChange> MutationWriter::remove(Transaction &trans
     TRY_ASSIGN(const auto pending, pendingOperations(id));
     const Mutation mutation{std::nullopt, before.fields, serverVersion(before)};
     TRY(write(transaction, before, mutation, pending));
-    return pending.hasConflict() ? UndoableChange()
-                                 : RecordChange{id, before.fields, std::nullopt, before.collection.name};
+    return UndoableChange({id, before.fields, std::nullopt, before.collection.name});
 }
 
 Result<MutationWriter::UndoableChange> MutationWriter::apply(Transaction &transaction,
@@ -180,10 +178,10 @@ Result<void> MutationWriter::write(Transaction &transaction, const Record &befor
                                    const PendingOperations &pending)
 {
     // The user cannot see undescribed fields, so overriding the server's side must not change them.
-    if (mutation.fields && existsOnServer(before.server) && overridesConflict(mutation, pending))
+    if (mutation.fields && existsOnServer(before.server) && mutation.resolvesConflict)
         mutation.fields = before.collection.withUnknownFields(*mutation.fields, before.server->fields);
 
-    TRY(saveRevisions(transaction, before, mutation, pending));
+    TRY(saveRevisions(transaction, before, mutation));
     const bool localOnly = m_context.account.isLocalOnly();
     // The tombstone prevents another import from adding the record again.
     if (localOnly && mutation.isDeletion())
@@ -202,10 +200,10 @@ Result<void> MutationWriter::write(Transaction &transaction, const Record &befor
 /// Saves the overwritten local state. If the mutation resolves a conflict, also saves the server's side, so
 /// that the user can restore either.
 Result<void> MutationWriter::saveRevisions(Transaction &transaction, const Record &before,
-                                           const Mutation &mutation, const PendingOperations &pending)
+                                           const Mutation &mutation)
 {
     const Instant now = m_context.clock.now();
-    const bool isResolution = overridesConflict(mutation, pending);
+    const bool isResolution = mutation.resolvesConflict;
     if (isResolution && existsOnServer(before.server) && before.server->fields != mutation.fields) {
         const Record remote{before.collection, before.id, before.server->fields, false, before.server, {}};
         TRY(m_context.revisions.append(transaction, remote, RevisionReason::ConflictResolved, now));
@@ -229,12 +227,12 @@ Result<void> MutationWriter::enqueue(Transaction &transaction, const Record &bef
         operation = makeOperation(before.collection, *plan.operationType, before.id, mutation.fields,
                                   plan.baseVersion, plan.base, m_context.random, now);
     const bool replacesHead =
-        plan.supersedes == CoalescingPlan::Supersedes::AllOperations && !overridesConflict(mutation, pending);
+        plan.supersedes == CoalescingPlan::Supersedes::AllOperations && !mutation.resolvesConflict;
     if (operation && pending.head() != nullptr && (operation->type == OperationType::Create || replacesHead))
         operation->mayExistOnServer =
             pending.head()->mayExistOnServer || (operation->type == OperationType::Create && before.server);
     // A tombstone has no fields, so it is no merge base if another device restores the record first.
-    if (operation && overridesConflict(mutation, pending) && before.server && before.server->deleted)
+    if (operation && mutation.resolvesConflict && before.server && before.server->deleted)
         operation->mayExistOnServer = true;
     if (plan.supersedes == CoalescingPlan::Supersedes::AllOperations)
         return m_context.replaceOperations(transaction, before.id, operation ? &*operation : nullptr);

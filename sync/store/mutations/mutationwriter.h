@@ -30,8 +30,7 @@ class MutationWriter
 public:
     explicit MutationWriter(StoreContext &context) : m_context(context) {}
 
-    /// The change to record for undo. It is empty if nothing changed, or if the record was in conflict,
-    /// because undo could then overwrite the server's side.
+    /// The change to record for undo. It is empty if nothing changed.
     using UndoableChange = std::optional<RecordChange>;
     /// Inserts a new record and queues its create.
     Result<void> add(Transaction &transaction, const Collection &collection, const RecordId &id,
@@ -60,8 +59,7 @@ public:
 
 private:
     Result<Record> visibleRecord(const RecordId &id) const;
-    Result<void> saveRevisions(Transaction &transaction, const Record &before, const Mutation &mutation,
-                               const PendingOperations &pending);
+    Result<void> saveRevisions(Transaction &transaction, const Record &before, const Mutation &mutation);
     Result<void> enqueue(Transaction &transaction, const Record &before, const Mutation &mutation,
                          const PendingOperations &pending);
 

@@ -14,7 +14,7 @@ namespace {
 bool mayDeletionHaveArrived(const Mutation &mutation, const PendingOperations &pending)
 {
     const Operation &last = pending.operations.last();
-    return last.state != OperationState::Quarantined && !isUnsent(last) &&
+    return last.state != OperationState::Quarantined && !isUnsent(last) && !pending.hasConflict() &&
            !canSupersedeHead(mutation, pending);
 }
 
@@ -36,18 +36,10 @@ Mutation conflictingUndoMutation(const std::optional<Fields> &fields, const Reco
 
 } // namespace
 
-void UndoResult::operator+=(const UndoResult &other)
-{
-    changes += other.changes;
-    hasConflict = hasConflict || other.hasConflict;
-}
+void UndoResult::operator+=(const UndoResult &other) { changes += other.changes; }
 
 Result<void> UndoResult::toResult(qsizetype requestedCount) const
 {
-    if (changes.isEmpty() && hasConflict)
-        return Error{ErrorKind::Stale,
-                     QStringLiteral("the record is in conflict; resolve the conflict first"),
-                     QStringLiteral("IN_CONFLICT")};
     if (changes.isEmpty())
         return Error{ErrorKind::Stale, QStringLiteral("the record has been changed in the meantime"),
                      QStringLiteral("CHANGED_SINCE")};
@@ -100,26 +92,9 @@ Result<void> UndoWriter::revert(Transaction &transaction, MutationKind kind, con
     Mutation mutation =
         isChangedSince ? conflictingUndoMutation(restored, change, record) : undoMutation(restored, record);
     mutation.revertsImport = kind == MutationKind::Import && !restored && !isChangedSince;
-    if (pending.hasConflict() && !cancelsLastOperation(mutation, record.server, pending))
-        return acceptServerState(transaction, change, record, pending, result);
     TRY(m_writer.write(transaction, record, mutation, pending));
     result.changes.append({change.id, record.fields, restored, change.collection});
     return {};
-}
-
-/// Reverts a conflicting change by accepting the server state. If the record has further local changes or is
-/// deleted on the server, the user must resolve the conflict instead.
-Result<void> UndoWriter::acceptServerState(Transaction &transaction, const RecordChange &change,
-                                           const Record &record, const PendingOperations &pending,
-                                           UndoResult &result)
-{
-    result.hasConflict = !existsOnServer(record.server) || pending.operations.size() > 1 ||
-                         change.before != pending.head()->base;
-    if (result.hasConflict)
-        return {};
-    TRY(m_context.replaceOperations(transaction, change.id, nullptr));
-    result.changes.append({change.id, change.after, change.before, change.collection});
-    return m_context.updateSyncStatus(transaction, change.id, RevisionReason::Edited);
 }
 
 /// Restores a record whose deletion has not been acknowledged yet.
@@ -130,13 +105,9 @@ Result<void> UndoWriter::restoreDeleted(Transaction &transaction, const RecordCh
     if (!record.deleted || record.fields != *deletion.before || pending.operations.isEmpty())
         return {};
     const Mutation mutation = undoMutation(deletion.before, record);
-    if (!cancelsLastOperation(mutation, record.server, pending)) {
-        if (pending.hasConflict())
-            return acceptServerState(transaction, deletion, record, pending, result);
-        // If the first operation is rejected, MutationWriter::write() requests its cancellation.
-        if (mayDeletionHaveArrived(mutation, pending) && !pending.isRejected())
-            TRY(m_writer.requestCancel(transaction, pending.operations.last()));
-    }
+    // If the first operation is rejected, MutationWriter::write() requests its cancellation.
+    if (mayDeletionHaveArrived(mutation, pending) && !pending.isRejected())
+        TRY(m_writer.requestCancel(transaction, pending.operations.last()));
     TRY(m_writer.write(transaction, record, mutation, pending));
     result.changes.append({deletion.id, std::nullopt, deletion.before, deletion.collection});
     return {};

@@ -11,7 +11,6 @@ namespace daybook {
 struct UndoResult
 {
     QList<RecordChange> changes; ///< the inverse changes that were applied
-    bool hasConflict = false;    ///< a change was skipped because a conflict must be resolved first
 
     void operator+=(const UndoResult &other);
     /// Returns a Stale error unless all \p requestedCount changes were reverted.
@@ -36,8 +35,6 @@ public:
 private:
     Result<void> revert(Transaction &transaction, MutationKind kind, const RecordChange &change,
                         UndoResult &result);
-    Result<void> acceptServerState(Transaction &transaction, const RecordChange &change, const Record &record,
-                                   const PendingOperations &pending, UndoResult &result);
     Result<void> restoreDeleted(Transaction &transaction, const RecordChange &deletion, const Record &record,
                                 UndoResult &result);
     Result<void> recreate(Transaction &transaction, const RecordChange &deletion, UndoResult &result);

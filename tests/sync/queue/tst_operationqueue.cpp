@@ -200,7 +200,7 @@ void TestOperationQueue::statementsUseIndexes()
         unwrap(queue.discardUnsent(transaction, id, now));
         unwrap(queue.finishAll(transaction, id, OperationState::Superseded, {}, now));
         unwrap(entries.find(id));
-        unwrap(entries.needingAttentionFor(QStringLiteral("FORBIDDEN")));
+        unwrap(entries.idsInState(SyncState::NeedsAttention, QStringLiteral("FORBIDDEN")));
         unwrap(entries.updateLocalState(transaction, id, fields, true));
         unwrap(entries.setStatus(transaction, id, {}));
         unwrap(entries.clearServerState(transaction, id));

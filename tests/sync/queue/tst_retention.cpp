@@ -172,7 +172,7 @@ void TestRetention::keepsOperationsOfUnsyncedEntry_data()
     row("waiting", "lease ack edit lease timeout", "C:done U:retry_waiting");
     row("rejected", "lease ack edit lease reject", "C:done U:permanent_failed");
     row("conflict", "lease ack edit lease conflict", "C:done U:conflict");
-    row("resolved conflict", "lease ack edit lease conflict edit", "C:done U:superseded U:pending");
+    row("resolved conflict", "lease ack edit lease conflict mine", "C:done U:superseded U:pending");
     row("blocked successor", "lease ack edit lease timeout edit", "C:done U:retry_waiting U:pending");
     row("pending deletion", "lease ack edit delete", "C:done U:superseded D:pending");
     row("quarantined", "lease ack edit unknown", "C:done U:quarantined");

@@ -39,6 +39,32 @@ private Q_SLOTS:
         QVERIFY(!labels().contains(fieldTitle(u"category"_s)));
     }
 
+    void showsDateOfEntry()
+    {
+        open(editConflict());
+        QVERIFY(
+            labels().join(u'\n').contains(recordedAtText(entryCollection(), *m_conflict.local, QLocale())));
+    }
+
+    void appliesOnlyWholeVersionToAllConflicts()
+    {
+        open(editConflict());
+        auto *checkBox = childNamed<QAbstractButton>(*m_dialog, "applyToAllCheckBox");
+        QVERIFY(!checkBox->isVisible());
+        m_dialog->setConflictCount(29);
+        QVERIFY(checkBox->isVisible());
+        QTest::mouseClick(findOption("73"), Qt::LeftButton); // The local note is preselected.
+        checkBox->click();
+        QVERIFY(!button("saveButton")->isEnabled());
+
+        const QSignalSpy requests(m_dialog.get(), &ConflictDialog::resolveAllRequested);
+        button("keepServerButton")->click();
+        button("saveButton")->click();
+        QCOMPARE(requests.size(), 1);
+        QCOMPARE(requests.first().first().value<KeptVersion>(), KeptVersion::Remote);
+        QVERIFY(!m_dialog->isVisible());
+    }
+
     void explainsConflictRaisedByRepair()
     {
         RecordConflict conflict = editConflict();

@@ -145,18 +145,19 @@ void TestCoalescing::plansMutation_data()
     row("conflict, v6: resolve by deleting", {operation(Update, Conflict, true)}, serverState(6),
         {{}, fieldsWithValue(70), 6, false, true},
         {Supersedes::AllOperations, Delete, 6, fieldsWithValue(6)});
+    const CoalescingPlan updateBehind{Supersedes::Nothing, Update, {}, fieldsWithValue(70)};
     row("conflict, v6: edit, though v6 was known", {operation(Update, Conflict, true)}, serverState(6),
-        {fieldsWithValue(71), fieldsWithValue(70), 6},
-        {Supersedes::AllOperations, Update, 3, fieldsWithValue(3)});
+        {fieldsWithValue(71), fieldsWithValue(70), 6}, updateBehind);
     row("conflict, v6: delete, though v6 was known", {operation(Update, Conflict, true)}, serverState(6),
-        {{}, fieldsWithValue(70), 6}, {Supersedes::AllOperations, Delete, 3, fieldsWithValue(3)});
+        {{}, fieldsWithValue(70), 6}, {Supersedes::Nothing, Delete, {}, fieldsWithValue(70)});
     row("conflicting create, v6: edit", {operation(Create, Conflict, true)}, serverState(6), edit,
-        {Supersedes::AllOperations, Update, 6, fieldsWithValue(6)});
+        updateBehind);
     row("conflict, tombstone: resolve by restoring", {operation(Update, Conflict, true)},
         serverState(6, true), resolution, {Supersedes::AllOperations, Update, 6, fieldsWithValue(6)});
     row("conflict, tombstone: delete", {operation(Update, Conflict, true)}, serverState(6, true), remove,
         {Supersedes::AllOperations, {}, {}, {}});
-    row("conflict, no server state: edit", {operation(Update, Conflict, true)}, {}, edit,
+    row("conflict, no server state: edit", {operation(Update, Conflict, true)}, {}, edit, updateBehind);
+    row("conflict, no server state: resolve", {operation(Update, Conflict, true)}, {}, resolution,
         {Supersedes::AllOperations, Create, {}, {}});
     row("conflict, no server state: delete", {operation(Update, Conflict, true)}, {}, remove,
         {Supersedes::AllOperations, {}, {}, {}});
@@ -245,7 +246,7 @@ void TestCoalescing::plansReturnToEarlierState_data()
     row("conflict: to server state", {conflicting}, serverState(6), false, 6,
         {supersededByNothing, supersededByNothing});
     row("conflict and unsent delete: to local state", {conflicting, remove}, serverState(6), false, 8,
-        {supersededByUpdate, cancelPlan});
+        {cancelPlan, cancelPlan});
 }
 void TestCoalescing::plansReturnToEarlierState()
 {
@@ -284,9 +285,7 @@ void TestCoalescing::queuesBehindPossiblyDeliveredOperation_data()
     row("create: delete", create, {}, true, deleteBehind);
     row("update: edit", update, serverState(5), false, updateBehind);
     row("update: delete", update, serverState(5), true, deleteBehind);
-    // A conflict response proves that the operation was not executed.
-    row("conflict: edit", operation(Update, Conflict, true), serverState(6), false,
-        {Supersedes::AllOperations, Update, 3, fieldsWithValue(3)});
+    row("conflict: edit", operation(Update, Conflict, true), serverState(6), false, updateBehind);
 }
 void TestCoalescing::queuesBehindPossiblyDeliveredOperation()
 {

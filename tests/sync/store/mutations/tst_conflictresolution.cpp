@@ -24,7 +24,9 @@ private Q_SLOTS:
     void editDoesNotResolveConflict();
     void editOfMergedFieldConflicts_data();
     void editOfMergedFieldConflicts();
-    void deletionDoesNotResolveConflict();
+    void mutationChangesOnlyLocalSide_data();
+    void mutationChangesOnlyLocalSide();
+    void endsIfBothSidesAreEqual();
     void sendAsNewKeepsRemoteOnlyChanges();
 
 private:
@@ -48,7 +50,6 @@ void TestConflictResolution::reportsBothSides()
     play(fixture(), id, QStringLiteral("lease conflict"));
     QCOMPARE(currentConflict(id),
              (RecordConflict{id, fieldsWith(100), fieldsWith(101), fieldsWith(7), 5, entryCollection()}));
-    play(fixture(), id, QStringLiteral("delete lease remote-delete"));
     QVERIFY(!findConflict(RecordDetails{{entryCollection(), id, fieldsWith(1), false, {}, {}}, {}}));
 }
 
@@ -157,15 +158,10 @@ void TestConflictResolution::rejectsStaleResolution()
 void TestConflictResolution::editDoesNotResolveConflict_data()
 {
     QTest::addColumn<EntryFields>("editedFields");
-    QTest::addColumn<EntryFields>("expected");
-    QTest::addColumn<SyncState>("state");
-    const QString note = QStringLiteral("mine");
-    const QString category = QStringLiteral("theirs");
-    QTest::newRow("both sides changed the value")
-        << fieldsWith(901, note) << fieldsWith(901, note) << SyncState::Conflict;
-    QTest::newRow("only the server changed the value")
-        << fieldsWith(500, note) << fieldsWith(900, note, category) << SyncState::Pending;
+    QTest::newRow("both sides changed the value") << fieldsWith(901, QStringLiteral("mine"));
+    QTest::newRow("only the server changed the value") << fieldsWith(500, QStringLiteral("mine"));
 }
+
 /// The remote change is pulled before the editor opens, so the editor does not show it. The conflict response
 /// arrives while the editor is open.
 void TestConflictResolution::editDoesNotResolveConflict()
@@ -183,12 +179,9 @@ void TestConflictResolution::editDoesNotResolveConflict()
     unwrap(fixture().syncStore->recordConflict(lease, conflictOutcome, remoteState));
     unwrap(fixture().store->update({id, openedEntry.fields, openedEntry.server->version, editedFields}));
 
-    const Lease retry = fixture().lease();
-    QCOMPARE(retry.operation.baseVersion, std::optional<qint64>(1)); // causes a conflict response
-    unwrap(fixture().syncStore->recordConflict(retry, conflictOutcome, remoteState));
-    const Entry entry = unwrap(fixture().store->entry(id));
-    QTEST(entry.fields, "expected");
-    QTEST(entry.sync.state, "state");
+    QCOMPARE(unwrap(fixture().store->entry(id)).sync.state, SyncState::Conflict);
+    QCOMPARE(currentConflict(id),
+             (RecordConflict{id, fieldsWith(500), editedFields, remoteState.fields, 2, entryCollection()}));
 }
 
 void TestConflictResolution::editOfMergedFieldConflicts_data()
@@ -225,13 +218,52 @@ void TestConflictResolution::editOfMergedFieldConflicts()
     QCOMPARE(EntryFields::from(currentConflict(id).remote.value()).note, QStringLiteral("from elsewhere"));
 }
 
-void TestConflictResolution::deletionDoesNotResolveConflict()
+void TestConflictResolution::mutationChangesOnlyLocalSide_data()
 {
-    const RecordId id = fixture().addSynced(100);
-    play(fixture(), id, QStringLiteral("edit lease conflict delete"));
-    QCOMPARE(fixture().lastOperation(id).baseVersion, std::optional<qint64>(1)); // causes a conflict response
-    play(fixture(), id, QStringLiteral("lease conflict"));
-    QCOMPARE(describeEntry(fixture(), id), QStringLiteral("deleted conflict"));
+    QTest::addColumn<QString>("cause");
+    QTest::addColumn<QString>("steps");
+    QTest::addColumn<QString>("localSide");
+    const QList<std::pair<const char *, const char *>> mutations = {
+        {"edit", "102"},        {"edit edit", "103"},
+        {"edit undo", "101"},   {"edit undo redo", "102"},
+        {"undo", "100"},        {"undo redo", "101"},
+        {"retry!", "101"},      {"delete", "deleted"},
+        {"delete undo", "101"}, {"edit delete undelete", "102"}};
+    // The conflicts of a create have no merge base.
+    for (const char *cause : {"lease ack edit lease conflict", "lease ack edit lease remote-delete",
+                              "edit lease conflict", "edit lease remote-delete"}) {
+        for (const auto &[steps, localSide] : mutations) {
+            if (!QByteArray(cause).contains("delete") || !QByteArray(steps).contains("delete"))
+                QTest::addRow("%s: %s", cause, steps) << cause << steps << localSide;
+        }
+    }
+}
+
+void TestConflictResolution::mutationChangesOnlyLocalSide()
+{
+    QFETCH(const QString, cause);
+    QFETCH(const QString, steps);
+    QFETCH(const QString, localSide);
+    const RecordId id = fixture().add(100);
+    StoreScenario scenario(fixture(), id);
+    scenario.play(cause);
+    RecordConflict expected = currentConflict(id);
+    scenario.play(steps);
+    QCOMPARE(describeEntry(fixture(), id), localSide + QStringLiteral(" conflict"));
+    expected.local = currentConflict(id).local;
+    QCOMPARE(currentConflict(id), expected);
+}
+
+void TestConflictResolution::endsIfBothSidesAreEqual()
+{
+    const RecordId edited = fixture().add(100);
+    play(fixture(), edited, QStringLiteral("lease conflict edit"));
+    unwrap(fixture().edit(edited, fieldsWith(7)));
+    QCOMPARE(describeEntry(fixture(), edited), QStringLiteral("7 synced"));
+
+    const RecordId deleted = fixture().addSynced(100);
+    play(fixture(), deleted, QStringLiteral("edit lease remote-delete delete"));
+    QCOMPARE(describeEntry(fixture(), deleted), QStringLiteral("gone"));
 }
 
 void TestConflictResolution::sendAsNewKeepsRemoteOnlyChanges()

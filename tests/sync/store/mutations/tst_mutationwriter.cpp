@@ -65,7 +65,7 @@ void TestMutationWriter::queuesAndCoalescesMutations_data()
     addScenarioRow("lease edit ack lease ack", "C:done U:done", "101 synced");
     addScenarioRow("lease delete ack lease ack", "C:done D:done", "gone");
     addScenarioRow("lease edit ack edit", "C:done U:superseded U:pending", "102 waiting");
-    // After a rejection or conflict, one new operation supersedes all others.
+    // After a rejection, one new operation supersedes all others.
     addScenarioRow("lease reject", "C:permanent_failed", "100 attention");
     addScenarioRow("lease reject edit", "C:superseded C:pending", "101 waiting");
     addScenarioRow("lease reject delete", "C:superseded", "gone");
@@ -75,13 +75,13 @@ void TestMutationWriter::queuesAndCoalescesMutations_data()
     addScenarioRow("lease ack edit lease reject edit", "C:done U:superseded U:pending", "102 waiting");
     addScenarioRow("lease ack edit lease reject delete", "C:done U:superseded D:pending", "deleted waiting");
     addScenarioRow("lease ack delete lease reject", "C:done D:permanent_failed", "deleted attention");
+    // A mutation is held behind a conflict.
     addScenarioRow("lease ack edit lease conflict", "C:done U:conflict", "101 conflict");
-    addScenarioRow("lease ack edit lease conflict edit", "C:done U:superseded U:pending", "102 waiting");
-    addScenarioRow("lease ack edit lease conflict delete", "C:done U:superseded D:pending",
-                   "deleted waiting");
-    addScenarioRow("lease ack edit lease edit conflict edit", "C:done U:superseded U:superseded U:pending",
-                   "103 waiting");
-    addScenarioRow("lease conflict edit", "C:superseded U:pending", "101 waiting");
+    addScenarioRow("lease ack edit lease conflict edit", "C:done U:conflict U:pending", "102 conflict");
+    addScenarioRow("lease ack edit lease conflict delete", "C:done U:conflict D:pending", "deleted conflict");
+    addScenarioRow("lease ack edit lease edit conflict edit", "C:done U:conflict U:superseded U:pending",
+                   "103 conflict");
+    addScenarioRow("lease conflict edit", "C:conflict U:pending", "101 conflict");
     // A rejected operation that may have arrived earlier is canceled before it is superseded.
     addScenarioRow("lease timeout due reject edit", "C:pending U:pending", "101 awaiting-reply");
     addScenarioRow("lease timeout due reject edit edit", "C:pending U:superseded U:pending",
@@ -92,7 +92,7 @@ void TestMutationWriter::queuesAndCoalescesMutations_data()
                    "101 waiting");
     addScenarioRow("lease timeout due reject delete lease ack", "C:done D:pending", "deleted waiting");
     addScenarioRow("lease timeout due reject delete lease not-executed", "C:superseded D:superseded", "gone");
-    addScenarioRow("lease timeout due conflict edit", "C:superseded U:pending", "101 waiting");
+    addScenarioRow("lease timeout due conflict edit", "C:conflict U:pending", "101 conflict");
     addScenarioRow("lease ack edit lease timeout due reject edit", "C:done U:pending U:pending",
                    "102 awaiting-reply");
 }

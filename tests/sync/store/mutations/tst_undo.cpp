@@ -45,8 +45,6 @@ private Q_SLOTS:
     void neverOverwritesOtherProcess();
     void discardClearsHistory();
     void keepsDeletionByOtherProcess();
-    void cannotUndoAcrossConflict_data();
-    void cannotUndoAcrossConflict();
     void resolutionClearsHistory();
     void reportsUndoState();
     void undoesBulkDeletion();
@@ -175,14 +173,16 @@ void TestUndo::undoesAndRedoes_data()
     addScenarioRow("lease ack edit lease delete undelete", "C:done U:sending D:superseded", "101 sending");
     addScenarioRow("lease ack delete lease reject undelete", "C:done D:superseded", "100 synced");
     addScenarioRow("lease ack delete lease undelete ack lease ack", "C:done D:done U:done", "100 synced");
-    // Undoing a conflicting change accepts the server state.
-    addScenarioRow("lease conflict undo", "C:superseded", "7 synced");
-    addScenarioRow("lease ack edit lease conflict undo", "C:done U:superseded", "7 synced");
-    addScenarioRow("lease ack edit lease conflict undo redo lease conflict", "C:done U:superseded U:conflict",
+    // Undoing a conflicting change affects only the local side.
+    addScenarioRow("lease conflict undo", "C:conflict D:pending", "deleted conflict");
+    addScenarioRow("lease ack edit lease conflict undo", "C:done U:conflict U:pending", "100 conflict");
+    addScenarioRow("lease ack edit lease conflict undo redo", "C:done U:conflict U:superseded",
                    "101 conflict");
-    addScenarioRow("lease ack delete lease conflict undo", "C:done D:superseded", "7 synced");
-    addScenarioRow("lease ack delete lease conflict undo redo lease conflict",
-                   "C:done D:superseded D:conflict", "deleted conflict");
+    addScenarioRow("lease ack edit edit lease conflict undo", "C:done U:superseded U:conflict U:pending",
+                   "101 conflict");
+    addScenarioRow("lease ack delete lease conflict undo", "C:done D:conflict U:pending", "100 conflict");
+    addScenarioRow("lease ack delete lease conflict undo redo", "C:done D:conflict U:superseded D:pending",
+                   "deleted conflict");
     // A new mutation clears the redo stack.
     addScenarioRow("lease ack edit undo edit redo!", "C:done U:superseded U:pending", "102 waiting");
     addScenarioRow("undo undo!", "C:superseded", "gone");
@@ -323,27 +323,6 @@ void TestUndo::keepsDeletionByOtherProcess()
     unwrap(otherStore->remove({id}));
     play(fixture(), id, QStringLiteral("undo!"));
     QCOMPARE(describeEntry(fixture(), id), QStringLiteral("deleted waiting"));
-}
-
-void TestUndo::cannotUndoAcrossConflict_data()
-{
-    QTest::addColumn<QString>("steps");
-    QTest::addColumn<QString>("undone"); ///< the state after the failed undo
-    QTest::newRow("deleted remotely")
-        << QStringLiteral("lease ack edit lease remote-delete undo!") << QStringLiteral("101 conflict");
-    QTest::newRow("edited twice") << QStringLiteral("lease ack edit edit lease conflict undo!")
-                                  << QStringLiteral("102 conflict");
-    QTest::newRow("edited during conflict")
-        << QStringLiteral("lease ack edit lease conflict edit undo!") << QStringLiteral("102 waiting");
-    QTest::newRow("deleted during conflict")
-        << QStringLiteral("lease ack edit lease conflict delete undo!") << QStringLiteral("deleted waiting");
-}
-void TestUndo::cannotUndoAcrossConflict()
-{
-    QFETCH(QString, steps);
-    const RecordId id = fixture().add(100);
-    play(fixture(), id, steps);
-    QTEST(describeEntry(fixture(), id), "undone");
 }
 
 /// After a resolution, the user expects Undo to refer to the resolution, so it must not revert an earlier
