@@ -166,7 +166,7 @@ private Q_SLOTS:
         const Installation laptop(system.path(u"laptop"_s));
         QVERIFY(system.isReady());
         const QString id =
-            QString::fromLatin1(system.add(u"70"_s, {u"--tracker"_s, u"Old"_s}).output.trimmed());
+            stringField(system.add(u"70"_s, {u"--tracker"_s, u"Old"_s}).json(), "clientEntryId");
         const auto run = [&](const Installation &device, const QString &line) {
             QStringList arguments = line.split(u' ').replaceInStrings(u"ID"_s, id);
             for (const QString &file : {u"export.json"_s, u"device-backup"_s})

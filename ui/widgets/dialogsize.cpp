@@ -8,7 +8,9 @@ namespace daybook {
 void growToFit(QDialog &dialog)
 {
     dialog.layout()->activate(); // Recompute the layout after text changes.
-    const int requiredHeight = dialog.layout()->totalHeightForWidth(dialog.width());
+    // The preferred height omits widgets whose size policy is Ignored, even if they have a minimum height.
+    const int requiredHeight = qMax(dialog.layout()->totalHeightForWidth(dialog.width()),
+                                    dialog.layout()->totalMinimumHeightForWidth(dialog.width()));
     if (dialog.isVisible() && requiredHeight > dialog.height())
         dialog.resize(dialog.width(), requiredHeight);
 }

@@ -74,6 +74,8 @@ private Q_SLOTS:
         conflict.isRaisedByRepair = true;
         open(conflict);
         QVERIFY(visibleText(*m_dialog, "descriptionLabel") != regularDescription);
+        const auto *label = childNamed<QLabel>(*m_dialog, "descriptionLabel");
+        WAIT_VERIFY(label->height() >= label->heightForWidth(label->width()));
     }
 
     void preselectsOneSidedChanges()

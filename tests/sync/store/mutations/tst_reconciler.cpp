@@ -422,7 +422,7 @@ void TestReconciler::existingIdWithOtherContentConflicts()
                                                makeServerState(3, fieldsWith(75))));
     QCOMPARE(fixture().operations(id), QStringLiteral("C:conflict"));
     QVERIFY(entry(id).fields == fieldsWith(70));
-    unwrap(fixture().edit(id, fieldsWith(76)));
+    unwrap(fixture().store->resolveConflict({id, 3, fieldsWith(76), {}}));
     const Lease lease = fixture().lease();
     QCOMPARE(lease.operation.type, OperationType::Update);
     QCOMPARE(lease.operation.baseVersion, std::optional<qint64>(3));
@@ -433,7 +433,7 @@ void TestReconciler::recreatesEntryMissingOnServer()
     const RecordId id = fixture().addSynced(70);
     unwrap(fixture().edit(id, fieldsWith(71)));
     unwrap(fixture().syncStore->recordConflict(fixture().lease(), versionConflict(), std::nullopt));
-    unwrap(fixture().edit(id, fieldsWith(72)));
+    unwrap(fixture().store->resolveConflict({id, {}, fieldsWith(72), {}}));
     QCOMPARE(fixture().operations(id), QStringLiteral("C:done U:superseded C:pending"));
     fixture().acknowledge(fixture().lease(), makeServerState(1, fieldsWith(72)));
     QCOMPARE(entry(id).sync.state, SyncState::Synced);
