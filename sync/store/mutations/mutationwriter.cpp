@@ -231,6 +231,10 @@ Result<void> MutationWriter::enqueue(Transaction &transaction, const Record &bef
     if (operation && pending.head() != nullptr && (operation->type == OperationType::Create || replacesHead))
         operation->mayExistOnServer =
             pending.head()->mayExistOnServer || (operation->type == OperationType::Create && before.server);
+    // An operation that inherits an unreliable merge base must not be merged either.
+    if (operation && plan.supersedes == CoalescingPlan::Supersedes::LastOperation &&
+        pending.operations.last().mayExistOnServer)
+        operation->mayExistOnServer = true;
     // A tombstone has no fields, so it is no merge base if another device restores the record first.
     if (operation && mutation.resolvesConflict && before.server && before.server->deleted)
         operation->mayExistOnServer = true;

@@ -305,6 +305,16 @@ private Q_SLOTS:
         QCOMPARE(describeEntry(*m_fixture, m_id), u"101 conflict"_s);
     }
 
+    void undoOfDeletionBehindUploadKeepsUnsentEdit()
+    {
+        pull(page(u"1@1"_s), shared);
+        play(*m_fixture, m_id, u"edit delete"_s);
+        pull(page(u"2@2"_s), lost);
+        rollBack({});
+        play(*m_fixture, m_id, u"undo lease ack lease conflict"_s);
+        QCOMPARE(describeEntry(*m_fixture, m_id), u"101 conflict"_s);
+    }
+
     /// Sending the deletion as new cancels the upload, but the server has already executed the upload.
     void canceledUploadStillConflictsWithDeletion()
     {
