@@ -179,12 +179,14 @@ private Q_SLOTS:
         QVERIFY(run(desktop, u"edit ID --note first"_s) && run(desktop, u"sync"_s));
         QVERIFY(restoreServer(system, laptop));
         QVERIFY(run(laptop, u"sync"_s) && run(laptop, u"edit ID --value 99"_s) && run(laptop, u"sync"_s));
+        const SystemFixture::ServerEntry onServer = system.serverEntries().value(id);
+        QCOMPARE(onServer.thousandths, 99'000);
         QCOMPARE(syncOn(desktop), needsAttentionExitCode);
 
         QTEST(run(desktop, command), "succeeds");
         QCOMPARE(syncOn(desktop), needsAttentionExitCode);
         QCOMPARE(system.syncState(id), u"conflict"_s);
-        QCOMPARE(system.serverEntries().value(id), (SystemFixture::ServerEntry{99'000, 2, false}));
+        QCOMPARE(system.serverEntries().value(id), onServer);
         QVERIFY(run(desktop, u"verify"_s));
     }
 
