@@ -1,5 +1,7 @@
 #include "app/application.h"
 
+#include "models/store/daybookschema.h"
+#include "sync/store/database.h"
 #include "ui/diagnostics/databaseerrordialog.h"
 #include "ui/presentation/errortext.h"
 
@@ -41,6 +43,9 @@ Application::~Application()
 Result<void> Application::start()
 {
     TRY(m_sessions.openCurrent());
+    TRY_ASSIGN(const auto connection, openDatabase(m_paths.databasePath(), daybookSchema()));
+    if (const auto writable = connection->checkWritable(); !writable)
+        m_window.setProfileNotice(errorText(writable.error()));
     connectSingleInstance();
     connectNotifier();
     m_window.setTheme(m_preferences.theme());

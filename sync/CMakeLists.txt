@@ -13,6 +13,7 @@ add_library(daybook_core STATIC
   core/result.h
   core/serveraddress.cpp core/serveraddress.h
   core/servercertificate.h
+  core/storecode.h
   core/text.cpp core/text.h
   inspection/fault.cpp inspection/fault.h
   inspection/har.cpp inspection/har.h
@@ -77,6 +78,7 @@ add_library(daybook_store STATIC
   store/accounttransfer.cpp store/accounttransfer.h
   store/collectionlayout.cpp store/collectionlayout.h
   store/database.cpp store/database.h
+  store/localownership.cpp store/localownership.h
   store/migrator.cpp store/migrator.h
   store/recordlistmodel.cpp store/recordlistmodel.h
   store/collectiontable.cpp store/collectiontable.h

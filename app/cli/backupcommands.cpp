@@ -128,6 +128,9 @@ Result<ExitCode> runRestore(const CommandContext &context)
     if (report->skipped > 0)
         text += u"Skipped %1 with a conflict. Resolve the conflicts, then restore again.\n"_s.arg(
             formatRecordCount(report->skipped));
+    if (report->ofOtherAccount > 0)
+        text +=
+            u"Skipped %1 that another account now owns.\n"_s.arg(formatRecordCount(report->ofOtherAccount));
     if (arguments.dryRun)
         text += u"This was a dry run. Nothing was restored.\n"_s;
     context.console.printResult({{u"username"_s, report->source.username},
@@ -136,6 +139,7 @@ Result<ExitCode> runRestore(const CommandContext &context)
                                  {u"changed"_s, report->changed},
                                  {u"unchanged"_s, report->unchanged},
                                  {u"skipped"_s, report->skipped},
+                                 {u"ofOtherAccount"_s, report->ofOtherAccount},
                                  {u"notInBackup"_s, report->notInBackup}},
                                 text);
     return report->skipped > 0 ? ExitCode::NeedsAttention : ExitCode::Success;

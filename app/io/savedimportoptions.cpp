@@ -84,6 +84,18 @@ bool SavedImportOptions::save(const QByteArray &signature, const ImportOptions &
     return settings.status() == QSettings::NoError;
 }
 
+Result<void> SavedImportOptions::moveTo(const SavedImportOptions &target) const
+{
+    const QStringList groups = QSettings(m_path, QSettings::IniFormat).childGroups();
+    for (const QString &group : groups) {
+        const QByteArray signature = group.toLatin1();
+        const auto options = find(signature);
+        if (options && !target.find(signature) && !target.save(signature, *options))
+            return Error{ErrorKind::StoreReadOnly, u"cannot write %1"_s.arg(target.m_path)};
+    }
+    return removeAll();
+}
+
 Result<void> SavedImportOptions::removeAll() const
 {
     if (QFile::exists(m_path) && !QFile::remove(m_path))

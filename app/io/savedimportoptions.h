@@ -18,6 +18,8 @@ public:
     /// Replaces the options for \p signature, except for ImportOptions::tracker and ImportOptions::kinds,
     /// which apply only once. Returns false if the file cannot be written.
     bool save(const QByteArray &signature, const ImportOptions &options) const;
+    /// Moves all options to \p target, which keeps its own options for a signature. Fails with StoreReadOnly.
+    Result<void> moveTo(const SavedImportOptions &target) const;
     /// Removes all options of the account. Fails with StoreReadOnly.
     Result<void> removeAll() const;
 

@@ -28,6 +28,20 @@ namespace {
 /// The pause between batches, which lets other writers acquire the database lock.
 constexpr unsigned long batchPauseMs = 10;
 
+/// Moves the import options of the transfer sources that have no records left to \p target.
+Result<void> moveImportOptions(const ProfilePaths &paths, AccountId target)
+{
+    TRY_ASSIGN(const auto connection, openDatabase(paths.databasePath(), daybookSchema()));
+    const AccountRepository accounts(*connection);
+    TRY_ASSIGN(const auto sources, accounts.transferSources(target));
+    for (const AccountId source : sources) {
+        TRY_ASSIGN(const qint64 count, accounts.recordCount(daybookSchema(), source));
+        if (count == 0)
+            TRY(SavedImportOptions(paths, source).moveTo(SavedImportOptions(paths, target)));
+    }
+    return {};
+}
+
 } // namespace
 
 Result<Account> currentAccount(const ProfilePaths &paths)
@@ -132,6 +146,7 @@ Result<void> finishRemovals(const ProfilePaths &paths)
     if (const auto connection = openDatabase(paths.databasePath(), daybookSchema())) {
         TRY_ASSIGN(const auto pending, AccountRepository(**connection).pendingRemovals());
         for (const Account &account : pending) {
+            TRY(moveImportOptions(paths, account.id)); // Version 1.0 or a crash may have left them behind.
             TRY(SavedImportOptions(paths, account.id).removeAll());
             if (QDir folder(paths.secondDevicePath(account.id)); !folder.removeRecursively())
                 return Error{ErrorKind::StoreReadOnly, QStringLiteral("cannot remove %1").arg(folder.path())};
@@ -228,8 +243,10 @@ Result<qint64> moveLocalEntries(const ProfilePaths &paths, AccountId id,
     for (qint64 adopted = 0;;) {
         TRY_ASSIGN(const auto batchSize, transfer->transferBatch(onlySource));
         adopted += batchSize;
-        if (batchSize == 0 || !shouldContinue())
+        if (batchSize == 0 || !shouldContinue()) {
+            TRY(moveImportOptions(paths, id));
             return adopted;
+        }
         QThread::msleep(batchPauseMs);
     }
 }

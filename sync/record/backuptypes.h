@@ -26,12 +26,13 @@ struct RestoreRequest
 /// Counts the records of a restore or its preview, in all collections.
 struct RestoreReport
 {
-    Account source;         ///< the account in the file from which the records were read
-    qint64 added = 0;       ///< missing from the account, or deleted in it
-    qint64 changed = 0;     ///< reset to the values in the file
-    qint64 unchanged = 0;   ///< equal in the account and the file
-    qint64 skipped = 0;     ///< left alone because they are in conflict
-    qint64 notInBackup = 0; ///< exist only in the account, and are kept
+    Account source;            ///< the account in the file from which the records were read
+    qint64 added = 0;          ///< missing from the account, or deleted in it
+    qint64 changed = 0;        ///< reset to the values in the file
+    qint64 unchanged = 0;      ///< equal in the account and the file
+    qint64 skipped = 0;        ///< left alone because they are in conflict
+    qint64 notInBackup = 0;    ///< exist only in the account, and are kept
+    qint64 ofOtherAccount = 0; ///< left out because they have since been moved to another account
 };
 
 /// The values of Error::code for a file that cannot be written or restored. The kind is InvalidArgument.

@@ -1,5 +1,6 @@
 #include "sync/sql/connection.h"
 
+#include "sync/core/storecode.h"
 #include "sync/sql/sqlerror.h"
 #include "sync/sql/statement.h"
 
@@ -11,11 +12,14 @@
 #include <QUrl>
 #include <QUuid>
 
+#include <cerrno>
+
 namespace daybook {
 
 namespace {
 
 constexpr QLatin1StringView temporaryFileSuffix(".new-");
+constexpr qint64 walHeaderSize = 32;
 constexpr QFileDevice::Permissions ownerOnlyFile = QFileDevice::ReadOwner | QFileDevice::WriteOwner;
 constexpr QFileDevice::Permissions ownerOnlyFolder = ownerOnlyFile | QFileDevice::ExeOwner;
 
@@ -81,15 +85,41 @@ Result<qint64> readPragma(Connection &connection, const QString &name)
     return selectOne(connection, QStringLiteral("PRAGMA ") + name, readNumber);
 }
 
+/// Returns true if \p error from opening \p path is caused by a full disk. SQLite does not report why it
+/// cannot create a file.
+bool isCausedByFullDisk(const Error &error, const QString &path)
+{
+    QTemporaryFile probe(Connection::temporaryNameTemplate(path));
+    return error.kind == ErrorKind::DiskFull ||
+           (error.kind == ErrorKind::StoreUnavailable && !probe.open() && isOutOfSpace(errno));
+}
+
+/// Returns the text that marks the names of the read-only connections to \p path.
+QString readOnlyMarker(const QString &path) { return QStringLiteral("<read-only %1>").arg(path); }
+
 } // namespace
 
-Connection::Connection(const QString &path)
-    : m_database(QSqlDatabase::addDatabase(QStringLiteral("QSQLITE"), QUuid::createUuid().toString())),
+Connection::Connection(const QString &path, Access access)
+    : m_path(path),
+      m_access(access),
+      m_database(QSqlDatabase::addDatabase(
+          QStringLiteral("QSQLITE"),
+          QUuid::createUuid().toString() + (access == Access::ReadOnly ? readOnlyMarker(path) : QString()))),
       m_turnstile(QFileInfo(path).absolutePath())
 {
     // mode=rw prevents SQLite from creating an empty file.
-    m_database.setDatabaseName(QUrl::fromLocalFile(path).toString(QUrl::FullyEncoded) +
-                               QLatin1String("?mode=rw"));
+    QString uri = QUrl::fromLocalFile(path).toString(QUrl::FullyEncoded) + QLatin1String("?mode=rw");
+    if (access == Access::ReadOnly) {
+        // With readonly_shm, SQLite builds the WAL index in memory and uses the index file only for locks.
+        // That fails if the index file is missing or the WAL is only a header. A WAL without changes can be
+        // ignored.
+        const qint64 walSize = QFileInfo(path + QLatin1String("-wal")).size();
+        if (walSize == walHeaderSize ||
+            (walSize < walHeaderSize && !QFileInfo::exists(path + QLatin1String("-shm"))))
+            m_unlockedFileTime = QFileInfo(path).lastModified();
+        uri += QLatin1String(m_unlockedFileTime ? "&immutable=1" : "&readonly_shm=1");
+    }
+    m_database.setDatabaseName(uri);
     m_database.setConnectOptions(
         QStringLiteral("QSQLITE_OPEN_URI;QSQLITE_BUSY_TIMEOUT=%1").arg(m_busyTimeout.count()));
 }
@@ -115,11 +145,21 @@ QString Connection::temporaryNameTemplate(const QString &path)
     return path + temporaryFileSuffix + QLatin1StringView("XXXXXX");
 }
 
+Result<std::unique_ptr<Connection>> Connection::open(const QString &path, Access access)
+{
+    std::unique_ptr<Connection> connection(new Connection(path, access));
+    errno = 0;
+    if (!connection->m_database.open()) {
+        const int systemError = errno;
+        return fromSqlError(connection->m_database.lastError(), systemError);
+    }
+    TRY(connection->userVersion()); // The first read creates the WAL and its index.
+    return connection;
+}
+
 Result<std::unique_ptr<Connection>> Connection::create(const QString &path)
 {
-    std::unique_ptr<Connection> connection(new Connection(path));
-    if (!connection->m_database.open())
-        return fromSqlError(connection->m_database.lastError());
+    TRY_ASSIGN(auto connection, open(path, Access::ReadWrite));
     // Lets Retention shrink the file. The mode must be set before the first table is created.
     TRY(execute(*connection, QStringLiteral("PRAGMA auto_vacuum = INCREMENTAL")));
     TRY(connection->configure());
@@ -166,9 +206,12 @@ Result<std::unique_ptr<Connection>> Connection::openExisting(const QString &path
     if (isWalMissing(path))
         return invalidDatabaseError(
             path, QStringLiteral("its write-ahead log is missing, so the latest changes are lost"));
-    std::unique_ptr<Connection> connection(new Connection(path));
-    if (!connection->m_database.open())
-        return fromSqlError(connection->m_database.lastError());
+    // The connections of a process share one WAL index, so they cannot differ in their access.
+    const bool isReadOnly = !QSqlDatabase::connectionNames().filter(readOnlyMarker(path)).isEmpty();
+    auto opened = open(path, isReadOnly ? Access::ReadOnly : Access::ReadWrite);
+    if (!opened && isCausedByFullDisk(opened.error(), path))
+        opened = open(path, Access::ReadOnly);
+    TRY_ASSIGN(auto connection, std::move(opened));
 
     TRY_ASSIGN(const auto applicationId, readPragma(*connection, QStringLiteral("application_id")));
     if (applicationId != storeApplicationId)
@@ -191,7 +234,7 @@ Result<std::unique_ptr<Connection>> Connection::openExisting(const QString &path
 Result<void> Connection::configure()
 {
     TRY_ASSIGN(const auto mode, selectFirst(*this, QStringLiteral("PRAGMA journal_mode = WAL"), readText));
-    if (mode.value_or(QString()) != QLatin1String("wal"))
+    if (mode.value_or(QString()) != QLatin1String("wal") && m_access == Access::ReadWrite)
         return Error{ErrorKind::StoreUnavailable,
                      QStringLiteral("the file system does not support SQLite's WAL mode")};
     // SQLite's busy handler backs off, which would delay a save long after the lock has been released.
@@ -200,9 +243,33 @@ Result<void> Connection::configure()
          {QStringLiteral("PRAGMA synchronous = FULL"), QStringLiteral("PRAGMA foreign_keys = ON"),
           QStringLiteral("PRAGMA fullfsync = ON"),     // Required for durability on macOS; ignored elsewhere.
           QStringLiteral("PRAGMA secure_delete = ON"), // Overwrites discarded data in free pages.
+          QStringLiteral("PRAGMA temp_store = MEMORY"), // Faster, and lets queries sort on a full disk.
           QStringLiteral("PRAGMA busy_timeout = 0")})
         TRY(execute(*this, setting));
     return {};
+}
+
+Result<void> Connection::checkWritable() const
+{
+    if (m_access == Access::ReadWrite)
+        return {};
+    return Error{ErrorKind::DiskFull, QStringLiteral("the disk is full; free some space and start again"),
+                 storecode::openedOnFullDisk};
+}
+
+Result<void> Connection::checkUnchanged() const
+{
+    return m_unlockedFileTime && *m_unlockedFileTime != QFileInfo(m_path).lastModified() ? checkWritable()
+                                                                                         : Result<void>();
+}
+
+Error Connection::handleError(const QSqlError &sqlError, int systemError)
+{
+    const Error error = fromSqlError(sqlError, systemError);
+    if (error.code == storecode::ioError)
+        m_ioStatus = error;
+    const auto cause = error.kind == ErrorKind::StoreReadOnly ? checkWritable() : checkUnchanged();
+    return cause ? error : cause.error();
 }
 
 Result<int> Connection::userVersion()
@@ -230,7 +297,6 @@ QSqlQuery Connection::takePrepared(const QString &sql)
         return std::move(cached.mapped());
     QSqlQuery query(m_database);
     query.setForwardOnly(true);
-    query.prepare(sql); // Errors are reported on execution.
     return query;
 }
 

@@ -4,6 +4,7 @@
 #include "sync/core/result.h"
 #include "sync/sql/turnstile.h"
 
+#include <QDateTime>
 #include <QSqlDatabase>
 #include <QSqlQuery>
 
@@ -31,6 +32,8 @@ public:
     ///
     /// Fails with StoreTooNew if userVersion() exceeds \p maximumVersion, or with StoreCorrupt if the file is
     /// empty or not a Daybook database. The file is not modified in these cases.
+    ///
+    /// If the disk has no space for the WAL index, opens the file only for reading; see checkWritable().
     static Result<std::unique_ptr<Connection>> openOrCreate(const QString &path, int maximumVersion,
                                                             const Initializer &initialize);
     /// Creates a database without tables in the existing empty file \p path. No other connection may use the
@@ -43,6 +46,12 @@ public:
     Q_DISABLE_COPY_MOVE(Connection)
 
     const QSqlDatabase &database() const { return m_database; }
+
+    /// Fails with storecode::openedOnFullDisk if the connection can only read. Further connections of this
+    /// process to the file have the same restriction, until all of them are closed.
+    Result<void> checkWritable() const;
+    /// Returns the latest storecode::ioError of any statement, or success if there was none.
+    Result<void> ioStatus() const { return m_ioStatus; }
 
     /// Returns the schema version, which SQLite stores as `PRAGMA user_version`.
     Result<int> userVersion();
@@ -59,12 +68,19 @@ private:
     friend class Statement;
     friend class Transaction;
 
-    explicit Connection(const QString &path);
+    enum class Access { ReadWrite, ReadOnly };
+
+    Connection(const QString &path, Access access);
+    static Result<std::unique_ptr<Connection>> open(const QString &path, Access access);
     static Result<std::unique_ptr<Connection>> openExisting(const QString &path, int maximumVersion);
     static Result<void> createDatabaseFile(const QString &path, const Initializer &initialize);
     Result<void> configure();
+    /// Converts the error of a statement like fromSqlError(), and updates ioStatus().
+    Error handleError(const QSqlError &sqlError, int systemError);
+    /// Fails if the connection reads without locks, and another process has modified the file.
+    Result<void> checkUnchanged() const;
 
-    /// Removes the prepared statement for \p sql from the cache, or prepares a new statement.
+    /// Removes the prepared statement for \p sql from the cache, or returns an unprepared query.
     QSqlQuery takePrepared(const QString &sql);
     void cachePrepared(const QString &sql, QSqlQuery query);
 
@@ -74,6 +90,10 @@ private:
         std::size_t operator()(const QString &sql) const { return static_cast<std::size_t>(sql.size()); }
     };
 
+    QString m_path;
+    Access m_access;
+    std::optional<QDateTime> m_unlockedFileTime; ///< the modification time, if the file is read without locks
+    Result<void> m_ioStatus;
     QSqlDatabase m_database;
     Turnstile m_turnstile;
     Milliseconds m_busyTimeout = std::chrono::seconds(5);

@@ -1,5 +1,9 @@
 #include "sync/sql/sqlerror.h"
 
+#include "sync/core/storecode.h"
+
+#include <cerrno>
+
 namespace daybook {
 
 namespace {
@@ -16,14 +20,13 @@ enum SqliteCode {
     Full = 13,
     CannotOpen = 14,
     NotADatabase = 26,
-    // A full disk causes these extended codes when SQLite writes the WAL or its index.
-    WriteFailed = InputOutput | (3 << 8),
+    ShortRead = InputOutput | (2 << 8), // The file is truncated.
     SharedMemorySizeFailed = InputOutput | (19 << 8),
 };
 
 ErrorKind errorKindOf(int nativeCode)
 {
-    if (nativeCode == WriteFailed || nativeCode == SharedMemorySizeFailed)
+    if (nativeCode == SharedMemorySizeFailed) // Windows provides no errno for a full disk.
         return ErrorKind::DiskFull;
     switch (nativeCode & 0xFF) {
     case Busy:
@@ -55,9 +58,37 @@ QLatin1StringView sqlErrorMessage(ErrorKind kind)
 
 } // namespace
 
-Error fromSqlError(const QSqlError &error)
+bool isDeviceError(int systemError) { return systemError == EIO || systemError == ENXIO; }
+
+bool isOutOfSpace(int systemError)
 {
-    const ErrorKind kind = errorKindOf(error.nativeErrorCode().toInt());
+#ifdef EDQUOT
+    if (systemError == EDQUOT)
+        return true;
+#endif
+    return systemError == ENOSPC || systemError == EFBIG;
+}
+
+Error fileAccessError(const QString &detail, int systemError)
+{
+    if (isOutOfSpace(systemError))
+        return {ErrorKind::DiskFull,
+                QStringLiteral("%1 (%2)").arg(sqlErrorMessage(ErrorKind::DiskFull), detail)};
+    return {ErrorKind::StoreUnavailable,
+            QStringLiteral(
+                "a file cannot be read or written (%1); check the disk and its connection, then try again")
+                .arg(detail),
+            storecode::ioError};
+}
+
+Error fromSqlError(const QSqlError &error, int systemError)
+{
+    const int code = error.nativeErrorCode().toInt();
+    const ErrorKind kind = errorKindOf(code);
+    if (isDeviceError(systemError) ||
+        (kind == ErrorKind::StoreUnavailable && (code & 0xFF) == InputOutput && code != ShortRead))
+        return fileAccessError(systemError == 0 ? error.databaseText() : qt_error_string(systemError),
+                               systemError);
     return {kind, QStringLiteral("%1 (%2)").arg(sqlErrorMessage(kind), error.text().trimmed())};
 }
 

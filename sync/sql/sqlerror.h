@@ -7,7 +7,17 @@
 namespace daybook {
 
 /// Maps an SQLite error to an ErrorKind and a message. No other code interprets SQLite result codes.
-Error fromSqlError(const QSqlError &error);
+///
+/// \p systemError is the `errno` of the failed call, or 0. The result code alone is ambiguous: SQLite reports
+/// a failed read as corruption, and has one code for a failed write and an exceeded quota.
+Error fromSqlError(const QSqlError &error, int systemError);
+
+/// Returns true if the `errno` value \p systemError means that the storage device has failed.
+bool isDeviceError(int systemError);
+/// Returns true if the `errno` value \p systemError means that the disk is full or a limit is reached.
+bool isOutOfSpace(int systemError);
+/// Returns the error for a failed read or write: DiskFull if isOutOfSpace(), or else storecode::ioError.
+Error fileAccessError(const QString &detail, int systemError);
 
 /// Returns a Stale error: the data has changed since the caller read it.
 Error staleError(const QString &detail);

@@ -8,6 +8,7 @@
 #include <QThread>
 
 #include <algorithm>
+#include <cerrno>
 #include <utility>
 
 namespace daybook {
@@ -21,12 +22,38 @@ QVariant toColumn(const QString &text)
     return text.startsWith(QChar(0xFEFF)) || text.startsWith(QChar(0xFFFE)) ? QChar(0xFEFF) + text : text;
 }
 
+/// Retries on SQLITE_BUSY until the busy timeout expires. The timeout drops to 1 s once thread interruption
+/// is requested.
+template<typename Call>
+Result<void> Statement::retryWhileBusy(const Call &call)
+{
+    const auto timeout = [this] {
+        const Milliseconds busyTimeout = m_connection.busyTimeout();
+        return QThread::currentThread()->isInterruptionRequested()
+                   ? std::min<Milliseconds>(busyTimeout, std::chrono::seconds(1))
+                   : busyTimeout;
+    };
+    QElapsedTimer timer;
+    timer.start();
+    for (errno = 0; !call(); errno = 0) {
+        const int systemError = errno;
+        const Error error = m_connection.handleError(m_query.lastError(), systemError);
+        if (error.kind != ErrorKind::StoreBusy || timer.hasExpired(timeout().count()))
+            return error;
+        // Poll often at first, because most transactions take only a few milliseconds.
+        QThread::usleep(timer.hasExpired(100) ? 1000 : 50);
+    }
+    return {};
+}
+
 Statement::Statement(Connection &connection, const QString &sql)
     : m_connection(connection),
       m_sql(sql),
       m_query(connection.takePrepared(sql)),
       m_boundCount(m_query.boundValues().size())
 {
+    if (m_query.lastQuery().isEmpty())
+        m_preparation = retryWhileBusy([this] { return m_query.prepare(m_sql); });
 }
 
 Statement::~Statement()
@@ -44,47 +71,32 @@ void Statement::bindValue(int position, const QVariant &value)
         m_query.bindValue(position, value);
 }
 
-/// Retries on SQLITE_BUSY until the busy timeout expires. The timeout drops to 1 s once thread interruption
-/// is requested.
-bool Statement::execute()
+Result<void> Statement::execute()
 {
-    const auto timeout = [this] {
-        const Milliseconds busyTimeout = m_connection.busyTimeout();
-        return QThread::currentThread()->isInterruptionRequested()
-                   ? std::min<Milliseconds>(busyTimeout, std::chrono::seconds(1))
-                   : busyTimeout;
-    };
-    QElapsedTimer timer;
-    timer.start();
-    while (!m_query.exec()) {
-        if (m_query.lastError().nativeErrorCode().isEmpty())
-            m_query.prepare(m_sql); // Preparation failed earlier; repeat it to get its error.
-        if (fromSqlError(m_query.lastError()).kind != ErrorKind::StoreBusy ||
-            timer.hasExpired(timeout().count()))
-            return false;
-        // Poll often at first, because most transactions take only a few milliseconds.
-        QThread::usleep(timer.hasExpired(100) ? 1000 : 50);
-    }
-    return true;
+    TRY(m_preparation);
+    return retryWhileBusy([this] { return m_query.exec(); });
 }
 
 Result<int> Statement::run()
 {
-    if (!execute())
-        return fromSqlError(m_query.lastError());
+    TRY(execute());
+    TRY(m_connection.checkUnchanged());
     return m_query.numRowsAffected();
 }
 
 Result<bool> Statement::next()
 {
-    if (!m_executed && !execute())
-        return fromSqlError(m_query.lastError());
+    errno = 0;
+    if (!m_executed)
+        TRY(execute());
     m_executed = true;
-    if (m_query.next())
-        return true;
-    if (m_query.lastError().isValid())
-        return fromSqlError(m_query.lastError());
-    return false;
+    const bool hasRow = m_query.next();
+    const int systemError = errno;
+    // `PRAGMA integrity_check` succeeds after a failed read, and lists the page as damaged.
+    if (isDeviceError(systemError) || (!hasRow && m_query.lastError().isValid()))
+        return m_connection.handleError(m_query.lastError(), systemError);
+    TRY(m_connection.checkUnchanged());
+    return hasRow;
 }
 
 } // namespace daybook

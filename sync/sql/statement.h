@@ -104,12 +104,15 @@ public:
 
 private:
     void bindValue(int position, const QVariant &value);
-    bool execute();
+    Result<void> execute();
+    template<typename Call>
+    Result<void> retryWhileBusy(const Call &call);
 
     Connection &m_connection;
     QString m_sql;
     QSqlQuery m_query;
-    qsizetype m_boundCount; ///< the number of values from the previous execution
+    qsizetype m_boundCount;     ///< the number of values from the previous execution
+    Result<void> m_preparation; ///< reported on execution
     bool m_executed = false;
 };
 

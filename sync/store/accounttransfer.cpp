@@ -7,6 +7,7 @@
 #include "sync/sql/transaction.h"
 #include "sync/store/accountrepository.h"
 #include "sync/store/history/rollbackrepair.h"
+#include "sync/store/localownership.h"
 #include "sync/store/storecontext.h"
 #include "sync/testhooks/failpoint.h"
 
@@ -43,9 +44,9 @@ Result<qint64> AccountTransfer::transferBatch(std::optional<AccountId> onlySourc
             if (onlySource && source != *onlySource)
                 continue;
             TRY_ASSIGN(const auto transferred, transferBatch(transaction, source));
+            TRY(finishIfComplete(transaction, source, transferred > 0));
             if (transferred > 0)
                 return transferred;
-            TRY(transferDeletions(transaction, source));
         }
         return 0;
     });
@@ -129,6 +130,36 @@ Result<void> AccountTransfer::transferRecord(Transaction &transaction, AccountId
     return m_context->records.setStatus(transaction, id, deriveSyncStatus(std::span(&operation, 1), false));
 }
 
+/// Moves the data of deleted records after the last batch. This shares the transaction of the batch, because
+/// no transfer is offered for a source without records.
+Result<void> AccountTransfer::finishIfComplete(Transaction &transaction, AccountId source,
+                                               bool hasMovedRecords)
+{
+    Connection &connection = *m_context->connection;
+    const AccountId target = m_context->account.id;
+    const QString records = allRecordsSql(m_context->schema, QStringLiteral("account_id, local_id, deleted"));
+    TRY_ASSIGN(
+        const auto remaining,
+        selectFirst(connection,
+                    QStringLiteral("SELECT 1 FROM %1 WHERE account_id = ? AND deleted = 0").arg(records),
+                    readNumber, source));
+    if (hasMovedRecords && remaining)
+        return {};
+    TRY(transferDeletions(transaction, source));
+    TRY_ASSIGN(
+        const int revisionCount,
+        executeUpdate(connection,
+                      QStringLiteral("UPDATE record_history SET account_id = ? WHERE account_id = ? "
+                                     "AND local_id NOT IN (SELECT local_id FROM %1 WHERE account_id = ?)")
+                          .arg(records),
+                      target, source, source));
+    TRY_ASSIGN(const Account account, AccountRepository(connection).byId(source));
+    if (!account.isLocalOnly())
+        return reassignLocalPeriods(connection, transaction, source, target);
+    return hasMovedRecords || revisionCount > 0 ? endLocalPeriod(connection, transaction, target)
+                                                : Result<void>();
+}
+
 /// Turns the deletions of a replaced account into lost deletions, because a device that has missed them may
 /// upload their records.
 Result<void> AccountTransfer::transferDeletions(Transaction &transaction, AccountId source)
@@ -154,6 +185,7 @@ Result<void> AccountTransfer::transferDeletions(Transaction &transaction, Accoun
     // Postponed records keep their operations.
     TRY(execute(connection,
                 QStringLiteral("DELETE FROM offline_operations WHERE account_id = ? "
+                               "AND (state " SQL_IS_UNFINISHED " OR state " SQL_IS_FINISHED ") "
                                "AND local_entity_id NOT IN (SELECT local_id FROM %1 WHERE account_id = ?)")
                     .arg(allRecordsSql(m_context->schema, QStringLiteral("account_id, local_id"))),
                 source, source));

@@ -40,6 +40,7 @@ private:
     explicit AccountTransfer(std::unique_ptr<StoreContext> context);
     Result<qint64> transferBatch(Transaction &transaction, AccountId source);
     Result<void> transferRecord(Transaction &transaction, AccountId source, const Record &record);
+    Result<void> finishIfComplete(Transaction &transaction, AccountId source, bool hasMovedRecords);
     Result<void> transferDeletions(Transaction &transaction, AccountId source);
 
     std::unique_ptr<StoreContext> m_context;

@@ -90,8 +90,7 @@ Result<std::unique_ptr<SyncStore>> SyncStore::open(const QString &databasePath, 
                                                    Random &random, DeadOwnerCheck isOwnerDead)
 {
     TRY_ASSIGN(auto context, StoreContext::open(databasePath, schema, account, clock, random));
-    // A statement that changes a whole batch keeps a journal, which SQLite would otherwise write to a file.
-    TRY(execute(*context->connection, QStringLiteral("PRAGMA temp_store = MEMORY")));
+    TRY(context->connection->checkWritable());
     TRY_ASSIGN(const auto installId, AccountRepository(*context->connection).installId());
     return std::unique_ptr<SyncStore>(new SyncStore(std::make_unique<Private>(
         std::move(context), installId + QLatin1Char('/') + leaseOwner, std::move(isOwnerDead))));

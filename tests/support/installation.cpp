@@ -67,8 +67,10 @@ QJsonObject Installation::storedSession() const
 std::unique_ptr<QProcess> Installation::startCli(const QStringList &arguments) const
 {
     auto process = createProcess();
-    process->start(programFolder() + QStringLiteral("/daybook-cli"),
-                   QStringList(arguments) << QStringLiteral("--data") << dataFolder());
+    QStringList command = m_cliWrapper;
+    command << programFolder() + QStringLiteral("/daybook-cli") << arguments << QStringLiteral("--data")
+            << dataFolder();
+    process->start(command.first(), command.mid(1));
     return process;
 }
 

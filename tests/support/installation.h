@@ -43,6 +43,9 @@ public:
     /// A running process follows a change of the offset only if it was started after the first call.
     void setClockOffset(std::chrono::seconds offset);
 
+    /// Starts `daybook-cli` through \p command, such as strace with its options, unless the list is empty.
+    void setCliWrapper(const QStringList &command) { m_cliWrapper = command; }
+
     /// Runs `daybook-cli` with \p input on standard input and waits for it to exit.
     ProcessResult runCli(const QStringList &arguments, const QByteArray &input = {}) const;
     /// Starts `daybook-cli` and returns immediately.
@@ -57,6 +60,7 @@ private:
     std::unique_ptr<QProcess> createProcess() const;
 
     QString m_folder;
+    QStringList m_cliWrapper;
     QProcessEnvironment m_environment = QProcessEnvironment::systemEnvironment();
 };
 

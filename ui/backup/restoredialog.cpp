@@ -50,6 +50,9 @@ QString restoreSummaryText(const RestoreReport &report)
     if (report.skipped > 0)
         lines += RestoreDialog::tr("Records that are skipped because of a conflict: %1")
                      .arg(number(report.skipped));
+    if (report.ofOtherAccount > 0)
+        lines += RestoreDialog::tr("Records that are skipped because they were moved to another account: %1")
+                     .arg(number(report.ofOtherAccount));
     if (report.changed > 0)
         lines += RestoreDialog::tr("The current values of changed entries remain under Earlier Versions.");
     return lines.join(u'\n');

@@ -1,5 +1,7 @@
 #include "ui/diagnostics/databaseerrordialog.h"
 
+#include "sync/core/storecode.h"
+#include "ui/presentation/errortext.h"
 #include "ui/widgets/widgetutils.h"
 
 #include <QDesktopServices>
@@ -68,7 +70,7 @@ DatabaseErrorDialog::DatabaseErrorDialog(const Error &error, const QString &fold
     const DatabaseErrorText explanation = databaseErrorText(error.kind, QDir::toNativeSeparators(folder));
     setIcon(QMessageBox::Warning);
     setText(explanation.summary);
-    setInformativeText(explanation.advice);
+    setInformativeText(error.code == storecode::ioError ? errorText(error) : explanation.advice);
     disableRichText(*this);
     if (error.kind == ErrorKind::StoreCorrupt)
         m_recoverButton = addButton(tr("Recover Entries"), QMessageBox::AcceptRole);

@@ -1,5 +1,6 @@
 #include "ui/presentation/errortext.h"
 
+#include "sync/core/storecode.h"
 #include "sync/record/attempt.h"
 #include "sync/record/backuptypes.h"
 
@@ -201,6 +202,19 @@ QString invalidArgumentText(const Error &error)
     return ErrorText::tr("The action failed: %1.").arg(error.detail);
 }
 
+/// Returns the text for an error with a code from the namespace storecode. The text fits any activity.
+std::optional<QString> storageErrorText(const Error &error)
+{
+    if (error.code == storecode::ioError)
+        return ErrorText::tr(
+            "The disk reported an input/output error. Check the disk and its connection, then try again.");
+    if (error.code == storecode::openedOnFullDisk)
+        return ErrorText::tr(
+            "Changes cannot be saved because the disk was full when Daybook started. You can export or back "
+            "up your entries to another disk. Free up space, then restart Daybook.");
+    return std::nullopt;
+}
+
 } // namespace
 
 ProblemText problemText(const QString &code)
@@ -214,6 +228,8 @@ ProblemText problemText(const QString &code)
 
 QString errorText(const Error &error)
 {
+    if (const auto text = storageErrorText(error))
+        return *text;
     switch (error.kind) {
     case ErrorKind::InvalidValue:
         return ErrorText::tr(
@@ -272,6 +288,8 @@ QString errorText(const Error &error)
 
 QString readErrorText(const Error &error)
 {
+    if (const auto text = storageErrorText(error))
+        return *text;
     switch (error.kind) {
     case ErrorKind::StoreBusy:
     case ErrorKind::StoreTooNew: return errorText(error);
@@ -285,6 +303,8 @@ QString readErrorText(const Error &error)
 
 QString diagnosticsErrorText(const Error &error)
 {
+    if (const auto text = storageErrorText(error))
+        return *text;
     switch (error.kind) {
     case ErrorKind::InvalidArgument: // The report file could not be written.
     case ErrorKind::StoreBusy:
@@ -299,6 +319,8 @@ QString diagnosticsErrorText(const Error &error)
 
 QString syncErrorText(const Error &error)
 {
+    if (const auto text = storageErrorText(error))
+        return *text;
     switch (error.kind) {
     case ErrorKind::DiskFull:
         return ErrorText::tr("Syncing stopped because the disk is full. Your saved entries are safe. Free up "

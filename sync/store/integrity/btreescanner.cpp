@@ -1,5 +1,6 @@
 #include "sync/store/integrity/btreescanner.h"
 
+#include "sync/sql/sqlerror.h"
 #include "sync/sql/statement.h"
 
 #include <QtEndian>
@@ -108,13 +109,19 @@ std::optional<QVariantList> readRecord(const QByteArray &record)
 
 BTreeScanner::BTreeScanner(const QString &path) : m_file(path)
 {
-    if (!m_file.open(QIODevice::ReadOnly))
-        qWarning("cannot read %ls", qUtf16Printable(path));
+    if (!m_file.open(QIODevice::ReadOnly | QIODevice::Unbuffered))
+        m_ioStatus = fileAccessError(m_file.errorString(), 0);
 }
 
 QByteArray BTreeScanner::readPage(qint64 number)
 {
-    return m_file.seek((number - 1) * databasePageSize) ? m_file.read(databasePageSize) : QByteArray();
+    if (number > m_file.size() / databasePageSize)
+        return {};
+    const QByteArray page =
+        m_file.seek((number - 1) * databasePageSize) ? m_file.read(databasePageSize) : QByteArray();
+    if (page.size() < databasePageSize)
+        m_ioStatus = fileAccessError(m_file.errorString(), 0);
+    return page;
 }
 
 /// Returns fewer than \p size bytes if the payload is incomplete.
@@ -135,9 +142,9 @@ QByteArray BTreeScanner::readPayload(const QByteArray &page, qsizetype offset, q
     return data;
 }
 
-void BTreeScanner::scan(const std::function<void(qint64, const QVariantList &)> &callback)
+Result<void> BTreeScanner::scan(const std::function<void(qint64, const QVariantList &)> &callback)
 {
-    for (qint64 number = 1; number <= m_file.size() / databasePageSize; ++number) {
+    for (qint64 number = 1; m_ioStatus && number <= m_file.size() / databasePageSize; ++number) {
         const QByteArray page = this->readPage(number);
         const qsizetype start = number == 1 ? databaseHeaderSize : 0;
         if (page.size() < databasePageSize || page[start] != tableLeafPageType)
@@ -155,6 +162,7 @@ void BTreeScanner::scan(const std::function<void(qint64, const QVariantList &)> 
                     callback(rowId, *columns);
         }
     }
+    return m_ioStatus;
 }
 
 } // namespace daybook

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "sync/core/result.h"
+
 #include <QFile>
 #include <QVariant>
 
@@ -21,13 +23,15 @@ public:
     explicit BTreeScanner(const QString &path);
 
     /// Calls \p callback for each intact row. An INTEGER PRIMARY KEY column is null; its value is the row id.
-    void scan(const std::function<void(qint64 rowId, const QVariantList &columns)> &callback);
+    /// Fails if a page cannot be read.
+    Result<void> scan(const std::function<void(qint64 rowId, const QVariantList &columns)> &callback);
 
 private:
     QByteArray readPage(qint64 number);
     QByteArray readPayload(const QByteArray &page, qsizetype offset, qint64 size);
 
     QFile m_file;
+    Result<void> m_ioStatus;
 };
 
 } // namespace daybook

@@ -1,5 +1,6 @@
 #include "sync/store/integrity/recovery.h"
 
+#include "sync/core/storecode.h"
 #include "sync/sql/connection.h"
 #include "sync/sql/sqlerror.h"
 #include "sync/sql/statement.h"
@@ -18,6 +19,7 @@
 #include <QTemporaryDir>
 
 #include <algorithm>
+#include <cerrno>
 #include <filesystem>
 
 using namespace Qt::StringLiterals;
@@ -41,7 +43,8 @@ Result<std::unique_ptr<Connection>> createEmptyDatabase(const QString &path)
 bool canContinueAfter(const Error &error)
 {
     return error.kind != ErrorKind::DiskFull && error.kind != ErrorKind::StoreBusy &&
-           error.kind != ErrorKind::StoreReadOnly && error.kind != ErrorKind::StoreTooNew;
+           error.kind != ErrorKind::StoreReadOnly && error.kind != ErrorKind::StoreTooNew &&
+           error.code != storecode::ioError;
 }
 
 /// Returns \p result, or success if its error is caused by the damaged source.
@@ -122,7 +125,7 @@ Result<void> scavengeRows(Connection &connection, const QList<RecoveryTable> &ta
     constexpr int localIdColumn = 2;
     return runInTransaction(connection, [&](Transaction &) {
         Result<void> written;
-        scanner.scan([&](qint64 rowId, QVariantList row) {
+        const auto scanned = scanner.scan([&](qint64 rowId, QVariantList row) {
             QList<const RecoveryTable *> candidates;
             for (const RecoveryTable &table : tables)
                 if (table.fits(row))
@@ -146,7 +149,7 @@ Result<void> scavengeRows(Connection &connection, const QList<RecoveryTable> &ta
                                                u", ?"_s.repeated(row.size() - 1)),
                                            row));
         });
-        return written;
+        return scanned ? written : scanned;
     });
 }
 
@@ -333,25 +336,33 @@ Result<RecoveredDatabase> copyReadable(const QString &path, const QString &damag
         const auto row = selectFirst(connection, u"SELECT 1 FROM main.\"%1\""_s.arg(table), readNumber);
         return row && *row;
     });
+    TRY(connection.ioStatus()); // The steps above take a failed query for damage.
     return recovered;
 }
 
-/// Copies a file page by page. Unreadable pages are filled with zeros, so that the other pages keep their
-/// offsets.
-bool copyPages(const QString &from, const QString &to)
+/// Copies each page of the file \p from to the same offset in the file \p to, if \p filter returns true. The
+/// filter may change the page.
+Result<void> copyPages(const QString &from, const QString &to,
+                       const std::function<bool(qint64 offset, QByteArray &page)> &filter = {})
 {
+    const auto failure = [](const QFile &file) {
+        const int systemError = errno;
+        return fileAccessError(file.errorString(), systemError);
+    };
     QFile source(from);
     QFile target(to);
-    if (!source.open(QIODevice::ReadOnly | QIODevice::Unbuffered) || !target.open(QIODevice::WriteOnly))
-        return false;
+    if (!source.open(QIODevice::ReadOnly | QIODevice::Unbuffered))
+        return failure(source);
+    if (!target.open(QIODevice::ReadWrite | QIODevice::Unbuffered))
+        return failure(target);
     for (qint64 offset = 0; offset < source.size(); offset += databasePageSize) {
-        QByteArray page = source.seek(offset) ? source.read(databasePageSize) : QByteArray();
-        if (page.isEmpty())
-            page = QByteArray(databasePageSize, '\0');
-        if (target.write(page) != page.size())
-            return false;
+        QByteArray page = source.read(databasePageSize);
+        if (page.size() < std::min<qint64>(databasePageSize, source.size() - offset))
+            return failure(source);
+        if ((!filter || filter(offset, page)) && (!target.seek(offset) || target.write(page) != page.size()))
+            return failure(target);
     }
-    return target.flush();
+    return {};
 }
 
 /// Copies \p damaged to \p copy and overwrites the header and schema pages with those of a new database of
@@ -360,31 +371,21 @@ Result<void> copyWithRebuiltSchema(const QString &damaged, const QString &copy, 
                                    int version)
 {
     const QString newPath = copy + QLatin1StringView(".new");
-    { // Closing the connection moves the new pages from the WAL into the file.
+    { // Closing the connection would also move the pages into the file, but ignores errors.
         TRY_ASSIGN(const auto connection, createEmptyDatabase(newPath));
         TRY(createDatabase(*connection, schema, version));
+        TRY(selectFirst(*connection, u"PRAGMA wal_checkpoint"_s, readText));
     }
-    const Error diskFull{ErrorKind::DiskFull, QStringLiteral("cannot copy %1").arg(damaged)};
     for (const auto *suffix : {"", "-wal"}) {
         const QString from = damaged + QLatin1StringView(suffix);
-        if (QFileInfo::exists(from) && !copyPages(from, copy + QLatin1StringView(suffix)))
-            return diskFull;
+        if (QFileInfo::exists(from))
+            TRY(copyPages(from, copy + QLatin1StringView(suffix)));
     }
-    QFile from(newPath);
-    QFile to(copy);
-    if (!from.open(QIODevice::ReadOnly) || !to.open(QIODevice::ReadWrite))
-        return diskFull;
-    const qint64 size = to.size();
-    for (qint64 offset = 0; offset < from.size(); offset += databasePageSize) {
-        QByteArray page = from.read(databasePageSize);
+    return copyPages(newPath, copy, [size = QFileInfo(copy).size()](qint64 offset, QByteArray &page) {
         if (offset == 0) // Make SQLite ignore the page count in the header.
             page.replace(versionValidForOffset, 4, QByteArray(4, '\0'));
-        if (offset == 0 || offset >= size || page.contains("CREATE ")) {
-            to.seek(offset);
-            to.write(page);
-        }
-    }
-    return to.flush() ? Result<void>() : diskFull;
+        return offset == 0 || offset >= size || page.contains("CREATE ");
+    });
 }
 
 /// Copies the rows from the \p damaged file. If that fails, tries a copy of the file with a rebuilt schema.
@@ -483,6 +484,7 @@ Result<RecoveryReport> recoverDatabase(const QString &path, const Schema &schema
     if (copied.lost)
         report.lostCount = std::max<qint64>(0, *copied.lost - (count("") - copiedCount));
     TRY(selectFirst(connection, QStringLiteral("PRAGMA main.journal_mode = DELETE"), readText));
+    TRY(connection.ioStatus());
     TRY_ASSIGN(const auto backupPath, replaceDatabase(path, copied.path, clock.now()));
     report.damagedFilePath = backupPath;
     return report;

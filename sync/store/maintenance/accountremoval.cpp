@@ -5,6 +5,7 @@
 #include "sync/store/accountrepository.h"
 #include "sync/store/database.h"
 #include "sync/store/integrity/recovery.h"
+#include "sync/store/localownership.h"
 #include "sync/store/maintenance/secureerase.h"
 #include "sync/store/maintenance/snapshots.h"
 
@@ -84,12 +85,18 @@ Result<void> rewriteDatabase(Connection &connection)
     return truncateWal(connection);
 }
 
-/// Deletes \p account and the records in the JSON array \p recordIds from \p snapshot.
+/// Deletes \p account and the records in the JSON array \p recordIds from \p snapshot. If \p ownsLocalRecords
+/// is true, also empties the local-only account.
 Result<void> deleteSnapshotRows(Connection &snapshot, Transaction &, const Account &account,
-                                const QString &recordIds)
+                                const QString &recordIds, bool ownsLocalRecords)
 {
     TRY(execute(snapshot, u"PRAGMA defer_foreign_keys = ON"_s));
     TRY_ASSIGN(auto tables, accountTables(snapshot));
+    if (ownsLocalRecords) {
+        TRY_ASSIGN(const Account localOnly, AccountRepository(snapshot).localOnly());
+        for (const AccountTable &table : std::as_const(tables))
+            TRY(execute(snapshot, u"DELETE FROM %1 WHERE account_id = ?"_s.arg(table.name), localOnly.id));
+    }
     tables.append({u"accounts"_s, {}});
     for (const AccountTable &table : std::as_const(tables)) {
         // The account may have had another address. If the database was recreated, it had another local id.
@@ -119,8 +126,10 @@ Result<void> eraseFromCopies(Connection &connection, const QString &databasePath
     }
     auto result = eraseFromSnapshots(databasePath, schema, [&](Connection &snapshot) {
         return runInTransaction(snapshot, [&](Transaction &transaction) -> Result<void> {
+            TRY_ASSIGN(const auto owner, localRecordOwner(connection, snapshot));
             for (qsizetype i = 0; i < accounts.size(); ++i)
-                TRY(deleteSnapshotRows(snapshot, transaction, accounts[i], recordIds[i]));
+                TRY(deleteSnapshotRows(snapshot, transaction, accounts[i], recordIds[i],
+                                       owner == accounts[i].id));
             return {};
         });
     });

@@ -1,5 +1,6 @@
 #include "sync/store/maintenance/backup.h"
 
+#include "sync/core/storecode.h"
 #include "sync/protocol/fieldcodec.h"
 #include "sync/sql/connection.h"
 #include "sync/sql/sqlerror.h"
@@ -7,6 +8,7 @@
 #include "sync/sql/transaction.h"
 #include "sync/store/accountrepository.h"
 #include "sync/store/database.h"
+#include "sync/store/localownership.h"
 #include "sync/store/maintenance/snapshots.h"
 #include "sync/store/mutations/mutationwriter.h"
 
@@ -68,9 +70,10 @@ bool isDatabaseFile(const QString &path, const QString &databasePath)
     });
 }
 
-Result<void> checkPages(Connection &connection)
+Result<void> checkPages(Connection &connection, QLatin1StringView database)
 {
-    TRY_ASSIGN(const QString result, selectOne(connection, u"PRAGMA quick_check(1)"_s, readText));
+    TRY_ASSIGN(const QString result,
+               selectOne(connection, u"PRAGMA %1.quick_check(1)"_s.arg(database), readText));
     return result == "ok"_L1 ? Result<void>() : corruptRowError(result);
 }
 
@@ -82,22 +85,62 @@ Result<qint64> liveRecordCount(Connection &connection, const Schema &schema, Acc
                      readNumber, account);
 }
 
-Result<void> removeOtherAccounts(Connection &connection, Transaction &, AccountId account)
+/// Creates all objects of \p type, which is TABLE or INDEX, in the attached database `backup`.
+Result<void> copyDefinitions(Connection &connection, QLatin1StringView type)
 {
-    TRY(execute(connection, u"PRAGMA defer_foreign_keys = ON"_s));
+    TRY_ASSIGN(
+        auto definitions,
+        selectAll(connection,
+                  u"SELECT sql FROM main.sqlite_schema WHERE type = lower(?) AND name NOT GLOB 'sqlite_*'"_s,
+                  readText, type));
+    for (QString &sql : definitions) // SQLite normalizes the text before the name.
+        TRY(execute(connection, sql.insert(sql.indexOf(type) + type.size(), " backup."_L1)));
+    return {};
+}
+
+/// Copies the rows of \p account into the attached database `backup`.
+Result<void> copyAccountRows(Connection &connection, AccountId account)
+{
     TRY_ASSIGN(const auto tables,
                selectAll(connection,
                          u"SELECT t.name FROM sqlite_schema t, pragma_table_info(t.name) c "
                          "WHERE t.type = 'table' AND t.name <> 'accounts' AND c.name = 'account_id'"_s,
                          readText));
+    // A damaged index could hide rows.
+    const QString copy = u"INSERT INTO backup.\"%1\" SELECT * FROM main.\"%1\" NOT INDEXED WHERE %2"_s;
     for (const QString &table : tables)
-        TRY(execute(connection, u"DELETE FROM \"%1\" WHERE account_id <> ?"_s.arg(table), account));
+        TRY(execute(connection, copy.arg(table, "account_id = ?"_L1), account));
     // Every database has the local-only account.
-    TRY(execute(connection, u"DELETE FROM accounts WHERE account_id <> ? AND server_origin <> ''"_s,
-                account));
-    TRY(execute(connection, u"DELETE FROM meta WHERE key <> 'install_id'"_s));
-    return execute(connection, u"INSERT INTO meta VALUES (?, ?)"_s, backupAccountKey,
+    TRY(execute(connection, copy.arg("accounts"_L1, "account_id = ? OR server_origin = ''"_L1), account));
+    TRY(execute(connection, copy.arg("collections"_L1, "true"_L1)));
+    TRY(execute(connection, copy.arg("meta"_L1, "key IN ('install_id', ?)"_L1), localPeriodKey));
+    return execute(connection, u"INSERT INTO backup.meta VALUES (?, ?)"_s, backupAccountKey,
                    QString::number(account.key()));
+}
+
+/// Writes the backup to the empty file \p path, and returns the number of records. Closes \p connection,
+/// which releases the file and rolls back after a failure.
+Result<qint64> fillBackup(std::unique_ptr<Connection> connection, const Schema &schema, AccountId account,
+                          const QString &path, const BackupProgress &shouldContinue)
+{
+    TRY_ASSIGN(const int version, connection->userVersion());
+    TRY(execute(*connection, u"ATTACH ? AS backup"_s, path));
+    // Transaction::begin() would also lock the source for writing.
+    for (const QString &sql :
+         {u"PRAGMA foreign_keys = OFF"_s, u"PRAGMA backup.journal_mode = MEMORY"_s,
+          u"PRAGMA backup.synchronous = FULL"_s, u"PRAGMA backup.auto_vacuum = INCREMENTAL"_s, u"BEGIN"_s,
+          u"PRAGMA backup.application_id = %1"_s.arg(storeApplicationId),
+          u"PRAGMA backup.user_version = %1"_s.arg(version)})
+        TRY(execute(*connection, sql));
+    TRY(copyDefinitions(*connection, "TABLE"_L1));
+    TRY(copyAccountRows(*connection, account));
+    TRY(reportBackupProgress(shouldContinue, 0.3));
+    TRY(copyDefinitions(*connection, "INDEX"_L1));
+    TRY(reportBackupProgress(shouldContinue, 0.7));
+    TRY_ASSIGN(const qint64 count, liveRecordCount(*connection, schema, account));
+    TRY(execute(*connection, u"COMMIT"_s));
+    TRY(checkPages(*connection, "backup"_L1));
+    return count;
 }
 
 /// Copies the backup at \p path to \p copyPath. Checks the header first, because a wrong file may be large.
@@ -109,6 +152,8 @@ Result<void> copyBackupFile(const QString &path, const QString &copyPath)
         return backupError(backupcode::unreadable,
                            u"Cannot read %1. Check the name and the permissions of the file"_s.arg(path));
     const QByteArray header = file.read(100);
+    if (file.error() != QFileDevice::NoError)
+        return fileAccessError(file.errorString(), 0);
     if (header.isEmpty())
         return invalidBackupError(path, u"is empty"_s);
     if (header.size() < 100 || !header.startsWith("SQLite format 3") ||
@@ -158,7 +203,7 @@ private:
     Result<void> openBackup(const QString &copyPath)
     {
         TRY_ASSIGN(m_backup, openDatabaseCopy(copyPath, m_target.schema));
-        TRY(checkPages(*m_backup));
+        TRY(checkPages(*m_backup, "main"_L1));
         const AccountRepository accounts(*m_backup);
         TRY_ASSIGN(QList<Account> candidates, accounts.serverAccounts());
         // A snapshot is available to every user of the data folder, so the accounts of other users are never
@@ -186,7 +231,9 @@ private:
             TRY_ASSIGN(m_recordCount, liveRecordCount(*m_backup, m_target.schema, m_source.id));
             if (m_recordCount == 0)
                 continue;
-            if (isTarget(m_source) || m_source.isLocalOnly() || m_request.allowsOtherAccount)
+            if (m_source.isLocalOnly())
+                return excludeOtherUsers(owner.has_value());
+            if (isTarget(m_source) || m_request.allowsOtherAccount)
                 return {};
             return backupError(backupcode::otherAccount,
                                u"The file %1 is a backup of another account, %2 at %3"_s.arg(
@@ -196,6 +243,19 @@ private:
             backupcode::noRecords,
             u"The file %1 contains no data of the current account. Sign in to the account that it "
             "belongs to, or choose another file"_s.arg(m_request.path));
+    }
+
+    Result<void> excludeOtherUsers(bool isBackup)
+    {
+        if (isBackup && m_request.allowsOtherAccount)
+            return {};
+        TRY_ASSIGN(m_excludedIds, localRecordsOfOtherUsers(*m_target.connection, *m_backup, m_target.schema,
+                                                           m_target.account.id));
+        if (!isBackup || m_excludedIds.isEmpty())
+            return {};
+        return backupError(
+            backupcode::otherAccount,
+            u"The entries in the file %1 have been moved to another account"_s.arg(m_request.path));
     }
 
     Result<RestoreReport> processRecords(bool shouldWrite)
@@ -212,7 +272,8 @@ private:
                 if (batch->isEmpty())
                     break;
                 lastId = batch->last().id;
-                const qint64 doneCount = report.added + report.changed + report.unchanged + report.skipped;
+                const qint64 doneCount =
+                    report.added + report.changed + report.unchanged + report.skipped + report.ofOtherAccount;
                 // Validation takes only a small part of the time of a restore.
                 TRY(reportBackupProgress(m_shouldContinue, shouldWrite || m_request.isPreview
                                                                ? double(doneCount) / double(m_recordCount)
@@ -256,6 +317,10 @@ private:
     {
         MutationWriter writer(m_target);
         for (const Record &record : batch) {
+            if (m_excludedIds.contains(record.id)) {
+                ++report.ofOtherAccount;
+                continue;
+            }
             const Collection &collection = record.collection;
             TRY_ASSIGN(const auto stored, m_target.records.find(record.id));
             const bool exists = stored && !stored->deleted;
@@ -303,6 +368,7 @@ private:
     const BackupProgress &m_shouldContinue;
     std::unique_ptr<Connection> m_backup; ///< the migrated copy of the file
     Account m_source;
+    QSet<RecordId> m_excludedIds;
     qint64 m_recordCount = 0;  ///< of m_source
     qint64 m_matchedCount = 0; ///< records of the backup that exist in the target account
 };
@@ -312,27 +378,24 @@ private:
 Result<qint64> writeBackup(const QString &databasePath, const Schema &schema, AccountId account,
                            const QString &path, const BackupProgress &shouldContinue)
 {
-    TRY_ASSIGN(const auto connection, openDatabase(databasePath, schema));
+    TRY_ASSIGN(auto connection, openDatabase(databasePath, schema));
     if (isDatabaseFile(path, databasePath))
         return backupError(backupcode::unwritable,
                            u"The file %1 is the database that is in use. Choose another name"_s.arg(path));
-    // Remove the other accounts inside the data folder, so that their data never reaches the target disk.
-    TRY_ASSIGN(const auto scratch, createScratchFolder(databasePath));
-    const QString copyPath = scratch->filePath(u"copy"_s);
-    TRY(copyDatabase(*connection, copyPath));
-    TRY(reportBackupProgress(shouldContinue, 0.3));
-    TRY_ASSIGN(const auto copy, openDatabaseCopy(copyPath, schema));
-    TRY(runInTransaction(
-        *copy, [&](Transaction &transaction) { return removeOtherAccounts(*copy, transaction, account); }));
-    TRY(checkPages(*copy));
-    TRY_ASSIGN(const qint64 count, liveRecordCount(*copy, schema, account));
-    TRY(reportBackupProgress(shouldContinue, 0.7));
-    if (!copyDatabase(*copy, path))
-        return backupError(
-            backupcode::unwritable,
-            u"Cannot write %1. Check the permissions and the free space, or choose another location"_s.arg(
-                path));
-    return count;
+    qint64 count = 0;
+    const auto written = writeDatabaseFile(path, [&](const QString &file) -> Result<void> {
+        TRY_ASSIGN(count, fillBackup(std::move(connection), schema, account, file, shouldContinue));
+        return {};
+    });
+    if (written)
+        return count;
+    const Error &error = written.error();
+    if (error.kind == ErrorKind::Stale || error.kind == ErrorKind::StoreCorrupt ||
+        error.code == storecode::ioError)
+        return error;
+    return backupError(
+        backupcode::unwritable,
+        u"Cannot write %1. Check the permissions and the free space, or choose another location"_s.arg(path));
 }
 
 Result<RestoreReport> restoreBackup(const QString &databasePath, const Schema &schema, AccountId account,

@@ -18,6 +18,7 @@ using BackupProgress = std::function<bool(double)>;
 /// Writes a verified database to \p path that contains \p account and no data of other accounts.
 ///
 /// Only the owner can read the file. An existing file is replaced atomically, and is unchanged on failure.
+/// Needs no space in the folder of the database.
 /// \returns the number of records in the backup.
 Result<qint64> writeBackup(const QString &databasePath, const Schema &schema, AccountId account,
                            const QString &path, const BackupProgress &shouldContinue);
@@ -27,6 +28,9 @@ Result<qint64> writeBackup(const QString &databasePath, const Schema &schema, Ac
 /// Reads the records of the same server account or, if the file has none, of the local-only account. Reading
 /// another account with the same username requires RestoreRequest::allowsOtherAccount. The file
 /// may have an older schema version and is never modified. It is validated before anything is written.
+///
+/// Local-only records that have since been moved to another account are left out of a snapshot. In a backup,
+/// they require RestoreRequest::allowsOtherAccount.
 ///
 /// Each record keeps its id and is written as an ordinary mutation, so overwritten values become revisions.
 /// No record is deleted. The records are written in batches; after a failure, restoring again writes the

@@ -234,12 +234,18 @@ Result<void> copyDatabase(Connection &connection, const QString &path)
 {
     // VACUUM INTO accepts an empty file and keeps its permissions. It flushes the file if the source has
     // `synchronous = FULL`.
+    return writeDatabaseFile(
+        path, [&](const QString &file) { return execute(connection, u"VACUUM INTO ?"_s, file); });
+}
+
+Result<void> writeDatabaseFile(const QString &path, const std::function<Result<void>(const QString &)> &write)
+{
     QTemporaryFile file(QFileInfo(path).absoluteFilePath() + ".part-XXXXXX"_L1);
     if (!file.open())
         return snapshotFileError(u"cannot create"_s, path);
     const QString temporaryPath = file.fileName();
     file.close();
-    const auto copied = execute(connection, u"VACUUM INTO ?"_s, temporaryPath);
+    const auto copied = write(temporaryPath);
     QFile::remove(temporaryPath + "-journal"_L1); // An I/O error leaves the journal behind.
     TRY(copied);
     std::error_code error; // QFile::rename() cannot replace a file.

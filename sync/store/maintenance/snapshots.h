@@ -53,5 +53,8 @@ Result<std::unique_ptr<Connection>> openDatabaseCopy(const QString &path, const 
 ///
 /// Only the owner can read the copy. An existing file is replaced atomically, and is unchanged on failure.
 Result<void> copyDatabase(Connection &connection, const QString &path);
+/// Works like copyDatabase(), but calls \p write with the path of an empty file to produce the content.
+Result<void> writeDatabaseFile(const QString &path,
+                               const std::function<Result<void>(const QString &)> &write);
 
 } // namespace daybook

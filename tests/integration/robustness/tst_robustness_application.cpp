@@ -1,5 +1,6 @@
 #include "app/recoveryflow.h"
 #include "models/store/daybookschema.h"
+#include "sync/core/storecode.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/database.h"
@@ -32,6 +33,7 @@ private Q_SLOTS:
     void init();
     void cleanup();
     void r24_diskFullLosesNoData();
+    void r24_showsEntriesIfDiskIsFullAtStartup();
     void r26_recoversCorruptDatabaseAtStartup();
     void r26_offersRecoveryOnReadError();
     void explainsUnusableDatabase_data();
@@ -181,6 +183,26 @@ void TestRobustnessApplication::r24_diskFullLosesNoData()
     start(); // An empty profile shows the server state.
     driver().signIn(m_server->url(), QStringLiteral("ana"), QStringLiteral("correct horse battery"));
     QTRY_COMPARE_WITH_TIMEOUT(notes().size(), 2, syncTimeoutMs);
+}
+
+void TestRobustnessApplication::r24_showsEntriesIfDiskIsFullAtStartup()
+{
+    signIn();
+    add(QStringLiteral("one"));
+    m_application.reset();
+    {
+        const FullDisk fullDisk;
+        m_application = std::make_unique<Application>(paths());
+        QVERIFY(m_application->start());
+        QCOMPARE(notes(), QStringList{QStringLiteral("one")});
+        QVERIFY(driver().showsText(errorText({ErrorKind::DiskFull, {}, storecode::openedOnFullDisk})));
+    }
+    // A later connection must report the same cause.
+    QCOMPARE(openDatabase(paths().databasePath(), daybookSchema()).value()->setUserVersion(1).error().code,
+             storecode::openedOnFullDisk);
+    start();
+    add(QStringLiteral("two"));
+    QCOMPARE(notes().size(), 2);
 }
 
 void TestRobustnessApplication::r26_recoversCorruptDatabaseAtStartup()

@@ -221,7 +221,7 @@ private Q_SLOTS:
             const QString plan = queryPlan(*m_fixture->connection, sql).join(QLatin1Char('\n'));
             QVERIFY2(!plan.contains(QLatin1String("SCAN")), qPrintable(sql + QLatin1Char('\n') + plan));
         }
-        QCOMPARE(deletions, 2);
+        QCOMPARE(deletions, 3);
     }
 
 private:

@@ -67,7 +67,7 @@ private Q_SLOTS:
     void erasesReplacedAccountAfterTransfer()
     {
         const RecordId id = unwrap(m_fixture->store->addEntry(fieldsWith(1, u"secret"_s)));
-        unwrap(m_fixture->store->remove({id})); // Leaves a revision, which no transfer moves.
+        unwrap(m_fixture->store->remove({id})); // Leaves a revision in the replaced account.
         unwrap(schedule(m_fixture->signIn(u"a-2"_s), true));
         unwrap(finishPendingRemovals(m_fixture->path, m_fixture->schema));
         QCOMPARE(filesContaining(m_fixture->folder.path(), "secret"), QStringList());

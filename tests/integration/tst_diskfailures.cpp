@@ -1,0 +1,156 @@
+#include "sync/sql/connection.h"
+#include "sync/sql/statement.h"
+#include "sync/store/migrator.h"
+#include "tests/support/files.h"
+#include "tests/support/installation.h"
+#include "tests/support/testing.h"
+
+#include <QTemporaryDir>
+
+namespace daybook::tst_diskfailures {
+
+using namespace Qt::StringLiterals;
+
+/// Tests `daybook-cli` while strace makes the system calls on its database fail.
+class TestDiskFailures : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init()
+    {
+        m_folder.emplace();
+        m_client.emplace(m_folder->path());
+        m_client->setEnvironment(u"LC_ALL"_s, u"C.UTF-8"_s);
+        m_client->setEnvironment(u"LSAN_OPTIONS"_s, u"detect_leaks=0"_s); // Incompatible with ptrace.
+        QCOMPARE(cli(u"add 1 --note precious"_s).exitCode, 0);
+    }
+
+    void reportsCauseOfFailure_data()
+    {
+        QTest::addColumn<QString>("command");
+        QTest::addColumn<QString>("fault");
+        QTest::addColumn<QByteArray>("cause");
+        const QByteArray ioError = "Input/output error";
+        QTest::newRow("write") << u"add 2"_s << u"pwrite64:error=EIO"_s << ioError;
+        QTest::newRow("flush") << u"add 2"_s << u"fsync,fdatasync:error=EIO"_s << ioError;
+        QTest::newRow("quota") << u"add 2"_s << u"pwrite64:error=EDQUOT"_s << "disk is full"_ba;
+        QTest::newRow("read") << u"list"_s << u"pread64:error=EIO"_s << ioError;
+        QTest::newRow("verify") << u"verify"_s << u"pread64:error=EIO"_s << ioError;
+    }
+
+    void reportsCauseOfFailure()
+    {
+        QFETCH(const QString, command);
+        QFETCH(const QString, fault);
+        QFETCH(const QByteArray, cause);
+        int failureCount = 0;
+        int entryCount = 1;
+        for (int call = 1; call == 1 || wasInjected(); call += call < 4 ? 1 : testSize(3, 1)) {
+            const ProcessResult result = cli(command, u"%1:when=%2"_s.arg(fault).arg(call));
+            QVERIFY2(result.exitCode == 0 || (result.exitCode == 1 && result.errorOutput.contains(cause)),
+                     result.description());
+            QVERIFY2(!result.errorOutput.contains("damaged"), result.description());
+            failureCount += result.exitCode;
+            entryCount += result.exitCode == 0 && command.startsWith("add"_L1) ? 1 : 0;
+        }
+        QVERIFY(failureCount > 0);
+        const ProcessResult check = cli(u"verify --json"_s);
+        QCOMPARE(check.exitCode, 0);
+        QCOMPARE(check.json().value("entries"_L1).toInt(), entryCount);
+    }
+
+    void readErrorDuringRecoveryLosesNothing_data()
+    {
+        QTest::addColumn<int>("damagedSize");
+        QTest::addColumn<QString>("fault");
+        QTest::newRow("intact file") << 0 << u"pread64,read:error=EIO:when=%1+"_s;
+        QTest::newRow("damaged header") << 100 << u"read:error=EIO:when=%1"_s;
+    }
+
+    void readErrorDuringRecoveryLosesNothing()
+    {
+        QFETCH(const int, damagedSize);
+        QFETCH(const QString, fault);
+        const QByteArray content =
+            fileContents(database()).replace(0, damagedSize, QByteArray(damagedSize, 'x'));
+        for (int call = 1; call == 1 || wasInjected(); ++call) {
+            QVERIFY(overwriteFile(database(), content));
+            const ProcessResult result = cli(u"rescue"_s, fault.arg(call));
+            if (result.output.contains("recovered:")) {
+                QVERIFY2(cli(u"list"_s).output.contains("precious"), result.description());
+            } else {
+                QVERIFY2(result.exitCode == 1 && result.errorOutput.contains("Input/output error"),
+                         result.description());
+                QVERIFY(fileContents(database()).contains("precious"));
+            }
+        }
+    }
+
+    void exportsFromFullDisk_data()
+    {
+        QTest::addColumn<int>("walSize");
+        QTest::addColumn<QByteArray>("note");
+        QTest::newRow("empty WAL") << 0 << "precious"_ba;
+        QTest::newRow("WAL header") << 32 << "precious"_ba;
+        QTest::newRow("commit in the WAL") << 1'000'000 << "latest"_ba;
+    }
+
+    void exportsFromFullDisk()
+    {
+        QFETCH(const int, walSize);
+        QFETCH(const QByteArray, note);
+        const QByteArray content = fileContents(database());
+        auto connection = Connection::openOrCreate(database(), latestSchemaVersion, {}).value();
+        QVERIFY(execute(*connection, u"UPDATE entries SET note = 'latest'"_s));
+        const QByteArray wal = fileContents(database("-wal")).left(walSize);
+        connection.reset();
+        QVERIFY(overwriteFile(database(), content) && overwriteFile(database("-wal"), wal));
+        // strace needs exact paths, so a file in place of the folder prevents temporary copies.
+        QVERIFY(QDir(database(".snapshots")).removeRecursively() &&
+                overwriteFile(database(".snapshots"), {}));
+
+        const QString full = u"pwrite64,ftruncate,fallocate:error=ENOSPC"_s;
+        for (const QString &command : {u"list"_s, u"export -"_s}) {
+            const ProcessResult result = cli(command, full);
+            QVERIFY2(result.exitCode == 0 && result.output.contains(note), result.description());
+        }
+        const QString backup = m_folder->filePath(u"backup.daybook"_s);
+        QCOMPARE(cli(u"backup"_s, full, {backup}).exitCode, 0);
+        const Installation other(m_folder->filePath(u"other"_s));
+        QCOMPARE(other.runCli({u"restore"_s, backup}).exitCode, 0);
+        QVERIFY(other.runCli({u"list"_s}).output.contains(note));
+
+        QVERIFY(cli(u"add 2"_s, full).errorOutput.contains("disk is full"));
+        QCOMPARE(cli(u"add 2"_s).exitCode, 0);
+        QVERIFY(cli(u"list"_s).output.contains(note));
+    }
+
+private:
+    QString database(const char *suffix = "") const
+    {
+        return m_client->dataFolder() + "/daybook.sqlite"_L1 + QLatin1StringView(suffix);
+    }
+    QString tracePath() const { return m_folder->filePath(u"trace"_s); }
+    bool wasInjected() const { return fileContents(tracePath()).contains("INJECTED"); }
+
+    ProcessResult cli(const QString &command, const QString &fault = {}, const QStringList &paths = {}) const
+    {
+        Installation client = *m_client;
+        if (!fault.isEmpty())
+            client.setCliWrapper({u"strace"_s, u"-f"_s, u"--seccomp-bpf"_s,
+                                  u"--trace=%1"_s.arg(fault.section(u':', 0, 0)), u"--inject=%1"_s.arg(fault),
+                                  u"-o"_s, tracePath(), u"-P"_s, database(), u"-P"_s, database("-wal"),
+                                  u"-P"_s, database("-shm")});
+        return client.runCli(command.split(u' ') + paths);
+    }
+
+    std::optional<QTemporaryDir> m_folder;
+    std::optional<Installation> m_client;
+};
+
+DAYBOOK_TEST(TestDiskFailures)
+
+} // namespace daybook::tst_diskfailures
+
+#include "tst_diskfailures.moc"
