@@ -10,6 +10,7 @@ add_library(daybook_profile STATIC
   platform/terminationsignals.cpp platform/terminationsignals.h
   profile/accountregistry.cpp profile/accountregistry.h
   profile/accountselector.cpp profile/accountselector.h
+  profile/automaticbackup.cpp profile/automaticbackup.h
   profile/profilepaths.cpp profile/profilepaths.h
   profile/signoutjob.cpp profile/signoutjob.h
   profile/supportreport.cpp profile/supportreport.h)

@@ -24,7 +24,7 @@ Application::Application(ProfilePaths paths, QObject *parent)
       m_entries(m_paths, m_window),
       m_trackers(m_paths.databasePath(), m_clock, m_preferences, m_window, m_entries),
       m_reports(m_paths.databasePath(), m_clock, m_window),
-      m_backups(m_paths.databasePath(), m_clock, m_window),
+      m_backups(m_paths, m_clock, m_window),
       m_inspector(m_paths, m_sessions.faultInjector(), m_window),
       m_secondDevice(m_paths)
 {
@@ -54,7 +54,7 @@ Result<void> Application::start()
     m_window.restoreUiState(m_preferences.windowState());
     m_window.show();
     m_accounts.startMaintenance();
-    m_backups.startSnapshots();
+    m_backups.start();
     return {};
 }
 
@@ -68,6 +68,8 @@ Result<void> Application::startTemporary(const QString &title, const QString &no
     m_window.show();
     return {};
 }
+
+void Application::finishBackups() { m_backups.finish(); }
 
 void Application::connectControllers()
 {

@@ -44,6 +44,9 @@ public:
     /// window. The user cannot sign in or out, and the application writes no snapshots and shows no
     /// notifications.
     Result<void> startTemporary(const QString &title, const QString &notice);
+    /// Writes the snapshot and the automatic backup if they are due, and waits for them. Call this before
+    /// quitting.
+    void finishBackups();
 
     MainWindow &window() { return m_window; }
     SessionController &sessions() { return m_sessions; }

@@ -1,10 +1,13 @@
 #include "app/backupcontroller.h"
 
-#include "app/platform/platform.h"
+#include "app/profile/automaticbackup.h"
 #include "models/store/daybookschema.h"
 #include "sync/core/logging.h"
 #include "sync/store/maintenance/backup.h"
+#include "sync/store/maintenance/lostrecords.h"
 #include "sync/store/maintenance/snapshots.h"
+#include "ui/backup/backupbanners.h"
+#include "ui/backup/backupfolderedit.h"
 #include "ui/backup/restoredialog.h"
 #include "ui/mainwindow/mainwindow.h"
 #include "ui/presentation/errortext.h"
@@ -34,22 +37,40 @@ BackupProgress backupProgressOf(JobPromise &promise)
 
 } // namespace
 
-BackupController::BackupController(QString databasePath, const Clock &clock, MainWindow &window,
+BackupController::BackupController(ProfilePaths paths, const Clock &clock, MainWindow &window,
                                    QObject *parent)
     : QObject(parent),
-      m_databasePath(std::move(databasePath)),
+      m_paths(std::move(paths)),
+      m_databasePath(m_paths.databasePath()),
       m_clock(clock),
       m_window(window)
 {
     connect(&window, &MainWindow::backupRequested, this, &BackupController::chooseBackupFile);
     connect(&window, &MainWindow::restoreRequested, this, &BackupController::openRestoreDialog);
     connect(&m_snapshotTimer, &QTimer::timeout, this, &BackupController::updateSnapshot);
+    connect(&m_snapshotTimer, &QTimer::timeout, this, &BackupController::updateAutomaticBackup);
+    connect(&window, &MainWindow::settingsAboutToOpen, this, &BackupController::setupSettings);
+    const BackupBanners *banners = &window.backupBanners();
+    connect(banners, &BackupBanners::retryRequested, this, &BackupController::updateAutomaticBackup);
+    connect(banners, &BackupBanners::backupDeclined, this, [this] { setBackupFolder({}); });
+    connect(banners, &BackupBanners::restoreRequested, this, &BackupController::restoreLost);
+    connect(banners, &BackupBanners::restoreDeclined, this, &BackupController::declineLost);
+    connect(this, &BackupController::recordsChanged, this, &BackupController::updateLostRecords);
 }
 
-void BackupController::startSnapshots()
+void BackupController::start()
 {
     m_snapshotTimer.start(snapshotCheckInterval);
+    startAccountJobs();
     updateSnapshot();
+}
+
+void BackupController::finish()
+{
+    updateSnapshot();
+    updateAutomaticBackup();
+    m_snapshotJobs.waitAndFinishAll();
+    m_automaticJobs.waitAndFinishAll();
 }
 
 void BackupController::setAccount(const Account &account)
@@ -61,6 +82,97 @@ void BackupController::setAccount(const Account &account)
         m_dialog->deleteLater();
         m_dialog.clear();
     }
+    m_window.backupBanners().setLostRecords(0);
+    m_window.backupBanners().setBackupStatus({});
+    if (m_snapshotTimer.isActive() && account != Account())
+        startAccountJobs();
+}
+
+void BackupController::startAccountJobs()
+{
+    updateLostRecords();
+    updateAutomaticBackup();
+}
+
+void BackupController::updateAutomaticBackup()
+{
+    m_automaticJobs.run(
+        [backup = AutomaticBackup(m_paths, m_account), now = m_clock.now()](JobPromise &) {
+            return backup.update(now);
+        },
+        [this](const Result<void> &result, bool) {
+            if (!result)
+                qCWarning(lcStore) << "cannot write the automatic backup:" << result.error().detail;
+            m_window.backupBanners().setBackupStatus(AutomaticBackup(m_paths, m_account).status());
+        });
+}
+
+void BackupController::setupSettings(SettingsDialog *dialog)
+{
+    BackupFolderEdit *edit = &dialog->backupFolderEdit();
+    edit->setEnabled(m_snapshotTimer.isActive()); // A temporary profile has no backups.
+    edit->setStatus(AutomaticBackup(m_paths, m_account).status());
+    connect(dialog, &QDialog::accepted, this, [this, edit] {
+        if (const auto folder = edit->selectedFolder())
+            setBackupFolder(*folder);
+    });
+}
+
+void BackupController::setBackupFolder(const QString &folder)
+{
+    // A running backup must store its status before the folder changes.
+    m_automaticJobs.run([backup = AutomaticBackup(m_paths, m_account),
+                         folder](JobPromise &) { return backup.setFolder(folder); },
+                        [this](const Result<void> &result, bool) {
+                            if (!result)
+                                m_window.showWarning(errorText(result.error()));
+                        });
+    updateAutomaticBackup();
+}
+
+void BackupController::updateLostRecords()
+{
+    m_snapshotJobs.run([path = m_databasePath, account = m_account](
+                           JobPromise &) { return findLostRecords(path, daybookSchema(), account); },
+                       [this, account = m_account.id](const Result<QList<LostRecords>> &lost, bool) {
+                           if (!lost)
+                               qCWarning(lcStore) << "cannot search the snapshots:" << lost.error().detail;
+                           else if (account == m_account.id)
+                               m_window.backupBanners().setLostRecords(lostRecordCount(*lost),
+                                                                       lost->value(0).snapshot.createdAt);
+                       });
+}
+
+void BackupController::restoreLost()
+{
+    m_window.backupBanners().setLostRecords(0);
+    m_window.showSuccess(tr("Restoring entries…"));
+    m_jobs.run(
+        [path = m_databasePath, account = m_account](JobPromise &promise) {
+            SystemClock clock;
+            SystemRandom random;
+            return restoreLostRecords(path, daybookSchema(), account, clock, random,
+                                      backupProgressOf(promise));
+        },
+        [this](const Result<qint64> &count, bool) {
+            Q_EMIT recordsChanged();
+            if (count)
+                m_window.showSuccess(
+                    RestoreDialog::tr("%Ln record(s) restored.", nullptr, static_cast<int>(*count)));
+            else
+                m_window.requestFailed(count.error());
+        });
+}
+
+void BackupController::declineLost()
+{
+    m_snapshotJobs.run([path = m_databasePath, account = m_account.id](
+                           JobPromise &) { return closeLostRecordsOffer(path, daybookSchema(), account); },
+                       [this](const Result<void> &result, bool) {
+                           if (!result)
+                               m_window.showWarning(errorText(result.error()));
+                       });
+    updateLostRecords();
 }
 
 void BackupController::updateSnapshot()
@@ -103,12 +215,8 @@ void BackupController::backUp(const QString &path)
     dialog->setMinimumDuration(backupProgressDelayMs);
     dialog->setValue(0); // Starts the minimum duration.
     m_jobs.run(
-        [databasePath = m_databasePath, account = m_account.id, path](JobPromise &promise) -> Result<qint64> {
-            TRY_ASSIGN(const qint64 count,
-                       writeBackup(databasePath, daybookSchema(), account, path, backupProgressOf(promise)));
-            if (!syncFolder(QFileInfo(path).absolutePath()))
-                return Error{ErrorKind::InvalidArgument, qt_error_string(), backupcode::unwritable};
-            return count;
+        [databasePath = m_databasePath, account = m_account.id, path](JobPromise &promise) {
+            return writeBackup(databasePath, daybookSchema(), account, path, backupProgressOf(promise));
         },
         [this, dialog, path](const Result<qint64> &count, bool) {
             dialog->deleteLater();

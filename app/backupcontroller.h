@@ -1,6 +1,7 @@
 #pragma once
 
 #include "app/jobs/jobqueue.h"
+#include "app/profile/profilepaths.h"
 #include "sync/record/backuptypes.h"
 
 #include <QDialog>
@@ -11,8 +12,10 @@ namespace daybook {
 
 class MainWindow;
 class RestoreDialog;
+class SettingsDialog;
 
-/// Writes the daily snapshot, and carries out the main window's Back Up and Restore commands.
+/// Writes the daily snapshot and the automatic backup, offers to restore lost records after a recovery, and
+/// carries out the main window's Back Up and Restore commands.
 ///
 /// All work runs in the background. Lives on the GUI thread.
 class BackupController final : public QObject
@@ -21,10 +24,12 @@ class BackupController final : public QObject
 
 public:
     /// \p clock and \p window must outlive the controller.
-    BackupController(QString databasePath, const Clock &clock, MainWindow &window, QObject *parent = nullptr);
+    BackupController(ProfilePaths paths, const Clock &clock, MainWindow &window, QObject *parent = nullptr);
 
-    /// Writes the daily snapshot if it is due, now and at regular intervals.
-    void startSnapshots();
+    /// Writes the daily snapshot and the automatic backup if they are due, now and at regular intervals.
+    void start();
+    /// Writes them a last time if they are due, and blocks until they are complete.
+    void finish();
     /// Sets the account for backups and restores. Abandons the job and the dialog of the previous account.
     void setAccount(const Account &account);
 
@@ -33,12 +38,20 @@ Q_SIGNALS:
     void recordsChanged();
 
 private:
+    void startAccountJobs();
     void updateSnapshot();
+    void updateAutomaticBackup();
+    void setupSettings(SettingsDialog *dialog);
+    void setBackupFolder(const QString &folder);
+    void updateLostRecords();
+    void restoreLost();
+    void declineLost();
     void chooseBackupFile();
     void backUp(const QString &path);
     void openRestoreDialog();
     void restore(const RestoreRequest &request, RestoreDialog *dialog);
 
+    ProfilePaths m_paths;
     QString m_databasePath;
     const Clock &m_clock;
     MainWindow &m_window;
@@ -47,6 +60,7 @@ private:
     QTimer m_snapshotTimer;
     bool m_isSnapshotFailureReported = false;
     JobQueue m_snapshotJobs;
+    JobQueue m_automaticJobs; ///< separate, because the chosen folder may be on a slow drive
     JobQueue m_jobs;
 };
 

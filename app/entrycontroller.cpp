@@ -1,8 +1,10 @@
 #include "app/entrycontroller.h"
 
 #include "app/accountsession.h"
+#include "ui/entries/recentlydeleteddialog.h"
 #include "ui/importexport/importexportcontroller.h"
 #include "ui/mainwindow/mainwindow.h"
+#include "ui/presentation/errortext.h"
 
 #include <utility>
 
@@ -21,7 +23,8 @@ EntryController::EntryController(const ProfilePaths &paths, MainWindow &window, 
     : QObject(parent),
       m_window(window),
       m_importExport(paths),
-      m_bulkEdit(paths.databasePath())
+      m_bulkEdit(paths.databasePath()),
+      m_databasePath(paths.databasePath())
 {
     connectCommands();
     connectBulkEdit();
@@ -40,6 +43,8 @@ void EntryController::setSession(AccountSession *session)
     m_historyBeforeImport = {};
     m_bulkEditHandlers.clear();
     m_detailsId.reset();
+    m_deletedEntryJobs.abandonAll();
+    delete m_deletedDialog;
 
     m_session = session;
     if (!session)
@@ -80,10 +85,9 @@ void EntryController::connectCommands()
             [this](const RecordId &id) { reportIfFailed(store().sendAsNew(id)); });
     connect(&m_window, &MainWindow::discardRequested, this,
             [this](const RecordId &id) { reportIfFailed(store().discardChange(id)); });
-    connect(&m_window, &MainWindow::undoRequested, this,
-            [this] { applyEdit(store().undoState().undoRecordCount, &EntryStore::undo); });
-    connect(&m_window, &MainWindow::redoRequested, this,
-            [this] { applyEdit(store().undoState().redoRecordCount, &EntryStore::redo); });
+    connect(&m_window, &MainWindow::undoRequested, this, [this] { revert(UndoHistory::Direction::Undo); });
+    connect(&m_window, &MainWindow::redoRequested, this, [this] { revert(UndoHistory::Direction::Redo); });
+    connect(&m_window, &MainWindow::recentlyDeletedRequested, this, &EntryController::openRecentlyDeleted);
     connect(&m_window, &MainWindow::detailsRequested, this, [this](const std::optional<RecordId> &id) {
         m_detailsId = id;
         updateDetails();
@@ -165,6 +169,67 @@ void EntryController::moveEntries(const QList<RecordId> &ids, const Tracker &tar
         [this, count = static_cast<int>(ids.size()), title = target.title()](const Result<void> &result) {
             if (reportIfFailed(result))
                 m_window.showSuccess(tr("%Ln entry(s) moved to “%1”.", nullptr, count).arg(title));
+        });
+}
+
+void EntryController::revert(UndoHistory::Direction direction)
+{
+    const bool isUndo = direction == UndoHistory::Direction::Undo;
+    const UndoState state = store().undoState();
+    applyEdit(isUndo ? state.undoRecordCount : state.redoRecordCount,
+              isUndo ? &EntryStore::undo : &EntryStore::redo,
+              [this, isUndo, changes = store().changesToRevert(direction)](const Result<void> &result) {
+                  if (reportIfFailed(result))
+                      m_window.showReverted(changes, isUndo);
+              });
+}
+
+void EntryController::openRecentlyDeleted()
+{
+    delete m_deletedDialog;
+    m_deletedDialog = new RecentlyDeletedDialog(&m_window);
+    m_deletedDialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(m_deletedDialog, &RecentlyDeletedDialog::restoreRequested, this,
+            &EntryController::restoreEntries);
+    m_deletedDialog->open();
+    loadDeletedEntries();
+}
+
+void EntryController::loadDeletedEntries()
+{
+    using Contents = std::pair<QList<DeletedRecord>, TrackerList>;
+    m_deletedEntryJobs.abandonAll();
+    m_deletedEntryJobs.run(
+        [path = m_databasePath, account = store().account().id](JobPromise &) -> Result<Contents> {
+            SystemClock clock;
+            SystemRandom random;
+            TRY_ASSIGN(const auto reader, EntryStore::open(path, account, clock, random));
+            TRY_ASSIGN(const auto entries, reader->deletedRecords(entryCollection().name));
+            TRY_ASSIGN(const auto trackers, reader->trackers());
+            return Contents(entries, trackers);
+        },
+        [this](const Result<Contents> &contents, bool) {
+            if (m_deletedDialog && contents)
+                m_deletedDialog->setEntries(contents->first, contents->second);
+            else if (m_deletedDialog)
+                m_deletedDialog->showError(readErrorText(contents.error()));
+        });
+}
+
+void EntryController::restoreEntries(const QList<RecordId> &ids)
+{
+    applyEdit(
+        ids.size(), [ids](EntryStore &target) { return target.undoDeletions(ids); },
+        [this, count = ids.size()](const Result<void> &result) {
+            if (!m_deletedDialog) {
+                reportIfFailed(result);
+                return;
+            }
+            if (result)
+                m_deletedDialog->showRestored(count);
+            else
+                m_deletedDialog->showError(errorText(result.error()));
+            loadDeletedEntries();
         });
 }
 

@@ -5,6 +5,7 @@
 #include "ui/editor/entrylookup.h"
 
 #include <QObject>
+#include <QPointer>
 
 #include <optional>
 
@@ -12,6 +13,7 @@ namespace daybook {
 
 class AccountSession;
 class MainWindow;
+class RecentlyDeletedDialog;
 
 /// Carries out the main window's entry commands on the current session: editing, undo, retry, conflict
 /// resolution, import and export. Also keeps the window's entry model and sync details current, and supplies
@@ -66,6 +68,10 @@ private:
     void resolveAllConflicts(KeptVersion kept);
     void deleteEntries(const QList<RecordId> &ids);
     void moveEntries(const QList<RecordId> &ids, const Tracker &target);
+    void revert(UndoHistory::Direction direction);
+    void openRecentlyDeleted();
+    void loadDeletedEntries();
+    void restoreEntries(const QList<RecordId> &ids);
     void retryEntry(const RecordId &id);
     void retryRejectedChanges(const QString &errorCode);
     void discardRejectedChanges(const QString &errorCode);
@@ -87,6 +93,9 @@ private:
     UndoHistory m_historyBeforeImport;
     ImportExportJob m_importExport;
     BulkEditJob m_bulkEdit;
+    QString m_databasePath;
+    QPointer<RecentlyDeletedDialog> m_deletedDialog;
+    JobQueue m_deletedEntryJobs;
 };
 
 } // namespace daybook

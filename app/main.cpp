@@ -162,6 +162,10 @@ Result<int> runApplication(const ProfilePaths &paths, const TerminationSignals &
 
     const int exitCode = QApplication::exec();
     application.singleInstance().close(); // A process that starts during shutdown must open its own window.
+    if (exitCode == 0) {
+        application.window().hide();
+        application.finishBackups();
+    }
     return exitCode;
 }
 

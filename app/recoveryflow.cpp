@@ -63,6 +63,8 @@ bool runRecovery(const ProfilePaths &paths)
         return false;
     if (!*report)
         return handleDatabaseError(report->error(), paths);
+    if ((*report)->damagedFilePath.isEmpty()) // The file was missing. The main window offers the snapshots.
+        return true;
     QMessageBox box(QMessageBox::Information, {}, recoveryReportText(**report), QMessageBox::Ok);
     box.setTextFormat(Qt::PlainText);
     box.exec();

@@ -21,6 +21,7 @@ add_library(daybook_tracker STATIC
   statistics/tally.cpp statistics/tally.h
   tracker/accountsettings.cpp tracker/accountsettings.h
   tracker/calendar.cpp tracker/calendar.h
+  tracker/datepattern.cpp tracker/datepattern.h
   tracker/tracker.cpp tracker/tracker.h
   tracker/trackerlist.cpp tracker/trackerlist.h
   tracker/trackertemplates.cpp tracker/trackertemplates.h
@@ -77,7 +78,8 @@ add_library(daybook_items STATIC
   items/datewatcher.cpp items/datewatcher.h
   items/entrycolumns.cpp items/entrycolumns.h
   items/entrytablemodel.cpp items/entrytablemodel.h
-  items/rowupdate.cpp items/rowupdate.h)
+  items/rowupdate.cpp items/rowupdate.h
+  items/typeddatetime.cpp items/typeddatetime.h)
 target_link_libraries(daybook_items PRIVATE Qt6::Concurrent PUBLIC daybook_tracker)
 
 set_target_properties(daybook_entrystore daybook_items PROPERTIES AUTOMOC ON)

@@ -5,6 +5,7 @@ add_library(daybook_core STATIC
   core/clock.cpp core/clock.h
   core/credential.cpp core/credential.h
   core/decimal.cpp core/decimal.h
+  core/filesync.cpp core/filesync.h
   core/ids.cpp core/ids.h
   core/logging.cpp core/logging.h
   core/offsetdatetime.cpp core/offsetdatetime.h
@@ -99,6 +100,9 @@ add_library(daybook_store STATIC
   store/integrity/recovery.cpp store/integrity/recovery.h
   store/maintenance/accountremoval.cpp store/maintenance/accountremoval.h
   store/maintenance/backup.cpp store/maintenance/backup.h
+  store/maintenance/lostrecords.cpp store/maintenance/lostrecords.h
+  store/maintenance/recordinventory.cpp store/maintenance/recordinventory.h
+  store/maintenance/rotatingfolder.cpp store/maintenance/rotatingfolder.h
   store/maintenance/secureerase.cpp store/maintenance/secureerase.h
   store/maintenance/snapshots.cpp store/maintenance/snapshots.h
   store/mutations/changeapplier.cpp store/mutations/changeapplier.h

@@ -1,6 +1,9 @@
 find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
 find_package(rapidcheck REQUIRED)
 find_package(SQLite3 REQUIRED)
+if(Qt6_VERSION VERSION_GREATER_EQUAL 6.8) # Its QTRY macros convert the timeout from long to int.
+  set_property(TARGET Qt6::Test APPEND PROPERTY INTERFACE_COMPILE_OPTIONS -Wno-conversion)
+endif()
 include(support/TestGroup.cmake)
 
 daybook_test_group(core FOLDERS sync/core sync/inspection sync/record models/entry models/io models/statistics models/tracker
@@ -15,6 +18,11 @@ daybook_test_group(items WIDGETS FOLDERS models/items LINK daybook_items LABELS 
 daybook_test_group(client FOLDERS sync/client LINK daybook_client daybook_entrystore daybook_protocol LABELS asan)
 daybook_test_group(ui WIDGETS LINK daybook_ui daybook_client daybook_protocol LABELS asan_long)
 daybook_test_group(bench SOURCES bench/durations.cpp)
+
+# The screen has 1366x768 pixels at 200%, less a taskbar.
+daybook_add_test(ui tst_accessibility SUFFIX _smallscreen)
+set_tests_properties(tst_accessibility_smallscreen PROPERTIES ENVIRONMENT_MODIFICATION
+  QT_QPA_PLATFORM=string_append::configfile=${CMAKE_CURRENT_SOURCE_DIR}/ui/smallscreen.json)
 
 daybook_rapidcheck_parameters("max_success=1000" tst_protocolproperties)
 daybook_rapidcheck_parameters("max_success=30 max_size=40" tst_undoproperties)
@@ -127,6 +135,7 @@ endforeach()
 set_tests_properties(tst_service tst_sessions PROPERTIES ENVIRONMENT_MODIFICATION DAYBOOK_TEST_FAST_PASSWORD_HASH=unset:)
 
 daybook_rapidcheck_parameters("max_success=10" tst_importer)
+daybook_rapidcheck_parameters("max_success=6" tst_typingproperties)
 daybook_rapidcheck_parameters("max_success=60 max_size=12" tst_idempotencyproperties tst_idempotencyproperties_postgresql)
 
 add_test(NAME scenarios COMMAND daybook --data ${CMAKE_CURRENT_BINARY_DIR}/config --scenario all)

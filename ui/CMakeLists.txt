@@ -8,6 +8,8 @@ add_library(daybook_ui STATIC
   account/signindialog.cpp account/signindialog.h account/signindialog.ui
   account/signoutdialog.cpp account/signoutdialog.h account/signoutdialog.ui
   account/tokensecretdialog.cpp account/tokensecretdialog.h
+  backup/backupbanners.cpp backup/backupbanners.h
+  backup/backupfolderedit.cpp backup/backupfolderedit.h
   backup/restoredialog.cpp backup/restoredialog.h
   chart/chartaxis.cpp chart/chartaxis.h
   chart/chartdata.cpp chart/chartdata.h
@@ -28,6 +30,7 @@ add_library(daybook_ui STATIC
   diagnostics/comparisondialog.cpp diagnostics/comparisondialog.h diagnostics/comparisondialog.ui
   diagnostics/databaseerrordialog.cpp diagnostics/databaseerrordialog.h
   diagnostics/invalidrecordsbanner.cpp diagnostics/invalidrecordsbanner.h
+  editor/datetimeedit.cpp editor/datetimeedit.h
   editor/entryeditdialog.cpp editor/entryeditdialog.h
   editor/entryform.cpp editor/entryform.h
   editor/entryinputs.cpp editor/entryinputs.h
@@ -37,11 +40,13 @@ add_library(daybook_ui STATIC
   editor/timestampedit.cpp editor/timestampedit.h
   editor/valueedit.cpp editor/valueedit.h
   entries/columnlayout.cpp entries/columnlayout.h
+  entries/deletedentrymodel.cpp entries/deletedentrymodel.h
   entries/entryactions.cpp entries/entryactions.h
   entries/entrybrowser.cpp entries/entrybrowser.h
   entries/entrydelegate.cpp entries/entrydelegate.h
   entries/entrytableview.cpp entries/entrytableview.h
   entries/failuresummary.cpp entries/failuresummary.h
+  entries/recentlydeleteddialog.cpp entries/recentlydeleteddialog.h
   entries/searchfield.cpp entries/searchfield.h
   entries/selectionsummary.cpp entries/selectionsummary.h
   entries/syncbadgeproxymodel.cpp entries/syncbadgeproxymodel.h
@@ -110,6 +115,7 @@ add_library(daybook_ui STATIC
   trackers/trackereditdialog.cpp trackers/trackereditdialog.h
   trackers/trackerfieldseditor.cpp trackers/trackerfieldseditor.h
   widgets/accessibility.cpp widgets/accessibility.h
+  widgets/activationguard.cpp widgets/activationguard.h
   widgets/banner.cpp widgets/banner.h
   widgets/dialogsize.cpp widgets/dialogsize.h
   widgets/elidedlabel.cpp widgets/elidedlabel.h
@@ -119,6 +125,7 @@ add_library(daybook_ui STATIC
   widgets/painting.cpp widgets/painting.h
   widgets/placeholderlabel.cpp widgets/placeholderlabel.h
   widgets/savefiledialog.cpp widgets/savefiledialog.h
+  widgets/screenfitter.cpp widgets/screenfitter.h
   widgets/secondarytextdelegate.cpp widgets/secondarytextdelegate.h
   widgets/treerows.cpp widgets/treerows.h
   widgets/widgetutils.cpp widgets/widgetutils.h

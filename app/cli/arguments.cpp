@@ -498,8 +498,8 @@ void ArgumentParser::addEntryCommands()
     addFieldOptions(command);
 
     addEntryId(addCommand("delete", runDelete, "Delete an entry", {"3f2a"}))->required();
-    addEntryId(addCommand("undelete", runUndelete, "Undo a deletion that is not synced yet", {"3f2a"}))
-        ->required();
+    addCommand("deleted", runDeleted, "List recently deleted entries", {"--json"});
+    addEntryId(addCommand("undelete", runUndelete, "Restore a recently deleted entry", {"3f2a"}))->required();
 
     command = addCommand("list", runList, "List entries, newest first",
                          {"--tracker Weight --limit 10", "--show unsynced", "--all --json",
@@ -854,8 +854,11 @@ void ArgumentParser::addFileCommands()
     command->add_flag("--from-other-account", m_arguments.allowOtherAccount,
                       "Accept a backup of another account");
 
-    addCommand("snapshots", runSnapshots, "List the automatic snapshots", {"--json"})
-        ->add_flag("--update", m_arguments.updateSnapshots, "First write today's snapshot if it is missing");
+    command = addCommand("snapshots", runSnapshots, "List the automatic snapshots", {"--json"});
+    command->add_flag("--update", m_arguments.updateSnapshots,
+                      "First write today's snapshot if it is missing");
+    command->add_flag("--restore-lost", m_arguments.restoreLost,
+                      "Restore the records that rescue could not recover");
 }
 
 void ArgumentParser::addDiagnosticCommands()

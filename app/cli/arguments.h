@@ -99,6 +99,7 @@ struct Arguments
     // Options for: restore, snapshots
     bool allowOtherAccount = false;
     bool updateSnapshots = false;
+    bool restoreLost = false;
 };
 
 /// Parses a value of \p field. Fails with InvalidArgument.

@@ -375,7 +375,7 @@ Result<ExitCode> removeAccountData(const CommandContext &context, const Account 
         return incompleteRemovalError(removed.error());
     TRY(outcome.removal);
     QString text = u"Signed out %1 and removed the account's data from this computer.\n"
-                   "Exports and backups that you saved yourself were not changed.\n"_s.arg(
+                   "Exports and backups, including automatic backups, were not changed.\n"_s.arg(
                        toSingleLine(account.username));
     TRY_ASSIGN(const ProfileSummary profile, profileSummary(context.paths));
     for (const SignedOutAccountSummary &other : profile.signedOutAccounts) {

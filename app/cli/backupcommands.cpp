@@ -1,10 +1,10 @@
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
-#include "app/platform/platform.h"
 #include "app/profile/accountregistry.h"
 #include "models/store/daybookschema.h"
 #include "sync/core/text.h"
 #include "sync/store/maintenance/backup.h"
+#include "sync/store/maintenance/lostrecords.h"
 #include "sync/store/maintenance/snapshots.h"
 
 #include <QCoreApplication>
@@ -55,6 +55,20 @@ Result<void> startBackgroundSnapshot(const ProfilePaths &paths)
     return {};
 }
 
+Result<ExitCode> restoreLostFromSnapshots(const CommandContext &context)
+{
+    TRY_ASSIGN(const Account account, currentAccount(context.paths));
+    const auto count =
+        restoreLostRecords(context.paths.databasePath(), daybookSchema(), account, context.clock,
+                           context.random, backupProgressPrinter(context.console, u"Restoring"_s));
+    context.notifyDataChanged(); // A failed restore may have written some entries.
+    TRY(count);
+    context.console.printResult(
+        {{u"added"_s, *count}},
+        u"Restored %1 of %2.\n"_s.arg(formatRecordCount(*count), describeBackupAccount(account)));
+    return ExitCode::Success;
+}
+
 } // namespace
 
 void updateDailySnapshot(const CommandContext &context)
@@ -83,10 +97,6 @@ Result<ExitCode> runBackup(const CommandContext &context)
     TRY_ASSIGN(const qint64 count,
                writeBackup(context.paths.databasePath(), daybookSchema(), account.id, path,
                            backupProgressPrinter(context.console, u"Backing up"_s)));
-    if (!syncFolder(QFileInfo(path).absolutePath()))
-        return Error{ErrorKind::InvalidArgument,
-                     u"Cannot write %1 (%2). Choose another location."_s.arg(path, qt_error_string()),
-                     backupcode::unwritable};
     if (const auto profile = profileSummary(context.paths); profile && account.isLocalOnly()) {
         for (const SignedOutAccountSummary &summary : profile->signedOutAccounts)
             context.console.printWarning(
@@ -150,6 +160,8 @@ Result<ExitCode> runSnapshots(const CommandContext &context)
     const QString path = context.paths.databasePath();
     if (context.arguments.updateSnapshots)
         TRY(createDailySnapshot(path, daybookSchema(), context.clock.now()));
+    if (context.arguments.restoreLost)
+        return restoreLostFromSnapshots(context);
     QJsonArray snapshots;
     QString text;
     for (const Snapshot &snapshot : listSnapshots(path)) {

@@ -48,6 +48,7 @@ Result<void> checkDateRange(const EntryFilter &filter);
 Result<ExitCode> runAdd(const CommandContext &context);
 Result<ExitCode> runEdit(const CommandContext &context);
 Result<ExitCode> runDelete(const CommandContext &context);
+Result<ExitCode> runDeleted(const CommandContext &context);
 Result<ExitCode> runUndelete(const CommandContext &context);
 Result<ExitCode> runList(const CommandContext &context);
 Result<ExitCode> runShow(const CommandContext &context);

@@ -8,6 +8,7 @@
 #include "sync/store/database.h"
 #include "sync/store/integrity/integritycheck.h"
 #include "sync/store/integrity/recovery.h"
+#include "sync/store/maintenance/lostrecords.h"
 #include "sync/store/maintenance/snapshots.h"
 
 #include <QJsonArray>
@@ -116,20 +117,30 @@ Result<ExitCode> runRescue(const CommandContext &context)
     TRY_ASSIGN(const auto recovery,
                recoverDatabase(context.paths.databasePath(), daybookSchema(), context.clock, context.random));
     // Print the location of the previous file even if the following check fails.
-    if (!context.console.isJson())
-        context.console.print(
-            u"recovered: %1 (%2 unsynced), lost: %3\nThe previous file was kept as %4\n"_s.arg(
-                formatRecordCount(recovery.recordCount), QString::number(recovery.unsyncedCount),
-                recovery.lostCount ? QString::number(*recovery.lostCount) : u"unknown"_s,
-                recovery.damagedFilePath));
+    if (!context.console.isJson()) {
+        context.console.print(u"recovered: %1 (%2 unsynced), lost: %3\n"_s.arg(
+            formatRecordCount(recovery.recordCount), QString::number(recovery.unsyncedCount),
+            recovery.lostCount ? QString::number(*recovery.lostCount) : u"unknown"_s));
+        if (!recovery.damagedFilePath.isEmpty())
+            context.console.print(u"The previous file was kept as %1\n"_s.arg(recovery.damagedFilePath));
+    }
     TRY_ASSIGN(const IntegrityReport report, checkDatabase(context));
+    TRY_ASSIGN(const Account account, currentAccount(context.paths));
+    TRY_ASSIGN(const auto lost, findLostRecords(context.paths.databasePath(), daybookSchema(), account));
+    const QString snapshot = lost.isEmpty() ? snapshots.value(0).path : lost.first().snapshot.path;
+    QString text = describeIntegrity(report);
+    if (!lost.isEmpty())
+        text +=
+            u"The snapshots contain %1 that the database lacks. Run 'daybook-cli snapshots --restore-lost'.\n"_s
+                .arg(formatRecordCount(lostRecordCount(lost)));
     context.console.printResult({{u"entries"_s, recovery.recordCount},
                                  {u"unsynced"_s, recovery.unsyncedCount},
                                  {u"lost"_s, recovery.lostCount ? *recovery.lostCount : QJsonValue()},
                                  {u"kept"_s, recovery.damagedFilePath},
-                                 {u"snapshot"_s, snapshots.isEmpty() ? QJsonValue() : snapshots.first().path},
+                                 {u"snapshot"_s, snapshot.isEmpty() ? QJsonValue() : snapshot},
+                                 {u"restorable"_s, lostRecordCount(lost)},
                                  {u"isSound"_s, report.isClean()}},
-                                describeIntegrity(report));
+                                text);
     return report.isClean() ? ExitCode::Success : ExitCode::CorruptDatabase;
 }
 

@@ -346,6 +346,23 @@ Result<ExitCode> runDelete(const CommandContext &context)
     });
 }
 
+Result<ExitCode> runDeleted(const CommandContext &context)
+{
+    TRY_ASSIGN(const auto store, context.openStore());
+    TRY_ASSIGN(const TrackerList trackers, store->trackers());
+    TRY_ASSIGN(const auto records, store->deletedRecords(entryCollection().name));
+    QJsonArray entries;
+    QString text;
+    for (const DeletedRecord &record : records) {
+        QJsonObject entry = toJson(entryCollection(), record.revision);
+        entry[u"clientEntryId"_s] = record.id.toString();
+        entries.append(entry);
+        text += record.id.toString() + "  "_L1 + toLine(entryCollection(), record.revision, trackers);
+    }
+    context.console.printResult({{u"entries"_s, entries}}, text);
+    return ExitCode::Success;
+}
+
 Result<ExitCode> runUndelete(const CommandContext &context)
 {
     return mutateRecord(context, &EntryStore::undoDeletion);

@@ -1,10 +1,10 @@
 #include "app/io/exporter.h"
 
 #include "app/io/exportformatter.h"
-#include "app/platform/platform.h"
 #include "app/profile/profilepaths.h"
 #include "models/store/entrycursor.h"
 #include "models/store/entrystore.h"
+#include "sync/core/filesync.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>

@@ -1,15 +1,12 @@
 #include "app/platform/platform.h"
 
 #include <QCoreApplication>
-#include <QFile>
 #include <QProcess>
 #include <QStandardPaths>
 #include <QStringDecoder>
 
 #ifdef Q_OS_UNIX
-#include <cerrno>
 #include <csignal>
-#include <fcntl.h>
 #include <unistd.h>
 #endif
 #ifdef Q_OS_LINUX
@@ -54,18 +51,6 @@ bool isDecodableArgument(const char *argument)
 
 bool isTerminal(std::FILE *stream) { return ::isatty(::fileno(stream)) != 0; }
 
-bool syncFile(int descriptor) { return ::fsync(descriptor) == 0 || errno == EINVAL; }
-
-bool syncFolder(const QString &path)
-{
-    const int folder = ::open(QFile::encodeName(path).constData(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    if (folder < 0)
-        return errno == EACCES; // The folder may be writable without being readable.
-    const bool isSynced = syncFile(folder);
-    ::close(folder);
-    return isSynced;
-}
-
 #else
 
 void ignoreFileSizeSignal() {}
@@ -73,10 +58,6 @@ void ignoreFileSizeSignal() {}
 bool isDecodableArgument(const char *) { return true; }
 
 bool isTerminal(std::FILE *) { return false; }
-
-bool syncFile(int) { return true; }
-
-bool syncFolder(const QString &) { return true; }
 
 #endif
 

@@ -30,11 +30,4 @@ void terminateWithParent(QProcess &process);
 /// Returns true if \p stream is a terminal. Always false on systems other than Unix.
 bool isTerminal(std::FILE *stream);
 
-/// Flushes the open file \p descriptor to disk. Returns false and sets errno on an I/O error.
-/// Returns true without flushing if the system or file system does not support fsync().
-bool syncFile(int descriptor);
-
-/// Flushes the directory entries of the folder at \p path to disk. Reports errors like syncFile().
-bool syncFolder(const QString &path);
-
 } // namespace daybook

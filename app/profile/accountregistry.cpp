@@ -3,6 +3,7 @@
 #include "app/io/exporter.h"
 #include "app/io/savedimportoptions.h"
 #include "app/profile/accountselector.h"
+#include "app/profile/automaticbackup.h"
 #include "app/profile/profilepaths.h"
 #include "models/store/daybookschema.h"
 #include "sync/core/logging.h"
@@ -150,6 +151,7 @@ Result<void> finishRemovals(const ProfilePaths &paths)
             TRY(SavedImportOptions(paths, account.id).removeAll());
             if (QDir folder(paths.secondDevicePath(account.id)); !folder.removeRecursively())
                 return Error{ErrorKind::StoreReadOnly, QStringLiteral("cannot remove %1").arg(folder.path())};
+            TRY(AutomaticBackup(paths, account).removeSetting());
         }
     }
     return finishPendingRemovals(paths.databasePath(), daybookSchema());

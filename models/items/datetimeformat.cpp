@@ -1,5 +1,7 @@
 #include "models/items/datetimeformat.h"
 
+#include "models/tracker/datepattern.h"
+
 #include <QCoreApplication>
 #include <QRegularExpression>
 
@@ -21,20 +23,13 @@ QString withOffset(const QString &text, const OffsetDateTime &recordedAt)
 
 /// Returns the locale's long date format with abbreviated names. A weekday that is attached to the preceding
 /// word is not abbreviated.
-///
-/// If \p withYear is false, a leading or trailing year is removed with its separator. A year in the middle of
-/// the format is kept.
 QString dayFormat(const QLocale &locale, bool withYear)
 {
-    QString format = locale.dateFormat(QLocale::LongFormat);
+    QString format = namedDateFormat(locale, withYear ? QStringView(u"yMdE") : QStringView(u"MdE"));
     static const QRegularExpression weekday(QStringLiteral(R"((?<!\p{L})dddd)"));
     if (locale.language() != QLocale::Korean) // In Korean, only a single syllable would remain.
         format.replace(weekday, QStringLiteral("ddd"));
-    format.replace(QLatin1String("MMMM"), QLatin1String("MMM"));
-    static const QRegularExpression year(
-        QStringLiteral(R"(^y+(?:'[^']*'|[^\w'])*)"
-                       R"(|[\h,\x{060C}]*(?:'[^']*'\h*)?y+\.?(?:\h*'[^']*'\.?)?(?=,?\h*(?:d+)?$))"));
-    return withYear ? format : format.remove(year);
+    return format;
 }
 
 } // namespace

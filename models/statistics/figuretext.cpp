@@ -1,5 +1,6 @@
 #include "models/statistics/figuretext.h"
 
+#include "models/tracker/datepattern.h"
 #include "models/tracker/valuetext.h"
 
 #include <QCoreApplication>
@@ -126,8 +127,7 @@ QList<TrackerField> headlineFields(const Tracker &tracker)
 
 QString dateText(QDate day, bool withYear, const QLocale &locale)
 {
-    //: Date formats; see QDate::toString().
-    return locale.toString(day, withYear ? FigureText::tr("MMM d, yyyy") : FigureText::tr("MMM d"));
+    return locale.toString(day, namedDateFormat(locale, withYear ? QStringView(u"yMd") : QStringView(u"Md")));
 }
 
 QString dayRangeText(const DateRange &days, bool withYear, const QLocale &locale)
@@ -135,17 +135,17 @@ QString dayRangeText(const DateRange &days, bool withYear, const QLocale &locale
     if (days.from == days.to)
         return dateText(days.from, withYear, locale);
     const bool spansYears = days.from.year() != days.to.year();
-    const QString from = dateText(days.from, spansYears, locale);
-    const QString to = dateText(days.to, spansYears, locale);
-    if (withYear && !spansYears) {
-        //: A range of days in one year, such as "Dec 21 – Dec 27, 2026".
-        return FigureText::tr("%1 – %2, %3").arg(from, to, locale.toString(days.to, u"yyyy"));
+    // A common month or year appears once, as in "Dec 21–27", "21–27 Dec" and "Dec 21 – Dec 27, 2026".
+    if (!withYear && !spansYears && days.from.month() == days.to.month()) {
+        const QString day = namedDateFormat(locale, u"d");
+        const QString dayAndMonth = namedDateFormat(locale, u"Md");
+        const bool isDayFirst = dayAndMonth.startsWith(u'd');
+        return locale.toString(days.from, isDayFirst ? day : dayAndMonth) + u'\u2013' +
+               locale.toString(days.to, isDayFirst ? dayAndMonth : day);
     }
-    if (!spansYears && days.from.month() == days.to.month()) {
-        //: A range of days in one month, such as "Dec 21–27". %2 is the number of the last day.
-        return FigureText::tr("%1–%2", "days of a month").arg(from, locale.toString(days.to.day()));
-    }
-    return from + u" \u2013 "_s + to;
+    const bool isYearFirst = namedDateFormat(locale, u"yMd").startsWith(u'y');
+    return dateText(days.from, spansYears || (withYear && isYearFirst), locale) + u" \u2013 "_s +
+           dateText(days.to, spansYears || (withYear && !isYearFirst), locale);
 }
 
 /// Returns a short name for the days of \p bucket, such as `November`.
@@ -524,10 +524,11 @@ QString periodText(const Period &period, const QLocale &locale)
         return FigureText::tr("Until %1").arg(dateText(to, true, locale));
     if (to.isNull())
         return FigureText::tr("Since %1").arg(dateText(from, true, locale));
-    //: Date formats; see QDate::toString().
-    if (period.unit == PeriodUnit::Month)
-        return locale.toString(from, FigureText::tr("MMMM yyyy"));
-    return period.unit == PeriodUnit::Year ? locale.toString(from, FigureText::tr("yyyy"))
+    if (period.unit == PeriodUnit::Month) { // Some languages inflect the month after a day.
+        const QString month = locale.standaloneMonthName(from.month()).replace(u'\'', u"''"_s);
+        return locale.toString(from, namedDateFormat(locale, u"yM").replace(u"MMM"_s, u"'%1'"_s.arg(month)));
+    }
+    return period.unit == PeriodUnit::Year ? locale.toString(from, namedDateFormat(locale, u"y"))
                                            : dayRangeText(period.range, true, locale);
 }
 

@@ -87,6 +87,16 @@
     </message>
 </context>
 <context>
+    <name>daybook::BackupBanners</name>
+    <message numerus="yes">
+        <source>%Ln lost record(s) can be restored from the snapshot of %1. Your current entries are kept.</source>
+        <translation>
+            <numerusform>%Ln lost record can be restored from the snapshot of %1. Your current entries are kept.</numerusform>
+            <numerusform>%Ln lost records can be restored from the snapshot of %1. Your current entries are kept.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>daybook::BackupController</name>
     <message numerus="yes">
         <source>%Ln record(s) backed up to %1.</source>
@@ -148,6 +158,16 @@
         <translation>
             <numerusform>Comparing… %Ln record read from the server.</numerusform>
             <numerusform>Comparing… %Ln records read from the server.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::ConflictDialog</name>
+    <message numerus="yes">
+        <source>&amp;Apply to all %Ln conflict(s)</source>
+        <translation>
+            <numerusform>&amp;Apply to %Ln conflict</numerusform>
+            <numerusform>&amp;Apply to all %Ln conflicts</numerusform>
         </translation>
     </message>
 </context>
@@ -441,6 +461,27 @@
             <numerusform>The second device has %Ln unsynced changes.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) moved to Recently Deleted.</source>
+        <translation>
+            <numerusform>%Ln entry moved to Recently Deleted.</numerusform>
+            <numerusform>%Ln entries moved to Recently Deleted.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) restored.</source>
+        <translation>
+            <numerusform>%Ln entry restored.</numerusform>
+            <numerusform>%Ln entries restored.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) changed back.</source>
+        <translation>
+            <numerusform>%Ln entry changed back.</numerusform>
+            <numerusform>%Ln entries changed back.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>daybook::OverviewPage</name>
@@ -449,6 +490,16 @@
         <translation>
             <numerusform>The sidebar lists %Ln more tracker.</numerusform>
             <numerusform>The sidebar lists %Ln more trackers.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::RecentlyDeletedDialog</name>
+    <message numerus="yes">
+        <source>%Ln entry(s) restored.</source>
+        <translation>
+            <numerusform>%Ln entry restored.</numerusform>
+            <numerusform>%Ln entries restored.</numerusform>
         </translation>
     </message>
 </context>

@@ -214,14 +214,6 @@
     </message>
 </context>
 <context>
-    <name>ChartAxis</name>
-    <message>
-        <source>MMM d</source>
-        <extracomment>A QDate format for the axis of a chart, such as &quot;Dec 21&quot;</extracomment>
-        <translation>M월 d일</translation>
-    </message>
-</context>
-<context>
     <name>ChartData</name>
     <message>
         <source>%1 (partial)</source>
@@ -707,10 +699,6 @@
         <translation>기록이 더 이상 존재하지 않습니다.</translation>
     </message>
     <message>
-        <source>This action cannot be undone while the entry has a conflict. Resolve the conflict first.</source>
-        <translation>기록에 충돌이 있어 실행 취소할 수 없습니다. 먼저 충돌을 해결하세요.</translation>
-    </message>
-    <message>
         <source>The action was undone, except for entries that have changed since.</source>
         <translation>이후에 변경된 기록을 제외하고 실행 취소했습니다.</translation>
     </message>
@@ -853,6 +841,14 @@
     <message>
         <source>Your session cannot be read from the keychain. Unlock the keychain and try again.</source>
         <translation>키체인에서 세션을 읽을 수 없습니다. 키체인의 잠금을 해제하고 다시 시도하세요.</translation>
+    </message>
+    <message>
+        <source>The disk reported an input/output error. Check the disk and its connection, then try again.</source>
+        <translation>디스크에서 입출력 오류가 발생했습니다. 디스크와 연결 상태를 확인한 후 다시 시도하세요.</translation>
+    </message>
+    <message>
+        <source>Changes cannot be saved because the disk was full when Daybook started. You can export or back up your entries to another disk. Free up space, then restart Daybook.</source>
+        <translation>Daybook을 시작할 때 디스크가 가득 차 있어 변경 사항을 저장할 수 없습니다. 기록을 다른 디스크로 내보내거나 백업할 수 있습니다. 공간을 확보한 후 Daybook을 다시 시작하세요.</translation>
     </message>
 </context>
 <context>
@@ -1032,26 +1028,6 @@
 </context>
 <context>
     <name>FigureText</name>
-    <message>
-        <source>MMM d, yyyy</source>
-        <extracomment>Date formats; see QDate::toString().</extracomment>
-        <translation>yyyy년 M월 d일</translation>
-    </message>
-    <message>
-        <source>MMM d</source>
-        <translation>M월 d일</translation>
-    </message>
-    <message>
-        <source>%1 – %2, %3</source>
-        <extracomment>A range of days in one year, such as &quot;Dec 21 – Dec 27, 2026&quot;.</extracomment>
-        <translation>%3년 %1 – %2</translation>
-    </message>
-    <message>
-        <source>%1–%2</source>
-        <comment>days of a month</comment>
-        <extracomment>A range of days in one month, such as &quot;Dec 21–27&quot;. %2 is the number of the last day.</extracomment>
-        <translation>%1–%2일</translation>
-    </message>
     <message>
         <source>today</source>
         <translation>오늘</translation>
@@ -1242,15 +1218,6 @@
     <message>
         <source>Since %1</source>
         <translation>%1부터</translation>
-    </message>
-    <message>
-        <source>MMMM yyyy</source>
-        <extracomment>Date formats; see QDate::toString().</extracomment>
-        <translation>yyyy년 M월</translation>
-    </message>
-    <message>
-        <source>yyyy</source>
-        <translation>yyyy년</translation>
     </message>
     <message>
         <source>at least %1</source>
@@ -1760,6 +1727,14 @@
     <message>
         <source>Review and revoke the access to this account</source>
         <translation>이 계정에 대한 접근 권한을 확인하고 해지합니다</translation>
+    </message>
+    <message>
+        <source>Rece&amp;ntly Deleted…</source>
+        <translation>최근 삭제한 기록(&amp;N)…</translation>
+    </message>
+    <message>
+        <source>Restore entries that were deleted in the last 30 days</source>
+        <translation>최근 30일 동안 삭제된 기록 복원</translation>
     </message>
 </context>
 <context>
@@ -3028,6 +3003,39 @@ Last error: %2</source>
     </message>
 </context>
 <context>
+    <name>daybook::BackupBanners</name>
+    <message>
+        <source>Restore</source>
+        <translation>복원</translation>
+    </message>
+    <message>
+        <source>Dismiss</source>
+        <translation>닫기</translation>
+    </message>
+    <message>
+        <source>Try Again</source>
+        <translation>다시 시도</translation>
+    </message>
+    <message>
+        <source>Settings…</source>
+        <translation>설정…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln lost record(s) can be restored from the snapshot of %1. Your current entries are kept.</source>
+        <translation>
+            <numerusform>%1 스냅샷에서 손실된 레코드 %Ln개를 복원할 수 있습니다. 현재 기록은 유지됩니다.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The automatic backup to %1 is failing. Check that the drive is connected, is writable and has free space, or choose the folder again.</source>
+        <translation>%1 폴더로 자동 백업하지 못하고 있습니다. 드라이브의 연결 상태, 쓰기 권한, 여유 공간을 확인하거나 폴더를 다시 선택하세요.</translation>
+    </message>
+    <message>
+        <source>The automatic backup is off for this account. You can turn it on in Settings.</source>
+        <translation>이 계정은 자동 백업이 꺼져 있습니다. 설정에서 켤 수 있습니다.</translation>
+    </message>
+</context>
+<context>
     <name>daybook::BackupController</name>
     <message>
         <source>The daily snapshot was not saved. Check the free space and the permissions of %1.</source>
@@ -3058,6 +3066,41 @@ Last error: %2</source>
     <message>
         <source>The daily snapshot was not saved because the database is damaged. Choose Sync &gt; Sync Inspector, open Diagnostics and click Verify.</source>
         <translation>데이터베이스가 손상되어 일일 스냅샷을 저장하지 못했습니다. 동기화 &gt; 동기화 검사기에서 진단을 열고 검사를 클릭하세요.</translation>
+    </message>
+    <message>
+        <source>Restoring entries…</source>
+        <translation>기록 복원 중…</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::BackupFolderEdit</name>
+    <message>
+        <source>Turn Off</source>
+        <translation>끄기</translation>
+    </message>
+    <message>
+        <source>Choose &amp;Folder…</source>
+        <translation>폴더 선택(&amp;F)…</translation>
+    </message>
+    <message>
+        <source>Off</source>
+        <translation>꺼짐</translation>
+    </message>
+    <message>
+        <source>Backs up your entries to a USB drive or a cloud folder.</source>
+        <translation>기록을 USB 드라이브나 클라우드 폴더에 백업합니다.</translation>
+    </message>
+    <message>
+        <source>Choose Backup Folder</source>
+        <translation>백업 폴더 선택</translation>
+    </message>
+    <message>
+        <source>No backup has been saved yet.</source>
+        <translation>아직 저장된 백업이 없습니다.</translation>
+    </message>
+    <message>
+        <source>The last backup is from %1.</source>
+        <translation>마지막 백업 시각은 %1입니다.</translation>
     </message>
 </context>
 <context>
@@ -3142,16 +3185,16 @@ Last error: %2</source>
         <translation>비밀번호 확인(&amp;F):</translation>
     </message>
     <message>
-        <source>Your other devices will be signed out. They keep their unsynced changes until you sign in again. API tokens stay valid.</source>
-        <translation>다른 기기는 로그아웃됩니다. 동기화되지 않은 변경 사항은 다시 로그인할 때까지 해당 기기에 보관됩니다. API 토큰은 계속 유효합니다.</translation>
-    </message>
-    <message>
         <source>Enter your current password.</source>
         <translation>현재 비밀번호를 입력하세요.</translation>
     </message>
     <message>
         <source>Changing Password…</source>
         <translation>비밀번호 변경 중…</translation>
+    </message>
+    <message>
+        <source>Your other devices will be signed out. They keep their unsynced changes until you sign in again. Read-only API tokens from other devices will be revoked.</source>
+        <translation>다른 기기는 로그아웃됩니다. 동기화되지 않은 변경 사항은 다시 로그인할 때까지 해당 기기에 보관됩니다. 다른 기기에서 만든 읽기 전용 API 토큰은 해지됩니다.</translation>
     </message>
 </context>
 <context>
@@ -3422,6 +3465,28 @@ Last error: %2</source>
         <source>Your selection will apply on all devices.</source>
         <translation>선택한 내용이 모든 기기에 적용됩니다.</translation>
     </message>
+    <message numerus="yes">
+        <source>&amp;Apply to all %Ln conflict(s)</source>
+        <translation>
+            <numerusform>충돌 %Ln개에 모두 적용(&amp;A)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The local version will be kept in every conflict, even if it is a deletion.</source>
+        <translation>모든 충돌에서 이 기기 버전을 유지합니다. 이 기기에서 삭제한 항목은 삭제됩니다.</translation>
+    </message>
+    <message>
+        <source>The server version will be kept in every conflict, even if it is a deletion.</source>
+        <translation>모든 충돌에서 서버 버전을 유지합니다. 서버에서 삭제된 항목은 삭제됩니다.</translation>
+    </message>
+    <message>
+        <source>Both versions of every entry will be kept. Conflicts of trackers and settings will remain.</source>
+        <translation>모든 기록의 두 버전을 유지합니다. 트래커와 설정의 충돌은 그대로 남습니다.</translation>
+    </message>
+    <message>
+        <source>To resolve all conflicts, select the same version in each row.</source>
+        <translation>모든 충돌을 해결하려면 각 행에서 같은 버전을 선택하세요.</translation>
+    </message>
 </context>
 <context>
     <name>daybook::ConflictGrid</name>
@@ -3487,6 +3552,14 @@ Last error: %2</source>
     <message>
         <source>The server did not respond. If the token appears in the list, revoke it and create it again.</source>
         <translation>서버가 응답하지 않았습니다. 목록에 토큰이 나타나면 해지한 후 다시 만드세요.</translation>
+    </message>
+    <message>
+        <source>The API tokens of signed-out devices could not be checked. Review them in Account &gt; Devices and API Tokens. %1</source>
+        <translation>로그아웃된 기기의 API 토큰을 확인하지 못했습니다. 계정 &gt; 기기 및 API 토큰에서 확인하세요. %1</translation>
+    </message>
+    <message>
+        <source>The API tokens were revoked.</source>
+        <translation>API 토큰을 해지했습니다.</translation>
     </message>
 </context>
 <context>
@@ -3622,6 +3695,42 @@ Last error: %2</source>
     <message>
         <source>To sign out this device, choose Account &gt; Sign Out.</source>
         <translation>이 기기를 로그아웃하려면 계정 &gt; 로그아웃을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Created By</source>
+        <translation>만든 기기</translation>
+    </message>
+    <message>
+        <source>Unknown device</source>
+        <translation>알 수 없는 기기</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n read-only API token(s) will be revoked: %1.</source>
+        <translation>
+            <numerusform>읽기 전용 API 토큰 %n개가 해지됩니다: %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>A signed-out device may know %n API token(s): %1. Revoke them too?</source>
+        <translation>
+            <numerusform>로그아웃된 기기에 API 토큰 %n개가 남아 있을 수 있습니다: %1. 함께 해지하시겠습니까?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Revoke Tokens</source>
+        <translation>토큰 해지</translation>
+    </message>
+    <message>
+        <source>A sensor with a revoked token loses its readings until you give it a new token. You can also revoke tokens individually in Account &gt; Devices and API Tokens.</source>
+        <translation>토큰이 해지된 센서의 측정값은 새 토큰을 설정할 때까지 유실됩니다. 계정 &gt; 기기 및 API 토큰에서 토큰을 하나씩 해지할 수도 있습니다.</translation>
+    </message>
+    <message>
+        <source>Revoke</source>
+        <translation>해지</translation>
+    </message>
+    <message>
+        <source>Keep</source>
+        <translation>유지</translation>
     </message>
 </context>
 <context>
@@ -3862,8 +3971,52 @@ Last error: %2</source>
 %1</translation>
     </message>
     <message>
-        <source>If entries are missing after the recovery, choose File &gt; Restore to get them from an automatic snapshot or a backup.</source>
-        <translation>복구 후 빠진 기록이 있으면 파일 &gt; 복원을 선택하여 자동 스냅샷이나 백업에서 가져오세요.</translation>
+        <source>If an automatic snapshot contains entries that are missing after the recovery, Daybook offers to restore them. To use a backup, choose File &gt; Restore.</source>
+        <translation>복구 후 빠진 기록이 자동 스냅샷에 있으면 Daybook이 복원을 제안합니다. 백업을 사용하려면 파일 &gt; 복원을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>The database is missing.</source>
+        <translation>데이터베이스가 없습니다.</translation>
+    </message>
+    <message>
+        <source>Daybook can create a new database and restore your entries from an automatic snapshot. If you have an account, sign in again afterward.
+
+If you have moved the database, quit and put it back in this folder:
+%1</source>
+        <translation>새 데이터베이스를 만들고 자동 스냅샷에서 기록을 복원할 수 있습니다. 계정이 있다면 이후에 다시 로그인하세요.
+
+데이터베이스를 옮겼다면 종료한 뒤 다음 폴더에 되돌려 놓으세요:
+%1</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::DateTimeEdit</name>
+    <message>
+        <source>Show calendar</source>
+        <translation>달력 표시</translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid date or time. Use this format: %2</source>
+        <translation>올바른 날짜 또는 시간이 아닙니다: “%1”. 다음 형식으로 입력하세요: %2</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::DeletedEntryModel</name>
+    <message>
+        <source>Entry</source>
+        <translation>기록</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>시간</translation>
+    </message>
+    <message>
+        <source>Deleted</source>
+        <translation>삭제 시간</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>세부 정보</translation>
     </message>
 </context>
 <context>
@@ -4269,10 +4422,6 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>h:mm</source>
         <translation>시:분</translation>
-    </message>
-    <message>
-        <source>This time does not exist because the clocks move forward. Choose another time.</source>
-        <translation>일광 절약 시간 전환으로 존재하지 않는 시간입니다. 다른 시간을 선택하세요.</translation>
     </message>
     <message>
         <source>Enter the last reading of the old meter.</source>
@@ -5167,6 +5316,52 @@ Sign in to sync your entries with other devices.</source>
         <source>The server did not confirm the sign-out, so the previous session may still be valid. To end it, sign in and choose Account &gt; Devices and API Tokens.</source>
         <translation>서버가 로그아웃을 확인하지 않아 이전 세션이 아직 유효할 수 있습니다. 세션을 끝내려면 로그인한 후 계정 &gt; 기기 및 API 토큰을 선택하세요.</translation>
     </message>
+    <message>
+        <source>The settings were changed back.</source>
+        <translation>설정을 되돌렸습니다.</translation>
+    </message>
+    <message>
+        <source>The tracker “%1” was removed.</source>
+        <translation>“%1” 트래커를 제거했습니다.</translation>
+    </message>
+    <message>
+        <source>The previous state of the tracker “%1” was restored.</source>
+        <translation>“%1” 트래커를 이전 상태로 복원했습니다.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) moved to Recently Deleted.</source>
+        <translation>
+            <numerusform>기록 %Ln개를 최근 삭제한 기록으로 옮겼습니다.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) restored.</source>
+        <translation>
+            <numerusform>기록 %Ln개를 복원했습니다.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) changed back.</source>
+        <translation>
+            <numerusform>기록 %Ln개를 되돌렸습니다.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>“%1” (%2) was moved to Recently Deleted.</source>
+        <translation>“%1”(%2) 기록을 최근 삭제한 기록으로 옮겼습니다.</translation>
+    </message>
+    <message>
+        <source>“%1” (%2) was restored.</source>
+        <translation>“%1”(%2) 기록을 복원했습니다.</translation>
+    </message>
+    <message>
+        <source>The entry was changed back to “%1” (%2).</source>
+        <translation>기록을 “%1”(%2) 상태로 되돌렸습니다.</translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation>다시 실행</translation>
+    </message>
 </context>
 <context>
     <name>daybook::NewTokenDialog</name>
@@ -5436,6 +5631,51 @@ Last error: %2 %3</source>
     </message>
 </context>
 <context>
+    <name>daybook::RecentlyDeletedDialog</name>
+    <message>
+        <source>Recently Deleted</source>
+        <translation>최근 삭제한 기록</translation>
+    </message>
+    <message>
+        <source>Deleted entries are kept on this device for 30 days.</source>
+        <translation>삭제된 기록은 이 기기에 30일 동안 보관됩니다.</translation>
+    </message>
+    <message>
+        <source>Tracker</source>
+        <translation>트래커</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>불러오는 중…</translation>
+    </message>
+    <message>
+        <source>Select &amp;All</source>
+        <translation>모두 선택(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Restore</source>
+        <translation>복원(&amp;R)</translation>
+    </message>
+    <message>
+        <source>No deleted entries</source>
+        <translation>삭제된 기록 없음</translation>
+    </message>
+    <message>
+        <source>All Trackers</source>
+        <translation>모든 트래커</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) restored.</source>
+        <translation>
+            <numerusform>기록 %Ln개를 복원했습니다.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Restoring…</source>
+        <translation>복원 중…</translation>
+    </message>
+</context>
+<context>
     <name>daybook::ReminderScheduler</name>
     <message>
         <source>Reminder: there is no entry for %1 today.</source>
@@ -5512,10 +5752,6 @@ Last error: %2 %3</source>
         <translation>이 기기에서 계정 데이터를 제거하는 중…</translation>
     </message>
     <message>
-        <source>The account&apos;s data was removed from this device. Exports and backups that you saved yourself were not changed.</source>
-        <translation>이 기기에서 계정 데이터를 제거했습니다. 직접 저장한 내보내기 파일과 백업은 변경되지 않았습니다.</translation>
-    </message>
-    <message>
         <source>No data was removed.</source>
         <translation>데이터를 제거하지 않았습니다.</translation>
     </message>
@@ -5526,6 +5762,10 @@ Last error: %2 %3</source>
     <message>
         <source>The removal includes the damaged database files that Recover Entries kept.</source>
         <translation>기록 복구 시 보관한 손상된 데이터베이스 파일도 함께 제거됩니다.</translation>
+    </message>
+    <message>
+        <source>The account&apos;s data was removed from this device. Exports and backups, including automatic backups, were not changed.</source>
+        <translation>이 기기에서 계정 데이터를 제거했습니다. 내보낸 파일과 백업(자동 백업 포함)은 변경되지 않았습니다.</translation>
     </message>
 </context>
 <context>
@@ -5669,6 +5909,10 @@ Last error: %2 %3</source>
         <source>Printing…</source>
         <translation>인쇄 중…</translation>
     </message>
+    <message>
+        <source>Trackers</source>
+        <translation>트래커</translation>
+    </message>
 </context>
 <context>
     <name>daybook::RestoreDialog</name>
@@ -5777,6 +6021,10 @@ Last error: %2 %3</source>
         <translation>
             <numerusform>레코드 %Ln개를 복원했습니다.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Records that are skipped because they were moved to another account: %1</source>
+        <translation>다른 계정으로 이동되어 건너뛰는 레코드: %1</translation>
     </message>
 </context>
 <context>
@@ -6020,6 +6268,14 @@ Last error: %2 %3</source>
     <message>
         <source>Determines “today” and the periods of meters.</source>
         <translation>“오늘”과 계량기의 기간을 정하는 기준입니다.</translation>
+    </message>
+    <message>
+        <source>Automatic backup:</source>
+        <translation>자동 백업:</translation>
+    </message>
+    <message>
+        <source>The day must start at a full hour. Choose a time from the list.</source>
+        <translation>하루는 정시에 시작해야 합니다. 목록에서 시간을 선택하세요.</translation>
     </message>
 </context>
 <context>
@@ -6422,6 +6678,10 @@ Last error: %2 %3</source>
         <source>Show suggestions</source>
         <translation>추천 목록 표시</translation>
     </message>
+    <message>
+        <source>Suggestions</source>
+        <translation>추천 항목</translation>
+    </message>
 </context>
 <context>
     <name>daybook::SyncBadgeProxyModel</name>
@@ -6594,6 +6854,10 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>Sign in to simulate network faults.</source>
         <translation>네트워크 장애를 시뮬레이션하려면 로그인하세요.</translation>
+    </message>
+    <message>
+        <source>Queue</source>
+        <translation>대기열</translation>
     </message>
 </context>
 <context>
@@ -6819,6 +7083,10 @@ Select a single entry to see its sync details.</source>
         <source>Other Day</source>
         <translation>다른 날</translation>
     </message>
+    <message>
+        <source>This time does not exist because the clocks move forward. Choose another time.</source>
+        <translation>일광 절약 시간 전환으로 존재하지 않는 시간입니다. 다른 시간을 선택하세요.</translation>
+    </message>
 </context>
 <context>
     <name>daybook::TokenSecretDialog</name>
@@ -6958,10 +7226,6 @@ Select a single entry to see its sync details.</source>
         <translation>“%1” 트래커와 모든 기록을 삭제하시겠습니까?</translation>
     </message>
     <message>
-        <source>Edit &gt; Undo restores them until you quit Daybook. To keep the entries, archive the tracker instead.</source>
-        <translation>Daybook을 종료하기 전까지는 편집 &gt; 실행 취소로 복원할 수 있습니다. 기록을 유지하려면 트래커를 보관하세요.</translation>
-    </message>
-    <message>
         <source>Delete Tracker</source>
         <translation>트래커 삭제</translation>
     </message>
@@ -6972,6 +7236,10 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>“%1” was deleted. To restore it, choose Edit &gt; Undo.</source>
         <translation>“%1” 트래커를 삭제했습니다. 복원하려면 편집 &gt; 실행 취소를 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Edit &gt; Recently Deleted restores the entries for 30 days. To keep them, archive the tracker instead.</source>
+        <translation>30일 동안은 편집 &gt; 최근 삭제한 기록에서 복원할 수 있습니다. 기록을 유지하려면 트래커를 보관하세요.</translation>
     </message>
 </context>
 <context>
@@ -7221,14 +7489,6 @@ Select a single entry to see its sync details.</source>
         <translation>없음</translation>
     </message>
     <message>
-        <source>“%1” is not a duration. Enter hours and minutes, for example 7:30.</source>
-        <translation>“%1”은(는) 올바른 시간이 아닙니다. 7:30처럼 시간과 분을 입력하세요.</translation>
-    </message>
-    <message>
-        <source>“%1” is not a valid number. Enter a number with at most 3 decimals, for example %2.</source>
-        <translation>“%1”은(는) 올바른 숫자가 아닙니다. %2처럼 소수 셋째 자리까지의 숫자를 입력하세요.</translation>
-    </message>
-    <message>
         <source>Another field has this name. Choose a different name.</source>
         <translation>같은 이름의 필드가 있습니다. 다른 이름을 입력하세요.</translation>
     </message>
@@ -7376,6 +7636,14 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>HTTP Archives (*.har)</source>
         <translation>HTTP 아카이브 (*.har)</translation>
+    </message>
+    <message>
+        <source>Filter</source>
+        <translation>필터</translation>
+    </message>
+    <message>
+        <source>Show only requests with this method, resource, key, status or fault</source>
+        <translation>이 메서드, 리소스, 키, 상태 또는 장애가 있는 요청만 표시</translation>
     </message>
 </context>
 <context>

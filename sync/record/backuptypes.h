@@ -2,6 +2,8 @@
 
 #include "sync/core/account.h"
 
+#include <QSet>
+
 namespace daybook {
 
 /// An automatic copy of a database. See snapshots.h.
@@ -12,6 +14,16 @@ struct Snapshot
     QString path;
     Instant createdAt;
     Reason reason = Reason::Daily;
+    qint64 serial = 0; ///< orders the copies regardless of the clock; 0 in a file of version 1.0
+};
+
+/// The state of the automatic backup of one account.
+struct AutomaticBackupStatus
+{
+    QString folder; ///< empty if the backup is off
+    std::optional<Instant> lastSuccessAt;
+    bool isFailing = false;   ///< the first attempt, or several consecutive attempts, have failed
+    bool isUndecided = false; ///< the account has no setting yet, but the local-only account has a folder
 };
 
 /// The source and options of restoreBackup().
@@ -21,6 +33,7 @@ struct RestoreRequest
     bool isPreview = true;
     /// Accepts a file that writeBackup() wrote for another account. Has no effect on snapshots.
     bool allowsOtherAccount = false;
+    QSet<RecordId> onlyIds = {}; ///< If not empty, all other records of the file are ignored.
 };
 
 /// Counts the records of a restore or its preview, in all collections.

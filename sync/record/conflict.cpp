@@ -27,6 +27,9 @@ std::optional<ConflictResolution> makeResolution(const RecordConflict &conflict,
 {
     if (kept == KeptVersion::Both && conflict.collection.mergeCreates)
         return {};
+    // With a copy, restoring the deleted original would double the record.
+    if (kept == KeptVersion::Both && !conflict.remote)
+        kept = KeptVersion::Local;
     return ConflictResolution{conflict.id, conflict.serverVersion,
                               kept == KeptVersion::Local ? conflict.local : conflict.remote,
                               kept == KeptVersion::Both ? conflict.local : std::nullopt};

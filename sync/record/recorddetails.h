@@ -39,6 +39,13 @@ struct Revision
     bool operator==(const Revision &) const = default;
 };
 
+/// A deleted record that can still be restored.
+struct DeletedRecord
+{
+    RecordId id;
+    Revision revision; ///< the last state of the record
+};
+
 /// A record with its sync history and its earlier revisions.
 struct RecordDetails
 {

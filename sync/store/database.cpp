@@ -1,6 +1,7 @@
 #include "sync/store/database.h"
 
 #include "sync/core/logging.h"
+#include "sync/record/recoveryreport.h"
 #include "sync/store/collectiontable.h"
 #include "sync/store/maintenance/snapshots.h"
 #include "sync/store/migrator.h"
@@ -12,6 +13,13 @@ Result<std::unique_ptr<Connection>> openDatabase(const QString &path, const Sche
     TRY(schema.check());
     for (const Collection &collection : schema.collections)
         TRY(CollectionTable(collection).check());
+    if (isDatabaseMissing(path))
+        return Error{
+            ErrorKind::StoreCorrupt,
+            QStringLiteral(
+                "the database %1 is missing, but has snapshots; put the file back, or run daybook-cli rescue")
+                .arg(path),
+            databaseMissingCode};
     TRY_ASSIGN(auto connection, Connection::openOrCreate(path, latestSchemaVersion, [&](Connection &created) {
                    return createDatabase(created, schema);
                }));

@@ -12,7 +12,7 @@ namespace daybook {
 ///
 /// Fails with InvalidArgument if a descriptor is invalid, with StoreTooNew if the database has a newer
 /// version or a collection that \p schema lacks, and with StoreCorrupt if the file is empty or of another
-/// kind. The file is not modified in these cases.
+/// kind, or is missing although it has snapshots. The file is not modified in these cases.
 Result<std::unique_ptr<Connection>> openDatabase(const QString &path, const Schema &schema);
 
 } // namespace daybook

@@ -300,15 +300,36 @@ Result<void> RecordStore::redo() { return revert(UndoHistory::Direction::Redo); 
 
 const UndoState &RecordStore::undoState() const { return d->history.state(); }
 
-Result<void> RecordStore::undoDeletion(const RecordId &id)
+QList<RecordChange> RecordStore::changesToRevert(UndoHistory::Direction direction) const
 {
-    TRY_ASSIGN(const auto undone, runInTransaction(*d->context->connection, [&](Transaction &transaction) {
-                   return d->undoWriter.undoDeletion(transaction, id);
-               }));
-    TRY(undone.toResult(1));
-    recordUndo(MutationKind::Add, undone.changes);
-    notifyChanged({id});
-    return {};
+    return d->history.next(direction);
+}
+
+Result<QList<DeletedRecord>> RecordStore::deletedRecords(const QString &collection) const
+{
+    TRY_ASSIGN(const Collection *descriptor, findCollection(schema(), collection));
+    return d->context->revisions.deletedRecords(*descriptor);
+}
+
+Result<void> RecordStore::undoDeletions(const QList<RecordId> &ids)
+{
+    UndoResult total;
+    const auto result = inBatches(
+        *d->context->connection, ids,
+        [this](Transaction &transaction, const QList<RecordId> &batch) {
+            return d->undoWriter.undoDeletions(transaction, batch);
+        },
+        [&total](const QList<RecordId> &, const UndoResult &batchResult) { total += batchResult; },
+        d->shouldContinue);
+    if (!total.changes.isEmpty()) {
+        recordUndo(MutationKind::Add, total.changes);
+        notifyChanged(ids);
+    }
+    TRY(result);
+    if (total.changes.size() == ids.size())
+        return total.toResult(ids.size());
+    return Error{ErrorKind::Stale,
+                 QStringLiteral("the record is not deleted, has been purged, or must be synced first")};
 }
 
 Result<void> RecordStore::revert(UndoHistory::Direction direction)

@@ -121,11 +121,18 @@ public:
     Result<void> undo();
     Result<void> redo(); ///< reverts the last undo() by the same rules
     const UndoState &undoState() const;
-    /// Restores record \p id, including unsent edits, if its deletion is pending; otherwise fails with Stale.
+    /// Returns the changes that the next undo() or redo() reverts.
+    QList<RecordChange> changesToRevert(UndoHistory::Direction direction) const;
+    /// Returns the deleted records of \p collection whose revisions have not been purged, latest deletion
+    /// first. Includes pending deletions and deletions by other devices. Scans all revisions of the account.
+    Result<QList<DeletedRecord>> deletedRecords(const QString &collection) const;
+    /// Restores the deleted records \p ids under their ids, including unsent edits. Restores as many as
+    /// possible, and fails with Stale if a record is not deleted or cannot be restored.
     ///
     /// Follows the rules of undo() but needs no undo history, so it also works after a restart. The history
-    /// records the restored record as an addition.
-    Result<void> undoDeletion(const RecordId &id);
+    /// records the restored records as one addition.
+    Result<void> undoDeletions(const QList<RecordId> &ids);
+    Result<void> undoDeletion(const RecordId &id) { return undoDeletions({id}); } ///< see undoDeletions()
 
     /// Adds \p changes, which another object made to this account, to the undo history.
     void recordUndo(MutationKind kind, const QList<RecordChange> &changes);

@@ -15,6 +15,17 @@ QString recordIdsSql(const Schema &schema)
     return allRecordsSql(schema, QStringLiteral("account_id, local_id"));
 }
 
+/// Reads the columns reason, replaced_at, version, collection and fields.
+Result<Revision> readRevision(const Schema &schema, const Statement &row)
+{
+    const Collection *collection = schema.find(row.text(3));
+    const auto fields = decodeFields(collection ? *collection : Collection(), row.text(4).toUtf8());
+    if (!fields)
+        return corruptRowError(fields.error().detail);
+    return Revision{static_cast<RevisionReason>(row.number(0)), row.instant(1), row.optionalNumber(2),
+                    *fields};
+}
+
 } // namespace
 
 Result<void> RevisionLog::append(Transaction &transaction, const Record &record, RevisionReason reason,
@@ -33,20 +44,44 @@ Result<void> RevisionLog::append(Transaction &transaction, const Record &record,
 
 Result<QList<Revision>> RevisionLog::revisionsOf(const RecordId &id, int limit) const
 {
-    const auto read = [this](const Statement &row) -> Result<Revision> {
-        const Collection *collection = m_schema.find(row.text(3));
-        const auto fields = decodeFields(collection ? *collection : Collection(), row.text(4).toUtf8());
-        if (!fields)
-            return corruptRowError(fields.error().detail);
-        return Revision{static_cast<RevisionReason>(row.number(0)), row.instant(1), row.optionalNumber(2),
-                        *fields};
-    };
+    const auto read = [this](const Statement &row) { return readRevision(m_schema, row); };
     return selectAll(
         m_connection,
         QStringLiteral("SELECT reason, replaced_at, version, collection, fields FROM record_history "
                        "WHERE account_id = ? AND local_id = ? "
                        "ORDER BY history_id DESC LIMIT ?"),
         read, m_account, id, limit);
+}
+
+Result<QList<DeletedRecord>> RevisionLog::deletedRecords(const Collection &collection) const
+{
+    const auto read = [this](const Statement &row) -> Result<DeletedRecord> {
+        TRY_ASSIGN(const Revision revision, readRevision(m_schema, row));
+        return DeletedRecord{row.id<RecordId>(5), revision};
+    };
+    // The query has no age limit, so that a wrong clock cannot hide a record that retention has kept.
+    return selectAll(
+        m_connection,
+        QStringLiteral("SELECT reason, replaced_at, version, collection, fields, local_id "
+                       "FROM record_history h WHERE history_id IN (SELECT max(history_id) "
+                       "FROM record_history WHERE account_id = ? GROUP BY local_id) AND collection = ? "
+                       "AND NOT EXISTS (SELECT 1 FROM \"%1\" e WHERE e.account_id = h.account_id "
+                       "AND e.local_id = h.local_id AND +e.deleted = 0) ORDER BY history_id DESC")
+            .arg(collection.name),
+        read, m_account, collection.name);
+}
+
+Result<std::optional<RecordChange>> RevisionLog::deletionOf(const RecordId &id) const
+{
+    const auto read = [&](const Statement &row) -> Result<RecordChange> {
+        TRY_ASSIGN(const Revision revision, readRevision(m_schema, row));
+        return RecordChange{id, revision.fields, std::nullopt, row.text(3)};
+    };
+    return selectFirst(
+        m_connection,
+        QStringLiteral("SELECT reason, replaced_at, version, collection, fields FROM record_history "
+                       "WHERE account_id = ? AND local_id = ? ORDER BY history_id DESC LIMIT 1"),
+        read, m_account, id);
 }
 
 Result<QList<RecordId>> RevisionLog::expiredRecords(Instant expiry, const RecordId &after, int limit) const

@@ -27,6 +27,10 @@ public:
     Result<void> append(Transaction &, const Record &record, RevisionReason reason, Instant now);
     /// Returns up to \p limit revisions of the record, newest first.
     Result<QList<Revision>> revisionsOf(const RecordId &id, int limit) const;
+    /// Returns the records of \p collection that are deleted and have a revision, latest deletion first.
+    Result<QList<DeletedRecord>> deletedRecords(const Collection &collection) const;
+    /// Returns the deletion of the record's latest revision, or std::nullopt if the record has no revision.
+    Result<std::optional<RecordChange>> deletionOf(const RecordId &id) const;
 
     /// Returns up to \p limit records that no longer exist and have no revision later than \p expiry.
     /// The ids are greater than \p after, in ascending order.

@@ -39,12 +39,14 @@ public:
         QTest::keyClick(focusWidget(), key.key(), key.keyboardModifiers());
     }
 
-    /// Types the ASCII \p text. A line break presses Enter, and a tab presses Tab.
+    /// Types \p text. A line break presses Enter, and a tab presses Tab.
     void type(const QString &text) const
     {
         for (const QChar c : text) {
             if (c == u'\n' || c == u'\t')
                 press(c == u'\n' ? Qt::Key_Return : Qt::Key_Tab);
+            else if (c.unicode() > 127)
+                QTest::sendKeyEvent(QTest::Click, focusWidget(), Qt::Key_unknown, QString(c), {});
             else
                 QTest::keyClick(focusWidget(), c.toLatin1());
         }

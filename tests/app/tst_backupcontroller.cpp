@@ -1,7 +1,10 @@
+#include "app/profile/automaticbackup.h"
 #include "sync/store/maintenance/snapshots.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/support/files.h"
+#include "tests/support/filesearch.h"
 #include "tests/support/installation.h"
+#include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
 #include "ui/backup/restoredialog.h"
 
@@ -32,7 +35,6 @@ private Q_SLOTS:
         const ProfilePaths paths(folder.filePath(u"window"_s));
         Application application(paths);
         QVERIFY(application.start());
-        WAIT_COMPARE(listSnapshots(paths.databasePath()).size(), 1);
         const WindowDriver driver(application);
         driver.trigger("restoreAction");
         auto *dialog = driver.dialog<RestoreDialog>();
@@ -58,6 +60,115 @@ private Q_SLOTS:
         }
         QVERIFY(overwriteFile(windowBackup, {}));
         QCOMPARE(cli.runCli({u"restore"_s, windowBackup}).exitCode, 2);
+    }
+
+    void writesSnapshotAtStart()
+    {
+        const QTemporaryDir folder;
+        const Installation cli(folder.path());
+        const ProfilePaths paths(cli.dataFolder());
+        QCOMPARE(cli.runCli({u"add"_s, u"1"_s}).exitCode, 0);
+        QVERIFY(QDir(snapshotFolder(paths.databasePath())).removeRecursively());
+        Application application(paths);
+        QVERIFY(application.start());
+        WAIT_COMPARE(listSnapshots(paths.databasePath()).size(), 1);
+    }
+
+    void offersLostEntriesUntilUserDecides_data()
+    {
+        QTest::addColumn<QByteArray>("button");
+        QTest::addColumn<int>("entryCount");
+        QTest::newRow("restore") << "restoreLostButton"_ba << 2;
+        QTest::newRow("decline") << "declineLostButton"_ba << 1;
+    }
+
+    void offersLostEntriesUntilUserDecides()
+    {
+        QFETCH(const QByteArray, button);
+        QFETCH(const int, entryCount);
+        const QTemporaryDir folder;
+        const Installation cli(folder.path());
+        const ProfilePaths paths(cli.dataFolder());
+        std::optional<Application> application;
+        restart(application, paths);
+        addEntry(*application, u"first day"_s);
+        application->finishBackups();
+        application.reset();
+        QVERIFY(QFile::remove(paths.databasePath()));
+        QVERIFY(!Application(paths).start());
+        QCOMPARE(cli.runCli({u"rescue"_s}).exitCode, 0);
+
+        restart(application, paths);
+        QVERIFY(showsButton(*application, button));
+        addEntry(*application, u"new"_s);
+        restart(application, paths);
+        QVERIFY(showsButton(*application, button));
+        WindowDriver::click(application->window(), button);
+        WAIT_VERIFY(!showsButton(*application, button));
+        WAIT_COMPARE(storedNotes(*application).size(), entryCount);
+        restart(application, paths);
+        QVERIFY(!showsButton(*application, button));
+    }
+
+    void backsUpToChosenFolderAndWarnsAcrossRestarts()
+    {
+        const QTemporaryDir folder;
+        const ProfilePaths paths(folder.filePath(u"data"_s));
+        const QString drive = folder.filePath(u"drive #1, 100%?"_s);
+        const QString unplugged = folder.filePath(u"unplugged"_s);
+        QVERIFY(QDir().mkdir(drive));
+        std::optional<Application> application(paths);
+        QVERIFY(application->start());
+        const WindowDriver driver(*application);
+        driver.trigger("settingsAction");
+        WindowDriver::click(application->window(), "chooseBackupFolderButton");
+        Q_EMIT driver.dialog<QFileDialog>()->fileSelected(drive);
+        driver.dialog<QFileDialog>()->close();
+        driver.dialog<SettingsDialog>()->accept();
+        WAIT_VERIFY(AutomaticBackup(paths, {}).status().lastSuccessAt.has_value());
+        addEntry(*application, u"precious"_s);
+        application->finishBackups();
+        const Installation newComputer(folder.filePath(u"new"_s));
+        QCOMPARE(newComputer.runCli({u"restore"_s, filesContaining(drive, "precious").value(0)}).exitCode, 0);
+        QVERIFY(newComputer.runCli({u"list"_s}).output.contains("precious"));
+
+        QVERIFY(QDir().rename(drive, unplugged));
+        for (const bool isWarningExpected : {false, true, true}) {
+            restart(application, paths);
+            QCOMPARE(showsButton(*application, "retryBackupButton"), isWarningExpected);
+        }
+        QVERIFY(QDir().rename(unplugged, drive));
+        WindowDriver::click(application->window(), "retryBackupButton");
+        WAIT_VERIFY(!showsButton(*application, "retryBackupButton"));
+    }
+
+    void reportsThatNewAccountHasNoAutomaticBackup()
+    {
+        const QTemporaryDir folder;
+        qputenv("XDG_CONFIG_HOME", folder.filePath(u"config"_s).toUtf8());
+        ServerProcess server(folder.filePath(u"server.sqlite"_s));
+        QVERIFY(server.addAccount(u"ana"_s, u"a long password"_s) && server.start());
+        const ProfilePaths paths(folder.filePath(u"data"_s));
+        QVERIFY(AutomaticBackup(paths, {}).setFolder(folder.path()));
+        Application application(paths);
+        QVERIFY(application.start());
+        WindowDriver(application).signIn(server.url(), u"ana"_s, u"a long password"_s);
+        WAIT_VERIFY(showsButton(application, "declineBackupButton"));
+        WindowDriver::click(application.window(), "declineBackupButton");
+        WAIT_VERIFY(!showsButton(application, "declineBackupButton"));
+    }
+
+private:
+    /// Starts a new application, and waits for its snapshots and backups.
+    static void restart(std::optional<Application> &application, const ProfilePaths &paths)
+    {
+        QVERIFY(application.emplace(paths).start());
+        application->finishBackups();
+    }
+
+    static bool showsButton(Application &application, const char *name)
+    {
+        return childNamed<QPushButton>(application.window(), name)->isVisible();
     }
 };
 

@@ -4,10 +4,10 @@
 #include "tests/support/installation.h"
 #include "tests/support/testing.h"
 #include "tests/ui/textchecks.h"
+#include "ui/editor/datetimeedit.h"
 #include "ui/report/reportdialog.h"
 #include "ui/widgets/inlinemessage.h"
 
-#include <QDateEdit>
 #include <QFileDialog>
 #include <QListWidget>
 #include <QPaintEngine>
@@ -134,9 +134,11 @@ private Q_SLOTS:
         QCOMPARE(dialog->request(), (ReportRequest{{u"Pressure"_s}, m_march, {}, true, PaperSize::Letter}));
         auto *save = childNamed<QPushButton>(*dialog, "savePdfButton");
         const auto *message = childNamed<InlineMessage>(*dialog, "reportMessage");
-        childNamed<QDateEdit>(*dialog, "reportTo")->setDate({2026, 2, 1});
+        childNamed<DateTimeEdit>(*dialog, "reportTo")->setDate({2026, 2, 1});
         QVERIFY(message->isVisible() && !save->isEnabled());
-        childNamed<QDateEdit>(*dialog, "reportTo")->setDate({2026, 3, 2});
+        childNamed<DateTimeEdit>(*dialog, "reportTo")->setText(u"3/32/2026"_s);
+        QVERIFY(message->text().contains(u"3/32/2026") && !save->isEnabled());
+        childNamed<DateTimeEdit>(*dialog, "reportTo")->setDate({2026, 3, 2});
         QVERIFY(!message->isVisible());
 
         const auto saveAs = [&](const QString &path) {

@@ -10,7 +10,6 @@
 #include "ui/report/reportdialog.h"
 #include "ui/sidebar/sidebar.h"
 
-#include <QDateTimeEdit>
 #include <QListWidget>
 #include <QTemporaryDir>
 #include <QTextBrowser>
@@ -87,10 +86,7 @@ public:
     {
         tabTo("timePresetComboBox");
         press(Qt::Key_End);
-        auto *edit = qobject_cast<QDateTimeEdit *>(focusWidget());
-        QVERIFY(edit);
-        edit->setDate(time.date());
-        edit->setTime(time.time());
+        type(time.toString(u"M/d/yyyy h:mm AP"));
         press(Qt::Key_Return);
     }
 
@@ -276,7 +272,10 @@ private Q_SLOTS:
         m_home->chooseTemplate(u"habit"_s);
         m_home->tabTo("reminderCheckBox");
         m_home->type(u" \t"_s);
-        childNamed<QTimeEdit>(*m_home->focusWidget()->window(), "reminderTimeEdit")->setTime({6, 0});
+        m_home->type(u"6:60 AM\n"_s);
+        QCOMPARE(m_home->focusWidget()->objectName(), u"reminderTimeEdit"_s);
+        m_home->press(Qt::CTRL | Qt::Key_A);
+        m_home->type(u"6:00 AM"_s);
         m_home->press(Qt::Key_Return);
         m_home->addEntry({}, daysAgo(1));
         const auto *reminder = childNamed<QWidget>(m_home->window(), "reminderBanner");
@@ -298,7 +297,7 @@ private Q_SLOTS:
         QCOMPARE(m_home->trackers(), initial);
         const auto verifyAndUndo = [&](const QString &expected) {
             WAIT_COMPARE(m_home->trackers(), expected);
-            m_home->trigger("undoAction");
+            m_home->chooseFromMenuBar(&m_home->driver().action("undoAction"));
             WAIT_COMPARE(m_home->trackers(), initial);
             m_home->openTracker(u"kg"_s);
         };
@@ -371,6 +370,7 @@ private Q_SLOTS:
     {
         m_home->trigger("settingsAction");
         m_home->tabTo("dayStartComboBox");
+        m_home->type(u"4:30 AM\n"_s); // Not a full hour, so the dialog stays open.
         m_home->press(Qt::Key_Down);
         m_home->press(Qt::Key_Return);
         QCOMPARE(m_home->store().settings()->dayStartHour, 1);

@@ -12,8 +12,10 @@
 #include "ui/diagnostics/comparisondialog.h"
 #include "ui/diagnostics/databaseerrordialog.h"
 #include "ui/editor/entryeditdialog.h"
+#include "ui/entries/recentlydeleteddialog.h"
 #include "ui/help/aboutdialog.h"
 #include "ui/help/userguidewindow.h"
+#include "ui/importexport/exportscopedialog.h"
 #include "ui/importexport/importdialog.h"
 #include "ui/importexport/importexportcontroller.h"
 #include "ui/inspector/diagnosticsview.h"
@@ -21,20 +23,27 @@
 #include "ui/inspector/syncinspector.h"
 #include "ui/mainwindow/dialogcontroller.h"
 #include "ui/presentation/translations.h"
+#include "ui/report/reportdialog.h"
 #include "ui/settings/settingsdialog.h"
 #include "ui/trackers/trackeractions.h"
 #include "ui/trackers/trackerchoicedialog.h"
 #include "ui/trackers/trackereditdialog.h"
+#include "ui/widgets/activationguard.h"
 #include "ui/widgets/elidedlabel.h"
 
 #include <QAccessible>
 #include <QButtonGroup>
 #include <QCheckBox>
+#include <QCompleter>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenuBar>
 #include <QPushButton>
+#include <QScreen>
+#include <QScrollArea>
+#include <QScrollBar>
 #include <QSet>
+#include <QSignalSpy>
 
 namespace daybook::tst_accessibility {
 
@@ -64,14 +73,19 @@ void checkAccessibleNames(QAccessibleInterface *accessible, QStringList &problem
     const QAccessible::State state = accessible->state();
     if (state.invisible)
         return;
+    // Qt has no role for the QGraphicsView of a print preview.
+    const bool isPreview = accessible->object() && accessible->object()->inherits("QGraphicsView");
     const bool isDescribed = !accessible->text(QAccessible::Name).isEmpty() &&
                              accessible->role() != QAccessible::NoRole &&
-                             accessible->role() != QAccessible::Client;
+                             (accessible->role() != QAccessible::Client || isPreview);
     const QObject *object = accessible->object();
     const auto *widget = qobject_cast<const QWidget *>(object);
     if (state.focusable && !isDescribed && widget && !widget->focusProxy() &&
         !object->objectName().startsWith(QLatin1StringView("qt_")))
         problems << QStringLiteral("no accessible name: ") + describeObject(object);
+    if (const auto *edit = qobject_cast<const QLineEdit *>(object);
+        edit && edit->completer() && edit->completer()->popup()->accessibleName().isEmpty())
+        problems << QStringLiteral("no accessible name: list of ") + describeObject(object);
     if (!accessible->tableInterface())
         for (int i = 0; i < accessible->childCount(); ++i)
             checkAccessibleNames(accessible->child(i), problems);
@@ -96,6 +110,10 @@ void checkTabOrder(const QWidget &window, QStringList &problems)
     for (qsizetype i = 0; i < widgets.size() && QApplication::focusWidget(); ++i) {
         reachedWidgets.insert(QApplication::focusWidget());
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
+        QCoreApplication::processEvents();
+        if (const QWidget *focused = QApplication::focusWidget();
+            focused && focused->visibleRegion().isEmpty())
+            problems << QStringLiteral("focused out of view: ") + describeObject(focused);
     }
     for (const QWidget *widget : widgets) {
         const bool isControl = widget->focusPolicy() & Qt::TabFocus && widget->isEnabled() &&
@@ -149,6 +167,35 @@ void checkMnemonics(const QWidget &window, QStringList &problems)
     checkUniqueMnemonics(texts, problems);
 }
 
+void checkFitsScreen(const QWidget &window, QStringList &problems)
+{
+    if (!QTest::qWaitFor([&] { return window.screen()->availableGeometry().contains(window.geometry()); },
+                         1000))
+        problems << QStringLiteral("exceeds the screen: ") + QDebug::toString(window.geometry());
+    for (const QScrollArea *area : visibleIn<QScrollArea>(window)) {
+        if (qobject_cast<QDialog *>(area->parent()) && area->horizontalScrollBar()->isVisible())
+            problems << QStringLiteral("scrolls sideways: ") + describeObject(area);
+    }
+}
+
+/// Reports buttons that a double click activates twice. Disconnects the buttons from their commands.
+void checkDoubleClicks(const QWidget &window, QStringList &problems)
+{
+    for (QPushButton *button : visibleIn<QPushButton>(window)) {
+        const QPoint center = button->rect().center();
+        if (button->isCheckable() || button->menu() || ActivationGuard::isExempt(*button) ||
+            !button->visibleRegion().contains(center))
+            continue;
+        QObject::disconnect(button, &QPushButton::clicked, nullptr, nullptr);
+        button->setEnabled(true);
+        const QSignalSpy clicks(button, &QPushButton::clicked);
+        QTest::mouseDClick(window.windowHandle(), Qt::LeftButton, {}, button->mapTo(&window, center));
+        if (clicks.size() != 1)
+            problems << QStringLiteral("%1 activations by a double click: ").arg(clicks.size()) +
+                            button->text();
+    }
+}
+
 /// Reports clipped labels on a 640x480 screen. An ElidedLabel may be shortened.
 void checkSmallScreen(QWidget &window, QStringList &problems)
 {
@@ -194,6 +241,28 @@ private Q_SLOTS:
             f.window.setViewState(WindowFixture::signedInState());
             f.setTrackers({key});
             f.window.showTracker(key);
+        });
+        add("overview", MainWindow::staticMetaObject, [](WindowFixture &f) {
+            f.setTrackers({QStringLiteral("A"), QStringLiteral("B"), QStringLiteral("C")});
+            f.window.showPage({});
+        });
+        add("docked sync inspector", MainWindow::staticMetaObject, [](WindowFixture &f) {
+            f.window.setViewState(WindowFixture::signedInState());
+            f.action("syncInspectorAction").trigger();
+        });
+        add("recently deleted", RecentlyDeletedDialog::staticMetaObject, [](WindowFixture &f) {
+            auto *dialog = new RecentlyDeletedDialog(&f.window);
+            dialog->open();
+            dialog->setEntries(
+                {{{}, {RevisionReason::Deleted, {}, {}, SyntheticEntrySource::entry(1).fields}}}, {});
+        });
+        add("report", ReportDialog::staticMetaObject, [](WindowFixture &f) {
+            (new ReportDialog({Tracker::forCategory(QStringLiteral("Weight"))}, Calendar(), QDate(2026, 5, 1),
+                              {}, &f.window))
+                ->open();
+        });
+        add("export scope", ExportScopeDialog::staticMetaObject, [](WindowFixture &f) {
+            (new ExportScopeDialog({}, {SyntheticEntrySource::idAt(1)}, {}, &f.window))->open();
         });
         add("import", ImportDialog::staticMetaObject, [](WindowFixture &f) {
             ImportReport report;
@@ -322,6 +391,7 @@ private Q_SLOTS:
             entries->put(rejected);
         }
         WindowFixture fixture(std::move(entries));
+        fixture.window.restoreUiState({}); // Fits the window to the screen, as at startup.
         fixture.window.setViewState(fixture.crowdedState());
         QTest::keyClick(&fixture.window, Qt::Key_3, Qt::ControlModifier);
         fixture.action("syncDetailsAction").trigger();
@@ -334,11 +404,15 @@ private Q_SLOTS:
         window.activateWindow();
         WAIT_COMPARE(QApplication::activeWindow(), &window);
 
+        QTest::qWait(0); // Dialogs adapt to the screen in the event loop.
         QStringList problems;
         checkAccessibleNames(QAccessible::queryAccessibleInterface(&window), problems);
         checkTabOrder(window, problems);
+        checkFitsScreen(window, problems);
         checkMnemonics(window, problems);
         checkSmallScreen(window, problems);
+        checkDoubleClicks(window, problems);
+        problems.removeDuplicates();
         QVERIFY2(problems.isEmpty(), qPrintable(problems.join(QLatin1Char('\n'))));
     }
 

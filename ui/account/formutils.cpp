@@ -3,6 +3,7 @@
 #include "sync/core/account.h"
 #include "ui/widgets/dialogsize.h"
 #include "ui/widgets/inlinemessage.h"
+#include "ui/widgets/screenfitter.h"
 
 #include <QCoreApplication>
 #include <QDialog>
@@ -13,7 +14,7 @@ namespace daybook {
 
 void showFormError(QDialog &dialog, InlineMessage &message, const QString &text, QLineEdit *field)
 {
-    auto *grid = qobject_cast<QGridLayout *>(dialog.layout());
+    auto *grid = qobject_cast<QGridLayout *>(contentsLayout(dialog));
     grid->removeWidget(&message);
     if (field) {
         int row = 0;

@@ -2,6 +2,7 @@
 
 #include "ui/presentation/errortext.h"
 #include "ui/widgets/inlinemessage.h"
+#include "ui/widgets/screenfitter.h"
 
 #include <QBoxLayout>
 #include <QDialogButtonBox>
@@ -66,7 +67,7 @@ void RemoveDataDialog::addDamagedFilesNote()
     auto *label =
         new QLabel(tr("The removal includes the damaged database files that Recover Entries kept."), this);
     label->setWordWrap(true);
-    auto *mainLayout = qobject_cast<QBoxLayout *>(layout());
+    auto *mainLayout = qobject_cast<QBoxLayout *>(contentsLayout(*this));
     mainLayout->insertWidget(mainLayout->indexOf(m_textLabel) + 1, label);
     setPhase(m_phase, m_textLabel->text()); // Updates the height.
 }
@@ -122,8 +123,8 @@ void RemoveDataDialog::showRemoving()
 
 void RemoveDataDialog::showRemoved()
 {
-    setPhase(Phase::Finished, tr("The account's data was removed from this device. Exports and backups that "
-                                 "you saved yourself were not changed."));
+    setPhase(Phase::Finished, tr("The account's data was removed from this device. Exports and backups, "
+                                 "including automatic backups, were not changed."));
 }
 
 void RemoveDataDialog::showNotRemoved(const Error &error)

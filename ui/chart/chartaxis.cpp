@@ -1,8 +1,7 @@
 #include "ui/chart/chartaxis.h"
 
 #include "models/statistics/figuretext.h"
-
-#include <QCoreApplication>
+#include "models/tracker/datepattern.h"
 
 #include <algorithm>
 #include <cmath>
@@ -10,12 +9,6 @@
 namespace daybook {
 
 namespace {
-
-/// The translation context of this file.
-struct ChartAxis
-{
-    Q_DECLARE_TR_FUNCTIONS(ChartAxis)
-};
 
 /// Returns the first of \p steps that satisfies \p fits, or else the first such number among 1, 2, 5, 10, 20
 /// and so on times the last of \p steps.
@@ -33,10 +26,8 @@ double firstFittingStep(const QList<double> &steps, const Predicate &fits)
 QString bucketTickText(const TrackerStatistics &statistics, QDate day, const QLocale &locale)
 {
     const DateRange &range = statistics.overall.range;
-    if (statistics.bucketUnit <= PeriodUnit::Week) {
-        //: A QDate format for the axis of a chart, such as "Dec 21"
-        return locale.toString(day, ChartAxis::tr("MMM d"));
-    }
+    if (statistics.bucketUnit <= PeriodUnit::Week)
+        return locale.toString(day, namedDateFormat(locale, u"Md"));
     if (statistics.bucketUnit == PeriodUnit::Year ||
         (day.month() == 1 && range.from.year() != range.to.year()))
         return QString::number(day.year());

@@ -22,13 +22,21 @@ struct DatabaseErrorText
 
 QString snapshotHint()
 {
-    return DatabaseErrorDialog::tr("If entries are missing after the recovery, choose File > Restore to get "
-                                   "them from an automatic snapshot or a backup.");
+    return DatabaseErrorDialog::tr(
+        "If an automatic snapshot contains entries that are missing after the recovery, Daybook offers to "
+        "restore them. To use a backup, choose File > Restore.");
 }
 
-DatabaseErrorText databaseErrorText(ErrorKind kind, const QString &folder)
+DatabaseErrorText databaseErrorText(const Error &error, const QString &folder)
 {
-    switch (kind) {
+    if (error.code == databaseMissingCode)
+        return {DatabaseErrorDialog::tr("The database is missing."),
+                DatabaseErrorDialog::tr(
+                    "Daybook can create a new database and restore your entries from an automatic snapshot. "
+                    "If you have an account, sign in again afterward.\n\nIf you have moved the database, "
+                    "quit and put it back in this folder:\n%1")
+                    .arg(folder)};
+    switch (error.kind) {
     case ErrorKind::StoreCorrupt:
         return {
             DatabaseErrorDialog::tr("The database is damaged."),
@@ -67,7 +75,7 @@ DatabaseErrorText databaseErrorText(ErrorKind kind, const QString &folder)
 DatabaseErrorDialog::DatabaseErrorDialog(const Error &error, const QString &folder, QWidget *parent)
     : QMessageBox(parent)
 {
-    const DatabaseErrorText explanation = databaseErrorText(error.kind, QDir::toNativeSeparators(folder));
+    const DatabaseErrorText explanation = databaseErrorText(error, QDir::toNativeSeparators(folder));
     setIcon(QMessageBox::Warning);
     setText(explanation.summary);
     setInformativeText(error.code == storecode::ioError ? errorText(error) : explanation.advice);

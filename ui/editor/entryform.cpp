@@ -2,7 +2,6 @@
 
 #include "models/entry/fieldtext.h"
 #include "ui/editor/entryinputs.h"
-#include "ui/editor/timestampedit.h"
 #include "ui/widgets/inlinemessage.h"
 
 #include <QKeyEvent>
@@ -61,9 +60,8 @@ void EntryForm::setTracker(const std::optional<Tracker> &tracker)
 
 EntryForm::Draft EntryForm::draft() const
 {
-    const auto time = m_time->recordedAt();
     return {m_inputs->texts(), m_note->text(),
-            time && !m_time->isFollowingClock() ? std::optional(*time) : std::nullopt};
+            m_time->isFollowingClock() ? std::nullopt : std::optional(m_time->draft())};
 }
 
 void EntryForm::showDraft(const Draft &draft)
@@ -71,7 +69,7 @@ void EntryForm::showDraft(const Draft &draft)
     m_inputs->setTexts(draft.texts);
     m_note->setText(draft.note);
     if (draft.time)
-        m_time->setRecordedAt(*draft.time);
+        m_time->setDraft(*draft.time);
     else
         m_time->followClock();
 }
@@ -119,8 +117,7 @@ void EntryForm::save()
 /// Handles the Enter and Escape keys that the inputs ignore.
 void EntryForm::keyPressEvent(QKeyEvent *event)
 {
-    // A key that is held down must not confirm a question or add the default value repeatedly.
-    if ((event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) && !event->isAutoRepeat())
+    if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter)
         save();
     else if (event->key() == Qt::Key_Escape && !m_inputs->message().isHidden())
         m_inputs->message().clear();

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "models/tracker/trackerlist.h"
+#include "ui/editor/timestampedit.h"
 
 #include <QWidget>
 
@@ -10,7 +11,6 @@ namespace daybook {
 
 class EntryInputs;
 class EntryLookup;
-class TimestampEdit;
 
 /// The form for adding an entry: the fields of one tracker, label, note and time. It wraps if it is too
 /// narrow.
@@ -58,7 +58,7 @@ private:
     {
         QMap<QString, QString> texts = {}; ///< see EntryInputs::texts()
         QString note = {};
-        std::optional<OffsetDateTime> time = {}; ///< empty for "Now"
+        std::optional<TimestampEdit::Draft> time = {}; ///< empty for "Now"
     };
 
     Draft draft() const;

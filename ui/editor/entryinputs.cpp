@@ -78,6 +78,8 @@ void EntryInputs::addInput(const QString &field, const QString &caption, QWidget
     m_trailingRow->addWidget(createCell(input, caption, stretch), 0, Qt::AlignTop);
     addHorizontalStretch(*m_trailingRow->parentWidget(), stretch);
     m_inputs[field] = input;
+    if (const auto *innerEdit = input->findChild<QLineEdit *>())
+        connect(innerEdit, &QLineEdit::textChanged, m_message, &InlineMessage::clear);
 }
 
 /// Returns a widget that holds the caption \p text above \p input.
@@ -284,7 +286,7 @@ bool EntryInputs::eventFilter(QObject *watched, QEvent *event)
         m_label->setSuggestions(m_lookup ? m_lookup->labels(m_tracker.key) : QStringList());
     if (event->type() == QEvent::KeyPress)
         return handleSeparator(positionOf(watched), static_cast<QKeyEvent *>(event)->text());
-    return releaseUndoShortcut(*static_cast<QLineEdit *>(watched), *event);
+    return false;
 }
 
 /// Moves the focus to the next value if \p typed is a separator. Returns true if the key was handled.
@@ -338,9 +340,7 @@ std::optional<EntryFields> EntryInputs::validate(const Result<OffsetDateTime> &r
     if (!readValues(entry))
         return {};
     if (!recordedAt)
-        return showError(
-            u"recordedAt"_s,
-            tr("This time does not exist because the clocks move forward. Choose another time."));
+        return showError(u"recordedAt"_s, recordedAt.error().detail);
     entry.recordedAt = *recordedAt;
     const auto result = validateTexts(entry, otherTexts, locale());
     if (const auto *error = std::get_if<FieldError>(&result))

@@ -17,6 +17,7 @@ SuggestionEdit::SuggestionEdit(QWidget *parent) : QLineEdit(parent), m_suggestio
     completer->setCaseSensitivity(Qt::CaseInsensitive);
     completer->setFilterMode(Qt::MatchContains);
     completer->popup()->installEventFilter(this);
+    completer->popup()->setAccessibleName(tr("Suggestions"));
     setCompleter(completer);
     QAction *action =
         addAction(themedIcon(QLatin1StringView("drop-down"), Severity::Muted), TrailingPosition);

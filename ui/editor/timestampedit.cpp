@@ -1,15 +1,13 @@
 #include "ui/editor/timestampedit.h"
 
 #include "models/items/datetimeformat.h"
+#include "ui/editor/datetimeedit.h"
 #include "ui/presentation/themedicon.h"
-#include "ui/widgets/widgetutils.h"
 
 #include <QComboBox>
-#include <QDateTimeEdit>
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
-#include <QLineEdit>
 #include <QSignalBlocker>
 #include <QToolButton>
 
@@ -17,41 +15,11 @@ namespace daybook {
 
 namespace {
 
-/// A QDateTimeEdit that is a single tab stop. The arrow keys move between its sections.
-class SingleTabStopDateTimeEdit final : public QDateTimeEdit
-{
-protected:
-    bool focusNextPrevChild(bool next) override
-    {
-        // Bypass QDateTimeEdit, which moves between sections.
-        return QAbstractSpinBox::focusNextPrevChild(next); // NOLINT(bugprone-parent-virtual-call)
-    }
-
-    bool event(QEvent *event) override
-    {
-        return releaseUndoShortcut(*lineEdit(), *event) || QDateTimeEdit::event(event);
-    }
-};
-
-/// A QComboBox that opens its list on Down, instead of activating the next item.
-class PopupComboBox final : public QComboBox
-{
-protected:
-    void keyPressEvent(QKeyEvent *event) override
-    {
-        if (event->key() == Qt::Key_Down)
-            showPopup();
-        else
-            QComboBox::keyPressEvent(event);
-    }
-};
-
-/// Returns the wall-clock time as a UTC value, so that daylight saving time does not affect the editor.
-QDateTime toEditorDateTime(const OffsetDateTime &recordedAt)
+TypedDateTime toEditorDateTime(const OffsetDateTime &recordedAt)
 {
     const QDateTime wallClock = recordedAt.wallClock();
     const QTime time = wallClock.time();
-    return {wallClock.date(), QTime(time.hour(), time.minute()), utcZone};
+    return {wallClock.date(), QTime(time.hour(), time.minute())};
 }
 
 } // namespace
@@ -59,24 +27,15 @@ QDateTime toEditorDateTime(const OffsetDateTime &recordedAt)
 TimestampEdit::TimestampEdit(const Clock &clock, QWidget *parent)
     : QWidget(parent),
       m_clock(clock),
-      m_presets(new PopupComboBox),
-      m_edit(new SingleTabStopDateTimeEdit),
+      m_presets(new QComboBox),
+      m_edit(new DateTimeEdit(DateTimeEdit::Parts::DateAndTime,
+                              [&clock] { return withLocalOffset(clock.now()).wallClock().date(); })),
       m_offset(new QLabel),
       m_occurrence(new QComboBox),
       m_nowButton(new QToolButton)
 {
-#if QT_VERSION >= QT_VERSION_CHECK(6, 7, 0)
-    m_edit->setTimeZone(utcZone);
-#else
-    m_edit->setTimeSpec(Qt::UTC);
-#endif
-    // The maximum determines the field's width. setDateRange() uses local time, which would cut the last day
-    // short in zones east of UTC.
-    m_edit->setDateTimeRange(QDate(100, 1, 1).startOfDay(utcZone), QDate(9999, 12, 31).endOfDay(utcZone));
-    m_edit->setDisplayFormat(dateTimeFormat(locale()));
-    m_edit->setCalendarPopup(true);
     m_edit->setAccessibleName(tr("Time"));
-    connect(m_edit, &QDateTimeEdit::dateTimeChanged, this, [this] { setFollowingClock(false); });
+    connect(m_edit, &QLineEdit::textChanged, this, [this] { setFollowingClock(false); });
     m_occurrence->setObjectName(QStringLiteral("occurrenceComboBox"));
     m_occurrence->setToolTip(tr("This time occurs twice because the clocks move back"));
     m_occurrence->setAccessibleName(m_occurrence->toolTip());
@@ -90,13 +49,10 @@ TimestampEdit::TimestampEdit(const Clock &clock, QWidget *parent)
     m_presets->addItem(tr("Yesterday"), 1);
     m_presets->addItem(tr("Other Day"), 0);
     connect(m_presets, &QComboBox::activated, this, [this](int index) {
-        if (index == 0)
-            return;
-        setRecordedAt(withLocalOffset(m_clock.now()));
-        m_edit->setDateTime(m_edit->dateTime().addDays(-m_presets->itemData(index).toInt()));
-        m_edit->setSelectedSection(index + 1 == m_presets->count() ? QDateTimeEdit::DaySection
-                                                                   : QDateTimeEdit::HourSection);
+        if (index > 0)
+            startEditing(m_presets->itemData(index).toInt());
     });
+    m_presets->installEventFilter(this);
 
     m_nowButton->setIcon(themedIcon(QLatin1StringView("waiting")));
     m_nowButton->setAutoRaise(true);
@@ -113,6 +69,46 @@ TimestampEdit::TimestampEdit(const Clock &clock, QWidget *parent)
     row->addWidget(m_offset);
     row->addWidget(m_occurrence);
     row->addWidget(m_nowButton);
+}
+
+bool TimestampEdit::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() != QEvent::KeyPress)
+        return QWidget::eventFilter(watched, event);
+    const auto *key = static_cast<QKeyEvent *>(event);
+    if (key->key() == Qt::Key_Down) { // QComboBox would activate the next preset.
+        m_presets->showPopup();
+        return true;
+    }
+    // A character that selects no preset is the start of a date or time.
+    const QString text = key->text();
+    if (text.isEmpty() || !text.front().isLetterOrNumber() ||
+        m_presets->findText(text, Qt::MatchStartsWith) > 0)
+        return false;
+    startEditing(0);
+    m_edit->insert(text);
+    return true;
+}
+
+void TimestampEdit::startEditing(int daysAgo)
+{
+    setRecordedAt(withLocalOffset(m_clock.now()));
+    m_edit->setDate(m_edit->date().addDays(-daysAgo));
+    m_edit->setFocus();
+    m_edit->selectAll();
+}
+
+TimestampEdit::Draft TimestampEdit::draft() const
+{
+    return {m_initial, m_edit->previousValue(), m_edit->text(), m_occurrence->currentIndex()};
+}
+
+void TimestampEdit::setDraft(const Draft &draft)
+{
+    setRecordedAt(draft.initial);
+    m_edit->setValue(draft.previous);
+    m_edit->setText(draft.text);
+    m_occurrence->setCurrentIndex(draft.occurrence);
 }
 
 void TimestampEdit::followClock()
@@ -147,24 +143,30 @@ void TimestampEdit::display(const OffsetDateTime &recordedAt)
 {
     const QSignalBlocker blocker(m_edit);
     m_initial = recordedAt;
-    m_edit->setDateTime(toEditorDateTime(recordedAt));
-    m_initialDateTime = m_edit->dateTime(); // The editor clamps dates before its minimum.
+    m_edit->setValue(toEditorDateTime(recordedAt));
     updateCandidates();
     m_occurrence->setCurrentIndex(static_cast<int>(m_candidates.indexOf(recordedAt)));
 }
 
+QList<OffsetDateTime> TimestampEdit::candidatesFor(const TypedDateTime &typed) const
+{
+    const bool isUnchanged = typed == toEditorDateTime(m_initial);
+    const QDateTime wallClock(typed.date, typed.time, utcZone);
+    const auto offset = typed.utcOffset.value_or(m_initial.utcOffset);
+    QList<OffsetDateTime> candidates{
+        OffsetDateTime{fromEpochMilliseconds(wallClock.toMSecsSinceEpoch()) - offset, offset}};
+    if (!typed.utcOffset && hasLocalOffset(m_initial)) // An unedited time keeps its seconds.
+        candidates = resolveLocalTime(isUnchanged ? m_initial.wallClock() : wallClock);
+    return isUnchanged && candidates.size() < 2 ? QList{m_initial} : candidates;
+}
+
 void TimestampEdit::updateCandidates()
 {
-    const QDateTime edited = m_edit->dateTime();
-    const bool isUnchanged = edited == m_initialDateTime;
+    const auto typed = m_edit->value();
+    if (!typed) // The selected occurrence must survive the incomplete texts during an edit.
+        return;
     const bool isLocalZone = hasLocalOffset(m_initial);
-    const Instant wallClock = fromEpochMilliseconds(edited.toMSecsSinceEpoch());
-    if (isLocalZone) // An unedited time keeps its seconds.
-        m_candidates = resolveLocalTime(isUnchanged ? m_initial.wallClock() : edited);
-    else
-        m_candidates = {{wallClock - m_initial.utcOffset, m_initial.utcOffset}};
-    if (isUnchanged && m_candidates.size() < 2)
-        m_candidates = {m_initial};
+    m_candidates = candidatesFor(*typed);
 
     const bool isAmbiguous = m_candidates.size() == 2;
     const int occurrence = m_occurrence->currentIndex();
@@ -175,16 +177,18 @@ void TimestampEdit::updateCandidates()
     m_occurrence->setCurrentIndex(isAmbiguous ? std::max(occurrence, 0) : -1);
     m_occurrence->setVisible(isAmbiguous && !m_isFollowingClock);
     m_offset->setText(isLocalZone ? tr("Does not exist") : offsetText(m_initial));
-    m_offset->setVisible((!isLocalZone || m_candidates.isEmpty()) && !m_isFollowingClock);
+    m_offset->setVisible((isLocalZone ? m_candidates.isEmpty() : !typed->utcOffset) && !m_isFollowingClock);
 }
 
 Result<OffsetDateTime> TimestampEdit::recordedAt() const
 {
     if (m_isFollowingClock)
         return withLocalOffset(m_clock.now());
+    if (!m_edit->value())
+        return Error{ErrorKind::InvalidTime, m_edit->errorText()};
     if (m_candidates.isEmpty())
         return Error{ErrorKind::InvalidTime,
-                     QStringLiteral("the time does not exist in the local time zone")};
+                     tr("This time does not exist because the clocks move forward. Choose another time.")};
     return m_candidates.at(std::max(m_occurrence->currentIndex(), 0));
 }
 

@@ -1,15 +1,17 @@
 #pragma once
 
+#include "models/items/typeddatetime.h"
 #include "sync/core/offsetdatetime.h"
 
 #include <QWidget>
 
 class QComboBox;
-class QDateTimeEdit;
 class QLabel;
 class QToolButton;
 
 namespace daybook {
+
+class DateTimeEdit;
 
 /// Edits the time of an entry as wall-clock time.
 ///
@@ -21,6 +23,15 @@ class TimestampEdit final : public QWidget
     Q_OBJECT
 
 public:
+    /// The input of the widget, which may be invalid.
+    struct Draft
+    {
+        OffsetDateTime initial;
+        TypedDateTime previous;
+        QString text;
+        int occurrence;
+    };
+
     /// \p clock must outlive the widget.
     explicit TimestampEdit(const Clock &clock, QWidget *parent = nullptr);
 
@@ -28,24 +39,31 @@ public:
     void followClock();
     bool isFollowingClock() const { return m_isFollowingClock; }
     void setRecordedAt(const OffsetDateTime &recordedAt);
-    /// Returns the time. Fails with InvalidTime if the time is skipped at the start of daylight saving time.
+    /// Returns the time. Fails with InvalidTime and a message for the user if the text is invalid, or if the
+    /// time is skipped at the start of daylight saving time.
     Result<OffsetDateTime> recordedAt() const;
+    Draft draft() const;
+    void setDraft(const Draft &draft);
+
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     void display(const OffsetDateTime &recordedAt);
+    void startEditing(int daysAgo);
+    QList<OffsetDateTime> candidatesFor(const TypedDateTime &typed) const;
     void updateCandidates();
     void setFollowingClock(bool isFollowing);
 
     const Clock &m_clock;
     QComboBox *m_presets; ///< Replaces the other widgets while the widget follows the clock.
-    QDateTimeEdit *m_edit;
+    DateTimeEdit *m_edit;
     QLabel *m_offset;
     QComboBox *m_occurrence; ///< Selects an element of m_candidates.
     QToolButton *m_nowButton;
     bool m_isFollowingClock = false;
     bool m_canFollowClock = false;
     OffsetDateTime m_initial;
-    QDateTime m_initialDateTime;
     QList<OffsetDateTime> m_candidates; ///< The instants that match the wall-clock time: none, one or two.
 };
 

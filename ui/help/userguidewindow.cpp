@@ -1,6 +1,7 @@
 #include "ui/help/userguidewindow.h"
 
 #include "ui/presentation/themedicon.h"
+#include "ui/widgets/activationguard.h"
 #include "ui/widgets/inlinemessage.h"
 
 #include <QBoxLayout>
@@ -73,6 +74,7 @@ UserGuideWindow::UserGuideWindow(QWidget *parent)
       m_browser(new QTextBrowser)
 {
     setWindowTitle(tr("User Guide"));
+    ActivationGuard::exempt(*this);
     m_contents->setObjectName(u"contentsList"_s);
     m_contents->setAccessibleName(tr("Contents"));
     m_contents->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);

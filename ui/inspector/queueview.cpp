@@ -97,6 +97,7 @@ void QueueView::setupUi()
     column->setContentsMargins(0, 0, 0, 0);
     column->addLayout(row);
     column->addWidget(m_table);
+    setFocusProxy(m_table);
     setTabOrder(m_discardButton, m_table);
 }
 

@@ -7,12 +7,13 @@
 #include "ui/inspector/trafficview.h"
 #include "ui/presentation/themedicon.h"
 #include "ui/widgets/savefiledialog.h"
+#include "ui/widgets/widgetutils.h"
 
 #include <QAction>
 #include <QBoxLayout>
+#include <QMainWindow>
 #include <QScopedValueRollback>
 #include <QScrollArea>
-#include <QShortcut>
 #include <QSplitter>
 #include <QTabBar>
 #include <QTabWidget>
@@ -22,7 +23,7 @@ namespace daybook {
 
 using namespace Qt::StringLiterals;
 
-SyncInspector::SyncInspector(const Clock &clock, QWidget *parent)
+SyncInspector::SyncInspector(const Clock &clock, QMainWindow *parent)
     : QDockWidget(tr("Sync Inspector"), parent),
       m_queue(new QueueView(clock)),
       m_traffic(new TrafficView),
@@ -33,6 +34,17 @@ SyncInspector::SyncInspector(const Clock &clock, QWidget *parent)
       m_splitter(new QSplitter)
 {
     setupUi();
+    // Qt does not apply the shortcuts of a floating dock in the main window.
+    connect(toggleViewAction(), &QAction::toggled, this, [this](bool isOpen) {
+        const QList<QAction *> shortcuts = actions();
+        for (QAction *action : shortcuts) {
+            if (isOpen)
+                parentWidget()->addAction(action);
+            else
+                parentWidget()->removeAction(action);
+        }
+    });
+    connect(this, &QDockWidget::topLevelChanged, this, &SyncInspector::claimHeight, Qt::QueuedConnection);
     connect(m_queue, &QueueView::operationSelected, this, [this](const Operation &operation) {
         m_traffic->highlight({operation.id.uuid()});
         selectRecords({operation.recordId});
@@ -54,15 +66,10 @@ void SyncInspector::setupUi()
     m_tabs->setDocumentMode(true);
     m_tabs->tabBar()->setAccessibleName(tr("Sync Inspector"));
     const auto addTab = [this](QWidget *view, const QString &title) {
-        auto *area = new QScrollArea; // Keeps all controls reachable in a small dock.
-        area->setFrameShape(QFrame::NoFrame);
-        area->setFocusPolicy(Qt::NoFocus);
-        area->setWidgetResizable(true);
-        area->setWidget(view);
-        const int index = m_tabs->addTab(area, title);
+        const int index = m_tabs->addTab(createScrollArea(view), title);
         const QKeySequence key(Qt::ALT | static_cast<Qt::Key>(Qt::Key_1 + index));
         m_tabs->setTabToolTip(index, u"%1 (%2)"_s.arg(title, key.toString(QKeySequence::NativeText)));
-        connect(new QShortcut(key, this), &QShortcut::activated, this, [this, index] {
+        addAction(title, key, this, [this, index] {
             if (!m_tabs->isTabEnabled(index))
                 return;
             m_tabs->setCurrentIndex(index);
@@ -73,19 +80,26 @@ void SyncInspector::setupUi()
     addTab(m_faults, tr("Faults"));
     addTab(m_scenarios, tr("Scenarios"));
     addTab(m_diagnostics, tr("Diagnostics"));
+    addAction(tr("Queue"), QKeySequence(Qt::ALT | Qt::Key_5), this, [this] {
+        m_tabs->setCurrentIndex(m_tabs->indexOf(m_queue));
+        m_queue->setFocus(Qt::ShortcutFocusReason);
+    });
 
-    auto *queuePane = new QWidget;
-    auto *queueColumn = new QVBoxLayout(queuePane);
+    m_toolBar = createToolBar();
+    m_queuePane = new QWidget;
+    auto *queueColumn = new QVBoxLayout(m_queuePane);
     queueColumn->setContentsMargins(0, 0, 0, 0);
     queueColumn->setSpacing(4);
-    queueColumn->addWidget(createToolBar());
+    queueColumn->addWidget(m_toolBar);
     queueColumn->addWidget(m_queue);
     m_splitter->setChildrenCollapsible(false);
     m_splitter->setHandleWidth(10);
-    m_splitter->addWidget(queuePane);
+    m_splitter->addWidget(m_queuePane);
     m_splitter->addWidget(m_tabs);
     m_splitter->setSizes({10'800, 9'200});
     m_splitter->setContentsMargins(6, 0, 6, 6);
+    // The minimum is that of the tabbed arrangement, which resizeEvent() chooses for a small dock.
+    m_splitter->setMinimumSize(fontMetrics().averageCharWidth() * 60, fontMetrics().height() * 11);
     setWidget(m_splitter);
 }
 
@@ -99,6 +113,7 @@ QWidget *SyncInspector::createToolBar()
         auto *action = new QAction(themedIcon(icon), text, this);
         action->setObjectName(name);
         action->setShortcut(key);
+        addAction(action);
         action->setToolTip(key.isEmpty() ? toolTip
                                          : u"%1 (%2)"_s.arg(toolTip, key.toString(QKeySequence::NativeText)));
         auto *button = new QToolButton;
@@ -161,13 +176,51 @@ void SyncInspector::reset()
 void SyncInspector::showEvent(QShowEvent *event)
 {
     QDockWidget::showEvent(event);
+    if (!event->spontaneous())
+        claimHeight();
     Q_EMIT shown();
 }
 
 void SyncInspector::resizeEvent(QResizeEvent *event)
 {
     QDockWidget::resizeEvent(event);
-    m_splitter->setOrientation(width() < 2 * height() ? Qt::Vertical : Qt::Horizontal);
+    const bool isWide = width() >= fontMetrics().averageCharWidth() * 160;
+    const bool isTall = height() >= fontMetrics().height() * 28;
+    m_splitter->setOrientation(isWide ? Qt::Horizontal : Qt::Vertical);
+    setQueueTabbed(!isWide && !isTall);
+}
+
+/// Shows the queue as the last tab, or in a pane of its own.
+void SyncInspector::setQueueTabbed(bool isTabbed)
+{
+    if (isTabbed == (m_tabs->indexOf(m_queue) >= 0))
+        return;
+    const QList<QToolButton *> buttons = m_toolBar->findChildren<QToolButton *>();
+    for (QToolButton *button : buttons)
+        button->setToolButtonStyle(isTabbed ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
+    m_tabs->setCornerWidget(isTabbed ? m_toolBar : nullptr);
+    if (isTabbed) {
+        m_tabs->addTab(m_queue, tr("Queue"));
+    } else {
+        m_tabs->removeTab(m_tabs->indexOf(m_queue));
+        m_queuePane->layout()->addWidget(m_toolBar);
+        m_queuePane->layout()->addWidget(m_queue);
+        m_queue->show();
+    }
+    m_toolBar->show();
+    m_queuePane->setHidden(isTabbed);
+}
+
+/// Gives the docked inspector enough height for its tables, but leaves room for the entry form.
+void SyncInspector::claimHeight()
+{
+    if (isFloating())
+        return;
+    auto *mainWindow = static_cast<QMainWindow *>(parentWidget());
+    const int line = fontMetrics().height();
+    const int preferred = std::max(mainWindow->height() * 2 / 5, 16 * line);
+    mainWindow->resizeDocks({this}, {std::max(line, std::min(preferred, mainWindow->height() - 10 * line))},
+                            Qt::Vertical);
 }
 
 void SyncInspector::selectRecords(const QList<RecordId> &ids)

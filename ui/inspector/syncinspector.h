@@ -4,6 +4,7 @@
 
 #include <QDockWidget>
 
+class QMainWindow;
 class QSplitter;
 class QTabWidget;
 
@@ -27,8 +28,8 @@ public:
     /// The tabs next to the queue, in order.
     enum class Tab { Traffic, Faults, Scenarios, Diagnostics };
 
-    /// \p clock must outlive the widget.
-    explicit SyncInspector(const Clock &clock, QWidget *parent = nullptr);
+    /// \p clock must outlive the widget. While the inspector is open, its shortcuts also work in \p parent.
+    SyncInspector(const Clock &clock, QMainWindow *parent);
 
     QueueView &queue() { return *m_queue; }
     TrafficView &traffic() { return *m_traffic; }
@@ -58,6 +59,8 @@ protected:
 private:
     void setupUi();
     QWidget *createToolBar();
+    void setQueueTabbed(bool isTabbed);
+    void claimHeight();
     void selectRecords(const QList<RecordId> &ids);
 
     QueueView *m_queue;
@@ -67,6 +70,8 @@ private:
     DiagnosticsView *m_diagnostics;
     QTabWidget *m_tabs;
     QSplitter *m_splitter;
+    QWidget *m_queuePane = nullptr;
+    QWidget *m_toolBar = nullptr;
     QAction *m_pauseAction = nullptr;
     QAction *m_stepAction = nullptr;
     QAction *m_secondDeviceAction = nullptr;

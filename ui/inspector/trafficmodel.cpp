@@ -77,6 +77,19 @@ QString exchangeKeyText(const RequestPurpose &purpose)
     return purpose.operations.isEmpty() ? QString() : shortIdText(purpose.operations.first().uuid());
 }
 
+bool exchangeContains(const HttpExchange &exchange, const QStringList &words)
+{
+    QStringList texts{QString::fromLatin1(exchange.method), resourceText(exchange.url),
+                      exchangeStatusText(exchange), exchangeFaultText(exchange)};
+    for (const OperationId &id : exchange.purpose.operations)
+        texts << shortIdText(id.uuid()) << id.toString();
+    // Matching only the start of a word keeps a status such as 503 from matching within a key.
+    const QString text = u' ' + texts.join(u' ');
+    return std::ranges::all_of(words, [&text](const QString &word) {
+        return text.contains(QString(u' ' + word), Qt::CaseInsensitive);
+    });
+}
+
 QString httpMessageText(const HttpMessage &message)
 {
     QString text;
@@ -98,10 +111,22 @@ TrafficModel::TrafficModel(QObject *parent) : InspectorModel(trafficColumns(), p
 
 void TrafficModel::setExchanges(const QList<HttpExchange> &exchanges)
 {
+    m_allExchanges = exchanges;
+    QList<HttpExchange> matches;
     QList<qint64> keys;
-    for (const HttpExchange &exchange : exchanges)
-        keys.append(exchange.number);
-    replaceRows(keys, [&] { m_exchanges = exchanges; });
+    for (const HttpExchange &exchange : exchanges) {
+        if (m_filterWords.isEmpty() || exchangeContains(exchange, m_filterWords)) {
+            matches.append(exchange);
+            keys.append(exchange.number);
+        }
+    }
+    replaceRows(keys, [&] { m_exchanges = matches; });
+}
+
+void TrafficModel::setFilter(const QString &text)
+{
+    m_filterWords = text.split(u' ', Qt::SkipEmptyParts);
+    setExchanges(m_allExchanges);
 }
 
 QString TrafficModel::detailsText(int row) const

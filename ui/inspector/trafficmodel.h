@@ -16,6 +16,8 @@ public:
     explicit TrafficModel(QObject *parent = nullptr);
 
     void setExchanges(const QList<HttpExchange> &exchanges);
+    /// Lists only the requests whose method, resource, keys, status and faults contain each word of \p text.
+    void setFilter(const QString &text);
     const HttpExchange &exchangeAt(int row) const { return m_exchanges.at(row); }
     /// Returns the headers and the formatted bodies in \p row. Long bodies are shortened.
     QString detailsText(int row) const;
@@ -26,7 +28,9 @@ protected:
     QVariant cell(int row, int column, int role) const override;
 
 private:
-    QList<HttpExchange> m_exchanges;
+    QList<HttpExchange> m_allExchanges;
+    QList<HttpExchange> m_exchanges; ///< the rows
+    QStringList m_filterWords;
 };
 
 } // namespace daybook

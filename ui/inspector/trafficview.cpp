@@ -7,8 +7,10 @@
 #include <QBoxLayout>
 #include <QCheckBox>
 #include <QFontDatabase>
+#include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QScopedValueRollback>
 #include <QScrollBar>
 #include <QSplitter>
 
@@ -22,9 +24,23 @@ TrafficView::TrafficView(QWidget *parent)
       m_details(new QPlainTextEdit),
       m_detailsButton(createIconButton("search"_L1, tr("Details"),
                                        tr("Show the headers and bodies of the selected request"))),
-      m_includeValues(new QCheckBox(tr("Export values and notes")))
+      m_includeValues(new QCheckBox(tr("Export values and notes"))),
+      m_filter(new QLineEdit)
 {
     setupUi();
+    QScrollBar *bar = m_table->verticalScrollBar();
+    connect(bar, &QScrollBar::valueChanged, this,
+            [this, bar](int value) { m_isFollowing = value == bar->maximum(); });
+    connect(bar, &QScrollBar::rangeChanged, this, [this, bar](int, int maximum) {
+        if (m_isFollowing || bar->value() >= maximum) {
+            bar->setValue(maximum);
+            m_isFollowing = true;
+        }
+    });
+    connect(m_filter, &QLineEdit::textChanged, this, [this](const QString &text) {
+        m_model.setFilter(text);
+        updateDetails();
+    });
     connect(m_table, &InspectorTable::rowSelected, this, [this](int row) {
         const RequestPurpose purpose = m_model.exchangeAt(row).purpose;
         QSet<QUuid> operations; // The other attempts of these operations are related too.
@@ -60,6 +76,11 @@ void TrafficView::setupUi()
     m_detailsButton->setCheckable(true);
     m_includeValues->setObjectName(u"includeValuesCheckBox"_s);
     m_includeValues->setToolTip(tr("Tokens and passwords are never exported."));
+    m_filter->setObjectName(u"trafficFilter"_s);
+    m_filter->setAccessibleName(tr("Filter"));
+    m_filter->setPlaceholderText(tr("Filter"));
+    m_filter->setToolTip(tr("Show only requests with this method, resource, key, status or fault"));
+    m_filter->setClearButtonEnabled(true);
     QPushButton *clearButton = createIconButton("delete"_L1, tr("Clear"), tr("Clear the list of requests"));
     clearButton->setObjectName(u"clearTrafficButton"_s);
     connect(clearButton, &QPushButton::clicked, this, &TrafficView::clearRequested);
@@ -77,7 +98,7 @@ void TrafficView::setupUi()
     auto *row = new QHBoxLayout;
     row->addWidget(m_detailsButton);
     row->addWidget(clearButton);
-    row->addStretch();
+    row->addWidget(m_filter, 1);
     row->addWidget(m_includeValues);
     row->addWidget(exportButton);
     auto *column = new QVBoxLayout(this);
@@ -88,19 +109,23 @@ void TrafficView::setupUi()
 
 void TrafficView::setExchanges(const QList<HttpExchange> &exchanges)
 {
-    const QScrollBar *bar = m_table->verticalScrollBar();
-    const bool isFollowing = bar->value() == bar->maximum() && m_table->selectedRow() < 0;
     m_model.setExchanges(exchanges);
-    if (isFollowing)
+    const qint64 lastNumber = exchanges.isEmpty() ? 0 : exchanges.last().number;
+    if (std::exchange(m_lastNumber, lastNumber) != lastNumber && m_isFollowing)
         m_table->scrollToBottom();
     updateDetails();
 }
 
-void TrafficView::highlight(const QSet<QUuid> &ids) { m_table->highlight(ids); }
+void TrafficView::highlight(const QSet<QUuid> &ids)
+{
+    const QScopedValueRollback following(m_isFollowing); // The user has not scrolled.
+    m_table->highlight(ids);
+}
 
 void TrafficView::reset()
 {
     setExchanges({});
+    m_filter->setText({});
     m_includeValues->setChecked(false);
 }
 

@@ -6,6 +6,7 @@
 #include <QWidget>
 
 class QCheckBox;
+class QLineEdit;
 class QPlainTextEdit;
 class QPushButton;
 
@@ -21,11 +22,11 @@ class TrafficView final : public QWidget
 public:
     explicit TrafficView(QWidget *parent = nullptr);
 
-    /// Replaces the rows. Follows new requests unless the user has scrolled up or selected a request.
+    /// Replaces the rows. Follows new requests unless the user has scrolled up.
     void setExchanges(const QList<HttpExchange> &exchanges);
     /// Highlights the requests that refer to a record or an operation in \p ids.
     void highlight(const QSet<QUuid> &ids);
-    /// Removes all rows, and restores the default export option.
+    /// Removes all rows, and restores the default filter and export option.
     void reset();
 
 Q_SIGNALS:
@@ -43,6 +44,9 @@ private:
     QPlainTextEdit *m_details;
     QPushButton *m_detailsButton;
     QCheckBox *m_includeValues;
+    QLineEdit *m_filter;
+    bool m_isFollowing = true; ///< new requests scroll the table to its end
+    qint64 m_lastNumber = 0;   ///< HttpExchange::number of the newest request
     /// HttpExchange::number of the exchange in m_details, and whether that exchange had finished.
     std::pair<qint64, bool> m_shownExchange;
 };

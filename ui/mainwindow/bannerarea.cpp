@@ -1,5 +1,6 @@
 #include "ui/mainwindow/bannerarea.h"
 
+#include "ui/backup/backupbanners.h"
 #include "ui/diagnostics/invalidrecordsbanner.h"
 #include "ui/inspector/faultbanner.h"
 #include "ui/mainwindow/mainwindowactions.h"
@@ -51,6 +52,7 @@ BannerArea::BannerArea(const MainWindowActions &actions, QWidget *parent)
     m_problemButton->setObjectName(QStringLiteral("problemButton"));
     column->addWidget(m_faultBanner);
     column->addWidget(m_invalidRecordsBanner);
+    m_backupBanners = new BackupBanners(actions.settings, this);
     m_reminderBanner = addBanner("reminder", "waiting", m_reminderLabel, createReminderButtons());
     column->addWidget(m_message);
     m_message->setObjectName(QStringLiteral("windowMessage"));

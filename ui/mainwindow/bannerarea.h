@@ -11,6 +11,7 @@ class QPushButton;
 
 namespace daybook {
 
+class BackupBanners;
 class Banner;
 class FaultBanner;
 class InlineMessage;
@@ -35,6 +36,7 @@ public:
     /// Shows \p text, which explains that the window belongs to a temporary profile.
     void setProfileNotice(const QString &text);
     InlineMessage &message() { return *m_message; }
+    BackupBanners &backupBanners() { return *m_backupBanners; }
 
 Q_SIGNALS:
     void inspectorResetRequested(); ///< See FaultBanner::resetRequested().
@@ -63,6 +65,7 @@ private:
     QPushButton *m_problemButton;
     FaultBanner *m_faultBanner;
     InvalidRecordsBanner *m_invalidRecordsBanner;
+    BackupBanners *m_backupBanners = nullptr;
     Banner *m_reminderBanner = nullptr;
     QLabel *m_reminderLabel;
     InlineMessage *m_message;

@@ -25,23 +25,22 @@
 #include "ui/overview/overviewpage.h"
 #include "ui/pages/entrypage.h"
 #include "ui/pages/pagearea.h"
+#include "ui/presentation/entrytext.h"
 #include "ui/presentation/errortext.h"
 #include "ui/presentation/themedicon.h"
 #include "ui/sidebar/sidebar.h"
 #include "ui/trackers/trackeractions.h"
+#include "ui/widgets/activationguard.h"
 #include "ui/widgets/inlinemessage.h"
-#include "ui/widgets/widgetutils.h"
+#include "ui/widgets/screenfitter.h"
 
 #include <QAction>
 #include <QClipboard>
 #include <QCloseEvent>
 #include <QGuiApplication>
 #include <QKeyEvent>
-#include <QLineEdit>
 #include <QMenuBar>
-#include <QScreen>
 #include <QStatusBar>
-#include <QStyle>
 #include <QTimer>
 #include <QToolButton>
 
@@ -57,18 +56,34 @@ constexpr QLatin1StringView columnsKey("columns");
 constexpr QLatin1StringView keepRunningKey("keeps-running");
 constexpr QLatin1StringView notificationsKey("notifies");
 
-/// Moves and shrinks \p window to fit its screen, which may have changed since the geometry was saved.
-void fitToScreen(QWidget &window)
+/// Describes the effect of reverting \p changes, which must not be empty.
+QString revertedText(const QList<RecordChange> &changes, const TrackerList &trackers, const QLocale &locale)
 {
-    const QRect screen = window.screen()->availableGeometry();
-    if (window.isMaximized() || window.isFullScreen() || screen.contains(window.geometry()))
-        return;
-    QRect geometry(window.geometry().topLeft(), window.size().boundedTo(screen.size()));
-    geometry.moveRight(std::min(geometry.right(), screen.right()));
-    geometry.moveBottom(std::min(geometry.bottom(), screen.bottom()));
-    geometry.moveLeft(std::max(geometry.left(), screen.left()));
-    geometry.moveTop(std::max(geometry.top(), screen.top()));
-    window.setGeometry(geometry);
+    const auto isEntry = [](const RecordChange &change) {
+        return change.collection == entryCollection().name;
+    };
+    const auto count = static_cast<int>(std::ranges::count_if(changes, isEntry));
+    if (count == 0) {
+        const RecordChange &change = changes.first();
+        const auto tracker = Tracker::from(change.before.value_or(Fields()));
+        if (change.collection != trackerCollection().name || !tracker)
+            return MainWindow::tr("The settings were changed back.");
+        const bool isRemoved = tracker->isHidden && !trackers.forCategory(tracker->key).latestEntryAt;
+        return (isRemoved ? MainWindow::tr("The tracker “%1” was removed.")
+                          : MainWindow::tr("The previous state of the tracker “%1” was restored."))
+            .arg(tracker->title());
+    }
+    const RecordChange &change = *std::ranges::find_if(changes, isEntry);
+    if (count > 1)
+        return !change.before  ? MainWindow::tr("%Ln entry(s) moved to Recently Deleted.", nullptr, count)
+               : !change.after ? MainWindow::tr("%Ln entry(s) restored.", nullptr, count)
+                               : MainWindow::tr("%Ln entry(s) changed back.", nullptr, count);
+    const Fields &fields = change.before ? *change.before : *change.after;
+    const QString text = !change.before  ? MainWindow::tr("“%1” (%2) was moved to Recently Deleted.")
+                         : !change.after ? MainWindow::tr("“%1” (%2) was restored.")
+                                         : MainWindow::tr("The entry was changed back to “%1” (%2).");
+    return text.arg(headlineText(entryCollection(), fields, trackers, locale),
+                    recordedAtText(entryCollection(), fields, locale));
 }
 
 QString serverRestoredText(const ViewState &viewState)
@@ -96,6 +111,8 @@ MainWindow::MainWindow(const Clock &clock, QWidget *parent)
     for (const QAction *action : findChildren<QAction *>())
         connect(action, &QAction::triggered, this, &MainWindow::clearTransientMessage);
 
+    new ScreenFitter(this);
+    new ActivationGuard(this);
     m_trackerActions = new TrackerActions(this);
     m_dialogs = new DialogController(this);
     m_importExport = new ImportExportController(this);
@@ -154,6 +171,8 @@ void MainWindow::setViewState(const ViewState &viewState)
     if (previous.connection == Paused && viewState.connection != Paused &&
         m_message->text() == m_syncErrorText)
         m_message->clear();
+    if (viewState.undo != previous.undo && m_message->text() == m_revertedText)
+        m_message->clear(); // Its Redo button would refer to another step.
     if (viewState.repairCount > previous.repairCount)
         m_message->showSuccess(serverRestoredText(viewState));
     m_actions.updateForState(viewState);
@@ -314,12 +333,6 @@ SyncInspector &MainWindow::inspector()
     m_inspector = new SyncInspector(m_clock, this);
     m_inspector->hide();
     addDockWidget(Qt::BottomDockWidgetArea, m_inspector);
-    const int dockHeight = std::min(height() * 2 / 5, height() - minimumSizeHint().height());
-    resizeDocks({m_inspector}, {dockHeight}, Qt::Vertical);
-    if (dockHeight < fontMetrics().height() * 12) { // The page would become too small.
-        m_inspector->setFloating(true);
-        m_inspector->resize(QSize(1200, 480).boundedTo(screen()->availableSize()));
-    }
     m_inspector->setViewState(m_viewState);
     m_inspector->queue().setTrackers(m_pages->trackers());
     if (const auto entry = m_browser->selectedEntry())
@@ -336,6 +349,8 @@ SyncInspector &MainWindow::inspector()
 void MainWindow::setInspectorVisible(bool visible) { inspector().setVisible(visible); }
 
 void MainWindow::setProfileNotice(const QString &text) { m_banners->setProfileNotice(text); }
+
+BackupBanners &MainWindow::backupBanners() { return m_banners->backupBanners(); }
 
 void MainWindow::confirmDiscard(const Record &record) { m_entryActions->confirmDiscard(record); }
 
@@ -392,6 +407,16 @@ void MainWindow::requestFailed(const Error &error)
 }
 
 void MainWindow::showSuccess(const QString &text) { m_message->showSuccess(text); }
+
+void MainWindow::showReverted(const QList<RecordChange> &changes, bool isUndo)
+{
+    Q_EMIT viewStateRequested();
+    m_revertedText = revertedText(changes, m_pages->trackers(), locale());
+    if (isUndo && m_actions.redo->isEnabled())
+        m_message->showOffer(m_revertedText, tr("Redo"));
+    else
+        m_message->showSuccess(m_revertedText);
+}
 
 void MainWindow::showWarning(const QString &text) { m_message->appendError(text); }
 
@@ -478,7 +503,6 @@ void MainWindow::closeEvent(QCloseEvent *event)
     }
 }
 
-/// Lets the window's Undo and Redo shortcuts through if the focused line edit has nothing to undo or redo.
 bool MainWindow::eventFilter(QObject *watched, QEvent *event)
 {
     // Edit and Rename have the same shortcut. Edit takes precedence in the table.
@@ -490,8 +514,7 @@ bool MainWindow::eventFilter(QObject *watched, QEvent *event)
         event->accept();
         return true;
     }
-    const auto *lineEdit = qobject_cast<QLineEdit *>(watched);
-    return (lineEdit && releaseUndoShortcut(*lineEdit, *event)) || QMainWindow::eventFilter(watched, event);
+    return QMainWindow::eventFilter(watched, event);
 }
 
 /// Clears the message about the previous action. A sync error stays until syncing resumes.
@@ -520,8 +543,7 @@ void MainWindow::setupUi()
         menuBar()->setCornerWidget(sidebarButton, Qt::TopLeftCorner);
     sidebarButton->hide();
     connect(m_pages, &PageArea::sidebarCollapsedChanged, sidebarButton, &QWidget::setVisible);
-    const int titleBarHeight = style()->pixelMetric(QStyle::PM_TitleBarHeight);
-    resize(QSize(1200, 780).boundedTo(screen()->availableSize() - QSize(0, titleBarHeight)));
+    resize(QSize(1200, 780).boundedTo(availableClientArea(*this).size()));
 
     const QList<QAction *> syncActions{m_actions.resolveConflict, m_actions.retry,
                                        m_actions.sendAsNew,       m_actions.discard,
@@ -539,8 +561,6 @@ void MainWindow::setupUi()
     m_actions.copyEntries->setShortcutContext(Qt::WidgetShortcut);
     m_actions.pasteEntries->setShortcutContext(Qt::WidgetShortcut);
     m_actions.columnsMenu->addActions(m_browser->table().columnLayout().actions());
-    for (QLineEdit *lineEdit : m_browser->findChildren<QLineEdit *>())
-        lineEdit->installEventFilter(this);
     m_browser->table().installEventFilter(this);
 }
 
@@ -559,6 +579,8 @@ void MainWindow::connectActions()
     connect(m_actions.quit, &QAction::triggered, this, &MainWindow::confirmQuit);
     connect(m_actions.undo, &QAction::triggered, this, &MainWindow::undoRequested);
     connect(m_actions.redo, &QAction::triggered, this, &MainWindow::redoRequested);
+    connect(m_message, &InlineMessage::suggestionChosen, m_actions.redo, &QAction::trigger);
+    connect(m_actions.recentlyDeleted, &QAction::triggered, this, &MainWindow::recentlyDeletedRequested);
     connect(m_actions.syncNow, &QAction::triggered, this, [this] {
         if (m_viewState.connection == ViewState::Connection::SignInNeeded && !m_viewState.isKeychainLocked)
             signIn(m_viewState.account);
@@ -763,6 +785,7 @@ void MainWindow::openSettingsDialog()
                 Q_EMIT settingsSaveRequested(settings);
                 m_pendingRequest = PendingRequest::None;
             });
+    Q_EMIT settingsAboutToOpen(m_settingsDialog);
     m_settingsDialog->open();
 }
 

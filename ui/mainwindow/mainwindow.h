@@ -21,6 +21,7 @@ class QDialog;
 
 namespace daybook {
 
+class BackupBanners;
 class BannerArea;
 class DialogController;
 class EntryActions;
@@ -110,6 +111,7 @@ public:
     /// Selects the listed entries among the records \p ids. Leaves the Overview, which lists none.
     void selectEntries(const QList<RecordId> &ids);
     ImportExportController &importExport();
+    BackupBanners &backupBanners();
     TrackerActions &trackerActions() { return *m_trackerActions; }
 
 public Q_SLOTS:
@@ -125,6 +127,9 @@ public Q_SLOTS:
     void requestFailed(const daybook::Error &error);
     /// Confirms a completed background task.
     void showSuccess(const QString &text);
+    /// Completes undoRequested() or redoRequested(): names the effect of reverting \p changes, which must not
+    /// be empty. Offers Redo if \p isUndo is true.
+    void showReverted(const QList<daybook::RecordChange> &changes, bool isUndo);
     /// Reports a failed background task below the current message.
     void showWarning(const QString &text);
     /// Reports that background syncing is paused by \p error. See syncErrorText().
@@ -169,11 +174,13 @@ Q_SIGNALS:
     void moveEntriesRequested(const QList<daybook::RecordId> &ids, const daybook::Tracker &target);
     void labelChangeRequested(const QList<daybook::RecordId> &ids, const QString &label);
     void inspectorCreated(); ///< Emitted during the first call of inspector().
+    void settingsAboutToOpen(daybook::SettingsDialog *dialog);
     void backupRequested();
     void restoreRequested();
     void undoRequested();
     void redoRequested();
-    void inspectorResetRequested(); ///< Requests to remove all faults and to resume syncing.
+    void recentlyDeletedRequested(); ///< Requests the Recently Deleted dialog.
+    void inspectorResetRequested();  ///< Requests to remove all faults and to resume syncing.
     void themeSelected(daybook::Theme theme);
     void languageSelected(const QString &language); ///< Takes effect after a restart.
     void uiStateChanged();                          ///< The result of saveUiState() should be stored.
@@ -270,6 +277,7 @@ private:
     DeviceSettings m_deviceSettings;
     QString m_dataFolder;
     QString m_syncErrorText; ///< The last message of syncFailed().
+    QString m_revertedText;  ///< The last message of showReverted().
     PendingRequest m_pendingRequest = PendingRequest::None;
     QPointer<QDialog> m_leaveConfirmation;
     std::function<bool()> m_isWarningOutdated;

@@ -103,6 +103,8 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
                           QKeySequence::Delete)),
       undoDeletion(
           createAction(window, "undo", Menus::tr("Undo Dele&tion"), Menus::tr("Restore the deleted entry"))),
+      recentlyDeleted(createAction(window, "", Menus::tr("Rece&ntly Deleted…"),
+                                   Menus::tr("Restore entries that were deleted in the last 30 days"))),
       moveToTracker(createAction(window, "", Menus::tr("&Move to Tracker…"),
                                  Menus::tr("Move the selected entries to another tracker"),
                                  Qt::CTRL | Qt::Key_M)),
@@ -170,6 +172,8 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
             createAction(window, "", Menus::tr("&Conflicts"), {}, Qt::CTRL | Qt::Key_4)},
       columnsMenu(new QMenu(Menus::tr("C&olumns"), window))
 {
+    undo->setAutoRepeat(false); // The user must be able to read the effect of each step.
+    redo->setAutoRepeat(false);
     workOffline->setCheckable(true);
     syncDetails->setCheckable(true);
     chart->setCheckable(true);
@@ -208,6 +212,7 @@ void MainWindowActions::setObjectNames() const
     edit->setObjectName(QStringLiteral("editAction"));
     remove->setObjectName(QStringLiteral("removeAction"));
     undoDeletion->setObjectName(QStringLiteral("undoDeletionAction"));
+    recentlyDeleted->setObjectName(QStringLiteral("recentlyDeletedAction"));
     resolveConflict->setObjectName(QStringLiteral("resolveConflictAction"));
     retry->setObjectName(QStringLiteral("retryAction"));
     sendAsNew->setObjectName(QStringLiteral("sendAsNewAction"));
@@ -256,7 +261,7 @@ void MainWindowActions::addMenus(QMainWindow *window)
     };
     addMenu(Menus::tr("&File"),
             {{newEntry}, {importEntries, exportEntries, report}, {backUp, restore}, {quit}});
-    addMenu(Menus::tr("&Edit"), {{undo, redo},
+    addMenu(Menus::tr("&Edit"), {{undo, redo, recentlyDeleted},
                                  {copyEntries, pasteEntries},
                                  {edit, moveToTracker, changeLabel, remove, undoDeletion},
                                  {find},

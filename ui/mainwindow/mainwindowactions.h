@@ -41,6 +41,7 @@ struct MainWindowActions
     QAction *edit;
     QAction *remove;
     QAction *undoDeletion;
+    QAction *recentlyDeleted;
     QAction *moveToTracker;
     QAction *changeLabel;
     QAction *resolveConflict;

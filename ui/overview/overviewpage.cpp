@@ -125,7 +125,7 @@ bool OverviewPage::hasUnsavedChanges() const
 void OverviewPage::focusFirstInput()
 {
     if (!m_cards.isEmpty())
-        m_cards.first()->setFocus();
+        m_cards.first()->focusInput();
     else if (m_welcomePage->focusProxy()->isVisibleTo(this))
         m_welcomePage->setFocus();
 }

@@ -3,6 +3,7 @@
 #include "models/statistics/figuretext.h"
 #include "models/tracker/valuetext.h"
 #include "ui/editor/entryvalidation.h"
+#include "ui/editor/valueedit.h"
 #include "ui/presentation/syncbadge.h"
 #include "ui/presentation/theme.h"
 #include "ui/presentation/themedicon.h"
@@ -13,7 +14,6 @@
 
 #include <QBoxLayout>
 #include <QLabel>
-#include <QLineEdit>
 #include <QMouseEvent>
 #include <QPainter>
 #include <QPushButton>
@@ -46,13 +46,11 @@ TrackerCard::TrackerCard(QWidget *parent)
       m_age(createElidedLabel(u"cardAge"_s, QPalette::PlaceholderText)),
       m_target(createElidedLabel(u"cardTarget"_s, QPalette::PlaceholderText)),
       m_streak(createElidedLabel(u"cardStreak"_s)),
-      m_input(new QLineEdit),
+      m_input(new ValueEdit),
       m_addButton(new QPushButton),
       m_message(new InlineMessage)
 {
     setupUi();
-    m_input->installEventFilter(this);
-    m_addButton->installEventFilter(this);
     connect(m_input, &QLineEdit::returnPressed, this, &TrackerCard::submit);
     connect(m_addButton, &QPushButton::clicked, this, &TrackerCard::submit);
     connect(m_input, &QLineEdit::textChanged, this, [this] {
@@ -65,7 +63,6 @@ void TrackerCard::setupUi()
 {
     setAttribute(Qt::WA_Hover);
     setCursor(Qt::PointingHandCursor);
-    setFocusProxy(m_input);
     m_dotArea->setFixedWidth(12);
     m_sparklineArea->setFixedWidth(fontInfo().pixelSize() * 6);
     m_progressArea->setFixedHeight(14);
@@ -151,7 +148,7 @@ QString TrackerCard::text() const { return m_input->text().trimmed(); }
 
 void TrackerCard::clear()
 {
-    m_input->setText({}); // Unlike clear(), this erases the undo history, so Undo applies to the new entry.
+    m_input->setText({}); // Unlike clear(), this erases the undo history, which holds the saved input.
     m_message->clear();
 }
 
@@ -160,6 +157,9 @@ void TrackerCard::showError(const QString &text)
     m_message->showError(text);
     m_input->setFocus();
 }
+
+// With a focus proxy instead, Tab would return from the last card to the first.
+void TrackerCard::focusInput() { m_input->setFocus(); }
 
 QWidget *TrackerCard::appendToTabOrder(QWidget *previous)
 {
@@ -189,14 +189,6 @@ QString TrackerCard::invalidInputText() const
     }
     return tr("“%1” is not valid. Enter numbers in this order: %2.")
         .arg(text().left(40), fieldNamesOf(m_tracker));
-}
-
-bool TrackerCard::eventFilter(QObject *watched, QEvent *event)
-{
-    // A key that is held down must not add the default value repeatedly.
-    if (const auto *key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent *>(event) : nullptr)
-        return key->isAutoRepeat() && (key->key() == Qt::Key_Return || key->key() == Qt::Key_Enter);
-    return watched == m_input && releaseUndoShortcut(*m_input, *event);
 }
 
 void TrackerCard::paintEvent(QPaintEvent *)

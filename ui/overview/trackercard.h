@@ -32,6 +32,7 @@ public:
     void showError(const QString &text);
     /// Puts the controls of this card after \p previous in the tab order, and returns the last of them.
     QWidget *appendToTabOrder(QWidget *previous);
+    void focusInput(); ///< Focuses the input for the values.
 
 Q_SIGNALS:
     /// Emitted for valid input. Only the category and the values of \p fields are set.
@@ -39,7 +40,6 @@ Q_SIGNALS:
     void clicked(); ///< Emitted for a click outside the controls.
 
 protected:
-    bool eventFilter(QObject *watched, QEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
     void mousePressEvent(QMouseEvent *event) override;
     void mouseReleaseEvent(QMouseEvent *event) override;

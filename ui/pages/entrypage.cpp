@@ -9,6 +9,7 @@
 #include "ui/pages/periodselector.h"
 #include "ui/presentation/syncbadge.h"
 #include "ui/widgets/elidedlabel.h"
+#include "ui/widgets/inlinemessage.h"
 #include "ui/widgets/painting.h"
 #include "ui/widgets/widgetutils.h"
 
@@ -121,8 +122,18 @@ void EntryPage::setupUi()
     m_splitter->setHandleWidth(6);
     m_splitter->setSizes({1000, 1000});
 
+    auto *periodError = new InlineMessage;
+    connect(m_periodSelector, &PeriodSelector::inputErrorChanged, periodError,
+            [periodError](const QString &text) {
+                if (text.isEmpty())
+                    periodError->clear();
+                else
+                    periodError->showError(text);
+            });
+
     auto *column = new QVBoxLayout(this);
     column->addLayout(header);
+    column->addWidget(periodError);
     column->addWidget(m_form);
     column->addWidget(m_tiles);
     column->addWidget(m_splitter, 1);
@@ -240,6 +251,8 @@ void EntryPage::restoreState(const QVariantMap &state)
     m_splitter->restoreState(state.value(chartSizeKey).toByteArray());
     updateSections();
 }
+
+int EntryPage::heightForWidth(int width) const { return layout()->minimumHeightForWidth(width); }
 
 void EntryPage::resizeEvent(QResizeEvent *event)
 {

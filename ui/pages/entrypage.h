@@ -56,6 +56,10 @@ public:
     void saveState(QVariantMap &state) const;
     void restoreState(const QVariantMap &state);
 
+    /// Returns the minimum height instead of the preferred height, so that a scroll area shrinks the table
+    /// before it scrolls.
+    int heightForWidth(int width) const override;
+
 Q_SIGNALS:
     /// See MainWindow::statisticsRequested().
     void statisticsRequested(const std::optional<daybook::StatisticsRequest> &request);

@@ -7,9 +7,11 @@
 #include "ui/pages/entrypage.h"
 #include "ui/pages/sidebardrawer.h"
 #include "ui/sidebar/sidebar.h"
+#include "ui/widgets/widgetutils.h"
 
 #include <QAction>
 #include <QApplication>
+#include <QScrollArea>
 #include <QShowEvent>
 #include <QStackedWidget>
 #include <QVBoxLayout>
@@ -44,7 +46,9 @@ PageArea::PageArea(const Clock &clock, const MainWindowActions &actions, QWidget
 {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
-    m_stack->addWidget(m_entryPage);
+    m_entryPage->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred); // It adapts to any width.
+    m_stack->addWidget(createScrollArea(m_entryPage));
+    m_entryPage->setBackgroundRole(QPalette::Base);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
@@ -189,10 +193,11 @@ void PageArea::restoreState(const QVariantMap &state)
     restoreLastPage();
 }
 
-/// Returns a size that is independent of the layout, because the pages hide sections as they shrink.
+/// Returns a size that is independent of the layout, because the pages hide sections and then scroll as they
+/// shrink.
 QSize PageArea::minimumSizeHint() const
 {
-    return QSize(fontMetrics().averageCharWidth() * 84, fontMetrics().height() * 24).boundedTo({640, 420});
+    return {std::min(fontMetrics().averageCharWidth() * 84, 640), fontMetrics().height() * 4};
 }
 
 void PageArea::showEvent(QShowEvent *event)
@@ -240,7 +245,7 @@ void PageArea::updateStack()
     if (isOverview && !m_overviewPage && isVisible())
         createOverviewPage();
     m_stack->setCurrentWidget(isOverview && m_overviewPage ? static_cast<QWidget *>(m_overviewPage)
-                                                           : m_entryPage);
+                                                           : m_stack->widget(0));
 }
 
 void PageArea::createOverviewPage()

@@ -1,12 +1,12 @@
 #include "ui/pages/periodselector.h"
 
-#include "models/items/datetimeformat.h"
 #include "models/statistics/figuretext.h"
+#include "ui/editor/datetimeedit.h"
 #include "ui/presentation/themedicon.h"
+#include "ui/widgets/activationguard.h"
 #include "ui/widgets/painting.h"
 
 #include <QComboBox>
-#include <QDateEdit>
 #include <QHBoxLayout>
 #include <QMenu>
 #include <QPushButton>
@@ -63,13 +63,21 @@ PeriodSelector::PeriodSelector(const Clock &clock, QWidget *parent)
     connect(m_lengthCombo, &QComboBox::currentIndexChanged, this,
             [this](int index) { setLength(static_cast<Length>(index)); });
     connect(&m_dateWatcher, &DateWatcher::dateChanged, this, &PeriodSelector::followDate);
+    ActivationGuard::exempt(*this);
+}
+
+void PeriodSelector::applyDate(DateTimeEdit *edit)
+{
+    const QDate day = edit->date();
+    if (lengthOf(m_period) != Custom) // The field has lost the focus because it was hidden.
+        return;
+    if (day.isNull()) {
+        Q_EMIT inputErrorChanged(edit->errorText());
+        return;
+    }
     // Moving one limit past the other moves both, so that the range is never reversed.
-    connect(m_fromEdit, &QDateEdit::dateChanged, this, [this](QDate from) {
-        setPeriod({{from, std::max(from, m_period.range.to)}});
-    });
-    connect(m_toEdit, &QDateEdit::dateChanged, this, [this](QDate to) {
-        setPeriod({{std::min(m_period.range.from, to), to}});
-    });
+    const auto [from, to] = m_period.range;
+    setPeriod({edit == m_fromEdit ? DateRange{day, std::max(day, to)} : DateRange{std::min(from, day), day}});
 }
 
 QPushButton *PeriodSelector::createShiftButton(const char *icon, const QString &name, int count)
@@ -82,12 +90,11 @@ QPushButton *PeriodSelector::createShiftButton(const char *icon, const QString &
     return button;
 }
 
-QDateEdit *PeriodSelector::createDateEdit(const QString &name)
+DateTimeEdit *PeriodSelector::createDateEdit(const QString &name)
 {
-    auto *edit = new QDateEdit;
-    edit->setCalendarPopup(true);
-    edit->setKeyboardTracking(false);
-    edit->setDisplayFormat(dateFormat(locale()));
+    auto *edit = new DateTimeEdit(DateTimeEdit::Parts::Date, [this] { return m_today; });
+    connect(edit, &QLineEdit::editingFinished, this, [this, edit] { applyDate(edit); });
+    connect(edit, &QLineEdit::textChanged, this, [this] { Q_EMIT inputErrorChanged({}); });
     edit->setAccessibleName(name);
     edit->setToolTip(name);
     return edit;
@@ -167,8 +174,6 @@ void PeriodSelector::updateWidgets()
 {
     const Length length = lengthOf(m_period);
     const QSignalBlocker comboBlocker(m_lengthCombo);
-    const QSignalBlocker fromBlocker(m_fromEdit);
-    const QSignalBlocker toBlocker(m_toEdit);
     m_lengthCombo->setCurrentIndex(length);
     m_fromEdit->setDate(m_period.range.from);
     m_toEdit->setDate(m_period.range.to);

@@ -6,10 +6,11 @@
 #include <QWidget>
 
 class QComboBox;
-class QDateEdit;
 class QPushButton;
 
 namespace daybook {
+
+class DateTimeEdit;
 
 /// Selects a week, a month, a year, all days or a custom range. The initial period is all days.
 ///
@@ -39,10 +40,14 @@ public:
 
 Q_SIGNALS:
     void periodChanged(const daybook::Period &period);
+    /// Emitted with a message after the user has entered an invalid day, and with an empty \p text after the
+    /// next change.
+    void inputErrorChanged(const QString &text);
 
 private:
     QPushButton *createShiftButton(const char *icon, const QString &name, int count);
-    QDateEdit *createDateEdit(const QString &name);
+    DateTimeEdit *createDateEdit(const QString &name);
+    void applyDate(DateTimeEdit *edit);
     void setLength(Length length);
     void followDate();
     QDate anchorDay() const;
@@ -54,8 +59,8 @@ private:
     Period m_period;
     QPushButton *m_previousButton;
     QPushButton *m_titleButton;
-    QDateEdit *m_fromEdit;
-    QDateEdit *m_toEdit;
+    DateTimeEdit *m_fromEdit;
+    DateTimeEdit *m_toEdit;
     QPushButton *m_nextButton;
     QComboBox *m_lengthCombo;
 };

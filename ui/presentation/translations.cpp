@@ -60,12 +60,6 @@ QString preferredLanguage(const QStringList &uiLanguages)
 void applyLanguage(const QString &language)
 {
     const QString effective = effectiveLanguage(language);
-    if (effective == language) {
-        const QLocale locale(language);
-        const bool hasTerritory = language.contains(QLatin1Char('_'));
-        QLocale::setDefault(hasTerritory ? locale
-                                         : QLocale(locale.language(), QLocale::system().territory()));
-    }
     qDeleteAll(qApp->findChildren<QTranslator *>());
     // The translator installed last is searched first, so the English plurals are the fallback.
     installTranslation(daybookPrefix + QString(sourceLanguage));

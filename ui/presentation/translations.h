@@ -20,7 +20,7 @@ QString preferredLanguage(const QStringList &uiLanguages);
 
 /// Installs the translators for \p language. Existing widgets are not retranslated.
 ///
-/// An explicitly selected language also becomes the default locale for dates and numbers.
+/// The formats of dates and numbers always follow the system.
 void applyLanguage(const QString &language);
 
 /// Returns the notice that a language change requires a restart, translated into \p language.

@@ -8,9 +8,15 @@ namespace daybook {
 
 enum class PaperSize { A4, Letter };
 
-/// Returns the paper size that is customary in the territory of \p locale.
-inline PaperSize defaultPaperSize(const QLocale &locale = {})
+/// Returns the paper size that is customary in the system's region.
+inline PaperSize defaultPaperSize()
 {
+    // On Unix, QLocale takes its territory from the language of messages, and ignores LC_PAPER.
+    QLocale locale;
+    for (const char *variable : {"LANG", "LC_PAPER", "LC_ALL"}) {
+        if (const QLocale named(qEnvironmentVariable(variable)); !qEnvironmentVariableIsEmpty(variable))
+            locale = named.language() == QLocale::C ? QLocale() : named;
+    }
     static const QList letterTerritories{QLocale::Belize,       QLocale::Canada,      QLocale::Chile,
                                          QLocale::Colombia,     QLocale::CostaRica,   QLocale::ElSalvador,
                                          QLocale::Guatemala,    QLocale::Mexico,      QLocale::Nicaragua,

@@ -1,7 +1,7 @@
 #include "ui/report/reportdialog.h"
 
-#include "models/items/datetimeformat.h"
 #include "models/statistics/figuretext.h"
+#include "ui/editor/datetimeedit.h"
 #include "ui/presentation/errortext.h"
 #include "ui/report/reportdocument.h"
 #include "ui/widgets/elidedlabel.h"
@@ -10,7 +10,6 @@
 
 #include <QCheckBox>
 #include <QComboBox>
-#include <QDateEdit>
 #include <QDialogButtonBox>
 #include <QFormLayout>
 #include <QGraphicsView>
@@ -43,8 +42,8 @@ ReportDialog::ReportDialog(const QList<Tracker> &trackers, const Calendar &calen
     : QDialog(parent),
       m_trackers(new QListWidget),
       m_period(new QComboBox),
-      m_from(new QDateEdit),
-      m_to(new QDateEdit),
+      m_from(new DateTimeEdit(DateTimeEdit::Parts::Date, [today] { return today; })),
+      m_to(new DateTimeEdit(DateTimeEdit::Parts::Date, [today] { return today; })),
       m_name(new QLineEdit(initial.name)),
       m_paperSize(new QComboBox),
       m_includesNotes(new QCheckBox(tr("Include n&otes"))),
@@ -73,8 +72,8 @@ ReportDialog::ReportDialog(const QList<Tracker> &trackers, const Calendar &calen
     connect(&m_requestTimer, &QTimer::timeout, this, [this] { Q_EMIT documentRequested(request()); });
     connect(m_trackers, &QListWidget::itemChanged, this, &ReportDialog::scheduleRequest);
     connect(m_period, &QComboBox::currentIndexChanged, this, &ReportDialog::applyPeriod);
-    for (const QDateEdit *edit : {m_from, m_to}) {
-        connect(edit, &QDateEdit::dateChanged, this, [this] {
+    for (const DateTimeEdit *edit : {m_from, m_to}) {
+        connect(edit, &QLineEdit::textChanged, this, [this] {
             m_period->setCurrentIndex(m_period->count() - 1);
             scheduleRequest();
         });
@@ -99,6 +98,7 @@ ReportDialog::~ReportDialog()
 QWidget *ReportDialog::createOptions()
 {
     m_trackers->setObjectName(u"reportTrackers"_s);
+    m_trackers->setAccessibleName(tr("Trackers"));
     m_trackers->setSpacing(3);
     m_trackers->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_trackers->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Expanding);
@@ -107,10 +107,6 @@ QWidget *ReportDialog::createOptions()
     m_period->setMinimumContentsLength(12);
     m_from->setObjectName(u"reportFrom"_s);
     m_to->setObjectName(u"reportTo"_s);
-    for (QDateEdit *edit : {m_from, m_to}) {
-        edit->setCalendarPopup(true);
-        edit->setDisplayFormat(dateFormat(locale()));
-    }
     m_name->setObjectName(u"reportName"_s);
     m_name->setPlaceholderText(tr("Optional"));
     m_name->setMaxLength(100);
@@ -143,6 +139,9 @@ void ReportDialog::setupUi()
     m_preview->setZoomMode(QPrintPreviewWidget::FitToWidth);
     if (auto *view = m_preview->findChild<QGraphicsView *>()) { // This child receives the focus.
         view->setAccessibleName(tr("Preview"));
+        // If a page almost fits, showing a scroll bar and fitting the width would trigger each other forever.
+        view->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOn);
+        view->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
         view->scene()->setBackgroundBrush(palette().mid());
         view->setRenderHints(QPainter::Antialiasing | QPainter::TextAntialiasing);
     }
@@ -195,10 +194,11 @@ void ReportDialog::addPeriods(const Calendar &calendar, QDate today, const DateR
 /// Copies the selected period to the date fields, so that a custom range starts from it.
 void ReportDialog::applyPeriod()
 {
-    const DateRange range = request().range;
+    const bool isCustom = m_period->currentIndex() == m_ranges.size();
+    const DateRange range = m_ranges.value(m_period->currentIndex());
     for (const auto &[edit, day] : {std::pair(m_from, range.from), std::pair(m_to, range.to)}) {
         const QSignalBlocker blocker(edit);
-        edit->setEnabled(day.isValid());
+        edit->setEnabled(isCustom || day.isValid());
         if (day.isValid())
             edit->setDate(day);
     }
@@ -222,7 +222,9 @@ void ReportDialog::scheduleRequest()
 {
     const ReportRequest current = request();
     const QString problem = m_trackers->count() == 0 ? tr("There are no trackers yet. Add an entry first.")
-                            : current.trackerKeys.isEmpty() ? tr("Select at least one tracker.")
+                            : current.trackerKeys.isEmpty()           ? tr("Select at least one tracker.")
+                            : m_from->isEnabled() && !m_from->value() ? m_from->errorText()
+                            : m_to->isEnabled() && !m_to->value()     ? m_to->errorText()
                             : current.range.from > current.range.to
                                 ? tr("The first day is after the last day. Change one of the dates.")
                                 : QString();

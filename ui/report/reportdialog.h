@@ -9,7 +9,6 @@
 
 class QCheckBox;
 class QComboBox;
-class QDateEdit;
 class QLabel;
 class QLineEdit;
 class QListWidget;
@@ -18,6 +17,7 @@ class QPrintPreviewWidget;
 
 namespace daybook {
 
+class DateTimeEdit;
 class InlineMessage;
 class ReportDocument;
 
@@ -63,8 +63,8 @@ private:
 
     QListWidget *m_trackers;
     QComboBox *m_period;
-    QDateEdit *m_from;
-    QDateEdit *m_to;
+    DateTimeEdit *m_from;
+    DateTimeEdit *m_to;
     QLineEdit *m_name;
     QComboBox *m_paperSize;
     QCheckBox *m_includesNotes;

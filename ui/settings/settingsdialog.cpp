@@ -1,6 +1,8 @@
 #include "ui/settings/settingsdialog.h"
 
 #include "models/items/datetimeformat.h"
+#include "models/items/typeddatetime.h"
+#include "ui/backup/backupfolderedit.h"
 #include "ui/presentation/translations.h"
 #include "ui/widgets/dialogsize.h"
 #include "ui/widgets/inlinemessage.h"
@@ -45,6 +47,14 @@ QComboBox *addSettingsChoice(QFormLayout &form, const QString &label, const QStr
     box->setObjectName(objectName);
     form.addRow(label, box);
     return box;
+}
+
+/// Returns the hour that the user has chosen or typed in \p box, or -1 if the text is not a full hour.
+int enteredHour(const QComboBox &box)
+{
+    const auto typed = TypedDateTime::parse(box.currentText(), box.locale());
+    const bool isFullHour = typed && typed->date.isNull() && !typed->utcOffset && typed->time.minute() == 0;
+    return isFullHour ? typed->time.hour() : box.findText(box.currentText(), Qt::MatchFixedString);
 }
 
 } // namespace
@@ -107,6 +117,9 @@ void SettingsDialog::addDeviceRows(QFormLayout &form)
     addSettingsNote(form, QSystemTrayIcon::isSystemTrayAvailable()
                               ? tr("Syncing and reminders continue after you close the window.")
                               : tr("Has no effect now, because this desktop has no system tray."));
+
+    m_backupFolder = new BackupFolderEdit;
+    form.addRow(tr("Automatic backup:"), m_backupFolder);
 }
 
 void SettingsDialog::addAccountRows(QFormLayout &form)
@@ -119,6 +132,9 @@ void SettingsDialog::addAccountRows(QFormLayout &form)
         m_weekStart->addItem(locale().standaloneDayName(day));
 
     m_dayStart = addSettingsChoice(form, tr("&Day starts at:"), u"dayStartComboBox"_s);
+    m_dayStart->setEditable(true); // The keyboard search of a plain list ends at the space in "4:00 PM".
+    m_dayStart->setInsertPolicy(QComboBox::NoInsert);
+    m_dayStart->setCompleter(nullptr);
     m_dayStart->addItem(tr("Midnight"));
     for (int hour = 1; hour < 24; ++hour)
         m_dayStart->addItem(locale().toString(QTime(hour, 0), timeFormat(locale())));
@@ -166,13 +182,17 @@ DeviceSettings SettingsDialog::editedDeviceSettings() const
 AccountSettings SettingsDialog::editedAccountSettings() const
 {
     const int day = m_weekStart->currentIndex();
-    return {day > 0 ? std::optional(static_cast<Qt::DayOfWeek>(day)) : std::nullopt,
-            m_dayStart->currentIndex(), m_timeZone->currentData().toByteArray()};
+    return {day > 0 ? std::optional(static_cast<Qt::DayOfWeek>(day)) : std::nullopt, enteredHour(*m_dayStart),
+            m_timeZone->currentData().toByteArray()};
 }
 
 void SettingsDialog::save()
 {
     m_error->clear();
+    if (enteredHour(*m_dayStart) < 0) {
+        m_dayStart->setFocus();
+        return showError(tr("The day must start at a full hour. Choose a time from the list."));
+    }
     if (const DeviceSettings device = editedDeviceSettings(); device != m_device) {
         m_device = device;
         Q_EMIT deviceSettingsChanged(device);

@@ -11,6 +11,7 @@ class QFormLayout;
 
 namespace daybook {
 
+class BackupFolderEdit;
 class InlineMessage;
 
 /// The settings that apply only to this device.
@@ -39,6 +40,8 @@ public:
     /// changed.
     void setAccountSettings(const AccountSettings &account);
     void showError(const QString &text);
+    /// Returns the input for the automatic backup. Apply its choice after the dialog is accepted.
+    BackupFolderEdit &backupFolderEdit() { return *m_backupFolder; }
 
 Q_SIGNALS:
     /// The dialog has already told the user that a new language requires a restart.
@@ -58,6 +61,7 @@ private:
     QComboBox *m_language = nullptr;
     QCheckBox *m_notifications = nullptr;
     QCheckBox *m_keepRunning = nullptr;
+    BackupFolderEdit *m_backupFolder = nullptr;
     QComboBox *m_weekStart = nullptr;
     QComboBox *m_dayStart = nullptr;
     QComboBox *m_timeZone = nullptr;

@@ -266,7 +266,7 @@ void TrackerActions::confirmDeletion()
     const Tracker tracker = currentTracker();
     const QString text =
         tr("Delete the tracker “%1” and all of its entries?").arg(tracker.title()) + u"\n\n"_s +
-        tr("Edit > Undo restores them until you quit Daybook. To keep the entries, archive the "
+        tr("Edit > Recently Deleted restores the entries for 30 days. To keep them, archive the "
            "tracker instead.");
     auto *box = new QMessageBox(QMessageBox::Warning, tr("Delete Tracker"), text, {}, m_window);
     QPushButton *deleteButton = box->addButton(tr("&Delete"), QMessageBox::DestructiveRole);

@@ -1,11 +1,12 @@
 #include "ui/trackers/trackereditdialog.h"
 
-#include "models/items/datetimeformat.h"
 #include "models/tracker/valuetext.h"
+#include "ui/editor/datetimeedit.h"
 #include "ui/editor/valueedit.h"
 #include "ui/presentation/entrytext.h"
 #include "ui/trackers/trackerfieldseditor.h"
 #include "ui/widgets/inlinemessage.h"
+#include "ui/widgets/screenfitter.h"
 #include "ui/widgets/widgetutils.h"
 
 #include <QCheckBox>
@@ -14,9 +15,7 @@
 #include <QFormLayout>
 #include <QLabel>
 #include <QPushButton>
-#include <QScreen>
 #include <QScrollArea>
-#include <QTimeEdit>
 #include <QTimer>
 
 #include <algorithm>
@@ -95,7 +94,8 @@ TrackerEditDialog::TrackerEditDialog(const Tracker &tracker, bool isNew, QWidget
         connect(box, &QComboBox::currentIndexChanged, this, markEdited);
     for (const QCheckBox *box : contents->findChildren<QCheckBox *>())
         connect(box, &QCheckBox::toggled, this, markEdited);
-    connect(m_reminderTime, &QTimeEdit::timeChanged, this, markEdited);
+    connect(m_reminderTime, &QLineEdit::textChanged, this, markEdited);
+    connect(m_reminderTime, &QLineEdit::textChanged, m_reminderError, &InlineMessage::clear);
     connect(m_fields, &TrackerFieldsEditor::edited, this, markEdited);
     connect(this, &TrackerDialog::submitted, this, &TrackerEditDialog::save);
 
@@ -171,10 +171,10 @@ void TrackerEditDialog::addReminder()
     m_reminder = new QCheckBox(tr("If the day has no entry, remind me at"));
     m_reminder->setObjectName(u"reminderCheckBox"_s);
     m_reminder->setChecked(m_tracker.reminder.has_value());
-    m_reminderTime = new QTimeEdit(reminder.time);
+    m_reminderTime = new DateTimeEdit(DateTimeEdit::Parts::Time);
     m_reminderTime->setObjectName(u"reminderTimeEdit"_s);
     m_reminderTime->setAccessibleName(tr("Reminder time"));
-    m_reminderTime->setDisplayFormat(timeFormat(locale()));
+    m_reminderTime->setValue({.time = reminder.time});
     auto *timeRow = new QHBoxLayout;
     timeRow->addWidget(m_reminder);
     timeRow->addWidget(m_reminderTime);
@@ -264,7 +264,7 @@ void TrackerEditDialog::fitContents()
 {
     layout()->activate();
     const int missingHeight = m_form->totalHeightForWidth(m_scrollArea->width()) - m_scrollArea->height();
-    const int maximumHeight = screen()->availableSize().height() - 48; // Leaves room for the title bar.
+    const int maximumHeight = availableClientArea(*this).height();
     if (missingHeight > 0 && height() < maximumHeight)
         resize(width(), std::min(height() + missingHeight, maximumHeight));
     if (QWidget *focused = focusWidget())
@@ -309,8 +309,10 @@ void TrackerEditDialog::save()
         if (weekdays == 0)
             return fail(m_reminderError, m_reminder,
                         tr("Select at least one day, or turn off the reminder."));
-        const QTime time = m_reminderTime->time();
-        tracker.reminder = Reminder{QTime(time.hour(), time.minute()), weekdays};
+        const auto typed = m_reminderTime->value();
+        if (!typed)
+            return fail(m_reminderError, m_reminderTime, m_reminderTime->errorText());
+        tracker.reminder = Reminder{typed->time, weekdays};
     }
 
     const auto defaultValue =

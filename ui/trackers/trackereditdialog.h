@@ -10,10 +10,10 @@ class QComboBox;
 class QFormLayout;
 class QLabel;
 class QScrollArea;
-class QTimeEdit;
 
 namespace daybook {
 
+class DateTimeEdit;
 class TrackerFieldsEditor;
 
 /// Edits the definition of a new or existing tracker. Rarely needed options appear after More Options.
@@ -57,7 +57,7 @@ private:
     QLabel *m_targetNote = nullptr;
     QComboBox *m_targetPeriod = nullptr;
     QCheckBox *m_reminder = nullptr;
-    QTimeEdit *m_reminderTime = nullptr;
+    DateTimeEdit *m_reminderTime = nullptr;
     QWidget *m_weekdayRow = nullptr;
     std::array<QCheckBox *, 7> m_weekdays{}; ///< Monday first
     InlineMessage *m_reminderError = nullptr;

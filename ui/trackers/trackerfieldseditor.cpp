@@ -1,6 +1,7 @@
 #include "ui/trackers/trackerfieldseditor.h"
 
 #include "models/tracker/valuetext.h"
+#include "ui/editor/entryvalidation.h"
 #include "ui/editor/valueedit.h"
 #include "ui/presentation/themedicon.h"
 #include "ui/trackers/trackerdialog.h"
@@ -205,14 +206,10 @@ Result<std::optional<Decimal>> TrackerFieldsEditor::parseOptional(const QLineEdi
         return std::optional<Decimal>();
     if (stored && text == formatValue(field, *stored, locale))
         return stored;
-    if (const auto value = parseValue(field, text, locale))
-        return std::optional(*value);
-    const QString problem =
-        field.isDuration
-            ? tr("“%1” is not a duration. Enter hours and minutes, for example 7:30.").arg(text.left(40))
-            : tr("“%1” is not a valid number. Enter a number with at most 3 decimals, for example %2.")
-                  .arg(text.left(40), locale.toString(72.5));
-    return Error{ErrorKind::InvalidValue, problem};
+    const auto value = validateValue(field, text, locale);
+    if (const auto *error = std::get_if<FieldError>(&value))
+        return Error{ErrorKind::InvalidValue, error->text};
+    return std::optional(std::get<Decimal>(value));
 }
 
 /// Returns the field that \p row describes, or shows an error.

@@ -1,4 +1,5 @@
 #include "ui/widgets/dialogsize.h"
+#include "ui/widgets/screenfitter.h"
 
 #include <QDialog>
 #include <QLayout>
@@ -9,8 +10,9 @@ void growToFit(QDialog &dialog)
 {
     dialog.layout()->activate(); // Recompute the layout after text changes.
     // The preferred height omits widgets whose size policy is Ignored, even if they have a minimum height.
-    const int requiredHeight = qMax(dialog.layout()->totalHeightForWidth(dialog.width()),
-                                    dialog.layout()->totalMinimumHeightForWidth(dialog.width()));
+    const int contentHeight = qMax(dialog.layout()->totalHeightForWidth(dialog.width()),
+                                   dialog.layout()->totalMinimumHeightForWidth(dialog.width()));
+    const int requiredHeight = std::min(contentHeight, availableClientArea(dialog).height());
     if (dialog.isVisible() && requiredHeight > dialog.height())
         dialog.resize(dialog.width(), requiredHeight);
 }

@@ -46,7 +46,8 @@ void InlineMessage::showSuggestions(const QString &text, const QStringList &sugg
         connect(button, &QPushButton::clicked, this,
                 [this, suggestion] { Q_EMIT suggestionChosen(suggestion); });
         button->setAutoDefault(true); // Enter triggers the focused button.
-        m_row->addWidget(button);
+        m_row->insertWidget(m_row->indexOf(m_text) + 1 + static_cast<int>(m_suggestionButtons.size()),
+                            button);
         button->show(); // Show it now, so that an immediate Tab reaches it.
         setTabOrder(m_suggestionButtons.isEmpty() ? field : m_suggestionButtons.last(), button);
         m_suggestionButtons.append(button);
@@ -57,6 +58,12 @@ void InlineMessage::showQuestion(const QString &text, const QStringList &choices
 {
     showSuggestions(text, choices, field);
     m_icon->setIcon(themedIcon(QLatin1StringView("question"), Severity::Warning));
+}
+
+void InlineMessage::showOffer(const QString &text, const QString &offer)
+{
+    showSuggestions(text, {offer}, findChild<QToolButton *>());
+    m_icon->setIcon(themedIcon(QLatin1StringView("synced"), Severity::Muted));
 }
 
 void InlineMessage::removeSuggestions()

@@ -28,6 +28,9 @@ public:
     void showSuggestions(const QString &text, const QStringList &suggestions, QWidget *field);
     /// Works like showSuggestions(), but presents \p text as a question instead of an error.
     void showQuestion(const QString &text, const QStringList &choices, QWidget *field);
+    /// Shows the confirmation \p text with a button that emits suggestionChosen() for \p offer. Requires
+    /// CloseMode::CloseButton.
+    void showOffer(const QString &text, const QString &offer);
 
 public Q_SLOTS:
     void showError(const QString &text);

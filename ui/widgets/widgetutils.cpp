@@ -3,11 +3,10 @@
 #include "ui/presentation/themedicon.h"
 #include "ui/widgets/elidedlabel.h"
 
-#include <QKeyEvent>
 #include <QLabel>
-#include <QLineEdit>
 #include <QMessageBox>
 #include <QPushButton>
+#include <QScrollArea>
 
 namespace daybook {
 
@@ -36,6 +35,16 @@ QPushButton *createIconButton(QLatin1StringView icon, const QString &text, const
     return button;
 }
 
+QScrollArea *createScrollArea(QWidget *contents)
+{
+    auto *area = new QScrollArea;
+    area->setFrameShape(QFrame::NoFrame);
+    area->setFocusPolicy(Qt::NoFocus);
+    area->setWidgetResizable(true);
+    area->setWidget(contents);
+    return area;
+}
+
 int pageMargin(const QWidget &page) { return page.width() < 50 * page.fontMetrics().height() ? 12 : 24; }
 
 QString plainToolTip(const QString &text)
@@ -49,18 +58,6 @@ void disableRichText(QMessageBox &box)
 {
     for (QLabel *label : box.findChildren<QLabel *>())
         label->setTextFormat(Qt::PlainText);
-}
-
-bool releaseUndoShortcut(const QLineEdit &lineEdit, QEvent &event)
-{
-    if (event.type() != QEvent::ShortcutOverride)
-        return false;
-    const auto &key = static_cast<QKeyEvent &>(event);
-    const bool isForWindow = (key.matches(QKeySequence::Undo) && !lineEdit.isUndoAvailable()) ||
-                             (key.matches(QKeySequence::Redo) && !lineEdit.isRedoAvailable());
-    if (isForWindow)
-        event.ignore();
-    return isForWindow;
 }
 
 void assignMissingMnemonics(const QWidget &window)

@@ -3,11 +3,10 @@
 #include <QPalette>
 #include <QString>
 
-class QEvent;
 class QLabel;
-class QLineEdit;
 class QMessageBox;
 class QPushButton;
+class QScrollArea;
 
 namespace daybook {
 
@@ -17,6 +16,8 @@ QLabel *createWrappingLabel();
 QLabel *createElidedLabel(const QString &name, QPalette::ColorRole role = QPalette::WindowText);
 /// Creates a push button with the icon named \p icon. The button never becomes a dialog's default button.
 QPushButton *createIconButton(QLatin1StringView icon, const QString &text, const QString &toolTip);
+/// Creates a frameless scroll area that owns and resizes \p contents, and is not a tab stop.
+QScrollArea *createScrollArea(QWidget *contents);
 
 /// Returns the horizontal margin for \p page, which is smaller if the page is narrow.
 int pageMargin(const QWidget &page);
@@ -27,10 +28,6 @@ QString plainToolTip(const QString &text);
 /// Makes \p box display its texts literally. Call it after setInformativeText(): in Qt 6.4,
 /// QMessageBox::setTextFormat() does not apply to the informative text.
 void disableRichText(QMessageBox &box);
-
-/// Leaves Undo and Redo to the window's shortcuts if \p lineEdit has nothing to undo or redo. Returns true if
-/// \p event is such a shortcut override; the line edit must then not receive it.
-bool releaseUndoShortcut(const QLineEdit &lineEdit, QEvent &event);
 
 /// Adds a mnemonic to each label in \p window that has a buddy but no mnemonic. Use it for labels that are
 /// generated at runtime. The mnemonic differs from those of the other labels and buttons.

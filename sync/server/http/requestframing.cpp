@@ -117,8 +117,8 @@ std::size_t parseBody(BodyParser &parser, std::string_view received, boost::beas
 
 std::optional<Problem> problemFromParser(const boost::beast::error_code &error)
 {
-    static const auto &httpErrors = http::make_error_code(http::error::bad_method).category();
-    if (error.category() != httpErrors || error == http::error::end_of_stream ||
+    static const auto httpError = http::make_error_code(http::error::bad_method);
+    if (error.category() != httpError.category() || error == http::error::end_of_stream ||
         error == http::error::partial_message)
         return {};
     Problem problem = malformedRequest("The request is not well-formed HTTP/1.1.");

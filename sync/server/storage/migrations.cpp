@@ -1,8 +1,11 @@
 #include "sync/server/storage/migrations.h"
 
+#include "sync/core/filesync.h"
 #include "sync/server/storage/legacytables.h"
 #include "sync/server/storage/postgresdatabase.h"
 
+#include <QCryptographicHash>
+#include <QFileInfo>
 #include <QTemporaryFile>
 
 #include <algorithm>
@@ -197,18 +200,39 @@ bool applyMigration(Database &database, Migration migration)
     });
 }
 
-/// Copies the SQLite database at \p location to \p path, which is replaced only by a complete copy. Uses its
-/// own connection, because VACUUM cannot run in a transaction.
+/// Returns the SHA-256 hash of the file at \p path, or an empty array if the file is unreadable.
+QByteArray snapshotHash(const QString &path)
+{
+    QFile file(path);
+    QCryptographicHash hash(QCryptographicHash::Sha256);
+    return file.open(QIODevice::ReadOnly) && hash.addData(&file) ? hash.result() : QByteArray();
+}
+
+/// Renames the snapshot of an earlier upgrade at \p path, because the database may have lost data since then.
+/// The new name depends on the contents, so an upgrade that fails repeatedly does not fill the disk.
+bool keepEarlierSnapshot(const QString &path)
+{
+    if (!QFileInfo(path).isFile())
+        return true;
+    const QByteArray hash = snapshotHash(path).toHex().left(16);
+    const QByteArray name = QFile::encodeName(path);
+    const QByteArray newName = name + ".earlier-" + hash;
+    return !hash.isEmpty() && std::rename(name.constData(), newName.constData()) == 0;
+}
+
+/// Copies the SQLite database at \p location to \p path, and flushes the copy before it gets that name. Uses
+/// its own connection, because VACUUM cannot run in a transaction.
 bool writeSnapshot(const QString &location, const QString &path)
 {
     QTemporaryFile copy(path + QLatin1StringView(".partial-XXXXXX")); // Only its owner can read it.
     const auto source = Database::open(location, Database::OpenMode::ReadOnly);
     if (!source || !copy.open() ||
         (*source)->query("VACUUM INTO ?", std::array{SqlValue(copy.fileName())})->failure() ||
-        ::fsync(copy.handle()) != 0)
+        ::fsync(copy.handle()) != 0 || !keepEarlierSnapshot(path))
         return false;
     return std::rename(QFile::encodeName(copy.fileName()).constData(), QFile::encodeName(path).constData()) ==
-           0;
+               0 &&
+           syncFolder(QFileInfo(path).absolutePath());
 }
 
 Error schemaTooNewError()

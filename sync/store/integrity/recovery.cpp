@@ -1,5 +1,6 @@
 #include "sync/store/integrity/recovery.h"
 
+#include "sync/core/filesync.h"
 #include "sync/core/storecode.h"
 #include "sync/sql/connection.h"
 #include "sync/sql/sqlerror.h"
@@ -9,6 +10,8 @@
 #include "sync/store/collectiontable.h"
 #include "sync/store/integrity/btreescanner.h"
 #include "sync/store/integrity/queuerepair.h"
+#include "sync/store/maintenance/lostrecords.h"
+#include "sync/store/maintenance/snapshots.h"
 #include "sync/store/migrator.h"
 
 #include <QDateTime>
@@ -416,7 +419,7 @@ Result<RecoveredDatabase> copyBestEffort(const QTemporaryDir &directory, const Q
     return RecoveredDatabase{emptyPath, nullptr, std::move(empty), {}};
 }
 
-/// Moves the recovered database to \p path and returns the path of the kept damaged file.
+/// Moves the recovered database to \p path and returns the path of the kept damaged file, if any.
 ///
 /// The damaged file is hard-linked before the atomic rename. If \p path were missing at any moment, another
 /// process would create an empty database.
@@ -439,12 +442,14 @@ Result<QString> replaceDatabase(const QString &path, const QString &recoveredPat
         if (errorCode && !QFile::copy(from, to)) // Not every file system supports hard links.
             return Error{ErrorKind::StoreUnavailable, QStringLiteral("cannot create %1").arg(to)};
     }
+    if (!syncFolder(file.absolutePath()))
+        return Error{ErrorKind::StoreUnavailable, QStringLiteral("cannot create %1").arg(backupPath)};
     for (const auto *suffix : {"-wal", "-shm"}) // SQLite would apply them to the new database.
         QFile::remove(path + QLatin1StringView(suffix));
     std::filesystem::rename(native(recoveredPath), native(path), errorCode);
     if (errorCode)
         return Error{ErrorKind::StoreUnavailable, QStringLiteral("cannot replace %1").arg(path)};
-    return backupPath;
+    return QFileInfo::exists(backupPath) ? backupPath : QString();
 }
 
 } // namespace
@@ -452,7 +457,7 @@ Result<QString> replaceDatabase(const QString &path, const QString &recoveredPat
 Result<RecoveryReport> recoverDatabase(const QString &path, const Schema &schema, Clock &clock,
                                        Random &random)
 {
-    if (!QFileInfo(path).isFile())
+    if (!QFileInfo(path).isFile() && !isDatabaseMissing(path))
         return Error{ErrorKind::StoreUnavailable, QStringLiteral("the file %1 does not exist").arg(path)};
     const QTemporaryDir directory(Connection::temporaryNameTemplate(path));
     if (!directory.isValid())
@@ -466,6 +471,7 @@ Result<RecoveryReport> recoverDatabase(const QString &path, const Schema &schema
         TRY(execute(*migrated, u"PRAGMA foreign_keys = OFF"_s));
         TRY(migrate(*migrated, schema));
         TRY(reassignOrphans(*migrated, schema));
+        TRY(offerLostRecords(*migrated));
     }
     TRY(execute(connection, u"SELECT 1 FROM main.sqlite_schema"_s)); // Loads the migrated schema.
     const auto count = [&](const char *condition) {

@@ -16,6 +16,8 @@ struct Schema;
 /// The damaged file is kept in the same folder, and synced records are downloaded again on the next sync.
 /// Fails with StoreBusy if another connection has the database open. On failure, the original file stays in
 /// place.
+///
+/// Also accepts a missing database that has snapshots. Afterward, findLostRecords() searches the snapshots.
 Result<RecoveryReport> recoverDatabase(const QString &path, const Schema &schema, Clock &clock,
                                        Random &random);
 

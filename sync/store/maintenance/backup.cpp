@@ -317,6 +317,8 @@ private:
     {
         MutationWriter writer(m_target);
         for (const Record &record : batch) {
+            if (!m_request.onlyIds.isEmpty() && !m_request.onlyIds.contains(record.id))
+                continue;
             if (m_excludedIds.contains(record.id)) {
                 ++report.ofOtherAccount;
                 continue;
@@ -396,6 +398,16 @@ Result<qint64> writeBackup(const QString &databasePath, const Schema &schema, Ac
     return backupError(
         backupcode::unwritable,
         u"Cannot write %1. Check the permissions and the free space, or choose another location"_s.arg(path));
+}
+
+Result<QString> changeStamp(Connection &connection, const Schema &schema, AccountId account)
+{
+    TRY_ASSIGN(const qint64 count, liveRecordCount(connection, schema, account));
+    // Each edit and each deletion adds a revision.
+    return selectOne(connection,
+                     u"SELECT printf('%d %d %d', ?, max(history_id), max(replaced_at)) "
+                     "FROM record_history WHERE account_id = ?"_s,
+                     readText, count, account);
 }
 
 Result<RestoreReport> restoreBackup(const QString &databasePath, const Schema &schema, AccountId account,

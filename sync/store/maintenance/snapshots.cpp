@@ -1,7 +1,9 @@
 #include "sync/store/maintenance/snapshots.h"
 
+#include "sync/core/filesync.h"
 #include "sync/sql/connection.h"
 #include "sync/sql/statement.h"
+#include "sync/store/collectiontable.h"
 #include "sync/store/database.h"
 #include "sync/store/migrator.h"
 
@@ -11,7 +13,6 @@
 #include <QTemporaryDir>
 #include <QTemporaryFile>
 
-#include <algorithm>
 #include <filesystem>
 
 namespace daybook {
@@ -20,32 +21,12 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr QLatin1StringView snapshotTimeFormat("yyyy-MM-dd'T'HHmmss'Z'");
 constexpr QLatin1StringView snapshotLockName("lock");
 constexpr std::chrono::minutes snapshotLockTimeout(1);
 /// A scratch folder of this age cannot belong to a running backup or restore.
 constexpr std::chrono::days maxScratchFolderAge(1);
 /// A snapshot must leave this many bytes free, so that it does not make saves fail.
 constexpr qint64 reservedDiskSpace = 16 * 1024 * 1024;
-
-QString snapshotFileName(Instant createdAt, Snapshot::Reason reason)
-{
-    return toUtcDateTime(createdAt).toString(snapshotTimeFormat) +
-           (reason == Snapshot::Reason::Daily ? "-daily.daybook"_L1 : "-upgrade.daybook"_L1);
-}
-
-std::optional<Snapshot> parseSnapshotFileName(const QFileInfo &file)
-{
-    const QString name = file.fileName();
-    const QDateTime time(QDate::fromString(name.left(10), Qt::ISODate),
-                         QTime::fromString(name.mid(11, 6), u"HHmmss"), utcZone);
-    const Instant createdAt = fromEpochMilliseconds(time.toMSecsSinceEpoch());
-    for (const auto reason : {Snapshot::Reason::Daily, Snapshot::Reason::Migration}) {
-        if (name == snapshotFileName(createdAt, reason))
-            return Snapshot{file.filePath(), createdAt, reason};
-    }
-    return std::nullopt;
-}
 
 Error snapshotFileError(const QString &problem, const QString &path)
 {
@@ -63,58 +44,16 @@ Result<QDir> createSnapshotFolder(const QString &databasePath)
     return QDir(path);
 }
 
-/// Excludes other writers from the snapshot folder. Fails with StoreBusy after \p timeout.
-Result<std::unique_ptr<QLockFile>> lockSnapshots(const QString &databasePath, Milliseconds timeout)
-{
-    TRY_ASSIGN(const QDir folder, createSnapshotFolder(databasePath));
-    auto lock = std::make_unique<QLockFile>(folder.filePath(snapshotLockName));
-    // QLockFile removes the lock of a crashed process at once. If another process has since received the same
-    // process id, the lock appears to be in use, and expires only after this time.
-    lock->setStaleLockTime(std::chrono::hours(1));
-    if (lock->tryLock(timeout))
-        return lock;
-    if (lock->error() == QLockFile::LockFailedError)
-        return Error{ErrorKind::StoreBusy, u"another process is writing a snapshot; try again in a moment"_s};
-    return snapshotFileError(u"cannot write to the folder"_s, folder.path());
-}
-
 /// Removes the files that killed processes have left, and the scratch folders from before \p scratchExpiry.
 /// Requires the lock.
 Result<void> removeSnapshotLeftovers(const QString &databasePath, Instant scratchExpiry)
 {
     const QDir folder(snapshotFolder(databasePath));
-    for (const QFileInfo &file : folder.entryInfoList({u"*.part-*"_s}, QDir::Files)) {
-        if (!QFile::remove(file.filePath()))
-            return snapshotFileError(u"cannot remove"_s, file.filePath());
-    }
+    TRY(RotatingFolder(folder.path()).removePartialFiles());
     for (const QFileInfo &scratch : folder.entryInfoList({u"scratch-*"_s}, QDir::Dirs)) {
         if (fromEpochMilliseconds(scratch.lastModified().toMSecsSinceEpoch()) < scratchExpiry &&
             !QDir(scratch.filePath()).removeRecursively())
             return snapshotFileError(u"cannot remove"_s, scratch.filePath());
-    }
-    return {};
-}
-
-Result<void> removeSnapshot(const Snapshot &snapshot)
-{
-    for (const auto suffix : {"-wal"_L1, "-shm"_L1, "-journal"_L1, ""_L1}) {
-        if (QFile file(snapshot.path + suffix); file.exists() && !file.remove())
-            return snapshotFileError(u"cannot remove"_s, file.fileName());
-    }
-    return {};
-}
-
-Result<void> removeExpiredSnapshots(const QString &databasePath, Instant now)
-{
-    // A wrong clock can date a snapshot in the future. It must not displace the later snapshots.
-    const auto age = [now](const Snapshot &snapshot) { return std::chrono::abs(now - snapshot.createdAt); };
-    QList<Snapshot> snapshots = listSnapshots(databasePath);
-    std::ranges::sort(snapshots, {}, age);
-    QHash<int, int> countByReason;
-    for (const Snapshot &snapshot : std::as_const(snapshots)) {
-        if (++countByReason[static_cast<int>(snapshot.reason)] > maxSnapshotsPerReason ||
-            age(snapshot) > maxSnapshotAge)
-            TRY(removeSnapshot(snapshot));
     }
     return {};
 }
@@ -129,8 +68,9 @@ Result<void> writeSnapshot(Connection &connection, const QString &databasePath, 
     if (storage.bytesTotal() > 0 &&
         storage.bytesAvailable() < QFileInfo(databasePath).size() + reservedDiskSpace)
         return Error{ErrorKind::DiskFull, u"the disk is almost full; free some space"_s};
-    TRY(copyDatabase(connection, folder.filePath(snapshotFileName(now, reason))));
-    return removeExpiredSnapshots(databasePath, now);
+    return RotatingFolder(folder.path()).add(connection, now, reason, [&](const QString &path) {
+        return copyDatabase(connection, path);
+    });
 }
 
 } // namespace
@@ -139,23 +79,34 @@ QString snapshotFolder(const QString &databasePath) { return databasePath + ".sn
 
 QList<Snapshot> listSnapshots(const QString &databasePath)
 {
-    QList<Snapshot> snapshots;
-    const QDir folder(snapshotFolder(databasePath));
-    for (const QFileInfo &file : folder.entryInfoList(QDir::Files, QDir::Name | QDir::Reversed)) {
-        if (const auto snapshot = parseSnapshotFileName(file))
-            snapshots.append(*snapshot);
-    }
-    return snapshots;
+    return RotatingFolder(snapshotFolder(databasePath)).copies();
+}
+
+bool isDatabaseMissing(const QString &databasePath)
+{
+    // Check twice, because another process may just have created the database and its first snapshot.
+    return !QFileInfo::exists(databasePath) && !listSnapshots(databasePath).isEmpty() &&
+           !QFileInfo::exists(databasePath);
+}
+
+Result<std::unique_ptr<QLockFile>> lockSnapshots(const QString &databasePath, Milliseconds timeout)
+{
+    TRY_ASSIGN(const QDir folder, createSnapshotFolder(databasePath));
+    auto lock = std::make_unique<QLockFile>(folder.filePath(snapshotLockName));
+    // QLockFile removes the lock of a crashed process at once. If another process has since received the same
+    // process id, the lock appears to be in use, and expires only after this time.
+    lock->setStaleLockTime(std::chrono::hours(1));
+    if (lock->tryLock(timeout))
+        return lock;
+    if (lock->error() == QLockFile::LockFailedError)
+        return Error{ErrorKind::StoreBusy, u"another process is writing a snapshot; try again in a moment"_s};
+    return snapshotFileError(u"cannot write to the folder"_s, folder.path());
 }
 
 bool isDailySnapshotDue(const QString &databasePath, Instant now)
 {
-    const auto localDate = [](Instant instant) { return toUtcDateTime(instant).toLocalTime().date(); };
     return QFileInfo::exists(databasePath) &&
-           std::ranges::none_of(listSnapshots(databasePath), [&](const Snapshot &snapshot) {
-               return snapshot.reason == Snapshot::Reason::Daily &&
-                      localDate(snapshot.createdAt) == localDate(now);
-           });
+           RotatingFolder(snapshotFolder(databasePath)).isDailyCopyDue(now);
 }
 
 Result<void> createDailySnapshot(const QString &databasePath, const Schema &schema, Instant now)
@@ -164,6 +115,12 @@ Result<void> createDailySnapshot(const QString &databasePath, const Schema &sche
         return {};
     // Open the database first, because a migration takes the lock too.
     TRY_ASSIGN(const auto connection, openDatabase(databasePath, schema));
+    // An empty snapshot would leave the records of the first day unprotected.
+    TRY_ASSIGN(const auto record,
+               selectFirst(*connection, u"SELECT 1 FROM %1"_s.arg(allRecordsSql(schema, u"local_id"_s)),
+                           readNumber));
+    if (!record && listSnapshots(databasePath).isEmpty())
+        return {};
     const auto lock = lockSnapshots(databasePath, {});
     if (!lock)
         return lock.error().kind == ErrorKind::StoreBusy ? Result<void>() : lock.error();
@@ -178,8 +135,9 @@ Result<void> createMigrationSnapshot(Connection &connection, const QString &data
     TRY_ASSIGN(const auto lock, lockSnapshots(databasePath, snapshotLockTimeout));
     // Another process may have taken the snapshot and migrated the database in the meantime.
     TRY_ASSIGN(const int currentVersion, connection.userVersion());
-    const QString name = snapshotFileName(now, Snapshot::Reason::Migration);
-    if (currentVersion != version || QDir(snapshotFolder(databasePath)).exists(name))
+    const Snapshot last = listSnapshots(databasePath).value(0);
+    if (currentVersion != version || (last.reason == Snapshot::Reason::Migration &&
+                                      last.createdAt == std::chrono::floor<std::chrono::seconds>(now)))
         return {};
     return writeSnapshot(connection, databasePath, now, Snapshot::Reason::Migration);
 }
@@ -203,10 +161,12 @@ Result<void> eraseFromSnapshots(const QString &databasePath, const Schema &schem
         return {};
     };
     for (const Snapshot &snapshot : listSnapshots(databasePath)) {
-        if (eraseFrom(snapshot))
-            continue;
-        if (const auto removed = removeSnapshot(snapshot); !removed)
-            result = removed;
+        auto erased = eraseFrom(snapshot);
+        // A readable snapshot may have the last copy of another account's records.
+        if (!erased && erased.error().kind == ErrorKind::StoreCorrupt)
+            erased = removeSnapshot(snapshot);
+        if (!erased)
+            result = erased;
     }
     return result;
 }
@@ -251,7 +211,9 @@ Result<void> writeDatabaseFile(const QString &path, const std::function<Result<v
     std::error_code error; // QFile::rename() cannot replace a file.
     std::filesystem::rename(QFileInfo(temporaryPath).filesystemFilePath(),
                             QFileInfo(path).filesystemFilePath(), error);
-    return error ? snapshotFileError(u"cannot create"_s, path) : Result<void>();
+    if (error || !syncFolder(QFileInfo(path).absolutePath()))
+        return snapshotFileError(u"cannot create"_s, path);
+    return {};
 }
 
 } // namespace daybook

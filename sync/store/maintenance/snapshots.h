@@ -3,10 +3,12 @@
 #include "sync/core/clock.h"
 #include "sync/record/backuptypes.h"
 #include "sync/record/collection.h"
+#include "sync/store/maintenance/rotatingfolder.h"
 
 #include <functional>
 #include <memory>
 
+class QLockFile;
 class QTemporaryDir;
 
 /// \file
@@ -15,19 +17,19 @@ class QTemporaryDir;
 
 namespace daybook {
 
-/// The number of snapshots that are kept of each Snapshot::Reason.
-constexpr int maxSnapshotsPerReason = 7;
-/// A snapshot that is older than this is removed after the next snapshot has been written.
-constexpr std::chrono::days maxSnapshotAge(30);
-
 /// Returns the folder with the snapshots of the database at \p databasePath. The folder may not exist.
 QString snapshotFolder(const QString &databasePath);
 /// Returns the snapshots of the database, newest first. Reads only the file names.
 QList<Snapshot> listSnapshots(const QString &databasePath);
+/// Returns true if the database does not exist, although it has snapshots.
+bool isDatabaseMissing(const QString &databasePath);
+/// Keeps other callers from changing the snapshots. Fails with StoreBusy after \p timeout.
+Result<std::unique_ptr<QLockFile>> lockSnapshots(const QString &databasePath, Milliseconds timeout);
 
-/// Returns true if the database exists and has no daily snapshot from the local date of \p now.
+/// Returns true if the database exists, unless its last daily snapshot is from the local date of \p now.
 bool isDailySnapshotDue(const QString &databasePath, Instant now);
-/// Writes the daily snapshot if it is due, and then removes expired snapshots. Does not block writers.
+/// Writes the daily snapshot if it is due, and then rotates; see RotatingFolder. Does not block writers.
+/// The first snapshot is postponed until the database has a record.
 ///
 /// Does nothing while another caller is changing the snapshots. On failure, all snapshots are kept.
 Result<void> createDailySnapshot(const QString &databasePath, const Schema &schema, Instant now);
@@ -38,7 +40,7 @@ Result<void> createMigrationSnapshot(Connection &connection, const QString &data
 ///
 /// Waits for a snapshot that is being written, and removes temporary files. Then migrates each snapshot to
 /// \p schema, calls \p erase with a connection to it, and compacts it. Accounts have the same ids as in the
-/// database, unless the database was recreated. A snapshot for which any step fails is deleted.
+/// database, unless the database was recreated. A damaged snapshot is deleted.
 ///
 /// Fails if a file that may contain the data remains.
 Result<void> eraseFromSnapshots(const QString &databasePath, const Schema &schema,
@@ -51,7 +53,7 @@ Result<std::unique_ptr<QTemporaryDir>> createScratchFolder(const QString &databa
 Result<std::unique_ptr<Connection>> openDatabaseCopy(const QString &path, const Schema &schema);
 /// Writes a consistent, compact copy of the database of \p connection to \p path and flushes it to disk.
 ///
-/// Only the owner can read the copy. An existing file is replaced atomically, and is unchanged on failure.
+/// Only the owner can read the copy. An existing file is replaced atomically, by a flushed copy.
 Result<void> copyDatabase(Connection &connection, const QString &path);
 /// Works like copyDatabase(), but calls \p write with the path of an empty file to produce the content.
 Result<void> writeDatabaseFile(const QString &path,

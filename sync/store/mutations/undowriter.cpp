@@ -1,7 +1,6 @@
 #include "sync/store/mutations/undowriter.h"
 
 #include "sync/record/merge.h"
-#include "sync/sql/sqlerror.h"
 #include "sync/sql/transaction.h"
 
 #include <algorithm>
@@ -59,14 +58,23 @@ Result<UndoResult> UndoWriter::revert(Transaction &transaction, MutationKind kin
     return result;
 }
 
-Result<UndoResult> UndoWriter::undoDeletion(Transaction &transaction, const RecordId &id)
+Result<UndoResult> UndoWriter::undoDeletions(Transaction &transaction, const QList<RecordId> &ids)
 {
-    TRY_ASSIGN(const auto record, m_context.records.find(id));
-    TRY_ASSIGN(const auto operations, m_context.queue.unfinishedOperations(id));
-    if (!record || operations.isEmpty() || !isPendingDeletion(operations.last()))
-        return staleError(QStringLiteral("the record has no pending deletion"));
-    return revert(transaction, MutationKind::Delete,
-                  {RecordChange{id, record->fields, std::nullopt, record->collection.name}});
+    UndoResult result;
+    for (const RecordId &id : ids) {
+        TRY_ASSIGN(const auto record, m_context.records.find(id));
+        if (!record) {
+            TRY_ASSIGN(const auto deletion, m_context.revisions.deletionOf(id));
+            if (deletion)
+                TRY(recreate(transaction, *deletion, result));
+            continue;
+        }
+        TRY_ASSIGN(const auto operations, m_context.queue.unfinishedOperations(id));
+        if (!operations.isEmpty() && isPendingDeletion(operations.last()))
+            TRY(restoreDeleted(transaction, {id, record->fields, std::nullopt, record->collection.name},
+                               *record, result));
+    }
+    return result;
 }
 
 Result<void> UndoWriter::revert(Transaction &transaction, MutationKind kind, const RecordChange &change,

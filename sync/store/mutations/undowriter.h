@@ -29,8 +29,8 @@ public:
     /// mutation of \p kind.
     Result<UndoResult> revert(Transaction &transaction, MutationKind kind,
                               const QList<RecordChange> &changes);
-    /// Undoes the pending deletion of record \p id. Fails with Stale if there is none.
-    Result<UndoResult> undoDeletion(Transaction &transaction, const RecordId &id);
+    /// Restores the deleted records among \p ids, and skips the others.
+    Result<UndoResult> undoDeletions(Transaction &transaction, const QList<RecordId> &ids);
 
 private:
     Result<void> revert(Transaction &transaction, MutationKind kind, const RecordChange &change,

@@ -1,5 +1,6 @@
 #include "models/entry/entry.h"
 #include "models/items/datetimeformat.h"
+#include "models/items/typeddatetime.h"
 #include "tests/support/testing.h"
 
 namespace daybook::tst_datetimeformat {
@@ -30,8 +31,7 @@ private Q_SLOTS:
             << "ko_KR" << sameYear << QString::fromUtf8("1월 5일 월요일");
         QTest::newRow("year first, with a dot") << "hu_HU" << sameYear << QString::fromUtf8("jan. 5., H");
         QTest::newRow("weekday last") << "tr_TR" << sameYear << "5 Oca Pzt";
-        QTest::newRow("year in the middle is kept")
-            << "lv_LV" << sameYear << QString::fromUtf8("pirmd., 2026. gada 5. janv.");
+        QTest::newRow("year in the middle") << "lv_LV" << sameYear << QString::fromUtf8("pirmd., 5. janv.");
     }
 
     void formatsDay()
@@ -40,6 +40,61 @@ private Q_SLOTS:
         QFETCH(QDate, day);
         QFETCH(QString, expected);
         QCOMPARE(dayText(day, QDate(2026, 1, 13), QLocale(locale)), expected);
+    }
+
+    void parsesTypedText_data()
+    {
+        QTest::addColumn<QString>("locale");
+        QTest::addColumn<QString>("text");
+        QTest::addColumn<QString>("expected");
+        const auto add = [](const char *locale, const char *text, const char *expected) {
+            QTest::addRow("%s %s", locale, text) << locale << text << expected;
+        };
+        add("en_US", "7:15 AM", "07:15");
+        add("en_US", "1:30\u202FPM", "13:30");
+        add("en_US", "12:05am", "00:05");
+        add("en_US", "12 pm", "12:00");
+        add("en_US", " 1/2/26,  19:15 ", "2026-01-02 19:15");
+        add("en_US", "1/2/99", "1999-01-02");
+        add("en_US", "nov 15 19:30", "2026-11-15 19:30");
+        add("en_GB", "1/2/26", "2026-02-01");
+        add("de_DE", "1.2.2026 7:05", "2026-02-01 07:05");
+        add("de_DE", "2026-11-15", "2026-11-15");
+        add("ko_KR", "2026.11.15 오후 1:30", "2026-11-15 13:30");
+        for (const char *text :
+             {"", "7", "7:1", "7:60", "24:00", "13:00 AM", "7:15 P", "11/15", "11/15/202", "15/11/2026",
+              "2/29/2026", "1.2.2026", "10-11-12", "Mon, Nov 15", "11/15/2026 7:15 AM x"})
+            add("en_US", text, "invalid");
+        for (const char *text : {"15.11.", "15.11. 19:30", "15.11.19:30", "11/12/2026", "151126"})
+            add("de_DE", text, "invalid");
+    }
+
+    void parsesTypedText()
+    {
+        QFETCH(QString, locale);
+        QFETCH(QString, text);
+        const auto typed = TypedDateTime::parse(text, QLocale(locale), {2026, 1, 13});
+        QTEST(typed ? QString(typed->date.toString(Qt::ISODate) + typed->time.toString(u" HH:mm")).trimmed()
+                    : QStringLiteral("invalid"),
+              "expected");
+    }
+
+    void parsesDisplayedTextOfEveryLocale()
+    {
+        QStringList failures;
+        const auto locales =
+            QLocale::matchingLocales(QLocale::AnyLanguage, QLocale::AnyScript, QLocale::AnyTerritory);
+        for (const QLocale &locale : locales) {
+            for (const char *time :
+                 {"2026-11-05T00:07:00Z", "1999-01-31T12:30:00Z", "2026-03-04T19:15:00Z"}) {
+                const OffsetDateTime value = *OffsetDateTime::fromRfc3339(time);
+                const QString text = dateTimeText(value, locale);
+                if (TypedDateTime::parse(text, locale) !=
+                    TypedDateTime{value.wallClock().date(), value.wallClock().time()})
+                    failures += QStringList{locale.name(), dateTimeFormat(locale), text}.join(u'|');
+            }
+        }
+        QVERIFY2(failures.isEmpty(), qPrintable(failures.join(u'\n')));
     }
 
     void todayAndYesterdayHaveRelativeNames()

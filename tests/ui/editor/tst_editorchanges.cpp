@@ -1,11 +1,11 @@
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
+#include "ui/editor/datetimeedit.h"
 #include "ui/editor/entryeditdialog.h"
 #include "ui/editor/suggestionedit.h"
 #include "ui/editor/valueedit.h"
 
 #include <QCompleter>
-#include <QDateTimeEdit>
 #include <QDialogButtonBox>
 #include <QPlainTextEdit>
 #include <QPushButton>
@@ -62,7 +62,7 @@ private Q_SLOTS:
         if (field == "value")
             m_editor->findChild<ValueEdit *>()->setText(u"2"_s);
         else if (field == "time")
-            m_editor->findChild<QDateTimeEdit *>()->setTime(QTime(10, 0));
+            m_editor->findChild<DateTimeEdit *>()->setText(u"10:00"_s);
         else if (field == "category")
             m_editor->findChild<SuggestionEdit *>(u"editorCategory"_s)->setText(u"Weight"_s);
         else

@@ -6,11 +6,11 @@
 #include "tests/support/testtrackers.h"
 #include "tests/ui/textchecks.h"
 #include "tests/ui/widgetlookup.h"
+#include "ui/editor/datetimeedit.h"
 #include "ui/editor/timestampedit.h"
 #include "ui/widgets/inlinemessage.h"
 
 #include <QComboBox>
-#include <QDateTimeEdit>
 #include <QDialogButtonBox>
 #include <QLabel>
 #include <QLineEdit>
@@ -108,7 +108,7 @@ private Q_SLOTS:
         save();
         QCOMPARE(m_saved->size(), 0);
         QVERIFY(error()->isVisible());
-        QVERIFY(m_editor->findChild<QDateTimeEdit *>()->hasFocus());
+        QVERIFY(m_editor->findChild<DateTimeEdit *>()->hasFocus());
     }
 
     void selectsAmbiguousDstHour()
@@ -271,10 +271,7 @@ private:
         QVERIFY(QTest::qWaitForWindowActive(m_editor.get()));
     }
     void save() { m_editor->findChild<QDialogButtonBox *>()->button(QDialogButtonBox::Save)->click(); }
-    void setTime(QDate date, QTime time)
-    {
-        m_editor->findChild<QDateTimeEdit *>()->setDateTime(QDateTime(date, time, utcZone));
-    }
+    void setTime(QDate date, QTime time) { m_editor->findChild<DateTimeEdit *>()->setValue({date, time}); }
     QComboBox *occurrenceCombo() const { return childNamed<QComboBox>(*m_editor, "occurrenceComboBox"); }
     RecordEdit edit() const { return m_saved->last().first().value<RecordEdit>(); }
     EntryFields savedFields() const { return EntryFields::from(edit().fields); }

@@ -5,16 +5,17 @@
 #include "tests/support/testtrackers.h"
 #include "tests/ui/textchecks.h"
 #include "tests/ui/widgetlookup.h"
+#include "ui/editor/datetimeedit.h"
 #include "ui/editor/entrylookup.h"
 #include "ui/editor/timestampedit.h"
 #include "ui/widgets/inlinemessage.h"
 
 #include <QAbstractItemView>
+#include <QCalendarWidget>
 #include <QCheckBox>
 #include <QClipboard>
 #include <QComboBox>
 #include <QCompleter>
-#include <QDateTimeEdit>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSignalSpy>
@@ -88,7 +89,7 @@ private Q_SLOTS:
     {
         value()->setText(QStringLiteral("1"));
         const QList<QWidget *> fields{
-            value(), category(), lineEdit("Label"), timePresets(), m_form->findChild<QDateTimeEdit *>(),
+            value(), category(), lineEdit("Label"), timePresets(), m_form->findChild<DateTimeEdit *>(),
             note()};
         for (QWidget *field : fields)
             QTest::keyClick(field, Qt::Key_Enter);
@@ -216,8 +217,8 @@ private Q_SLOTS:
         press(Qt::Key_Return);
         QVERIFY(saved().recordedAt == withLocalOffset(m_clock.now()));
 
-        auto *time = m_form->findChild<QDateTimeEdit *>();
-        time->setDateTime(QDateTime(QDate(2025, 12, 31), QTime(23, 59), utcZone));
+        auto *time = m_form->findChild<DateTimeEdit *>();
+        time->setText(u"12/31/2025 11:59 PM"_s);
         m_clock.advance(1h);
         press(Qt::Key_Return);
         QCOMPARE(saved().recordedAt.toRfc3339(), QStringLiteral("2025-12-31T23:59:00Z"));
@@ -236,7 +237,7 @@ private Q_SLOTS:
                 QTest::keySequence(m_form.get(), QKeySequence::mnemonic(caption->text()));
         }
         type("y");
-        QVERIFY(m_form->findChild<QDateTimeEdit *>()->hasFocus());
+        QVERIFY(m_form->findChild<DateTimeEdit *>()->hasFocus());
         const Instant expected = std::chrono::floor<std::chrono::minutes>(m_clock.now()) - 24h;
         m_clock.advance(5min);
         press(Qt::Key_Return);
@@ -383,7 +384,7 @@ private Q_SLOTS:
     {
         m_form->setTracker(bloodPressure());
         type("120/80\t\tleft\tdizzy");
-        m_form->findChild<QDateTimeEdit *>()->setDate(QDate(2025, 12, 31));
+        m_form->findChild<DateTimeEdit *>()->setDate(QDate(2025, 12, 31));
         m_form->setTracker({});
         QCOMPARE(value()->text() + lineEdit("Label")->text() + note()->text(), QString());
         QVERIFY(timePresets()->isVisible());
@@ -424,14 +425,35 @@ private Q_SLOTS:
             QCOMPARE(edit->visibleRegion().boundingRect(), edit->rect());
     }
 
-    void acceptsMaximumTimeInAnyZone() // The maximum also determines the field's width.
+    void acceptsMaximumTimeInAnyZone()
     {
         qputenv("TZ", "Asia/Seoul");
-        const TimestampEdit time(m_clock);
+        type("1\t\t\t12/31/9999 11:59 PM\r");
         qputenv("TZ", "UTC");
-        auto *edit = time.findChild<QDateTimeEdit *>();
-        edit->setDateTime(QDateTime(QDate(9999, 12, 31), QTime(23, 59), utcZone));
-        QCOMPARE(edit->time(), QTime(23, 59));
+        QCOMPARE(saved().recordedAt.toRfc3339(), u"9999-12-31T23:59:00+09:00"_s);
+    }
+
+    void invalidTimeIsReportedAndKept()
+    {
+        type("1\t\t\t2/30/2026\t");
+        m_form->setTracker(bloodPressure());
+        m_form->setTracker({});
+        QTest::keyClick(note(), Qt::Key_Return);
+        QCOMPARE(m_saved->size(), 0);
+        VERIFY_CONTAINS(error()->text(), "2/30/2026");
+        QVERIFY(m_form->findChild<DateTimeEdit *>()->hasFocus());
+    }
+
+    void calendarChangesOnlyDay()
+    {
+        type("1\t\t\t3/5/2025 7:15 PM");
+        press(Qt::Key_Down);
+        QWidget *days = m_form->findChild<QCalendarWidget *>()->focusWidget();
+        QTest::keyClick(days, Qt::Key_Left);
+        QTest::keyClick(days, Qt::Key_Return);
+        QCOMPARE(m_saved->size(), 0);
+        QTest::keyClick(note(), Qt::Key_Return);
+        QCOMPARE(saved().recordedAt.toRfc3339(), u"2025-03-04T19:15:00Z"_s);
     }
 
     void offersBothValuesForAmbiguousNumber_data()

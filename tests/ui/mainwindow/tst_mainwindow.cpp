@@ -184,22 +184,31 @@ private Q_SLOTS:
         QCOMPARE(texts.removeDuplicates(), 0);
     }
 
-    void lineEditUndoTakesPrecedence()
+    void textUndoNeverChangesEntries()
     {
-        QSignalSpy undoSpy(&window(), &MainWindow::undoRequested);
+        const QSignalSpy undoSpy(&window(), &MainWindow::undoRequested);
+        const QSignalSpy redoSpy(&window(), &MainWindow::redoRequested);
         ViewState viewState = WindowFixture::signedInState();
-        viewState.undo.undo = MutationKind::Add;
+        viewState.undo = {MutationKind::Add, MutationKind::Delete};
         window().setViewState(viewState);
-        QTest::keyClicks(&valueEdit(), QStringLiteral("7"));
+        QTest::keyClicks(&valueEdit(), QStringLiteral("45"));
         QTest::keyClick(&valueEdit(), Qt::Key_Z, Qt::ControlModifier);
         QCOMPARE(valueEdit().text(), QString());
-        QCOMPARE(undoSpy.size(), 0);
-        QTest::keyClicks(&valueEdit(), QStringLiteral("7"));
-        window().entryAdded(RecordId(QUuid::createUuid()));
-        QTest::keyClick(&valueEdit(), Qt::Key_Z,
-                        Qt::ControlModifier); // Undoes the saved entry, not the typing.
-        QCOMPARE(valueEdit().text(), QString());
-        QCOMPARE(undoSpy.size(), 1);
+
+        m_fixture->setTrackers({QStringLiteral("Weight")});
+        for (const auto page : {Destination::Page::AllEntries, Destination::Page::Overview}) {
+            window().showPage({page});
+            WAIT_VERIFY(!visibleChildren<QLineEdit>(window()).isEmpty());
+            for (QLineEdit *edit : visibleChildren<QLineEdit>(window())) {
+                edit->setFocus();
+                for (const QAction *action :
+                     {&m_fixture->action("redoAction"), &m_fixture->action("undoAction")}) {
+                    QTest::keySequence(window().focusWidget(), action->shortcut());
+                    QTest::keySequence(window().focusWidget(), action->shortcut());
+                }
+                QVERIFY2(undoSpy.isEmpty() && redoSpy.isEmpty(), qPrintable(edit->objectName()));
+            }
+        }
     }
 
     void backgroundChangesKeepInputAndSelection()

@@ -4,8 +4,9 @@
 #include "tests/ui/windowfixture.h"
 
 #include <QComboBox>
-#include <QDateEdit>
+#include <QLineEdit>
 #include <QMenu>
+#include <QSignalSpy>
 
 namespace daybook::tst_periodselector {
 
@@ -64,9 +65,17 @@ private Q_SLOTS:
         setLength(selector, PeriodSelector::Month);
         setLength(selector, PeriodSelector::Custom);
         QCOMPARE(selector.period(), (Period{{{2026, 1, 1}, {2026, 1, 31}}}));
-        childNamed<QDateEdit>(selector, "toDateEdit")->setDate({2025, 6, 1});
+        const auto enter = [&selector](const char *name, const char *text) {
+            auto *edit = childNamed<QLineEdit>(selector, name);
+            edit->selectAll();
+            QTest::keyClicks(edit, QString::fromLatin1(text) + u'\r');
+        };
+        enter("toDateEdit", "2025-06-01");
         QCOMPARE(selector.period(), (Period{{{2025, 6, 1}, {2025, 6, 1}}}));
-        childNamed<QDateEdit>(selector, "fromDateEdit")->setDate({2025, 5, 3});
+        enter("fromDateEdit", "2025-05-03");
+        const QSignalSpy errors(&selector, &PeriodSelector::inputErrorChanged);
+        enter("fromDateEdit", "2025-04-31");
+        QVERIFY(errors.last().first().toString().contains(u"2025-04-31"));
         QCOMPARE(selector.period(), (Period{{{2025, 5, 3}, {2025, 6, 1}}}));
     }
 

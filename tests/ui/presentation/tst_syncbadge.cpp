@@ -50,7 +50,7 @@ double luminance(const QColor &color)
 /// Returns the WCAG 2 contrast ratio. Graphics require at least 3.
 double contrast(const QColor &a, const QColor &b)
 {
-    const auto [darker, lighter] = std::minmax(luminance(a), luminance(b));
+    const auto [darker, lighter] = std::minmax({luminance(a), luminance(b)});
     return (lighter + 0.05) / (darker + 0.05);
 }
 

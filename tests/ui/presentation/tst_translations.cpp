@@ -1,5 +1,7 @@
+#include "models/statistics/figuretext.h"
 #include "tests/support/testing.h"
 #include "ui/presentation/translations.h"
+#include "ui/report/report.h"
 
 #include <QDialogButtonBox>
 #include <QDir>
@@ -148,14 +150,51 @@ private Q_SLOTS:
         QVERIFY(english != message.translation);
         applyLanguage(QStringLiteral("ko"));
         QCOMPARE(text(), message.translation);
-        QCOMPARE(QLocale().dayName(1), QStringLiteral("월요일"));
         const QDialogButtonBox buttons(QDialogButtonBox::Save | QDialogButtonBox::Cancel);
         QCOMPARE(buttons.button(QDialogButtonBox::Save)->text(), QStringLiteral("저장"));
         QCOMPARE(buttons.button(QDialogButtonBox::Cancel)->text(), QStringLiteral("취소"));
 
         applyLanguage(QStringLiteral("en"));
         QCOMPARE(text(), english);
-        QCOMPARE(QLocale().dayName(1), QStringLiteral("Monday"));
+    }
+
+    void periodsFollowRegionInEveryLanguage_data()
+    {
+        QTest::addColumn<QString>("week");
+        QTest::addColumn<QString>("month");
+        QTest::newRow("en_US") << "Dec 21 – Dec 27, 2026"
+                               << "December 2026";
+        QTest::newRow("en_GB") << "21 Dec – 27 Dec 2026"
+                               << "December 2026";
+        QTest::newRow("de_DE") << "21. Dez. – 27. Dez. 2026"
+                               << "Dezember 2026";
+        QTest::newRow("fr_FR") << "21 déc. – 27 déc. 2026"
+                               << "décembre 2026";
+        QTest::newRow("ko_KR") << "2026년 12월 21일 – 12월 27일"
+                               << "2026년 12월";
+        QTest::newRow("pl_PL") << "21 gru – 27 gru 2026"
+                               << "grudzień 2026";
+    }
+
+    void periodsFollowRegionInEveryLanguage()
+    {
+        const QLocale region(QString::fromLatin1(QTest::currentDataTag()));
+        for (const QString &language : availableLanguages()) {
+            applyLanguage(language);
+            QTEST(periodText({{{2026, 12, 21}, {2026, 12, 27}}}, region), "week");
+            QTEST(periodText(Calendar().period(PeriodUnit::Month, {2026, 12, 1}), region), "month");
+        }
+    }
+
+    void paperSizeFollowsSystem()
+    {
+        qunsetenv("LC_ALL");
+        qunsetenv("LC_PAPER");
+        qputenv("LANG", "en_US.UTF-8");
+        QCOMPARE(defaultPaperSize(), PaperSize::Letter);
+        qputenv("LC_PAPER", "de_DE.UTF-8");
+        QCOMPARE(defaultPaperSize(), PaperSize::A4);
+        qputenv("LC_ALL", "C.UTF-8");
     }
 
     /// The user may not be able to read the current language.

@@ -64,6 +64,15 @@ private Q_SLOTS:
         QVERIFY(unwrap(m_accounts->pendingRemovals()).isEmpty());
     }
 
+    void temporaryErrorKeepsSnapshot()
+    {
+        m_fixture->add(1);
+        takeSnapshot();
+        const auto fail = [](Connection &) -> Result<void> { return Error{ErrorKind::DiskFull, {}}; };
+        QVERIFY(!eraseFromSnapshots(m_fixture->path, m_fixture->schema, fail));
+        QCOMPARE(listSnapshots(m_fixture->path).size(), 1);
+    }
+
     void erasesReplacedAccountAfterTransfer()
     {
         const RecordId id = unwrap(m_fixture->store->addEntry(fieldsWith(1, u"secret"_s)));

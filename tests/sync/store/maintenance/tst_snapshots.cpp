@@ -1,3 +1,4 @@
+#include "sync/store/maintenance/lostrecords.h"
 #include "sync/store/maintenance/secureerase.h"
 #include "sync/store/maintenance/snapshots.h"
 #include "tests/support/files.h"
@@ -22,6 +23,7 @@ private Q_SLOTS:
 
     void keepsOneSnapshotForEachRecentDay()
     {
+        m_fixture->add(1);
         for (int day = 0; day <= maxSnapshotsPerReason; ++day)
             unwrap(createOnDay(day));
         QVERIFY(!isDailySnapshotDue(m_fixture->path, m_fixture->clock.now() + days(maxSnapshotsPerReason)));
@@ -31,11 +33,67 @@ private Q_SLOTS:
             QVERIFY(!(QFile::permissions(path) & (QFile::ReadGroup | QFile::ReadOther)));
 
         unwrap(createOnDay(maxSnapshotsPerReason + 30));
-        QCOMPARE(snapshots().size(), 2);
+        QCOMPARE(snapshots().size(), maxSnapshotsPerReason);
+    }
+
+    void rotatesSnapshotsOfVersion1()
+    {
+        m_fixture->add(1);
+        unwrap(createOnDay(0));
+        const QString path = snapshotFolder(m_fixture->path) + "/2099-01-01T120000Z-daily.daybook"_L1;
+        QVERIFY(QFile::rename(snapshots().first().path, path));
+        createOnDays(1, 6);
+        QCOMPARE(snapshots().last().path, path);
+        unwrap(createOnDay(7));
+        QVERIFY(!QFile::exists(path));
+    }
+
+    void migrationSnapshotExpiresOnlyAfterDailySnapshots()
+    {
+        m_fixture->add(1);
+        unwrap(createMigrationSnapshot(*m_fixture->connection, m_fixture->path, m_fixture->clock.now()));
+        createOnDays(101, 106);
+        QVERIFY(snapshots().last().reason == Snapshot::Reason::Migration);
+        unwrap(createOnDay(107));
+        QVERIFY(snapshots().last().reason == Snapshot::Reason::Daily);
+    }
+
+    void damagedSnapshotDoesNotDisplaceGoodSnapshot()
+    {
+        const RecordId id = m_fixture->add(1);
+        createOnDays(0, 1);
+        const QList<Snapshot> before = snapshots();
+        QVERIFY(QFile::resize(before.first().path, QFileInfo(before.first().path).size() - 1));
+        lose(id);
+        createOnDays(2, 10);
+        QCOMPARE(snapshots().size(), maxSnapshotsPerReason + 2);
+    }
+
+    void restoresOnlyLostUnsyncedRecordsOfAccount()
+    {
+        StoreFixture &f = *m_fixture;
+        const RecordId synced = f.addSynced(1);
+        const RecordId edited = f.add(2);
+        const RecordId lost = f.add(3);
+        // A deletion that the user has undone does not explain why the record is missing.
+        unwrap(execute(*f.connection, u"INSERT INTO record_tombstones VALUES (?, ?, 0, 0)"_s, f.account.id,
+                       lost));
+        unwrap(createOnDay(0));
+        unwrap(f.edit(edited, fieldsWith(20)));
+        lose(synced);
+        lose(lost);
+        unwrap(offerLostRecords(*f.connection));
+        QVERIFY(unwrap(findLostRecords(f.path, f.schema, f.signIn(u"a-2"_s))).isEmpty());
+        QCOMPARE(unwrap(restoreLostRecords(f.path, f.schema, f.signIn(u"a-1"_s), f.clock, f.random,
+                                           [](double) { return true; })),
+                 1);
+        QVERIFY(unwrap(f.store->entry(lost)).fields == fieldsWith(3));
+        QVERIFY(unwrap(f.store->entry(edited)).fields == fieldsWith(20));
     }
 
     void failureKeepsSnapshotsAndLeavesNoPartialFile()
     {
+        m_fixture->add(1);
         unwrap(createOnDay(0));
         const QDir folder(snapshotFolder(m_fixture->path));
         QVERIFY(overwriteFile(folder.filePath(u"killed.part-123456"_s), "partial"));
@@ -86,6 +144,17 @@ private:
     Result<void> createOnDay(int day) const
     {
         return createDailySnapshot(m_fixture->path, m_fixture->schema, m_fixture->clock.now() + days(day));
+    }
+    void createOnDays(int first, int last) const
+    {
+        for (int day = first; day <= last; ++day)
+            unwrap(createOnDay(day));
+    }
+    void lose(const RecordId &id) const
+    {
+        unwrap(execute(*m_fixture->connection, u"DELETE FROM entries WHERE local_id = ?"_s, id));
+        unwrap(execute(*m_fixture->connection, u"DELETE FROM offline_operations WHERE local_entity_id = ?"_s,
+                       id));
     }
     QList<Snapshot> snapshots() const { return listSnapshots(m_fixture->path); }
 

@@ -1,0 +1,89 @@
+#include "sync/store/maintenance/lostrecords.h"
+
+#include "sync/core/logging.h"
+#include "sync/sql/statement.h"
+#include "sync/store/database.h"
+#include "sync/store/maintenance/recordinventory.h"
+#include "sync/store/maintenance/snapshots.h"
+
+#include <QLockFile>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// The `meta` key of the offer. Its value is a JSON array of the accounts for which the offer is closed.
+constexpr QLatin1StringView lostRecordsOfferKey("lost_records_offer");
+
+} // namespace
+
+qint64 lostRecordCount(const QList<LostRecords> &lost)
+{
+    qint64 count = 0;
+    for (const LostRecords &records : lost)
+        count += records.ids.size();
+    return count;
+}
+
+Result<void> offerLostRecords(Connection &connection)
+{
+    return execute(connection, u"INSERT OR REPLACE INTO meta VALUES (?, '[]')"_s, lostRecordsOfferKey);
+}
+
+Result<QList<LostRecords>> findLostRecords(const QString &databasePath, const Schema &schema,
+                                           const Account &account)
+{
+    TRY_ASSIGN(const auto connection, openDatabase(databasePath, schema));
+    TRY_ASSIGN(
+        const auto offer,
+        selectFirst(
+            *connection,
+            u"SELECT 1 FROM meta WHERE key = ? AND ? NOT IN (SELECT atom FROM json_each(meta.value))"_s,
+            readNumber, lostRecordsOfferKey, account.id));
+    QList<LostRecords> lost;
+    if (!offer)
+        return lost;
+    TRY_ASSIGN(const auto lock, lockSnapshots(databasePath, std::chrono::minutes(1)));
+    TRY_ASSIGN(RecordInventory later, RecordInventory::ofDatabase(*connection));
+    bool isComplete = true;
+    for (const Snapshot &snapshot : listSnapshots(databasePath)) {
+        const auto inventory = RecordInventory::ofCopy(*connection, snapshot.path);
+        if (!inventory) {
+            qCInfo(lcStore) << "cannot read" << snapshot.path << inventory.error().detail;
+            isComplete = false; // The error may be temporary.
+            continue;
+        }
+        if (const auto ids = later.lostUnsyncedRecords(*inventory, account.serverAccountId); !ids.isEmpty())
+            lost.append({snapshot, ids});
+        later.unite(*inventory);
+    }
+    if (lost.isEmpty() && isComplete)
+        TRY(closeLostRecordsOffer(databasePath, schema, account.id));
+    return lost;
+}
+
+Result<qint64> restoreLostRecords(const QString &databasePath, const Schema &schema, const Account &account,
+                                  Clock &clock, Random &random, const BackupProgress &shouldContinue)
+{
+    TRY_ASSIGN(const auto lost, findLostRecords(databasePath, schema, account));
+    qint64 count = 0;
+    for (const LostRecords &records : lost) {
+        const RestoreRequest request{
+            .path = records.snapshot.path, .isPreview = false, .onlyIds = records.ids};
+        TRY_ASSIGN(const RestoreReport report,
+                   restoreBackup(databasePath, schema, account.id, request, clock, random, shouldContinue));
+        count += report.added;
+    }
+    return count;
+}
+
+Result<void> closeLostRecordsOffer(const QString &databasePath, const Schema &schema, AccountId account)
+{
+    TRY_ASSIGN(const auto connection, openDatabase(databasePath, schema));
+    return execute(*connection, u"UPDATE meta SET value = json_insert(value, '$[#]', ?) WHERE key = ?"_s,
+                   account, lostRecordsOfferKey);
+}
+
+} // namespace daybook

@@ -1,0 +1,35 @@
+#pragma once
+
+#include "sync/store/maintenance/backup.h"
+
+/// \file
+/// Offers the records that a recovered database lacks and that a snapshot contains. The offer is stored in
+/// the database, and applies to each account until its records are restored or its user declines. The
+/// functions block.
+
+namespace daybook {
+
+/// The lost records whose last state is in one snapshot.
+struct LostRecords
+{
+    Snapshot snapshot;
+    QSet<RecordId> ids;
+};
+
+/// Returns the total number of records in \p lost.
+qint64 lostRecordCount(const QList<LostRecords> &lost);
+
+/// Opens the offer for all accounts of the recovered database of \p connection.
+Result<void> offerLostRecords(Connection &connection);
+/// Returns the lost records of \p account, newest snapshot first, or an empty list if the offer is closed.
+///
+/// Skips damaged snapshots. Omits deleted records, and synced records, which the next sync downloads again.
+Result<QList<LostRecords>> findLostRecords(const QString &databasePath, const Schema &schema,
+                                           const Account &account);
+/// Restores the result of findLostRecords() like restoreBackup(), and returns the number of added records.
+Result<qint64> restoreLostRecords(const QString &databasePath, const Schema &schema, const Account &account,
+                                  Clock &clock, Random &random, const BackupProgress &shouldContinue);
+/// Closes the offer for \p account. The snapshots that contain the lost records are kept.
+Result<void> closeLostRecordsOffer(const QString &databasePath, const Schema &schema, AccountId account);
+
+} // namespace daybook

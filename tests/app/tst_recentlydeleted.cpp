@@ -1,0 +1,115 @@
+#include "tests/app/applicationhelpers.h"
+#include "tests/app/keyboarddriver.h"
+#include "tests/integration/systemfixture.h"
+#include "ui/entries/recentlydeleteddialog.h"
+#include "ui/widgets/inlinemessage.h"
+
+#include <QComboBox>
+
+namespace daybook::tst_recentlydeleted {
+
+using namespace Qt::StringLiterals;
+
+class TestRecentlyDeleted : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init()
+    {
+        m_folder = std::make_unique<QTemporaryDir>();
+        qputenv("XDG_CONFIG_HOME", m_folder->path().toUtf8());
+        qunsetenv("DBUS_SESSION_BUS_ADDRESS");
+        restart();
+        driver().addEntry(u"71"_s, u"Weight"_s, u"first"_s);
+    }
+
+    void cleanup() { m_application.reset(); }
+
+    void undoNamesEntryAndOffersRedo()
+    {
+        const auto *message = childNamed<InlineMessage>(m_application->window(), "windowMessage");
+        driver().trigger("undoAction");
+        QVERIFY(storedNotes(*m_application).isEmpty());
+        QVERIFY(message->text().contains(u"Weight") && message->text().contains(u"71"));
+        QCOMPARE(visibleChildren<QPushButton>(*message).size(), 1);
+        visibleChildren<QPushButton>(*message).constFirst()->click();
+        QCOMPARE(storedNotes(*m_application), QStringList{u"first"_s});
+        QVERIFY(message->text().contains(u"71"));
+        QVERIFY(visibleChildren<QPushButton>(*message).isEmpty());
+    }
+
+    void restoresUndoneEntryAfterRestart()
+    {
+        const auto original = store().entries({}, {}, 10).value();
+        driver().addEntry(u"45"_s, u"Expenses"_s);
+        driver().trigger("undoAction");
+        driver().trigger("undoAction");
+        restart();
+        driver().trigger("recentlyDeletedAction");
+        WAIT_COMPARE(rowCount(), 2);
+        const KeyboardDriver keyboard(m_application->window());
+        keyboard.press(Qt::Key_Return);
+        WAIT_COMPARE(rowCount(), 1);
+        keyboard.press(Qt::Key_Return);
+        QCOMPARE(store().entries({}, {}, 10).value(), original);
+    }
+
+    void restoresLargeTrackerAsOneUndoStep()
+    {
+        EntryFields fields = store().entries({}, {}, 1).value().constFirst().fields;
+        driver().trigger("undoAction");
+        fields.category = u"Steps"_s;
+        constexpr qsizetype count = BulkEditJob::maxSynchronousEntries + 1;
+        for (qsizetype i = 0; i < count; ++i)
+            QVERIFY(store().addEntry(fields));
+        QVERIFY(store().deleteTracker(store().trackers()->forCategory(fields.category)));
+
+        driver().trigger("recentlyDeletedAction");
+        WAIT_COMPARE(rowCount(), count + 1);
+        QTest::keyClicks(dialog()->findChild<QComboBox *>(), fields.category);
+        QCOMPARE(rowCount(), count);
+        WindowDriver::click(*dialog(), "selectAllButton");
+        WindowDriver::click(*dialog(), "restoreButton");
+        WAIT_COMPARE(rowCount(), 1);
+        QCOMPARE(store().entryIds()->size(), count);
+        QVERIFY(store().undo());
+        QVERIFY(store().entryIds()->isEmpty());
+    }
+
+    void closesWhenAccountChanges()
+    {
+        const SystemFixture system;
+        QVERIFY(system.isReady());
+        QCOMPARE(system.client.runCli({u"delete"_s, system.addEntry(u"1"_s)}).exitCode, 0);
+        m_application = std::make_unique<Application>(ProfilePaths(system.client.dataFolder()));
+        QVERIFY(m_application->start());
+        driver().trigger("recentlyDeletedAction");
+        WAIT_COMPARE(rowCount(), 1);
+        driver().signOut();
+        QVERIFY(!dialog());
+        m_application.reset();
+    }
+
+private:
+    void restart()
+    {
+        m_application.reset();
+        m_application = std::make_unique<Application>(ProfilePaths(m_folder->filePath(u"data"_s)));
+        QVERIFY(m_application->start());
+    }
+
+    WindowDriver driver() const { return WindowDriver(*m_application); }
+    EntryStore &store() const { return m_application->sessions().session()->store(); }
+    RecentlyDeletedDialog *dialog() const { return driver().dialog<RecentlyDeletedDialog>(); }
+    qsizetype rowCount() const { return dialog()->findChild<QTreeView *>()->model()->rowCount(); }
+
+    std::unique_ptr<QTemporaryDir> m_folder;
+    std::unique_ptr<Application> m_application;
+};
+
+DAYBOOK_TEST(TestRecentlyDeleted)
+
+} // namespace daybook::tst_recentlydeleted
+
+#include "tst_recentlydeleted.moc"

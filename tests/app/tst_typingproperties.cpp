@@ -1,0 +1,298 @@
+#include "models/items/datetimeformat.h"
+#include "models/tracker/valuetext.h"
+#include "tests/app/keyboarddriver.h"
+#include "tests/app/windowdriver.h"
+#include "tests/support/testtrackers.h"
+#include "ui/editor/timestampedit.h"
+#include "ui/pages/periodselector.h"
+#include "ui/presentation/translations.h"
+#include "ui/report/reportdialog.h"
+
+#include <QComboBox>
+#include <QTemporaryDir>
+
+#include <rapidcheck.h>
+
+namespace daybook::tst_typingproperties {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Returns a number from 0 to \p count - 1.
+int pick(int count) { return *rc::gen::noShrink(rc::gen::resize(100, rc::gen::inRange(0, count))); }
+
+QDate pickDate() { return QDate(1970, 1, 1).addDays(pick(98 * 365)); }
+QTime pickTime() { return QTime(0, 0).addSecs(pick(24 * 60) * 60); }
+
+Decimal pickValue(const TrackerField &field)
+{
+    if (field.isDuration)
+        return *Decimal::fromThousandths((pick(6000) * 1000 + 30) / 60);
+    const qint64 factor = QList{1, -1, 10, 1000, 999'999'999}.at(pick(5));
+    return *Decimal::fromThousandths(pick(1'000'000) * factor);
+}
+
+/// Formats \p day as an input, the sidebar, the entry table or a tooltip does.
+QString displayed(QDate day)
+{
+    const QLocale locale;
+    return QStringList{locale.toString(day, dateFormat(locale)), locale.toString(day, QLocale::ShortFormat),
+                       dayText(day, QDate::currentDate(), locale), locale.toString(day, QLocale::LongFormat)}
+        .at(pick(4));
+}
+
+QString displayed(QTime time) { return QLocale().toString(time, timeFormat(QLocale())); }
+
+} // namespace
+
+/// Displays random values, types these texts key by key, and expects the same values in the database.
+class TestTypingProperties : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase_data()
+    {
+        QTest::addColumn<QLocale>("locale");
+        for (const char *name : {"en_US", "en_GB", "de_DE", "de_CH", "fr_FR", "ko_KR"})
+            QTest::newRow(name) << QLocale(QString::fromLatin1(name));
+    }
+
+    void initTestCase()
+    {
+        // In this zone it is about noon, so the date cannot change during a test.
+        qputenv(
+            "TZ",
+            QString::asprintf("Etc/GMT%+d", QDateTime::currentDateTimeUtc().time().hour() - 12).toLatin1());
+        qunsetenv("DBUS_SESSION_BUS_ADDRESS"); // Disables the keychain.
+        m_tracker.addField({.key = {}, .name = u"Duration"_s, .isDuration = true});
+        m_tracker.addField({.key = {}, .name = u"Price"_s, .decimals = 2});
+        m_tracker.defaultValue = testtrackers::number("1");
+        m_tracker.reminder = Reminder{QTime(20, 0)};
+    }
+
+    void init()
+    {
+        QFETCH_GLOBAL(QLocale, locale);
+        QLocale::setDefault(locale);
+        m_folder.emplace();
+        qputenv("XDG_CONFIG_HOME", m_folder->path().toUtf8());
+        m_application.emplace(ProfilePaths(m_folder->filePath(u"data"_s)));
+        QVERIFY(m_application->start());
+        QVERIFY(store().saveTracker(m_tracker));
+        WAIT_VERIFY(window().findChild<QWidget *>(u"cardInput"_s));
+        window().showTracker(m_tracker.key);
+    }
+
+    void cleanup() { m_application.reset(); }
+
+    void formSavesTypedValuesAndTime()
+    {
+        QVERIFY(rc::check([this] {
+            const EntryFields expected = typeValues("quickEntryValue");
+            const QDateTime time(pickDate(), pickTime());
+            focus("quickEntryTime");
+            if (pick(2) == 0)
+                keyboard().press(Qt::Key_End); // Other Day
+            type(QLocale().toString(time, dateTimeFormat(QLocale())));
+            const EntryFields stored = submitEntry().fields;
+            RC_ASSERT((stored.value == expected.value && stored.values == expected.values));
+            RC_ASSERT(stored.recordedAt.wallClock() == time);
+        }));
+    }
+
+    void formCombinesPresetWithTypedPart()
+    {
+        QVERIFY(rc::check([this] {
+            const QTime time = pickTime();
+            const int daysAgo = pick(2);
+            choosePreset(1 + daysAgo);
+            type(displayed(time));
+            RC_ASSERT(submitEntry().fields.recordedAt.wallClock() ==
+                      QDateTime(QDate::currentDate().addDays(-daysAgo), time));
+
+            const QDate day = pickDate();
+            choosePreset(3);
+            type(displayed(day));
+            RC_ASSERT(submitEntry().fields.recordedAt.wallClock().date() == day);
+        }));
+    }
+
+    void cardSavesTypedValues()
+    {
+        window().showPage({});
+        QVERIFY(rc::check([this] {
+            const EntryFields expected = typeValues("cardInput");
+            const EntryFields stored = submitEntry().fields;
+            RC_ASSERT((stored.value == expected.value && stored.values == expected.values));
+        }));
+    }
+
+    void editorSavesTypedValuesAndTime()
+    {
+        driver().showAllEntries();
+        driver().addEntry(u"1"_s, m_tracker.name);
+        const RecordId id = store().entryIds()->first();
+        QVERIFY(rc::check([&] {
+            driver().selectEntry(id);
+            driver().trigger("editAction");
+            EntryFields expected = typeValues("editorValue");
+            expected.category = m_tracker.key;
+            const QDateTime time(pickDate(), pickTime());
+            expected.recordedAt = withLocalOffset(fromEpochMilliseconds(time.toMSecsSinceEpoch()));
+            // A time without an offset would keep the offset that the previous iteration has stored.
+            if (pick(2) == 0 || !hasLocalOffset(store().entry(id)->fields.recordedAt))
+                expected.recordedAt.utcOffset = std::chrono::minutes(pick(20) * 60 - 570);
+            driver().dialog<EntryEditDialog>()->findChild<TimestampEdit *>()->setFocus(Qt::TabFocusReason);
+            type(dateTimeText(expected.recordedAt, QLocale()));
+            submitDialog();
+            RC_ASSERT(store().entry(id)->fields == expected);
+        }));
+    }
+
+    void trackerEditorSavesTypedNumbersAndTime()
+    {
+        QVERIFY(rc::check([this] {
+            const TrackerField field = m_tracker.fields.constFirst();
+            QList values{pickValue(field), pickValue(field), pickValue(field)};
+            std::ranges::sort(values);
+            const QTime time = pickTime();
+            driver().trigger("editTrackerAction");
+            typeInto("minimumEdit", formatValue(field, values[0]));
+            typeInto("defaultValueEdit", formatValue(field, values[1]));
+            typeInto("maximumEdit", formatValue(field, values[2]));
+            typeInto("reminderTimeEdit", displayed(time));
+            submitDialog();
+            const Tracker stored = store().trackers()->forCategory(m_tracker.key);
+            RC_ASSERT((stored.fields.first().minimum == values[0] && stored.defaultValue == values[1] &&
+                       stored.fields.first().maximum == values[2]));
+            RC_ASSERT(stored.reminder->time == time);
+        }));
+    }
+
+    void settingsSaveTypedDayStart()
+    {
+        QVERIFY(rc::check([this] {
+            const int hour = pick(24);
+            driver().trigger("settingsAction");
+            typeInto("dayStartComboBox", displayed(QTime(hour, 0)));
+            submitDialog();
+            RC_ASSERT(store().settings()->dayStartHour == hour);
+        }));
+    }
+
+    void periodSelectorUsesTypedDays()
+    {
+        childNamed<QComboBox>(window(), "periodCombo")->setCurrentIndex(PeriodSelector::Custom);
+        QVERIFY(rc::check([this] {
+            const DateRange range = typeRange("fromDateEdit", "toDateEdit");
+            keyboard().press(Qt::Key_Return);
+            RC_ASSERT(window().findChild<PeriodSelector *>()->period().range == range);
+        }));
+    }
+
+    void reportUsesTypedDays()
+    {
+        driver().trigger("reportAction");
+        QVERIFY(rc::check([this] {
+            const DateRange range = typeRange("reportFrom", "reportTo");
+            RC_ASSERT(driver().dialog<ReportDialog>()->request().range == range);
+        }));
+    }
+
+    void languageKeepsRegionalFormats()
+    {
+        QFETCH_GLOBAL(QLocale, locale);
+        for (const QString &language : {u"ko"_s, u"en"_s}) {
+            applyLanguage(language);
+            QCOMPARE(QLocale(), locale);
+        }
+    }
+
+private:
+    MainWindow &window() { return m_application->window(); }
+    EntryStore &store() { return m_application->sessions().session()->store(); }
+    WindowDriver driver() { return WindowDriver(*m_application); }
+    KeyboardDriver keyboard() { return KeyboardDriver(window()); }
+
+    /// Enters the input \p name as Tab would.
+    void focus(const char *name)
+    {
+        QWidget *previous = keyboard().focusWidget();
+        previous->clearFocus();
+        childNamed<QWidget>(*previous->window(), name)->setFocus(Qt::TabFocusReason);
+    }
+
+    void type(const QString &text)
+    {
+        RC_LOG() << text.toStdString() << '\n';
+        // Keyboards have no key for the narrow space before AM and PM.
+        keyboard().type(pick(2) == 0 ? text : text.simplified());
+    }
+
+    void typeInto(const char *name, const QString &text)
+    {
+        focus(name);
+        type(text);
+    }
+
+    EntryFields typeValues(const char *name)
+    {
+        EntryFields fields{};
+        QStringList texts;
+        for (const TrackerField &field : std::as_const(m_tracker.fields)) {
+            const Decimal value = pickValue(field);
+            m_tracker.setValue(fields, field.key, value);
+            texts += formatValue(field, value);
+        }
+        typeInto(name, texts.join(u'/'));
+        return fields;
+    }
+
+    DateRange typeRange(const char *fromName, const char *toName)
+    {
+        const auto [from, to] = std::minmax({pickDate(), pickDate()});
+        typeInto(fromName, displayed(from));
+        typeInto(toName, displayed(to));
+        return {from, to};
+    }
+
+    void choosePreset(int index)
+    {
+        focus("quickEntryTime");
+        keyboard().press(Qt::Key_Down);
+        QWidget *list = keyboard().focusWidget()->focusWidget();
+        for (int i = 0; i < index; ++i)
+            QTest::keyClick(list, Qt::Key_Down);
+        QTest::keyClick(list, Qt::Key_Return);
+    }
+
+    /// Presses Enter and returns the entry that this has stored.
+    Entry submitEntry()
+    {
+        const QList<RecordId> before = *store().entryIds();
+        keyboard().press(Qt::Key_Return);
+        QList<RecordId> added = *store().entryIds();
+        added.removeIf([&before](const RecordId &id) { return before.contains(id); });
+        RC_ASSERT(added.size() == 1);
+        return *store().entry(added.first());
+    }
+
+    void submitDialog()
+    {
+        keyboard().press(Qt::Key_Return);
+        RC_ASSERT(!driver().dialog<QDialog>());
+        WAIT_VERIFY(!window().findChild<QDialog *>());
+    }
+
+    Tracker m_tracker = testtrackers::simple("Trips", TrackerKind::Amount);
+    std::optional<QTemporaryDir> m_folder;
+    std::optional<Application> m_application;
+};
+
+DAYBOOK_TEST(TestTypingProperties)
+
+} // namespace daybook::tst_typingproperties
+
+#include "tst_typingproperties.moc"

@@ -1,0 +1,185 @@
+#include "tests/support/files.h"
+#include "tests/support/installation.h"
+#include "tests/support/sqlitefile.h"
+#include "tests/support/testing.h"
+
+#include <QDir>
+#include <QRegularExpression>
+#include <QTemporaryDir>
+
+#include <sqlite3.h>
+
+namespace daybook::tst_backupdurability {
+
+using namespace Qt::StringLiterals;
+
+/// Checks that a new copy of a database never costs an older copy. Observes the flushes with strace.
+class TestBackupDurability : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init()
+    {
+        m_folder.emplace();
+        m_client.emplace(m_folder->path());
+        m_serverDatabase = m_folder->filePath(u"server.sqlite"_s);
+    }
+
+    void flushesClientBackup()
+    {
+        QCOMPARE(traceCli({u"backup"_s, m_folder->filePath(u"b.daybook"_s)}), 0);
+        QCOMPARE(stepsOf(u"b.daybook"_s), durableSteps);
+    }
+
+    void flushesSnapshotBeforeRotation()
+    {
+        addSnapshots(7);
+        QCOMPARE(traceCli({u"snapshots"_s, u"--update"_s}), 0);
+        QCOMPARE(stepsOf(u"daily.daybook"_s), durableSteps + QStringList{u"remove other"_s});
+    }
+
+    void failedFlushKeepsAllSnapshots()
+    {
+        addSnapshots(7);
+        const QString folder = m_client->dataFolder() + "/daybook.sqlite.snapshots"_L1;
+        const QStringList before = QDir(folder).entryList();
+        QCOMPARE(traceCli({u"snapshots"_s, u"--update"_s}, {u"--inject=fsync,fdatasync:error=EIO"_s}), 1);
+        QCOMPARE(QDir(folder).entryList(), before);
+    }
+
+    void flushesRecoveredDatabase()
+    {
+        addSnapshots(1);
+        QCOMPARE(traceCli({u"rescue"_s}), 0);
+        QCOMPARE(stepsOf(u"daybook.sqlite"_s), durableSteps);
+    }
+
+    void flushesServerBackupAndRestore()
+    {
+        QVERIFY(createOlderServerDatabase());
+        const QString backup = m_folder->filePath(u"b.sqlite"_s);
+        QCOMPARE(traceServer({u"backup"_s, backup}), 0);
+        QCOMPARE(stepsOf(u"b.sqlite"_s), durableSteps);
+        QCOMPARE(traceServer({u"restore"_s, backup}), 0);
+        QCOMPARE(stepsOf(u"server.sqlite"_s), durableSteps);
+    }
+
+    void serverUpgradeKeepsEarlierSnapshot()
+    {
+        const auto snapshots = [this] {
+            return QDir(m_folder->path()).entryInfoList({u"*.before-schema-*"_s});
+        };
+        QVERIFY(createOlderServerDatabase());
+        QCOMPARE(traceServer({u"restored"_s}), 0);
+        const QFileInfo snapshot = snapshots().value(0);
+        QCOMPARE(stepsOf(snapshot.fileName()), durableSteps);
+        const QByteArray contents = fileContents(snapshot.filePath());
+
+        QVERIFY(QFile::remove(m_serverDatabase) && createOlderServerDatabase());
+        QVERIFY(modifySqliteFile(m_serverDatabase, u"DELETE FROM entries"_s) > 0);
+        QCOMPARE(traceServer({u"restored"_s}), 0);
+        QCOMPARE(snapshots().size(), 2);
+        QCOMPARE(fileContents(snapshots().at(1).filePath()), contents);
+    }
+
+    void exampleServiceKeepsRecentAndLargerBackups()
+    {
+        QVERIFY(createOlderServerDatabase());
+        for (int number = 10; number < 50; ++number) {
+            QFile file(m_folder->filePath(u"daily-2000-%1.sqlite"_s.arg(number)));
+            QVERIFY(file.open(QIODevice::WriteOnly) && file.resize(number == 10 ? 10'000'000 : 1));
+            QVERIFY(file.setFileTime(QDate(2000, 1, 1).startOfDay(), QFile::FileModificationTime));
+        }
+        const QString unit = QString::fromUtf8(
+            fileContents(QFINDTESTDATA("../../resources/packaging/examples/daybook-backup.service")));
+        QString command = unit.section("ExecStart="_L1, 1);
+        command.replace("$$"_L1, "$"_L1).replace("%%"_L1, "%"_L1);
+        command.replace("--config /etc/daybook-server.conf"_L1,
+                        u"--database \"sqlite://%1\""_s.arg(m_serverDatabase));
+        command.prepend(u"cd \"%1\" && PATH=\"%2:$PATH\" "_s.arg(m_folder->path(), programFolder()));
+        QCOMPARE(QProcess::execute(u"sh"_s, {u"-c"_s, command}), 0);
+        const QStringList kept = QDir(m_folder->path()).entryList({u"daily-*.sqlite"_s});
+        QCOMPARE(kept.size(), 31);
+        QCOMPARE(kept.first(2), QStringList({u"daily-2000-10.sqlite"_s, u"daily-2000-21.sqlite"_s}));
+    }
+
+private:
+    void addSnapshots(int count)
+    {
+        for (int day = 0; day < count; ++day) {
+            m_client->setClockOffset(std::chrono::days(2 * (day - count)));
+            QCOMPARE(m_client->runCli({u"add"_s, u"1"_s}).exitCode, 0);
+        }
+    }
+
+    bool createOlderServerDatabase() const
+    {
+        const QByteArray dump = fileContents(QFINDTESTDATA("../sync/server/storage/version4/sqlite.sql"));
+        sqlite3 *database = nullptr;
+        const bool isCreated =
+            sqlite3_open(qUtf8Printable(m_serverDatabase), &database) == SQLITE_OK &&
+            sqlite3_exec(database, dump.constData(), nullptr, nullptr, nullptr) == SQLITE_OK;
+        sqlite3_close(database);
+        return isCreated;
+    }
+
+    int traceCli(const QStringList &arguments, QStringList straceOptions = {}) const
+    {
+        return trace(straceOptions << u"%1/daybook-cli"_s.arg(programFolder()) << arguments << u"--data"_s
+                                   << m_client->dataFolder());
+    }
+
+    int traceServer(const QStringList &arguments) const
+    {
+        return trace(QStringList{QStringLiteral(DAYBOOK_SERVER_PROGRAM)}
+                     << arguments << u"--database"_s << u"sqlite://%1"_s.arg(m_serverDatabase));
+    }
+
+    /// Runs \p command under strace and returns its exit code. LeakSanitizer does not work under ptrace.
+    int trace(const QStringList &command) const
+    {
+        const QStringList options{u"-fyqq"_s, u"--output=%1"_s.arg(m_folder->filePath(u"trace"_s)),
+                                  u"--env=LSAN_OPTIONS=detect_leaks=0"_s,
+                                  u"--trace=/^(p?write|f(data)?sync|rename|unlink)"_s};
+        return QProcess::execute(u"strace"_s, options + command);
+    }
+
+    /// Returns the traced steps, from the last write on, that created the file whose name ends in \p suffix.
+    QStringList stepsOf(const QString &suffix) const
+    {
+        const QString calls = QString::fromUtf8(fileContents(m_folder->filePath(u"trace"_s)));
+        const QRegularExpression renamePattern(u"rename.*\"(.*)\", .*\"(.*)/[^/\n]*%1\""_s.arg(suffix));
+        const QRegularExpressionMatch rename = renamePattern.match(calls);
+        const QString file = u"<%1>"_s.arg(rename.captured(1));
+        const QString folder = u"<%1>"_s.arg(rename.captured(2));
+        QStringList steps;
+        for (const QString &call : calls.split(u'\n')) {
+            const bool isFlush = call.contains("sync("_L1);
+            if (call.contains(file) && !isFlush)
+                steps.removeAll(u"flush file"_s);
+            else if (call.contains(file))
+                steps += u"flush file"_s;
+            else if (call.contains(renamePattern))
+                steps += u"rename"_s;
+            else if (isFlush && call.contains(folder) && steps.contains(u"rename"_s))
+                steps += u"flush folder"_s;
+            else if (call.contains("unlink"_L1) && call.contains(u"%1\""_s.arg(suffix)))
+                steps += u"remove other"_s;
+        }
+        steps.removeDuplicates();
+        return steps;
+    }
+
+    static inline const QStringList durableSteps{u"flush file"_s, u"rename"_s, u"flush folder"_s};
+
+    std::optional<QTemporaryDir> m_folder;
+    std::optional<Installation> m_client;
+    QString m_serverDatabase;
+};
+
+DAYBOOK_TEST(TestBackupDurability)
+
+} // namespace daybook::tst_backupdurability
+
+#include "tst_backupdurability.moc"

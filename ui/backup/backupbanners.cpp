@@ -1,0 +1,99 @@
+#include "ui/backup/backupbanners.h"
+
+#include "models/items/datetimeformat.h"
+#include "ui/backup/backupfolderedit.h"
+#include "ui/widgets/accessibility.h"
+#include "ui/widgets/banner.h"
+#include "ui/widgets/widgetutils.h"
+
+#include <QAction>
+#include <QDir>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QPushButton>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Fills \p banner with \p label and an empty row for buttons, and returns that row.
+QLayout *setupBackupBanner(Banner &banner, QLabel *label)
+{
+    auto *buttons = new QWidget;
+    auto *row = new QHBoxLayout(buttons);
+    row->setContentsMargins(0, 0, 0, 0);
+    banner.setContents("needs-attention"_L1, label, buttons);
+    return row;
+}
+
+QPushButton *addBackupButton(QLayout *row, const QString &name, const QString &text)
+{
+    auto *button = new QPushButton(text);
+    button->setObjectName(name);
+    row->addWidget(button);
+    return button;
+}
+
+void setBackupBannerVisible(Banner &banner, const QLabel &label, bool isVisible)
+{
+    if (isVisible && banner.isHidden())
+        announce(banner.parentWidget(), label.text());
+    banner.setVisible(isVisible);
+}
+
+} // namespace
+
+BackupBanners::BackupBanners(QAction *settingsAction, QWidget *area)
+    : QObject(area),
+      m_lostBanner(new Banner),
+      m_lostLabel(createWrappingLabel()),
+      m_failureBanner(new Banner),
+      m_failureLabel(createWrappingLabel()),
+      m_offBanner(new Banner),
+      m_offLabel(createWrappingLabel())
+{
+    QLayout *row = setupBackupBanner(*m_lostBanner, m_lostLabel);
+    connect(addBackupButton(row, u"restoreLostButton"_s, tr("Restore")), &QPushButton::clicked, this,
+            &BackupBanners::restoreRequested);
+    connect(addBackupButton(row, u"declineLostButton"_s, tr("Dismiss")), &QPushButton::clicked, this,
+            &BackupBanners::restoreDeclined);
+    row = setupBackupBanner(*m_failureBanner, m_failureLabel);
+    connect(addBackupButton(row, u"retryBackupButton"_s, tr("Try Again")), &QPushButton::clicked, this,
+            &BackupBanners::retryRequested);
+    connect(addBackupButton(row, u"backupSettingsButton"_s, tr("Settings…")), &QPushButton::clicked,
+            settingsAction, &QAction::trigger);
+    m_offLabel->setText(tr("The automatic backup is off for this account. You can turn it on in Settings."));
+    row = setupBackupBanner(*m_offBanner, m_offLabel);
+    connect(addBackupButton(row, u"setUpBackupButton"_s, tr("Settings…")), &QPushButton::clicked,
+            settingsAction, &QAction::trigger);
+    connect(addBackupButton(row, u"declineBackupButton"_s, tr("Dismiss")), &QPushButton::clicked, this,
+            &BackupBanners::backupDeclined);
+    for (Banner *banner : {m_lostBanner, m_failureBanner, m_offBanner})
+        area->layout()->addWidget(banner);
+}
+
+void BackupBanners::setLostRecords(qint64 count, Instant snapshotTime)
+{
+    if (count > 0) {
+        const QLocale locale;
+        m_lostLabel->setText(
+            tr("%Ln lost record(s) can be restored from the snapshot of %1. Your current entries are kept.",
+               nullptr, static_cast<int>(count))
+                .arg(locale.toString(toUtcDateTime(snapshotTime).toLocalTime(), dateTimeFormat(locale))));
+    }
+    setBackupBannerVisible(*m_lostBanner, *m_lostLabel, count > 0);
+}
+
+void BackupBanners::setBackupStatus(const AutomaticBackupStatus &status)
+{
+    m_failureLabel->setText(tr("The automatic backup to %1 is failing. Check that the drive is connected, is "
+                               "writable and has free space, or choose the folder again.")
+                                .arg(QDir::toNativeSeparators(status.folder)) +
+                            u' ' + lastBackupText(status));
+    setBackupBannerVisible(*m_failureBanner, *m_failureLabel, status.isFailing);
+    setBackupBannerVisible(*m_offBanner, *m_offLabel, status.isUndecided);
+}
+
+} // namespace daybook

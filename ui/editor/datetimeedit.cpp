@@ -1,0 +1,142 @@
+#include "ui/editor/datetimeedit.h"
+
+#include "models/items/datetimeformat.h"
+#include "ui/presentation/themedicon.h"
+
+#include <QCalendarWidget>
+#include <QKeyEvent>
+#include <QMenu>
+#include <QPainter>
+#include <QWidgetAction>
+
+namespace daybook {
+
+namespace {
+
+/// The width that QLineEdit reserves for an action, including its margins.
+constexpr int calendarButtonWidth = 30;
+
+} // namespace
+
+DateTimeEdit::DateTimeEdit(Parts parts, std::function<QDate()> today, QWidget *parent)
+    : QLineEdit(parent),
+      m_parts(parts),
+      m_today(std::move(today))
+{
+    setSizePolicy(QSizePolicy::Minimum, QSizePolicy::Fixed);
+    connect(this, &QLineEdit::editingFinished, this, &DateTimeEdit::completeText);
+    if (parts == Parts::Time)
+        return;
+    QAction *action =
+        addAction(themedIcon(QLatin1StringView("drop-down"), Severity::Muted), TrailingPosition);
+    action->setText(tr("Show calendar"));
+    connect(action, &QAction::triggered, this, &DateTimeEdit::showCalendar);
+}
+
+std::optional<TypedDateTime> DateTimeEdit::parseText() const
+{
+    return TypedDateTime::parse(text(), locale(), m_today ? m_today() : QDate());
+}
+
+std::optional<TypedDateTime> DateTimeEdit::value() const
+{
+    const auto typed = parseText();
+    if (!typed || (m_parts == Parts::Date && typed->time.isValid()) ||
+        (m_parts == Parts::Time && typed->date.isValid()) ||
+        (m_parts != Parts::DateAndTime && typed->utcOffset))
+        return {};
+    return TypedDateTime{typed->date.isValid() ? typed->date : m_previous.date,
+                         typed->time.isValid() ? typed->time : m_previous.time, typed->utcOffset};
+}
+
+void DateTimeEdit::setValue(const TypedDateTime &value)
+{
+    m_previous = value;
+    if (text() != format(value)) // Keeps the selection.
+        setText(format(value));
+}
+
+QString DateTimeEdit::format(const TypedDateTime &value) const
+{
+    QStringList parts{locale().toString(value.date, dateFormat(locale())),
+                      locale().toString(value.time, timeFormat(locale()))};
+    if (value.utcOffset)
+        parts += offsetText({{}, *value.utcOffset});
+    return parts.join(u' ').trimmed();
+}
+
+QString DateTimeEdit::exampleText() const
+{
+    return format({m_parts == Parts::Time ? QDate() : QDate(2026, 12, 28),
+                   m_parts == Parts::Date ? QTime() : QTime(22, 30)});
+}
+
+QString DateTimeEdit::errorText() const
+{
+    return tr("“%1” is not a valid date or time. Use this format: %2").arg(text().left(40), exampleText());
+}
+
+void DateTimeEdit::completeText()
+{
+    const QSignalBlocker blocker(this); // The value stays the same.
+    if (const auto current = value())
+        setValue(*current);
+}
+
+void DateTimeEdit::showCalendar()
+{
+    setFocus();
+    completeText();
+    auto *menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    auto *calendar = new QCalendarWidget;
+    calendar->setVerticalHeaderFormat(QCalendarWidget::NoVerticalHeader);
+    calendar->setDateEditEnabled(false);
+    calendar->setSelectedDate(m_previous.date);
+    auto *action = new QWidgetAction(menu);
+    action->setDefaultWidget(calendar);
+    menu->addAction(action);
+    for (const auto signal : {&QCalendarWidget::clicked, &QCalendarWidget::activated}) {
+        connect(calendar, signal, this, [this, menu](QDate day) {
+            menu->close();
+            setDate(day);
+            selectAll();
+            Q_EMIT editingFinished();
+        });
+    }
+    menu->popup(mapToGlobal(rect().bottomLeft()));
+    calendar->setFocus();
+}
+
+QSize DateTimeEdit::sizeHint() const
+{
+    return {fontMetrics().horizontalAdvance(exampleText()) + fontMetrics().height() +
+                (m_parts == Parts::Time ? 0 : calendarButtonWidth),
+            QLineEdit::sizeHint().height()};
+}
+
+void DateTimeEdit::keyPressEvent(QKeyEvent *event)
+{
+    if (m_parts != Parts::Time && (event->key() == Qt::Key_Down || event->key() == Qt::Key_F4))
+        showCalendar();
+    else
+        QLineEdit::keyPressEvent(event);
+}
+
+void DateTimeEdit::paintEvent(QPaintEvent *event)
+{
+    QLineEdit::paintEvent(event);
+    const auto typed = m_parts == Parts::DateAndTime ? parseText() : std::nullopt;
+    if (!typed)
+        return;
+    const QString kept = format({typed->date.isValid() ? QDate() : m_previous.date,
+                                 typed->time.isValid() ? QTime() : m_previous.time});
+    const QRect area = rect().adjusted(fontMetrics().height() / 2, 0, -calendarButtonWidth, 0);
+    if (fontMetrics().horizontalAdvance(text() + kept) >= area.width())
+        return;
+    QPainter painter(this);
+    painter.setPen(palette().color(QPalette::PlaceholderText));
+    painter.drawText(area, Qt::AlignTrailing | Qt::AlignVCenter, kept);
+}
+
+} // namespace daybook

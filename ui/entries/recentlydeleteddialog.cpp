@@ -1,0 +1,141 @@
+#include "ui/entries/recentlydeleteddialog.h"
+
+#include "ui/widgets/inlinemessage.h"
+#include "ui/widgets/placeholderlabel.h"
+#include "ui/widgets/widgetutils.h"
+
+#include <QBoxLayout>
+#include <QComboBox>
+#include <QDialogButtonBox>
+#include <QPushButton>
+#include <QSet>
+#include <QTreeView>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QString foldedCategoryOf(const DeletedRecord &entry)
+{
+    return foldCategory(entry.revision.fields.get<QString>(u"category"_s));
+}
+
+} // namespace
+
+RecentlyDeletedDialog::RecentlyDeletedDialog(QWidget *parent)
+    : QDialog(parent),
+      m_model(new DeletedEntryModel(this)),
+      m_filter(new QComboBox),
+      m_view(new QTreeView),
+      m_message(new InlineMessage)
+{
+    setWindowTitle(tr("Recently Deleted"));
+    QLabel *hint = createWrappingLabel();
+    hint->setText(tr("Deleted entries are kept on this device for 30 days."));
+    m_filter->setAccessibleName(tr("Tracker"));
+    m_filter->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    m_filter->setMinimumContentsLength(16);
+    m_view->setAccessibleName(windowTitle());
+    m_view->setModel(m_model);
+    m_view->setRootIsDecorated(false);
+    m_view->setUniformRowHeights(true);
+    m_view->setAllColumnsShowFocus(true);
+    m_view->setSelectionMode(QAbstractItemView::ExtendedSelection);
+    m_placeholder = new PlaceholderLabel(tr("Loading…"), m_view);
+
+    // In Qt 6.4, Tab skips buttons that are added to a button box out of order.
+    auto *buttons = new QDialogButtonBox;
+    QPushButton *selectAllButton = buttons->addButton(tr("Select &All"), QDialogButtonBox::ResetRole);
+    selectAllButton->setObjectName(u"selectAllButton"_s);
+    QPushButton *restoreButton = buttons->addButton(tr("&Restore"), QDialogButtonBox::AcceptRole);
+    restoreButton->setObjectName(u"restoreButton"_s);
+    restoreButton->setEnabled(false);
+    buttons->addButton(QDialogButtonBox::Close);
+
+    auto *column = new QVBoxLayout(this);
+    auto *header = new QHBoxLayout;
+    column->addLayout(header);
+    header->addWidget(hint, 1);
+    header->addWidget(m_filter);
+    column->addWidget(m_view, 1);
+    column->addWidget(m_message);
+    column->addWidget(buttons);
+    restoreButton->setDefault(true);
+    resize(fontMetrics().averageCharWidth() * 115, fontMetrics().height() * 26);
+    m_view->setFocus();
+
+    connect(m_filter, &QComboBox::activated, this, &RecentlyDeletedDialog::applyFilter);
+    connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this,
+            [this, restoreButton] { restoreButton->setEnabled(m_view->selectionModel()->hasSelection()); });
+    connect(selectAllButton, &QPushButton::clicked, m_view, &QTreeView::selectAll);
+    connect(buttons, &QDialogButtonBox::accepted, this, &RecentlyDeletedDialog::restoreSelection);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+}
+
+void RecentlyDeletedDialog::setEntries(const QList<DeletedRecord> &entries, const TrackerList &trackers)
+{
+    const bool isFirstList = m_filter->count() == 0;
+    m_entries = entries;
+    m_trackers = trackers;
+    m_placeholder->setText(tr("No deleted entries"));
+    const QVariant chosen = m_filter->currentData();
+    m_filter->clear();
+    m_filter->addItem(tr("All Trackers"));
+    QSet<QString> keys;
+    for (const DeletedRecord &entry : entries) {
+        if (const QString key = foldedCategoryOf(entry); !keys.contains(key)) {
+            keys.insert(key);
+            m_filter->addItem(trackers.forCategory(EntryFields::from(entry.revision.fields).category).title(),
+                              key);
+        }
+    }
+    m_filter->setCurrentIndex(std::max(m_filter->findData(chosen), 0));
+    applyFilter();
+    if (isFirstList) // After a restore, a double click must not restore the next entry too.
+        m_view->selectionModel()->setCurrentIndex(m_model->index(0, 0),
+                                                  QItemSelectionModel::Select | QItemSelectionModel::Rows);
+}
+
+void RecentlyDeletedDialog::showRestored(qsizetype count)
+{
+    m_message->showSuccess(tr("%Ln entry(s) restored.", nullptr, static_cast<int>(count)));
+}
+
+void RecentlyDeletedDialog::showError(const QString &text)
+{
+    m_placeholder->clear();
+    m_message->showError(text);
+}
+
+void RecentlyDeletedDialog::applyFilter()
+{
+    QList<DeletedRecord> shown = m_entries;
+    if (m_filter->currentIndex() > 0)
+        shown.removeIf([key = m_filter->currentData().toString()](const DeletedRecord &entry) {
+            return foldedCategoryOf(entry) != key;
+        });
+    m_view->clearSelection(); // A model reset does not emit selectionChanged().
+    m_model->setEntries(shown, m_trackers);
+    for (int column = 0; column < DeletedEntryModel::DetailsColumn; ++column) {
+        m_view->resizeColumnToContents(column);
+        m_view->setColumnWidth(column, m_view->columnWidth(column) + fontMetrics().height());
+    }
+}
+
+void RecentlyDeletedDialog::restoreSelection()
+{
+    QList<RecordId> ids;
+    const QItemSelection selection = m_view->selectionModel()->selection();
+    for (const QItemSelectionRange &range : selection) { // selectedRows() is slow for many rows.
+        for (int row = range.top(); row <= range.bottom(); ++row)
+            ids += m_model->idAt(row);
+    }
+    m_view->setFocus();
+    m_view->clearSelection();
+    m_message->showSuccess(tr("Restoring…"));
+    Q_EMIT restoreRequested(ids);
+}
+
+} // namespace daybook
