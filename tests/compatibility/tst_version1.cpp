@@ -162,7 +162,8 @@ private Q_SLOTS:
                      note);
         }
         cli(client, u"retry"_s, {id("rejected")});
-        cli(client, u"resend"_s, {id("quarantined")});
+        cli(client, u"discard"_s, {id("quarantined")});
+        cli(client, u"undelete"_s, {id("quarantined")});
         cli(client, u"resolve --keep=mine"_s, {id("conflict")});
         cli(client, u"adopt"_s);
         cli(client, u"sync"_s);
@@ -180,8 +181,7 @@ private Q_SLOTS:
     {
         const Installation bob = oldDevice(u"bob"_s);
         QCOMPARE(listedValues(bob), QStringList());
-        cli(bob, u"sign-out"_s);
-        QVERIFY(bob.storedSession().isEmpty());
+        signInAndSync(bob, u"ana"_s); // Revokes Bob's previous session.
         signInAndSync(bob, u"bob"_s);
         QCOMPARE(cli(bob, u"device list"_s)["devices"_L1].toArray().size(), 1);
         QCOMPARE(listedValues(bob), QStringList(u"bob Weight 90"_s));
@@ -213,9 +213,12 @@ private Q_SLOTS:
         const Installation device = newDevice(u"new"_s);
         cli(device, u"sign-up --username=ana --keep-session-in-file --server"_s,
             {emptyServer.url().toString()});
+        QStringList expected = enteredValues;
+        if (name.endsWith(".csv"_L1)) // Without definitions, the key of a renamed tracker becomes its name.
+            expected.replaceInStrings(u"Blood Pressure"_s, u"Pressure"_s);
         for (int pass = 0; pass < 2; ++pass) {
             cli(device, command, {m_folder->filePath(name)});
-            QCOMPARE(listedValues(device), enteredValues);
+            QCOMPARE(listedValues(device), expected);
         }
     }
 

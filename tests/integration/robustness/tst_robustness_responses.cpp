@@ -155,8 +155,10 @@ void TestRobustnessResponses::addForeignResponseRows()
                foreignReply(status, status == 204 ? "" : captivePortalPage), unexpected);
     addRow("401 with a Basic challenge",
            foreignReply(401, captivePortalPage, {{"WWW-Authenticate", "Basic realm=\"proxy\""}}), unexpected);
+    auto proxyFailed = notReachable;
+    proxyFailed.code = clientcode::proxyFailed;
     addRow("407", foreignReply(407, captivePortalPage, {{"Proxy-Authenticate", "Basic realm=\"proxy\""}}),
-           notReachable);
+           proxyFailed);
     addRow("200 HTML with the protocol header", serverReply(200, captivePortalPage), unexpected);
     addRow("200 empty", serverReply(200), unexpected);
     addRow("204", serverReply(204, {}, {{"ETag", "\"1\""}, {header::idempotentReplayed, "false"}}),
