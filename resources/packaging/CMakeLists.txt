@@ -49,8 +49,9 @@ set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 
-# On Debian 12, Qt reads the proxy settings of GNOME and KDE only if these plugins are installed.
-set(client_depends "libproxy1-plugin-gsettings, libproxy1-plugin-kconfig, libqt6sql6-sqlite, tzdata")
+# On Debian 12, Qt reads the proxy settings of GNOME and KDE, and runs PAC scripts, only if these plugins are installed.
+set(client_depends
+  "libproxy1-plugin-gsettings, libproxy1-plugin-kconfig, libproxy1-plugin-webkit, libqt6sql6-sqlite, tzdata")
 
 set(CPACK_COMPONENT_APP_DESCRIPTION "offline-first tracker for measurements and expenses
 Daybook records timestamped values such as weight, blood glucose, meter

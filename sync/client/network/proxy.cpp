@@ -2,6 +2,7 @@
 
 #include "sync/core/serveraddress.h"
 
+#include <QLibrary>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -45,6 +46,13 @@ Result<QNetworkProxy> parseProxy(const QString &name, const QString &value)
                          static_cast<quint16>(url.port(isSocks ? 1080 : 80)), url.userName(), url.password());
 }
 
+QNetworkProxy systemProxy(const QUrl &url)
+{
+    // libproxy 0.4 runs PAC scripts with this library. The process crashes if libproxy unloads it at exit.
+    [[maybe_unused]] static const bool isPinned = QLibrary(u"javascriptcoregtk-4.0"_s, 18).load();
+    return QNetworkProxyFactory::proxyForQuery(QNetworkProxyQuery(url)).value(0, QNetworkProxy::NoProxy);
+}
+
 } // namespace
 
 Result<QNetworkProxy> proxyForUrl(const QUrl &url)
@@ -60,7 +68,7 @@ Result<QNetworkProxy> proxyForUrl(const QUrl &url)
         const auto matches = [&url](const QString &rule) { return matchesProxyException(url, rule); };
         return std::any_of(rules.begin(), rules.end(), matches) ? direct : parseProxy(name, value);
     }
-    return QNetworkProxyFactory::proxyForQuery(QNetworkProxyQuery(url)).value(0, direct);
+    return systemProxy(url);
 }
 
 } // namespace daybook
