@@ -97,13 +97,26 @@ QStringList splitValues(const QString &text)
     return text.trimmed().split(separator);
 }
 
+QStringList possibleMeanings(const QString &text, qsizetype fieldCount, const QLocale &locale)
+{
+    static const QRegularExpression groupSpace(uR"((?<![\d.,:])(\d{1,3}) (?=\d{3}(?![\d:])))"_s);
+    if (!locale.groupSeparator().trimmed().isEmpty() || !text.contains(groupSpace))
+        return {text};
+    const QString grouped = QString(text).replace(groupSpace, u"\\1"_s);
+    const QString separate = QString(text).replace(groupSpace, u"\\1/"_s);
+    return splitValues(separate).size() > fieldCount ? QStringList{grouped} : QStringList{grouped, separate};
+}
+
 Result<void> parseValues(const Tracker &tracker, const QString &text, EntryFields &entry,
                          const QLocale &locale)
 {
     const QList<TrackerField> fields = tracker.visibleFields();
-    // With one field, a space can be a group separator.
+    const QStringList meanings = possibleMeanings(text, fields.size(), locale);
+    if (meanings.size() > 1)
+        return Error{ErrorKind::InvalidValue, u"write either %1"_s.arg(meanings.join(" or "_L1))};
+    // With one field, a space can be a group separator in any locale.
     const QStringList texts =
-        fields.size() == 1 && !text.contains(u'/') ? QStringList{text} : splitValues(text);
+        fields.size() == 1 && !text.contains(u'/') ? QStringList{text} : splitValues(meanings.first());
     if (texts.size() > fields.size())
         return Error{
             ErrorKind::InvalidValue,

@@ -26,8 +26,14 @@ Result<Decimal> parseValue(const TrackerField &field, const QString &text, const
 /// semicolons and spaces. Two adjacent slashes skip a field.
 QStringList splitValues(const QString &text);
 
+/// Returns the possible meanings of \p text as at most \p fieldCount values, in a form for splitValues().
+///
+/// If \p locale groups digits with spaces, `1 234` has two meanings: `1234` and `1/234`. The second one is
+/// omitted if it has too many values. A text without such a space is its only meaning.
+QStringList possibleMeanings(const QString &text, qsizetype fieldCount, const QLocale &locale);
+
 /// Replaces the visible values of \p entry with those in \p text. Fails with InvalidValue if a value is
-/// invalid, if the primary value is missing, or if there are more values than fields.
+/// invalid or ambiguous, if the primary value is missing, or if there are more values than fields.
 Result<void> parseValues(const Tracker &tracker, const QString &text, EntryFields &entry,
                          const QLocale &locale = {});
 

@@ -119,6 +119,25 @@ private Q_SLOTS:
         }));
     }
 
+    void formAsksWhetherSpaceGroupsDigits()
+    {
+        const bool isAmbiguous = QLocale().language() == QLocale::French;
+        const QString price = m_tracker.fields.last().key;
+        focus("quickEntryValue");
+        keyboard().type(u"1 234/5"_s);
+        keyboard().press(Qt::Key_Return);
+        QCOMPARE(store().entryIds()->size(), isAmbiguous ? 0 : 1);
+        if (isAmbiguous) { // The first suggestion is one number.
+            keyboard().press(Qt::Key_Tab);
+            keyboard().press(Qt::Key_Space);
+        }
+        const EntryFields stored = store().entry(store().entryIds()->value(0)).value().fields;
+        QCOMPARE(stored.value, testtrackers::number(isAmbiguous ? "1234" : "1"));
+        QCOMPARE(m_tracker.valueOf(stored, m_tracker.fields[1].key),
+                 testtrackers::number(isAmbiguous ? "5" : "234"));
+        QCOMPARE(m_tracker.valueOf(stored, price).has_value(), !isAmbiguous);
+    }
+
     void cardSavesTypedValues()
     {
         window().showPage({});

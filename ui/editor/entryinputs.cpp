@@ -264,6 +264,8 @@ void EntryInputs::setValueTexts(const QMap<QString, QString> &texts)
 {
     for (const ValueInput &input : m_valueInputs + m_oldMeterInputs)
         input.edit->setText({});
+    for (ValueInput &input : m_valueInputs)
+        input.followsSpace = false;
     for (const BoundInput &bound : boundInputs())
         bound.input.edit->setText(texts.value(bound.name));
 }
@@ -303,17 +305,19 @@ bool EntryInputs::handleSeparator(qsizetype position, const QString &typed)
         return true;
     if (position + 1 == m_fields.size())
         return false;
+    m_valueInputs[position + 1].followsSpace = typed == u" ";
     m_valueInputs[position + 1].edit->setFocus(Qt::TabFocusReason);
     return true;
 }
 
 /// Splits a text such as `120/80` in the input at \p position across that input and the following inputs.
-/// Does nothing if the text has more values than there are inputs left.
+/// Does nothing if the text has more values than there are inputs left, or if it may contain grouped digits.
 void EntryInputs::distributeText(qsizetype position)
 {
-    const QStringList parts =
-        position < 0 ? QStringList() : splitValues(m_valueInputs[position].edit->text());
-    if (parts.size() < 2 || position + parts.size() > m_fields.size())
+    const QString text = position < 0 ? QString() : m_valueInputs[position].edit->text();
+    const QStringList parts = splitValues(text);
+    if (parts.size() < 2 || position + parts.size() > m_fields.size() ||
+        possibleMeanings(text, m_fields.size(), locale()).first() != text)
         return;
     for (qsizetype i = 0; i < parts.size(); ++i)
         m_valueInputs[position + i].edit->setText(parts[i]);
@@ -337,7 +341,7 @@ std::optional<EntryFields> EntryInputs::validate(const Result<OffsetDateTime> &r
     }
     if (m_label->text() != m_initialTexts.value(u"label"_s))
         otherTexts[u"label"_s] = m_label->text().trimmed();
-    if (!readValues(entry))
+    if (!resolveSpaces() || !readValues(entry))
         return {};
     if (!recordedAt)
         return showError(u"recordedAt"_s, recordedAt.error().detail);
@@ -349,6 +353,43 @@ std::optional<EntryFields> EntryInputs::validate(const Result<OffsetDateTime> &r
         return {};
     m_message->clear();
     return std::get<EntryFields>(result);
+}
+
+/// Joins the digit groups of a number that typed spaces have spread over several inputs. Returns false after
+/// asking a question, if the groups can also be separate values.
+bool EntryInputs::resolveSpaces()
+{
+    QString typed = m_valueInputs.first().edit->text();
+    QString separators;
+    for (const ValueInput &input : m_valueInputs.sliced(1, m_fields.size() - 1)) {
+        separators +=
+            input.followsSpace && separators.isEmpty() && !input.edit->text().isEmpty() ? u' ' : u'/';
+        if (!input.edit->text().isEmpty())
+            typed += std::exchange(separators, {}) + input.edit->text();
+    }
+    const auto apply = [this](const QString &meaning) {
+        const QStringList parts = splitValues(meaning);
+        for (qsizetype i = 0; i < m_fields.size(); ++i) {
+            m_valueInputs[i].followsSpace = false;
+            // Surplus values stay in the last input, and cause an error.
+            m_valueInputs[i].edit->setText(parts.mid(i, i + 1 < m_fields.size() ? 1 : -1).join(u'/'));
+        }
+    };
+    const QStringList meanings = possibleMeanings(typed, m_fields.size(), locale());
+    if (meanings.size() == 1) {
+        if (meanings.first() != typed && m_fields.size() > 1)
+            apply(meanings.first());
+        return true;
+    }
+    m_handleChoice = [this, apply](const QString &meaning) {
+        apply(meaning);
+        focusFirstValue();
+        Q_EMIT submitRequested();
+    };
+    m_message->showSuggestions(ambiguousValueError(typed, meanings).text, meanings,
+                               m_valueInputs.first().edit);
+    focusFirstValue();
+    return false;
 }
 
 /// Writes the changed values to \p entry. Shows an error and returns false if a value is invalid.

@@ -79,6 +79,7 @@ private:
         QLabel *caption = nullptr;
         ValueEdit *edit = nullptr;
         QString initialText = {};
+        bool followsSpace = false; ///< true if a typed space has moved the focus to this input
     };
     /// A visible ValueInput with its meaning.
     struct BoundInput
@@ -99,6 +100,7 @@ private:
     bool handleSeparator(qsizetype position, const QString &typed);
     void distributeText(qsizetype position);
 
+    bool resolveSpaces();
     bool readValues(EntryFields &entry);
     bool confirmValues(const EntryFields &entry);
 

@@ -55,13 +55,9 @@ FieldError invalidValueError(const TrackerField &field, const QString &text, con
     const QList<Decimal> candidates = Decimal::parseCandidates(text, locale);
     if (text.trimmed().isEmpty())
         return {u"value"_s, EntryValidation::tr("Enter a value.")};
-    if (candidates.size() == 2) {
-        const QStringList suggestions{candidates[0].toUserText(locale), candidates[1].toUserText(locale)};
-        return {u"value"_s,
-                EntryValidation::tr("“%1” can mean %2 or %3. Choose the correct value.")
-                    .arg(text.trimmed(), suggestions[0], suggestions[1]),
-                suggestions};
-    }
+    if (candidates.size() == 2)
+        return ambiguousValueError(text,
+                                   {candidates[0].toUserText(locale), candidates[1].toUserText(locale)});
     if (const auto commaValue = Decimal::parseWithDecimalComma(text)) {
         const QString suggestion = commaValue->toUserText(locale);
         return {u"value"_s,
@@ -112,6 +108,14 @@ bool isImplausible(TrackerKind kind, Decimal value, const QList<Decimal> &preced
 }
 
 } // namespace
+
+FieldError ambiguousValueError(const QString &text, const QStringList &meanings)
+{
+    return {u"value"_s,
+            EntryValidation::tr("“%1” can mean %2 or %3. Choose the correct value.")
+                .arg(text.trimmed(), meanings.first(), meanings.last()),
+            meanings};
+}
 
 std::variant<Decimal, FieldError> validateValue(const TrackerField &field, const QString &text,
                                                 const QLocale &locale)

@@ -14,6 +14,9 @@ struct FieldError
     QStringList suggestions{}; ///< Values that the user may have meant, formatted for the locale.
 };
 
+/// Returns an error that suggests the two \p meanings of \p text.
+FieldError ambiguousValueError(const QString &text, const QStringList &meanings);
+
 /// Converts \p text to a value of \p field.
 std::variant<Decimal, FieldError> validateValue(const TrackerField &field, const QString &text,
                                                 const QLocale &locale);

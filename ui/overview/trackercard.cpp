@@ -182,6 +182,8 @@ void TrackerCard::submit()
 QString TrackerCard::invalidInputText() const
 {
     const QList<TrackerField> fields = m_tracker.visibleFields();
+    if (const QStringList meanings = possibleMeanings(text(), fields.size(), locale()); meanings.size() > 1)
+        return ambiguousValueError(text(), meanings).text;
     if (fields.size() == 1 || text().isEmpty()) {
         const auto value = validateValue(fields.first(), text(), locale());
         if (const auto *error = std::get_if<FieldError>(&value))

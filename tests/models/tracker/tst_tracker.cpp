@@ -144,6 +144,10 @@ private Q_SLOTS:
         row("blood-pressure", "en", "120//64", "120 mmHg, 64 bpm");
         row("blood-pressure", "en", "/80", "");
         row("blood-pressure", "en", "120/80/64/1", "");
+        row("blood-pressure", "en", "120/80 105", "120/80 mmHg, 105 bpm");
+        row("blood-pressure", "fr", "120/80 64", "120/80 mmHg, 64 bpm");
+        row("blood-pressure", "fr", "1 234", ""); // One value or two.
+        row("blood-pressure", "fr", "1 234/5 678/9", "1234/5678 mmHg, 9 bpm");
         row("weight", "en", "120/80", "");
         row("expenses", "en", "12.5", "€12.50");
         row("expenses", "en", "-12", "-€12.00");
