@@ -7,6 +7,7 @@
 #include "sync/core/outputcheck.h"
 #include "sync/core/text.h"
 #include "ui/presentation/translations.h"
+#include "ui/widgets/screenfitter.h"
 
 #include <QApplication>
 #include <QCommandLineParser>
@@ -178,8 +179,8 @@ bool handleFailure(const Result<int> &result, const ProfilePaths &paths,
         printError(QStringLiteral("cannot open the database: %1").arg(result.error().detail));
     if (QApplication::platformName() == QLatin1String("offscreen"))
         return false; // No user can respond to a dialog.
-    const QObject connectionContext;
-    QObject::connect(&termination, &TerminationSignals::received, &connectionContext,
+    const ScreenFitter fitter;
+    QObject::connect(&termination, &TerminationSignals::received, &fitter,
                      [] { QApplication::exit(exitFailed); });
     return result ? runRecovery(paths) : handleDatabaseError(result.error(), paths);
 }

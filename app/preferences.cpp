@@ -10,13 +10,11 @@ constexpr QLatin1StringView themeKey("window/theme");
 constexpr QLatin1StringView languageKey("window/language");
 constexpr QLatin1StringView windowStateGroup("arrangement/");
 constexpr QLatin1StringView declinedLocalEntriesKey("accounts/kept-apart");
-constexpr QLatin1StringView shownRemindersKey("reminders/shown");
 constexpr QLatin1StringView workOfflineKey("sync/work-offline");
 
 } // namespace
 
-Preferences::Preferences(const ProfilePaths &paths)
-    : m_settings(paths.path() + QStringLiteral("/settings.ini"), QSettings::IniFormat)
+Preferences::Preferences(const ProfilePaths &paths) : m_settings(paths.settingsPath(), QSettings::IniFormat)
 {
 }
 

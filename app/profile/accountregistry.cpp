@@ -16,6 +16,7 @@
 #include "sync/testhooks/failpoint.h"
 
 #include <QFileInfo>
+#include <QSettings>
 #include <QThread>
 
 #include <algorithm>
@@ -152,6 +153,9 @@ Result<void> finishRemovals(const ProfilePaths &paths)
             if (QDir folder(paths.secondDevicePath(account.id)); !folder.removeRecursively())
                 return Error{ErrorKind::StoreReadOnly, QStringLiteral("cannot remove %1").arg(folder.path())};
             TRY(AutomaticBackup(paths, account).removeSetting());
+            if (QSettings settings(paths.settingsPath(), QSettings::IniFormat);
+                settings.contains(shownRemindersKey))
+                settings.remove(shownRemindersKey);
         }
     }
     return finishPendingRemovals(paths.databasePath(), daybookSchema());

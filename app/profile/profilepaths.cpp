@@ -25,6 +25,8 @@ ProfilePaths::ProfilePaths(const QString &path)
 
 QString ProfilePaths::databasePath() const { return m_path + QStringLiteral("/daybook.sqlite"); }
 
+QString ProfilePaths::settingsPath() const { return m_path + QStringLiteral("/settings.ini"); }
+
 QString ProfilePaths::certificatesPath() const { return m_path + QStringLiteral("/certificates.ini"); }
 
 QString ProfilePaths::secondDevicePath(AccountId account) const

@@ -6,6 +6,9 @@
 
 namespace daybook {
 
+/// The key of the shown reminders in ProfilePaths::settingsPath(). Its value contains ids of trackers.
+constexpr QLatin1StringView shownRemindersKey("reminders/shown");
+
 /// Provides the paths of the files in a data folder.
 ///
 /// The folder contains no tokens, so copying it does not copy a session.
@@ -17,6 +20,7 @@ public:
 
     const QString &path() const { return m_path; }
     QString databasePath() const;
+    QString settingsPath() const;     ///< the file used by Preferences
     QString certificatesPath() const; ///< the file used by TrustedCertificates
     /// Returns the folder with the temporary profile of the second device of \p account.
     QString secondDevicePath(AccountId account) const;

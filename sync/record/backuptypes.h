@@ -33,7 +33,8 @@ struct RestoreRequest
     bool isPreview = true;
     /// Accepts a file that writeBackup() wrote for another account. Has no effect on snapshots.
     bool allowsOtherAccount = false;
-    QSet<RecordId> onlyIds = {}; ///< If not empty, all other records of the file are ignored.
+    /// If not empty, only these records are restored. Their unsynced edits are merged with later changes.
+    QSet<RecordId> lostIds = {};
 };
 
 /// Counts the records of a restore or its preview, in all collections.

@@ -67,12 +67,13 @@ void removeStaleTemporaryFiles(const QString &path)
 
 /// Returns true if the WAL index exists without its WAL. SQLite creates the WAL first and removes it last, so
 /// the index is checked twice to rule out a race with another process.
-bool isWalMissing(const QString &path)
+Result<bool> isWalMissing(const QString &path)
 {
-    const auto exists = [&path](const char *suffix) {
-        return QFileInfo::exists(path + QLatin1String(suffix));
-    };
-    return exists("-shm") && !exists("-wal") && exists("-shm");
+    const QString index = path + QLatin1String("-shm");
+    if (!QFileInfo::exists(index))
+        return false;
+    TRY_ASSIGN(const bool hasWal, fileExists(path + QLatin1String("-wal")));
+    return !hasWal && QFileInfo::exists(index);
 }
 
 Error invalidDatabaseError(const QString &path, const QString &reason)
@@ -135,7 +136,8 @@ Connection::~Connection()
 Result<std::unique_ptr<Connection>> Connection::openOrCreate(const QString &path, int maximumVersion,
                                                              const Initializer &initialize)
 {
-    if (!QFileInfo::exists(path))
+    TRY_ASSIGN(const bool exists, fileExists(path));
+    if (!exists)
         TRY(createDatabaseFile(path, initialize));
     return openExisting(path, maximumVersion);
 }
@@ -203,7 +205,8 @@ Result<std::unique_ptr<Connection>> Connection::openExisting(const QString &path
         return Error{ErrorKind::StoreReadOnly, QStringLiteral("%1 or its folder is not writable").arg(path)};
     if (file.size() == 0)
         return invalidDatabaseError(path, QStringLiteral("the file is empty, which indicates damage"));
-    if (isWalMissing(path))
+    TRY_ASSIGN(const bool hasLostWal, isWalMissing(path));
+    if (hasLostWal)
         return invalidDatabaseError(
             path, QStringLiteral("its write-ahead log is missing, so the latest changes are lost"));
     // The connections of a process share one WAL index, so they cannot differ in their access.

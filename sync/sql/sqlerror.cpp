@@ -2,7 +2,10 @@
 
 #include "sync/core/storecode.h"
 
+#include <QFileInfo>
+
 #include <cerrno>
+#include <filesystem>
 
 namespace daybook {
 
@@ -79,6 +82,15 @@ Error fileAccessError(const QString &detail, int systemError)
                 "a file cannot be read or written (%1); check the disk and its connection, then try again")
                 .arg(detail),
             storecode::ioError};
+}
+
+Result<bool> fileExists(const QString &path)
+{
+    std::error_code error;
+    const bool exists = std::filesystem::exists(QFileInfo(path).filesystemFilePath(), error);
+    if (const int systemError = error.default_error_condition().value(); isDeviceError(systemError))
+        return fileAccessError(qt_error_string(systemError), systemError);
+    return exists;
 }
 
 Error fromSqlError(const QSqlError &error, int systemError)

@@ -18,6 +18,9 @@ bool isDeviceError(int systemError);
 bool isOutOfSpace(int systemError);
 /// Returns the error for a failed read or write: DiskFull if isOutOfSpace(), or else storecode::ioError.
 Error fileAccessError(const QString &detail, int systemError);
+/// Returns whether \p path exists. Unlike QFileInfo::exists(), fails with fileAccessError() if the storage
+/// device has failed.
+Result<bool> fileExists(const QString &path);
 
 /// Returns a Stale error: the data has changed since the caller read it.
 Error staleError(const QString &detail);

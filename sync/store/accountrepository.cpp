@@ -191,15 +191,20 @@ Result<std::optional<AccountId>> AccountRepository::changeServer(Transaction &tr
     return duplicate;
 }
 
-/// Removes the synced records of \p duplicate, because \p kept pulls them from the same server. Transferring
-/// them would conflict with the unsynced changes of \p kept.
+/// Removes the synced records of \p duplicate that \p kept has in the same or a later version. Transferring
+/// them would conflict with the unsynced changes of \p kept. The other records stay for a transfer, because
+/// the server may have lost them.
 Result<void> AccountRepository::retireDuplicate(const Schema &schema, AccountId duplicate, AccountId kept)
 {
     for (const Collection &collection : schema.collections) {
-        TRY(execute(m_connection,
-                    QStringLiteral("DELETE FROM %1 WHERE account_id = ? AND sync_state = ?")
-                        .arg(CollectionTable(collection).name()),
-                    duplicate, qint64(SyncState::Synced)));
+        for (const QString &holder :
+             {CollectionTable(collection).name(), QStringLiteral("record_tombstones")})
+            TRY(execute(
+                m_connection,
+                QStringLiteral("DELETE FROM %1 AS d WHERE account_id = ? AND sync_state = ? AND version "
+                               "<= (SELECT version FROM %2 WHERE account_id = ? AND local_id = d.local_id)")
+                    .arg(CollectionTable(collection).name(), holder),
+                duplicate, qint64(SyncState::Synced), kept));
     }
     for (const char *table : {"invalid_records", "record_tombstones"}) {
         TRY(execute(m_connection,

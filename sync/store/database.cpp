@@ -13,7 +13,8 @@ Result<std::unique_ptr<Connection>> openDatabase(const QString &path, const Sche
     TRY(schema.check());
     for (const Collection &collection : schema.collections)
         TRY(CollectionTable(collection).check());
-    if (isDatabaseMissing(path))
+    TRY_ASSIGN(const bool isMissing, isDatabaseMissing(path));
+    if (isMissing)
         return Error{
             ErrorKind::StoreCorrupt,
             QStringLiteral(

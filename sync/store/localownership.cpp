@@ -39,6 +39,22 @@ Result<void> reassignLocalPeriods(Connection &database, Transaction &, AccountId
                    periodOwnerKeyPrefix, source);
 }
 
+Result<void> copyLocalPeriodOwners(Connection &database)
+{
+    TRY(execute(database,
+                u"INSERT OR IGNORE INTO main.accounts "
+                "(account_id, server_origin, server_account_id, username, display_name, signed_in) "
+                "SELECT account_id, server_origin, server_account_id, username, display_name, 0 "
+                "FROM copy.accounts JOIN copy.meta ON key GLOB ? || '*' AND value = account_id "
+                "WHERE server_account_id NOT IN (SELECT server_account_id FROM main.accounts)"_s,
+                periodOwnerKeyPrefix));
+    return execute(database,
+                   u"INSERT OR IGNORE INTO main.meta SELECT key, kept.account_id FROM copy.meta "
+                   "JOIN copy.accounts owner ON key GLOB ? || '*' AND value = owner.account_id "
+                   "JOIN main.accounts kept USING (server_account_id)"_s,
+                   periodOwnerKeyPrefix);
+}
+
 Result<std::optional<AccountId>> localRecordOwner(Connection &database, Connection &copy)
 {
     TRY_ASSIGN(const QString period, currentLocalPeriod(copy));

@@ -27,6 +27,9 @@ Result<void> endLocalPeriod(Connection &database, Transaction &transaction, Acco
 /// Assigns the periods of the replaced account \p source to \p target.
 Result<void> reassignLocalPeriods(Connection &database, Transaction &transaction, AccountId source,
                                   AccountId target);
+/// Adds the owners that the attached database `copy` knows and the recovered \p database lacks. A missing
+/// account is added as signed out.
+Result<void> copyLocalPeriodOwners(Connection &database);
 /// Returns the account of \p database that has received the local-only records of \p copy, if there is one.
 /// The account may have been removed since.
 Result<std::optional<AccountId>> localRecordOwner(Connection &database, Connection &copy);

@@ -64,6 +64,7 @@ private Q_SLOTS:
     void cleanup();
     void keepsQueueAndSeparatesTokens();
     void mergesAccountThatWasAddedAtNewAddress();
+    void keepsRecordsOfDuplicateThatServerHasLost();
     void processWithPreviousAddressSendsNothing();
     void uploadsCopyAfterDatabaseLoss_data();
     void uploadsCopyAfterDatabaseLoss();
@@ -164,6 +165,27 @@ void TestServerMove::mergesAccountThatWasAddedAtNewAddress()
     QCOMPARE(serverValues(), u"1 4 5 6 20"_s);
     QVERIFY(unwrap(profileSummary(paths())).signedOutAccounts.isEmpty());
     signIn(*m_device, m_previousAddress->url(), 2);
+}
+
+void TestServerMove::keepsRecordsOfDuplicateThatServerHasLost()
+{
+    add(*m_device, 1);
+    run(*m_device, u"sync"_s);
+    const QString database = m_folder->filePath(u"server.sqlite"_s);
+    const QString backup = m_folder->filePath(u"backup.sqlite"_s);
+    QVERIFY(m_server->terminate() == 0 && QFile::copy(database, backup) && m_server->start());
+    Account duplicate = unwrap(currentAccount(paths()));
+    duplicate.serverOrigin = serverUrl();
+    unwrap(setCurrentAccount(paths(), duplicate));
+    signIn(*m_device, serverUrl());
+    add(*m_device, 2);
+    run(*m_device, u"sync"_s);
+
+    QVERIFY(m_server->terminate() == 0 && QFile::remove(database) && QFile::copy(backup, database) &&
+            m_server->start());
+    run(*m_device, u"set-server "_s + serverUrl());
+    run(*m_device, u"sync"_s);
+    QCOMPARE(serverValues(), u"1 2"_s);
 }
 
 void TestServerMove::processWithPreviousAddressSendsNothing()

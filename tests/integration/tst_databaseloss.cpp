@@ -1,6 +1,7 @@
 #include "tests/support/files.h"
 #include "tests/support/filesearch.h"
 #include "tests/support/installation.h"
+#include "tests/support/sqlitefile.h"
 #include "tests/support/testing.h"
 
 #include <QJsonArray>
@@ -86,6 +87,45 @@ private Q_SLOTS:
         run({u"rescue"_s});
         QCOMPARE(restoreLost(), 2);
         QCOMPARE(notes(), QStringList({u"precious"_s, u"second"_s}));
+    }
+
+    void restoresOnlyEditsThatDatabaseLacks_data()
+    {
+        QTest::addColumn<QString>("damage");
+        QTest::addColumn<int>("lostCount");
+        QTest::addColumn<QString>("note");
+        QTest::newRow("edit is lost") << u"UPDATE entries SET note = 'precious'"_s << 1 << u"corrected"_s;
+        QTest::newRow("history is lost") << u"UPDATE entries SET note = 'later'"_s << 0 << u"later"_s;
+    }
+
+    void restoresOnlyEditsThatDatabaseLacks()
+    {
+        QFETCH(const QString, damage);
+        QFETCH(const int, lostCount);
+        QFETCH(const QString, note);
+        m_client->setClockOffset(std::chrono::days(1));
+        run({u"edit"_s, entries().at(0)["clientEntryId"_L1].toString(), u"--note"_s, u"corrected"_s});
+        m_client->setClockOffset(std::chrono::days(2));
+        run({u"snapshots"_s, u"--update"_s});
+        QCOMPARE(modifySqliteFile(m_database, damage), 1);
+        QCOMPARE(modifySqliteFile(m_database, u"DELETE FROM record_history"_s), 1);
+        QCOMPARE(run({u"rescue"_s}).value("restorable"_L1).toInt(), lostCount);
+        for (int day = 3; day < 12; ++day)
+            addOnDay(day, u"new"_s);
+        QVERIFY(!filesContaining(m_database + ".snapshots"_L1, "corrected").isEmpty());
+        QCOMPARE(restoreLost(), lostCount);
+        QCOMPARE(restoreLost(), 0);
+        QCOMPARE(notes(), QStringList{note} + QStringList(9, u"new"_s));
+    }
+
+    void replacedStatesLeaveSnapshots()
+    {
+        const QString id = entries().at(0)["clientEntryId"_L1].toString();
+        for (int day = 1; day <= 9; ++day) {
+            m_client->setClockOffset(std::chrono::days(day));
+            run({u"edit"_s, id, u"--note"_s, QString::number(day)});
+        }
+        QCOMPARE(snapshots().size(), 7);
     }
 
     void deletedEntryLeavesSnapshots()

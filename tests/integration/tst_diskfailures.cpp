@@ -87,6 +87,30 @@ private Q_SLOTS:
         }
     }
 
+    void failedStatIsNotTakenForMissingFile_data()
+    {
+        QTest::addColumn<QString>("command");
+        QTest::addColumn<int>("damagedSize");
+        QTest::newRow("open") << u"list"_s << 0;
+        QTest::newRow("recovery") << u"rescue"_s << 100;
+    }
+
+    void failedStatIsNotTakenForMissingFile()
+    {
+        QFETCH(const QString, command);
+        QFETCH(const int, damagedSize);
+        auto [content, wal] = filesWithCommitInWal();
+        content.replace(0, damagedSize, QByteArray(damagedSize, 'x'));
+        for (const char *suffix : {"", "-wal"}) {
+            QVERIFY(overwriteFile(database(), content) && overwriteFile(database("-wal"), wal) &&
+                    overwriteFile(database("-shm"), {}));
+            const ProcessResult result = cli(command, u"%%stat:error=EIO"_s, {}, {suffix});
+            QVERIFY2(result.exitCode == 1 && result.errorOutput.contains("Input/output error"),
+                     result.description());
+            QVERIFY(fileContents(database()) == content && fileContents(database("-wal")) == wal);
+        }
+    }
+
     void exportsFromFullDisk_data()
     {
         QTest::addColumn<int>("walSize");
@@ -100,12 +124,8 @@ private Q_SLOTS:
     {
         QFETCH(const int, walSize);
         QFETCH(const QByteArray, note);
-        const QByteArray content = fileContents(database());
-        auto connection = Connection::openOrCreate(database(), latestSchemaVersion, {}).value();
-        QVERIFY(execute(*connection, u"UPDATE entries SET note = 'latest'"_s));
-        const QByteArray wal = fileContents(database("-wal")).left(walSize);
-        connection.reset();
-        QVERIFY(overwriteFile(database(), content) && overwriteFile(database("-wal"), wal));
+        const auto [content, wal] = filesWithCommitInWal();
+        QVERIFY(overwriteFile(database(), content) && overwriteFile(database("-wal"), wal.left(walSize)));
         // strace needs exact paths, so a file in place of the folder prevents temporary copies.
         QVERIFY(QDir(database(".snapshots")).removeRecursively() &&
                 overwriteFile(database(".snapshots"), {}));
@@ -134,14 +154,26 @@ private:
     QString tracePath() const { return m_folder->filePath(u"trace"_s); }
     bool wasInjected() const { return fileContents(tracePath()).contains("INJECTED"); }
 
-    ProcessResult cli(const QString &command, const QString &fault = {}, const QStringList &paths = {}) const
+    /// Returns the contents of the database, and of a WAL that changes the note to "latest".
+    std::pair<QByteArray, QByteArray> filesWithCommitInWal() const
+    {
+        const QByteArray content = fileContents(database());
+        const auto connection = Connection::openOrCreate(database(), latestSchemaVersion, {}).value();
+        [&] { QVERIFY(execute(*connection, u"UPDATE entries SET note = 'latest'"_s)); }();
+        return {content, fileContents(database("-wal"))};
+    }
+
+    /// Runs \p command with the arguments \p paths. \p fault affects the database files with \p suffixes.
+    ProcessResult cli(const QString &command, const QString &fault = {}, const QStringList &paths = {},
+                      const QByteArrayList &suffixes = {"", "-wal", "-shm"}) const
     {
         Installation client = *m_client;
+        QStringList strace{u"strace"_s, u"-f"_s, u"--seccomp-bpf"_s, u"-o"_s, tracePath()};
+        strace << u"--trace=%1"_s.arg(fault.section(u':', 0, 0)) << u"--inject=%1"_s.arg(fault);
+        for (const QByteArray &suffix : suffixes)
+            strace << u"-P"_s << database(suffix.constData());
         if (!fault.isEmpty())
-            client.setCliWrapper({u"strace"_s, u"-f"_s, u"--seccomp-bpf"_s,
-                                  u"--trace=%1"_s.arg(fault.section(u':', 0, 0)), u"--inject=%1"_s.arg(fault),
-                                  u"-o"_s, tracePath(), u"-P"_s, database(), u"-P"_s, database("-wal"),
-                                  u"-P"_s, database("-shm")});
+            client.setCliWrapper(strace);
         return client.runCli(command.split(u' ') + paths);
     }
 

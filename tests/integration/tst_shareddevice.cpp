@@ -36,6 +36,7 @@ private Q_SLOTS:
         QTest::newRow("deleted after") << u"as ana; adopt; delete ID; sync; sign-out; as bob"_s;
         QTest::newRow("removed") << u"as ana; adopt; sign-out --remove-data; as bob"_s;
         QTest::newRow("second transfer") << u"as ana; adopt; sync; sign-out; add 2; as bob; adopt"_s;
+        QTest::newRow("database lost") << u"as ana; adopt; sync; sign-out; lose database; as bob"_s;
         QTest::newRow("moved by 1.0") << u"as ana; adopt; like 1.0; sync; sign-out; as bob"_s;
         QTest::newRow("deleted by 1.0") << u"as ana; adopt; like 1.0; delete ID; sync; sign-out; as bob"_s;
     }
@@ -56,6 +57,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("steps");
         QTest::newRow("not moved") << u"delete ID"_s;
         QTest::newRow("moved") << u"as ana; adopt; delete ID; sync"_s;
+        QTest::newRow("database lost") << u"as ana; adopt; delete ID; sync; lose database; as ana; sync"_s;
     }
 
     void ownerRestoresOwnRecords()
@@ -73,6 +75,27 @@ private Q_SLOTS:
         QCOMPARE(modifySqliteFile(database(), u"DELETE FROM trackers WHERE account_id = 1"_s), 1);
         QCOMPARE(cli({u"restore"_s, snapshot}).exitCode, 0);
         QVERIFY(exported().contains("secretField"));
+    }
+
+    void lostEditMergesWithChangeFromOtherDevice_data()
+    {
+        QTest::addColumn<QString>("otherChange");
+        QTest::addColumn<QByteArray>("expected");
+        QTest::addColumn<int>("syncStatus");
+        QTest::newRow("none") << u"sync"_s << "secret note"_ba << 0;
+        QTest::newRow("another field") << u"edit ID --note later; sync"_s << "later"_ba << 0;
+        QTest::newRow("same field") << u"edit ID --value 99; sync"_s << "secret note"_ba << 4;
+    }
+
+    void lostEditMergesWithChangeFromOtherDevice()
+    {
+        QFETCH(const QString, otherChange);
+        QFETCH(const QByteArray, expected);
+        run(u"as ana; adopt; sync; edit ID --value 7654; lose database; as ana; sync; "_s + otherChange);
+        for (const int count : {1, 0})
+            QCOMPARE(cli({u"snapshots"_s, u"--restore-lost"_s, u"--json"_s}).json().value("added"_L1), count);
+        QTEST(cli({u"sync"_s}).exitCode, "syncStatus");
+        QVERIFY(exported().contains(expected) && exported().contains("7654"));
     }
 
     void backupOfMovedRecordsNeedsConsent()
@@ -97,6 +120,9 @@ private Q_SLOTS:
         takeSnapshot();
         run(u"delete ID; as ana; adopt; sync; sign-out; add 2 --note unrelated; as ana"_s);
         QVERIFY(!filesWith("secret").filter(u"import-options"_s).isEmpty());
+        // The id in the mark of a reminder is derived from the name of its tracker.
+        QVERIFY(overwriteFile(m_fixture->client.dataFolder() + "/settings.ini"_L1,
+                              "[reminders]\nshown=2026-01-14/3/secret\n"));
         run(u"sign-out --remove-data"_s);
         QCOMPARE(filesWith("secret"), QStringList());
         QVERIFY(exported().contains("unrelated"));
@@ -112,14 +138,20 @@ private:
         return filesContaining(m_fixture->path(u"client"_s), text);
     }
 
-    /// Runs CLI commands. The step "as NAME" signs in, and "like 1.0" removes the keys that 1.0 did not
-    /// write.
+    /// Runs CLI commands. The step "as NAME" signs in, "like 1.0" removes the keys that 1.0 did not write,
+    /// and "lose database" leaves only a snapshot.
     void run(QString steps) const
     {
         const QStringList commands = steps.replace("ID"_L1, m_entry).split("; "_L1);
         for (const QString &command : commands) {
             if (command == "like 1.0"_L1) {
                 QVERIFY(modifySqliteFile(database(), u"DELETE FROM meta WHERE key GLOB 'local_*'"_s) >= 0);
+                continue;
+            }
+            if (command == "lose database"_L1) {
+                takeSnapshot();
+                QVERIFY(QFile::resize(database(), 0));
+                QCOMPARE(cli({u"rescue"_s}).exitCode, 0);
                 continue;
             }
             const ProcessResult result = command.startsWith("as "_L1)

@@ -10,7 +10,9 @@
 #include "sync/store/collectiontable.h"
 #include "sync/store/integrity/btreescanner.h"
 #include "sync/store/integrity/queuerepair.h"
+#include "sync/store/localownership.h"
 #include "sync/store/maintenance/lostrecords.h"
+#include "sync/store/maintenance/recordinventory.h"
 #include "sync/store/maintenance/snapshots.h"
 #include "sync/store/migrator.h"
 
@@ -24,6 +26,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <filesystem>
+#include <tuple>
 
 using namespace Qt::StringLiterals;
 
@@ -381,7 +384,8 @@ Result<void> copyWithRebuiltSchema(const QString &damaged, const QString &copy, 
     }
     for (const auto *suffix : {"", "-wal"}) {
         const QString from = damaged + QLatin1StringView(suffix);
-        if (QFileInfo::exists(from))
+        TRY_ASSIGN(const bool exists, fileExists(from));
+        if (exists)
             TRY(copyPages(from, copy + QLatin1StringView(suffix)));
     }
     return copyPages(newPath, copy, [size = QFileInfo(copy).size()](qint64 offset, QByteArray &page) {
@@ -436,7 +440,8 @@ Result<QString> replaceDatabase(const QString &path, const QString &recoveredPat
     for (const auto *suffix : {"", "-wal"}) {
         const QString from = path + QLatin1StringView(suffix);
         const QString to = backupPath + QLatin1StringView(suffix);
-        if (!QFileInfo::exists(from))
+        TRY_ASSIGN(const bool exists, fileExists(from));
+        if (!exists)
             continue;
         std::filesystem::create_hard_link(native(from), native(to), errorCode);
         if (errorCode && !QFile::copy(from, to)) // Not every file system supports hard links.
@@ -457,7 +462,8 @@ Result<QString> replaceDatabase(const QString &path, const QString &recoveredPat
 Result<RecoveryReport> recoverDatabase(const QString &path, const Schema &schema, Clock &clock,
                                        Random &random)
 {
-    if (!QFileInfo(path).isFile() && !isDatabaseMissing(path))
+    TRY_ASSIGN(const bool exists, fileExists(path));
+    if (exists ? !QFileInfo(path).isFile() : listSnapshots(path).isEmpty())
         return Error{ErrorKind::StoreUnavailable, QStringLiteral("the file %1 does not exist").arg(path)};
     const QTemporaryDir directory(Connection::temporaryNameTemplate(path));
     if (!directory.isValid())
@@ -472,6 +478,9 @@ Result<RecoveryReport> recoverDatabase(const QString &path, const Schema &schema
         TRY(migrate(*migrated, schema));
         TRY(reassignOrphans(*migrated, schema));
         TRY(offerLostRecords(*migrated));
+        for (const Snapshot &snapshot : listSnapshots(path)) // Ignore unreadable snapshots.
+            std::ignore =
+                readCopy(*migrated, snapshot.path, [&] { return copyLocalPeriodOwners(*migrated); });
     }
     TRY(execute(connection, u"SELECT 1 FROM main.sqlite_schema"_s)); // Loads the migrated schema.
     const auto count = [&](const char *condition) {

@@ -166,9 +166,9 @@ Result<void> copyBackupFile(const QString &path, const QString &copyPath)
     // In a copied data folder, the WAL holds the latest changes.
     for (const auto suffix : {""_L1, "-wal"_L1}) {
         QFile source(path + suffix);
-        if (source.exists() &&
-            !(source.copy(copyPath + suffix) &&
-              QFile::setPermissions(copyPath + suffix, QFile::ReadOwner | QFile::WriteOwner)))
+        TRY_ASSIGN(const bool exists, fileExists(source.fileName()));
+        if (exists && !(source.copy(copyPath + suffix) &&
+                        QFile::setPermissions(copyPath + suffix, QFile::ReadOwner | QFile::WriteOwner)))
             return Error{ErrorKind::StoreUnavailable,
                          u"cannot copy %1 to the data folder (%2); check the free space"_s.arg(
                              source.fileName(), source.errorString())};
@@ -315,9 +315,8 @@ private:
     /// Counts the records of \p batch in \p report. Also restores them unless \p transaction is null.
     Result<void> processBatch(Transaction *transaction, const QList<Record> &batch, RestoreReport &report)
     {
-        MutationWriter writer(m_target);
         for (const Record &record : batch) {
-            if (!m_request.onlyIds.isEmpty() && !m_request.onlyIds.contains(record.id))
+            if (!m_request.lostIds.isEmpty() && !m_request.lostIds.contains(record.id))
                 continue;
             if (m_excludedIds.contains(record.id)) {
                 ++report.ofOtherAccount;
@@ -338,14 +337,28 @@ private:
             } else if (exists) {
                 ++report.changed;
                 if (transaction)
-                    TRY(writer.edit(*transaction,
-                                    {record.id, stored->fields, serverVersion(*stored), fields}));
+                    TRY(editRecord(*transaction, record, *stored, fields));
             } else {
                 ++report.added;
                 if (transaction)
                     TRY(addRecord(*transaction, record, stored));
             }
         }
+        return {};
+    }
+
+    /// Changes \p stored to \p fields, the fields of \p record.
+    Result<void> editRecord(Transaction &transaction, const Record &record, const Record &stored,
+                            const Fields &fields)
+    {
+        RecordEdit edit{record.id, stored.fields, serverVersion(stored), fields};
+        if (!m_request.lostIds.isEmpty() && existsOnServer(record.server)) {
+            edit.base = record.collection.withUnknownFields(record.server->fields, stored.fields);
+            edit.baseVersion = record.server->version;
+            // The merge may have another result. The revision shows that the state is no longer lost.
+            TRY(m_target.revisions.append(transaction, record, RevisionReason::Merged, m_target.clock.now()));
+        }
+        TRY(MutationWriter(m_target).edit(transaction, edit));
         return {};
     }
 

@@ -71,10 +71,10 @@ Result<qint64> restoreLostRecords(const QString &databasePath, const Schema &sch
     qint64 count = 0;
     for (const LostRecords &records : lost) {
         const RestoreRequest request{
-            .path = records.snapshot.path, .isPreview = false, .onlyIds = records.ids};
+            .path = records.snapshot.path, .isPreview = false, .lostIds = records.ids};
         TRY_ASSIGN(const RestoreReport report,
                    restoreBackup(databasePath, schema, account.id, request, clock, random, shouldContinue));
-        count += report.added;
+        count += report.added + report.changed;
     }
     return count;
 }

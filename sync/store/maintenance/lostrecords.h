@@ -3,9 +3,9 @@
 #include "sync/store/maintenance/backup.h"
 
 /// \file
-/// Offers the records that a recovered database lacks and that a snapshot contains. The offer is stored in
-/// the database, and applies to each account until its records are restored or its user declines. The
-/// functions block.
+/// Offers the records and edits that a recovered database lacks and that a snapshot contains. The offer is
+/// stored in the database, and applies to each account until its records are restored or its user declines.
+/// The functions block.
 
 namespace daybook {
 
@@ -26,7 +26,7 @@ Result<void> offerLostRecords(Connection &connection);
 /// Skips damaged snapshots. Omits deleted records, and synced records, which the next sync downloads again.
 Result<QList<LostRecords>> findLostRecords(const QString &databasePath, const Schema &schema,
                                            const Account &account);
-/// Restores the result of findLostRecords() like restoreBackup(), and returns the number of added records.
+/// Restores the result of findLostRecords() like restoreBackup(), and returns the number of records.
 Result<qint64> restoreLostRecords(const QString &databasePath, const Schema &schema, const Account &account,
                                   Clock &clock, Random &random, const BackupProgress &shouldContinue);
 /// Closes the offer for \p account. The snapshots that contain the lost records are kept.

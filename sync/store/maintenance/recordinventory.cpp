@@ -1,7 +1,10 @@
 #include "sync/store/maintenance/recordinventory.h"
 
+#include "sync/protocol/fieldcodec.h"
 #include "sync/sql/sqlerror.h"
 #include "sync/sql/statement.h"
+#include "sync/store/collectionlayout.h"
+#include "sync/store/collectiontable.h"
 #include "sync/store/revisionlog.h"
 
 #include <QFileInfo>
@@ -20,62 +23,79 @@ Result<RecordInventory> RecordInventory::ofDatabase(Connection &connection)
 
 Result<RecordInventory> RecordInventory::ofCopy(Connection &connection, const QString &path)
 {
-    const QFileInfo file(path);
-    const QString uri =
-        QUrl::fromLocalFile(file.absoluteFilePath()).toString(QUrl::FullyEncoded) + "?mode=ro&immutable=1"_L1;
-    TRY(execute(connection, u"ATTACH ? AS copy"_s, uri));
-    auto inventory = [&]() -> Result<RecordInventory> {
-        TRY_ASSIGN(const QString check, selectOne(connection, u"PRAGMA copy.quick_check(1)"_s, readText));
-        // SQLite fills an incomplete last page with zeros, which the check does not always detect.
-        TRY_ASSIGN(const qint64 pageSize, selectOne(connection, u"PRAGMA copy.page_size"_s, readNumber));
-        if (check != "ok"_L1 || file.size() % pageSize != 0)
-            return corruptRowError(u"%1 is truncated or damaged"_s.arg(path));
-        return read(connection, u"copy"_s);
-    }();
-    TRY(execute(connection, u"DETACH copy"_s));
+    RecordInventory inventory;
+    TRY(readCopy(connection, path, [&]() -> Result<void> {
+        TRY_ASSIGN(inventory, read(connection, u"copy"_s));
+        return {};
+    }));
     return inventory;
 }
 
 Result<RecordInventory> RecordInventory::read(Connection &connection, const QString &schemaName)
 {
+    RecordInventory inventory;
+    // Calls readRow with the columns of each row of the table, and with the contents of the row's account.
+    const auto readTable = [&](const QString &table, const QString &columns,
+                               const auto &readRow) -> Result<void> {
+        Statement row(connection, u"SELECT %1, server_account_id FROM %2.%3 "
+                                  "JOIN (SELECT account_id, server_account_id FROM %2.accounts) "
+                                  "USING (account_id)"_s.arg(columns, schemaName, table));
+        for (const int accountColumn = int(columns.count(u',')) + 1;;) {
+            TRY_ASSIGN(const bool hasRow, row.next());
+            if (!hasRow)
+                return {};
+            readRow(row, row.id<RecordId>(0), inventory.m_accounts[row.text(accountColumn)]);
+        }
+    };
+    TRY(readTable(u"record_tombstones"_s, u"local_id, version"_s,
+                  [](const Statement &row, const RecordId &id, Contents &contents) {
+                      contents.deletions.insert(id, row.number(1));
+                  }));
+    TRY(readTable(u"record_history"_s, u"local_id, fields, reason, replaced_at"_s,
+                  [](const Statement &row, const RecordId &id, Contents &contents) {
+                      contents.revisions.insert(id, qHash(row.text(1).toUtf8()));
+                      // A deletion in the local-only account usually leaves no tombstone.
+                      const auto reason = static_cast<RevisionReason>(row.number(2));
+                      if (reason == RevisionReason::Deleted || reason == RevisionReason::ImportUndone)
+                          contents.deletions.insert(id, row.number(3));
+                  }));
     // The file may have other collections than the current schema.
-    TRY_ASSIGN(const auto tables,
-               selectAll(connection, u"SELECT name FROM %1.collections"_s.arg(schemaName), readText));
-    // A deletion in the local-only account leaves a revision, but usually no tombstone.
-    QString rows =
-        u"SELECT account_id, local_id, version AS deletion, 0 AS sync_state FROM %1.record_tombstones "
-        "UNION ALL SELECT account_id, local_id, replaced_at, 0 FROM %1.record_history "
-        "WHERE reason IN (?, ?)"_s.arg(schemaName);
-    for (const QString &table : tables)
-        rows += u" UNION ALL SELECT account_id, local_id, iif(deleted, ifnull(version, 0), NULL), sync_state "
-                "FROM %1.\"%2\""_s.arg(schemaName, table);
-    Statement row(connection, u"SELECT server_account_id, local_id, deletion, sync_state = ? "
-                              "FROM (%1) JOIN %2.accounts USING (account_id)"_s.arg(rows, schemaName));
-    row.bind(SyncState::Synced, RevisionReason::Deleted, RevisionReason::ImportUndone);
-    for (RecordInventory inventory;;) {
-        TRY_ASSIGN(const bool hasRow, row.next());
-        if (!hasRow)
-            return inventory;
-        Contents &contents = inventory.m_accounts[row.text(0)];
-        if (row.isNull(2))
-            contents.isSynced.insert(row.id<RecordId>(1), row.flag(3));
-        else
-            contents.deletions.insert(row.id<RecordId>(1), row.number(2));
+    TRY_ASSIGN(const auto layouts, readLayouts(connection, schemaName));
+    for (const Collection &layout : layouts) {
+        const CollectionTable table(layout);
+        TRY(readTable(table.name(), table.recordColumns(),
+                      [&table](const Statement &row, const RecordId &id, Contents &contents) {
+                          const auto record = table.readRecord(row);
+                          if (record && record->deleted)
+                              contents.deletions.insert(id, record->server ? record->server->version : 0);
+                          else if (record) // An invalid row cannot be restored, and replaces no valid row.
+                              contents.records.insert(id, {qHash(encodeFields(record->fields)),
+                                                           record->sync.state == SyncState::Synced,
+                                                           record->server.has_value()});
+                      }));
     }
+    return inventory;
 }
 
-void RecordInventory::unite(const RecordInventory &other)
+void RecordInventory::unite(const RecordInventory &older)
 {
-    for (const auto &[account, contents] : other.m_accounts.asKeyValueRange()) {
-        m_accounts[account].isSynced.insert(contents.isSynced);
-        m_accounts[account].deletions.unite(contents.deletions);
+    for (const auto &[account, added] : older.m_accounts.asKeyValueRange()) {
+        Contents &contents = m_accounts[account];
+        contents.revisions.unite(added.revisions);
+        contents.deletions.unite(added.deletions);
+        for (const auto &[id, state] : added.records.asKeyValueRange()) {
+            if (!contents.records.contains(id))
+                contents.records.insert(id, state);
+            else if (contents.records.value(id).fieldsHash != state.fieldsHash)
+                contents.revisions.insert(id, state.fieldsHash);
+        }
     }
 }
 
 bool RecordInventory::covers(const RecordInventory &older) const
 {
     for (const auto &[account, contents] : older.m_accounts.asKeyValueRange()) {
-        for (auto id = contents.isSynced.keyBegin(); id != contents.isSynced.keyEnd(); ++id)
+        for (auto id = contents.records.keyBegin(); id != contents.records.keyEnd(); ++id)
             if (!coversRecord(contents, account, *id))
                 return false;
     }
@@ -86,23 +106,59 @@ QSet<RecordId> RecordInventory::lostUnsyncedRecords(const RecordInventory &older
                                                     const QString &account) const
 {
     const Contents contents = older.m_accounts.value(account);
+    const QHash<RecordId, State> current = m_accounts.value(account).records;
     QSet<RecordId> ids;
-    for (const auto &[id, isSynced] : contents.isSynced.asKeyValueRange())
-        if (!isSynced && !coversRecord(contents, account, id))
+    for (auto it = contents.records.begin(); it != contents.records.end(); ++it) {
+        const RecordId &id = it.key();
+        if (it->isSynced || coversRecord(contents, account, id))
+            continue;
+        const bool hasMergeBase =
+            it->hasServerState ||
+            (current.contains(id) && contents.revisions.contains(id, current.value(id).fieldsHash));
+        if (hasMergeBase ||
+            !anyHolder(account, [&id](const Contents &holder) { return holder.records.contains(id); }))
             ids.insert(id);
+    }
     return ids;
+}
+
+bool RecordInventory::anyHolder(const QString &account,
+                                const std::function<bool(const Contents &)> &predicate) const
+{
+    // A local-only record may have been transferred to any account.
+    return account.isEmpty() ? std::any_of(m_accounts.begin(), m_accounts.end(), predicate)
+                             : predicate(m_accounts.value(account));
 }
 
 bool RecordInventory::coversRecord(const Contents &older, const QString &account, const RecordId &id) const
 {
+    const size_t hash = older.records.value(id).fieldsHash;
     // If the older copy has both the record and a deletion, the user has undone that deletion.
     const auto isLater = [&](qint64 deletion) { return !older.deletions.contains(id, deletion); };
-    const auto hasRecord = [&](const Contents &contents) {
-        return contents.isSynced.contains(id) || std::ranges::any_of(contents.deletions.values(id), isLater);
-    };
-    // A local-only record may have been transferred to any account.
-    return account.isEmpty() ? std::any_of(m_accounts.begin(), m_accounts.end(), hasRecord)
-                             : hasRecord(m_accounts.value(account));
+    return anyHolder(account, [&](const Contents &contents) {
+        const auto record = contents.records.find(id);
+        return (record != contents.records.end() &&
+                (record->fieldsHash == hash || contents.revisions.contains(id, hash))) ||
+               std::ranges::any_of(contents.deletions.values(id), isLater);
+    });
+}
+
+Result<void> readCopy(Connection &connection, const QString &path, const std::function<Result<void>()> &read)
+{
+    const QFileInfo file(path);
+    const QString uri =
+        QUrl::fromLocalFile(file.absoluteFilePath()).toString(QUrl::FullyEncoded) + "?mode=ro&immutable=1"_L1;
+    TRY(execute(connection, u"ATTACH ? AS copy"_s, uri));
+    const auto result = [&]() -> Result<void> {
+        TRY_ASSIGN(const QString check, selectOne(connection, u"PRAGMA copy.quick_check(1)"_s, readText));
+        // SQLite fills an incomplete last page with zeros, which the check does not always detect.
+        TRY_ASSIGN(const qint64 pageSize, selectOne(connection, u"PRAGMA copy.page_size"_s, readNumber));
+        if (check != "ok"_L1 || file.size() % pageSize != 0)
+            return corruptRowError(u"%1 is truncated or damaged"_s.arg(path));
+        return read();
+    }();
+    TRY(execute(connection, u"DETACH copy"_s));
+    return result;
 }
 
 } // namespace daybook

@@ -16,8 +16,8 @@ constexpr int maxSnapshotsPerReason = 7;
 ///
 /// The recent copies are the last daily copy of each of the last maxSnapshotsPerReason days that have one,
 /// and as many migration copies. A migration copy is no longer recent after 30 days and a full set of daily
-/// copies. Any other copy is removed only if each of its records is present or deleted in a later, verified
-/// copy. An unreadable copy is never removed.
+/// copies. Any other copy is removed only if later, verified copies cover it; see RecordInventory::covers().
+/// An unreadable copy is never removed.
 class RotatingFolder
 {
 public:

@@ -2,6 +2,7 @@
 
 #include "sync/core/filesync.h"
 #include "sync/sql/connection.h"
+#include "sync/sql/sqlerror.h"
 #include "sync/sql/statement.h"
 #include "sync/store/collectiontable.h"
 #include "sync/store/database.h"
@@ -82,11 +83,13 @@ QList<Snapshot> listSnapshots(const QString &databasePath)
     return RotatingFolder(snapshotFolder(databasePath)).copies();
 }
 
-bool isDatabaseMissing(const QString &databasePath)
+Result<bool> isDatabaseMissing(const QString &databasePath)
 {
-    // Check twice, because another process may just have created the database and its first snapshot.
-    return !QFileInfo::exists(databasePath) && !listSnapshots(databasePath).isEmpty() &&
-           !QFileInfo::exists(databasePath);
+    if (QFileInfo::exists(databasePath) || listSnapshots(databasePath).isEmpty())
+        return false;
+    // Check again, because another process may just have created the database and its first snapshot.
+    TRY_ASSIGN(const bool exists, fileExists(databasePath));
+    return !exists;
 }
 
 Result<std::unique_ptr<QLockFile>> lockSnapshots(const QString &databasePath, Milliseconds timeout)

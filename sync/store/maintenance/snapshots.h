@@ -22,7 +22,7 @@ QString snapshotFolder(const QString &databasePath);
 /// Returns the snapshots of the database, newest first. Reads only the file names.
 QList<Snapshot> listSnapshots(const QString &databasePath);
 /// Returns true if the database does not exist, although it has snapshots.
-bool isDatabaseMissing(const QString &databasePath);
+Result<bool> isDatabaseMissing(const QString &databasePath);
 /// Keeps other callers from changing the snapshots. Fails with StoreBusy after \p timeout.
 Result<std::unique_ptr<QLockFile>> lockSnapshots(const QString &databasePath, Milliseconds timeout);
 
