@@ -133,13 +133,20 @@ QList<std::pair<QDate, QString>> leadingDates(const QString &text, const QLocale
           locale.dateFormat(QLocale::LongFormat), namedDateFormat(locale, u"yMdE"),
           namedDateFormat(locale, u"yMd"), namedDateFormat(locale, u"MdE"), namedDateFormat(locale, u"Md")}) {
         DateFormatReader reader{locale, text};
-        if (!reader.read(format))
+        if (!reader.read(format) || !reader.readLiteral(u", "_s))
             continue;
-        const QDate date(reader.fields.value('y', today.year()), reader.fields.value('M'),
-                         reader.fields.value('d'));
-        if (date.isValid() && reader.fields.value('E', date.dayOfWeek()) == date.dayOfWeek() &&
-            reader.readLiteral(u", "_s))
-            dates.emplaceBack(date, reader.text);
+        // A weekday decides between the two years. Otherwise "Dec 30" in January means the previous year.
+        const auto dateIn = [&](int year) { return QDate(year, reader.fields['M'], reader.fields['d']); };
+        QList<int> years = today.isValid() ? QList{today.year(), today.year() - 1} : QList<int>();
+        if (reader.fields.contains('y'))
+            years = {reader.fields['y']};
+        else if (dateIn(today.year()) > today.addMonths(1))
+            std::ranges::reverse(years);
+        for (const int year : std::as_const(years)) {
+            const QDate date = dateIn(year);
+            if (date.isValid() && reader.fields.value('E', date.dayOfWeek()) == date.dayOfWeek())
+                dates.emplaceBack(date, reader.text);
+        }
     }
     for (const QDate date : {today, today.addDays(-1)}) {
         DateFormatReader reader{locale, text};

@@ -85,8 +85,16 @@ QString formatValues(const Tracker &tracker, const EntryFields &entry, const QLo
     return joinValues(fields, numbers, locale);
 }
 
+bool mayBeHoursAndMinutes(const QString &text, const QLocale &locale)
+{
+    static const QRegularExpression pattern(uR"(^\s*\d+\.(?!00)[0-5]\d\s*$)"_s);
+    return locale.decimalPoint() != u'.' && text.contains(pattern);
+}
+
 Result<Decimal> parseValue(const TrackerField &field, const QString &text, const QLocale &locale)
 {
+    if (field.isDuration && mayBeHoursAndMinutes(text, locale))
+        return Error{ErrorKind::InvalidValue, u"write a duration with a colon or a decimal separator"_s};
     return field.isDuration && text.contains(u':') ? parseDuration(text.trimmed(), locale)
                                                    : Decimal::fromUserText(text, locale);
 }
@@ -97,10 +105,15 @@ QStringList splitValues(const QString &text)
     return text.trimmed().split(separator);
 }
 
+bool mayGroupDigits(const QString &text, const QLocale &locale)
+{
+    return text.contains(u' ') && locale.groupSeparator().trimmed().isEmpty();
+}
+
 QStringList possibleMeanings(const QString &text, qsizetype fieldCount, const QLocale &locale)
 {
     static const QRegularExpression groupSpace(uR"((?<![\d.,:])(\d{1,3}) (?=\d{3}(?![\d:])))"_s);
-    if (!locale.groupSeparator().trimmed().isEmpty() || !text.contains(groupSpace))
+    if (!mayGroupDigits(text, locale) || !text.contains(groupSpace))
         return {text};
     const QString grouped = QString(text).replace(groupSpace, u"\\1"_s);
     const QString separate = QString(text).replace(groupSpace, u"\\1/"_s);

@@ -19,12 +19,19 @@ QString joinValues(const QList<TrackerField> &fields, const QStringList &numbers
 /// Formats the visible values of \p entry with joinValues().
 QString formatValues(const Tracker &tracker, const EntryFields &entry, const QLocale &locale = {});
 
-/// Parses user input. A duration is `1:30` or a number of hours. Fails with InvalidValue.
+/// Returns true for a text such as `7.30`, which can mean 7:30 or 7.3 hours if \p locale has a decimal comma.
+bool mayBeHoursAndMinutes(const QString &text, const QLocale &locale);
+
+/// Parses user input. A duration is `1:30` or a number of hours. Fails with InvalidValue, also if a duration
+/// is ambiguous.
 Result<Decimal> parseValue(const TrackerField &field, const QString &text, const QLocale &locale = {});
 
 /// Splits \p text, such as `120/80 64`, into the texts of consecutive fields. The separators are slashes,
 /// semicolons and spaces. Two adjacent slashes skip a field.
 QStringList splitValues(const QString &text);
+
+/// Returns true if \p text contains a space and \p locale groups digits with spaces.
+bool mayGroupDigits(const QString &text, const QLocale &locale);
 
 /// Returns the possible meanings of \p text as at most \p fieldCount values, in a form for splitValues().
 ///

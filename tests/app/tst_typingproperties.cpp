@@ -119,23 +119,43 @@ private Q_SLOTS:
         }));
     }
 
-    void formAsksWhetherSpaceGroupsDigits()
+    void spaceSeparatesValuesOrDigitGroups_data()
     {
-        const bool isAmbiguous = QLocale().language() == QLocale::French;
-        const QString price = m_tracker.fields.last().key;
+        QTest::addColumn<QString>("keys"); // A line feed is Enter.
+        QTest::addColumn<QString>("expected");
+        QTest::newRow("one number") << u"1 234/5\n\t "_s << u"1234/5/"_s;
+        QTest::newRow("two numbers") << u"1 234/5\n\t\t "_s << u"1/234/5"_s;
+        QTest::newRow("no digit group") << u"120/80 64\n"_s << u"120/80/64"_s;
+        QTest::newRow("too many values") << u"1 234/5 678/9\n"_s << u"1234/5678/9"_s;
+        QTest::newRow("Tab") << u"1 234,5\t40\t12 345\n"_s << u"1234.5/40/12345"_s;
+        QTest::newRow("editor") << u"1/2/3\nE1 250\n\t "_s << u"1250/2/3"_s; // E opens the editor.
+    }
+
+    void spaceSeparatesValuesOrDigitGroups()
+    {
+        QFETCH(const QString, keys);
+        QLocale::setDefault(QLocale(u"fr_FR"_s));
+        window().setLocale(QLocale());
         focus("quickEntryValue");
-        keyboard().type(u"1 234/5"_s);
-        keyboard().press(Qt::Key_Return);
-        QCOMPARE(store().entryIds()->size(), isAmbiguous ? 0 : 1);
-        if (isAmbiguous) { // The first suggestion is one number.
-            keyboard().press(Qt::Key_Tab);
-            keyboard().press(Qt::Key_Space);
+        for (const QChar key : keys) {
+            if (key == u'E') {
+                WAIT_COMPARE(m_application->sessions().session()->model().rowCount(), 1);
+                driver().selectEntry(store().entryIds()->value(0));
+                driver().trigger("editAction");
+            } else if (key == u'\n' || key == u'\t') {
+                keyboard().press(key == u'\n' ? Qt::Key_Return : Qt::Key_Tab);
+            } else {
+                keyboard().type(key);
+            }
         }
-        const EntryFields stored = store().entry(store().entryIds()->value(0)).value().fields;
-        QCOMPARE(stored.value, testtrackers::number(isAmbiguous ? "1234" : "1"));
-        QCOMPARE(m_tracker.valueOf(stored, m_tracker.fields[1].key),
-                 testtrackers::number(isAmbiguous ? "5" : "234"));
-        QCOMPARE(m_tracker.valueOf(stored, price).has_value(), !isAmbiguous);
+        QCOMPARE(store().entryIds()->size(), 1);
+        const EntryFields stored = store().entry(store().entryIds()->value(0))->fields;
+        QStringList values;
+        for (const TrackerField &field : std::as_const(m_tracker.fields)) {
+            const auto value = m_tracker.valueOf(stored, field.key);
+            values += value ? value->toString() : QString();
+        }
+        QTEST(values.join(u'/'), "expected");
     }
 
     void cardSavesTypedValues()

@@ -118,7 +118,10 @@ void EntryInputs::createValueInputs(QList<ValueInput> &inputs, QWidget *predeces
         m_layout->insertWidget(m_layout->indexOf(previous->parentWidget()) + 1, cell);
         inputs += {cell->findChild<QLabel *>(), edit};
         setTabOrder(previous, edit);
-        connect(edit, &QLineEdit::textEdited, this, [this, edit] { distributeText(positionOf(edit)); });
+        connect(edit, &QLineEdit::textEdited, this, [this, edit](const QString &text) {
+            if (const qsizetype position = positionOf(edit); position >= 0 && !mayGroupDigits(text, locale()))
+                distributeText(position, text, m_fields.size() - position);
+        });
     }
 }
 
@@ -264,8 +267,6 @@ void EntryInputs::setValueTexts(const QMap<QString, QString> &texts)
 {
     for (const ValueInput &input : m_valueInputs + m_oldMeterInputs)
         input.edit->setText({});
-    for (ValueInput &input : m_valueInputs)
-        input.followsSpace = false;
     for (const BoundInput &bound : boundInputs())
         bound.input.edit->setText(texts.value(bound.name));
 }
@@ -303,25 +304,52 @@ bool EntryInputs::handleSeparator(qsizetype position, const QString &typed)
     const QLineEdit *edit = m_valueInputs[position].edit;
     if ((edit->text().isEmpty() || edit->selectedText() == edit->text()) && !isSecondSlash)
         return true;
-    if (position + 1 == m_fields.size())
+    if (position + 1 == m_fields.size() || mayGroupDigits(edit->text() + typed, locale()))
         return false;
-    m_valueInputs[position + 1].followsSpace = typed == u" ";
     m_valueInputs[position + 1].edit->setFocus(Qt::TabFocusReason);
     return true;
 }
 
-/// Splits a text such as `120/80` in the input at \p position across that input and the following inputs.
-/// Does nothing if the text has more values than there are inputs left, or if it may contain grouped digits.
-void EntryInputs::distributeText(qsizetype position)
+/// Splits \p text, such as `120/80`, across the input at \p position and the following inputs. Does nothing
+/// if the text has more than \p inputCount values.
+void EntryInputs::distributeText(qsizetype position, const QString &text, qsizetype inputCount)
 {
-    const QString text = position < 0 ? QString() : m_valueInputs[position].edit->text();
     const QStringList parts = splitValues(text);
-    if (parts.size() < 2 || position + parts.size() > m_fields.size() ||
-        possibleMeanings(text, m_fields.size(), locale()).first() != text)
+    if (parts.size() < 2 || parts.size() > inputCount)
         return;
     for (qsizetype i = 0; i < parts.size(); ++i)
         m_valueInputs[position + i].edit->setText(parts[i]);
     m_valueInputs[position + parts.size() - 1].edit->setFocus();
+}
+
+/// Splits the texts that still contain several values, without overwriting a typed value. Returns false after
+/// asking which of two meanings a text has.
+bool EntryInputs::distributeTexts()
+{
+    const auto isEdited = [](const ValueInput &input) { return input.edit->text() != input.initialText; };
+    for (qsizetype position = 0; position < m_fields.size(); ++position) {
+        const auto input = m_valueInputs.cbegin() + position;
+        const auto inputCount =
+            std::find_if(input + 1, m_valueInputs.cbegin() + m_fields.size(), isEdited) - input;
+        const QStringList meanings = possibleMeanings(input->edit->text(), inputCount, locale());
+        if (meanings.size() > 1) {
+            showValueError(input->edit, ambiguousValueError(input->edit->text(), meanings));
+            return false;
+        }
+        distributeText(position, meanings.first(), inputCount);
+    }
+    return true;
+}
+
+void EntryInputs::showValueError(ValueEdit *edit, const FieldError &error)
+{
+    m_handleChoice = [this, edit](const QString &suggestion) {
+        edit->setText(suggestion);
+        edit->setFocus();
+        Q_EMIT submitRequested();
+    };
+    m_message->showSuggestions(error.text, error.suggestions, edit);
+    edit->setFocus();
 }
 
 std::optional<EntryFields> EntryInputs::validate(const Result<OffsetDateTime> &recordedAt,
@@ -341,7 +369,7 @@ std::optional<EntryFields> EntryInputs::validate(const Result<OffsetDateTime> &r
     }
     if (m_label->text() != m_initialTexts.value(u"label"_s))
         otherTexts[u"label"_s] = m_label->text().trimmed();
-    if (!resolveSpaces() || !readValues(entry))
+    if (!distributeTexts() || !readValues(entry))
         return {};
     if (!recordedAt)
         return showError(u"recordedAt"_s, recordedAt.error().detail);
@@ -355,48 +383,9 @@ std::optional<EntryFields> EntryInputs::validate(const Result<OffsetDateTime> &r
     return std::get<EntryFields>(result);
 }
 
-/// Joins the digit groups of a number that typed spaces have spread over several inputs. Returns false after
-/// asking a question, if the groups can also be separate values.
-bool EntryInputs::resolveSpaces()
-{
-    QString typed = m_valueInputs.first().edit->text();
-    QString separators;
-    for (const ValueInput &input : m_valueInputs.sliced(1, m_fields.size() - 1)) {
-        separators +=
-            input.followsSpace && separators.isEmpty() && !input.edit->text().isEmpty() ? u' ' : u'/';
-        if (!input.edit->text().isEmpty())
-            typed += std::exchange(separators, {}) + input.edit->text();
-    }
-    const auto apply = [this](const QString &meaning) {
-        const QStringList parts = splitValues(meaning);
-        for (qsizetype i = 0; i < m_fields.size(); ++i) {
-            m_valueInputs[i].followsSpace = false;
-            // Surplus values stay in the last input, and cause an error.
-            m_valueInputs[i].edit->setText(parts.mid(i, i + 1 < m_fields.size() ? 1 : -1).join(u'/'));
-        }
-    };
-    const QStringList meanings = possibleMeanings(typed, m_fields.size(), locale());
-    if (meanings.size() == 1) {
-        if (meanings.first() != typed && m_fields.size() > 1)
-            apply(meanings.first());
-        return true;
-    }
-    m_handleChoice = [this, apply](const QString &meaning) {
-        apply(meaning);
-        focusFirstValue();
-        Q_EMIT submitRequested();
-    };
-    m_message->showSuggestions(ambiguousValueError(typed, meanings).text, meanings,
-                               m_valueInputs.first().edit);
-    focusFirstValue();
-    return false;
-}
-
 /// Writes the changed values to \p entry. Shows an error and returns false if a value is invalid.
 bool EntryInputs::readValues(EntryFields &entry)
 {
-    for (qsizetype position = 0; position < m_fields.size(); ++position)
-        distributeText(position);
     const bool isMeter = m_tracker.kind == TrackerKind::Meter;
     for (const TrackerField &field : std::as_const(m_fields)) {
         if (isMeter && !m_replacedCheckBox->isChecked())
@@ -413,13 +402,7 @@ bool EntryInputs::readValues(EntryFields &entry)
         }
         const auto result = validateValue(field, text, locale());
         if (const auto *error = std::get_if<FieldError>(&result)) {
-            m_handleChoice = [this, edit = input.edit](const QString &suggestion) {
-                edit->setText(suggestion);
-                edit->setFocus();
-                Q_EMIT submitRequested();
-            };
-            m_message->showSuggestions(error->text, error->suggestions, input.edit);
-            input.edit->setFocus();
+            showValueError(input.edit, *error);
             return false;
         }
         m_tracker.setValue(entry, field.key, std::get<Decimal>(result));

@@ -17,12 +17,14 @@ class FlowLayout;
 class InlineMessage;
 class SuggestionEdit;
 class ValueEdit;
+struct FieldError;
 
 /// The inputs that EntryForm and EntryEditDialog share: a tracker chooser, the tracker's values and the
 /// label.
 ///
 /// The inputs wrap into rows, and errors and questions appear below them. A slash, semicolon or space in a
-/// value moves on to the next value, so `120/80 64` fills three inputs.
+/// value moves on to the next value, so `120/80 64` fills three inputs. In a locale that groups digits with
+/// spaces, a text with a space is split only when it is validated.
 class EntryInputs final : public QWidget
 {
     Q_OBJECT
@@ -79,7 +81,6 @@ private:
         QLabel *caption = nullptr;
         ValueEdit *edit = nullptr;
         QString initialText = {};
-        bool followsSpace = false; ///< true if a typed space has moved the focus to this input
     };
     /// A visible ValueInput with its meaning.
     struct BoundInput
@@ -98,9 +99,10 @@ private:
 
     qsizetype positionOf(const QObject *edit) const;
     bool handleSeparator(qsizetype position, const QString &typed);
-    void distributeText(qsizetype position);
+    void distributeText(qsizetype position, const QString &text, qsizetype inputCount);
+    bool distributeTexts();
+    void showValueError(ValueEdit *edit, const FieldError &error);
 
-    bool resolveSpaces();
     bool readValues(EntryFields &entry);
     bool confirmValues(const EntryFields &entry);
 

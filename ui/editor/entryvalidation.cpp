@@ -55,6 +55,9 @@ FieldError invalidValueError(const TrackerField &field, const QString &text, con
     const QList<Decimal> candidates = Decimal::parseCandidates(text, locale);
     if (text.trimmed().isEmpty())
         return {u"value"_s, EntryValidation::tr("Enter a value.")};
+    if (field.isDuration && mayBeHoursAndMinutes(text, locale))
+        return ambiguousValueError(
+            text, {text.trimmed().replace(u'.', u':'), text.trimmed().replace(u'.', locale.decimalPoint())});
     if (candidates.size() == 2)
         return ambiguousValueError(text,
                                    {candidates[0].toUserText(locale), candidates[1].toUserText(locale)});
@@ -112,7 +115,7 @@ bool isImplausible(TrackerKind kind, Decimal value, const QList<Decimal> &preced
 FieldError ambiguousValueError(const QString &text, const QStringList &meanings)
 {
     return {u"value"_s,
-            EntryValidation::tr("“%1” can mean %2 or %3. Choose the correct value.")
+            EntryValidation::tr("“%1” can mean %2 or %3. Which one is correct?")
                 .arg(text.trimmed(), meanings.first(), meanings.last()),
             meanings};
 }

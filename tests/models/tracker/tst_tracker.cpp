@@ -157,6 +157,9 @@ private Q_SLOTS:
         row("sleep", "en", "0:01", "0:01");
         row("sleep", "en", "-0:30", "-0:30");
         row("sleep", "de", "7,5", "7:30");
+        row("sleep", "de", "7.5", "7:30");
+        row("sleep", "de", "7.30", ""); // 7:30 or 7:18.
+        row("sleep", "en", "7.30", "7:18");
         row("sleep", "en", "7:60", "");
         row("sleep", "en", "7:5", "");
     }
