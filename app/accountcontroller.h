@@ -45,6 +45,8 @@ public:
     bool hasReplacedEntries() const { return m_hasReplacedEntries; }
     /// Counts the local entries and emits localEntryCountUpdated().
     void updateLocalEntryCount();
+    /// Asks whether to move the counted local entries, and warns about the data of signed-out accounts.
+    void promptAboutLocalData(bool isNewAccount = false);
 
 Q_SIGNALS:
     void localEntryCountUpdated();
@@ -59,7 +61,6 @@ private:
     void connectLocalEntries();
     void signOutAndDiscard(AccountId id, const QList<Record> &unsynced, bool isExported);
     void handleSignOutError(const Error &error);
-    void promptAboutLocalData(bool isNewAccount = false);
     void offerToReplaceAccounts(AccountId previous);
     void warnAboutPreviousAddress();
     void moveLocalEntries(std::optional<AccountId> onlySource = {});

@@ -87,6 +87,10 @@ void Application::connectControllers()
     connect(&m_accounts, &AccountController::failed, this, &Application::showError);
     connect(&m_backups, &BackupController::recordsChanged, this,
             [this] { m_entries.reload(AttemptTrigger::NewOperation); });
+    connect(&m_backups, &BackupController::localRecordsRestored, this, [this] {
+        m_accounts.updateLocalEntryCount();
+        m_accounts.promptAboutLocalData();
+    });
     connect(&m_accounts, &AccountController::entriesMoved, this,
             [this] { m_entries.reload(AttemptTrigger::NewOperation); });
 }

@@ -3,6 +3,8 @@
 #include "app/profile/automaticbackup.h"
 #include "models/store/daybookschema.h"
 #include "sync/core/logging.h"
+#include "sync/store/accountrepository.h"
+#include "sync/store/database.h"
 #include "sync/store/maintenance/backup.h"
 #include "sync/store/maintenance/lostrecords.h"
 #include "sync/store/maintenance/snapshots.h"
@@ -132,15 +134,30 @@ void BackupController::setBackupFolder(const QString &folder)
 
 void BackupController::updateLostRecords()
 {
-    m_snapshotJobs.run([path = m_databasePath, account = m_account](
-                           JobPromise &) { return findLostRecords(path, daybookSchema(), account); },
-                       [this, account = m_account.id](const Result<QList<LostRecords>> &lost, bool) {
-                           if (!lost)
-                               qCWarning(lcStore) << "cannot search the snapshots:" << lost.error().detail;
-                           else if (account == m_account.id)
-                               m_window.backupBanners().setLostRecords(lostRecordCount(*lost),
-                                                                       lost->value(0).snapshot.createdAt);
-                       });
+    using Offer = std::pair<Account, QList<LostRecords>>;
+    m_snapshotJobs.run(
+        [paths = m_paths, current = m_account](JobPromise &) -> Result<Offer> {
+            TRY_ASSIGN(const auto connection, openDatabase(paths.databasePath(), daybookSchema()));
+            TRY_ASSIGN(const Account localOnly, AccountRepository(*connection).localOnly());
+            // The user may have signed in before restoring the entries that were recorded without an account.
+            for (const Account &owner : current.isLocalOnly() ? QList{current} : QList{current, localOnly}) {
+                TRY_ASSIGN(const auto lost, findLostRecords(paths.databasePath(), daybookSchema(), owner,
+                                                            AutomaticBackup(paths, owner).ownFolder()));
+                if (!lost.isEmpty())
+                    return Offer(owner, lost);
+            }
+            return Offer();
+        },
+        [this, account = m_account.id](const Result<Offer> &offer, bool) {
+            if (!offer) {
+                qCWarning(lcStore) << "cannot search the snapshots:" << offer.error().detail;
+            } else if (account == m_account.id) {
+                const auto &[owner, lost] = *offer;
+                m_lostRecordsOwner = owner;
+                m_window.backupBanners().setLostRecords(lostRecordCount(lost),
+                                                        lost.value(0).snapshot.createdAt);
+            }
+        });
 }
 
 void BackupController::restoreLost()
@@ -148,14 +165,17 @@ void BackupController::restoreLost()
     m_window.backupBanners().setLostRecords(0);
     m_window.showSuccess(tr("Restoring entries…"));
     m_jobs.run(
-        [path = m_databasePath, account = m_account](JobPromise &promise) {
+        [paths = m_paths, account = m_lostRecordsOwner](JobPromise &promise) {
             SystemClock clock;
             SystemRandom random;
-            return restoreLostRecords(path, daybookSchema(), account, clock, random,
+            return restoreLostRecords(paths.databasePath(), daybookSchema(), account,
+                                      AutomaticBackup(paths, account).ownFolder(), clock, random,
                                       backupProgressOf(promise));
         },
-        [this](const Result<qint64> &count, bool) {
+        [this, isLocalOnly = m_lostRecordsOwner.isLocalOnly()](const Result<qint64> &count, bool) {
             Q_EMIT recordsChanged();
+            if (isLocalOnly)
+                Q_EMIT localRecordsRestored();
             if (count)
                 m_window.showSuccess(
                     RestoreDialog::tr("%Ln record(s) restored.", nullptr, static_cast<int>(*count)));
@@ -166,7 +186,7 @@ void BackupController::restoreLost()
 
 void BackupController::declineLost()
 {
-    m_snapshotJobs.run([path = m_databasePath, account = m_account.id](
+    m_snapshotJobs.run([path = m_databasePath, account = m_lostRecordsOwner.id](
                            JobPromise &) { return closeLostRecordsOffer(path, daybookSchema(), account); },
                        [this](const Result<void> &result, bool) {
                            if (!result)
@@ -233,7 +253,8 @@ void BackupController::openRestoreDialog()
 {
     if (m_jobs.isBusy() && m_dialog)
         return;
-    auto *dialog = new RestoreDialog(listSnapshots(m_databasePath), &m_window);
+    auto *dialog = new RestoreDialog(
+        listCopies(m_databasePath, AutomaticBackup(m_paths, m_account).ownFolder()), &m_window);
     m_dialog = dialog;
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &RestoreDialog::restoreRequested, this,

@@ -36,6 +36,8 @@ public:
 Q_SIGNALS:
     /// Emitted after a restore, which may have been incomplete.
     void recordsChanged();
+    /// Emitted after lost records were restored into the local-only account, which may not be current.
+    void localRecordsRestored();
 
 private:
     void startAccountJobs();
@@ -56,6 +58,7 @@ private:
     const Clock &m_clock;
     MainWindow &m_window;
     Account m_account;
+    Account m_lostRecordsOwner; ///< m_account or the local-only account
     QPointer<QDialog> m_dialog; ///< the progress of a backup, or the RestoreDialog
     QTimer m_snapshotTimer;
     bool m_isSnapshotFailureReported = false;

@@ -1,6 +1,7 @@
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
 #include "app/profile/accountregistry.h"
+#include "app/profile/automaticbackup.h"
 #include "models/store/daybookschema.h"
 #include "sync/core/text.h"
 #include "sync/store/maintenance/backup.h"
@@ -59,8 +60,9 @@ Result<ExitCode> restoreLostFromSnapshots(const CommandContext &context)
 {
     TRY_ASSIGN(const Account account, currentAccount(context.paths));
     const auto count =
-        restoreLostRecords(context.paths.databasePath(), daybookSchema(), account, context.clock,
-                           context.random, backupProgressPrinter(context.console, u"Restoring"_s));
+        restoreLostRecords(context.paths.databasePath(), daybookSchema(), account,
+                           AutomaticBackup(context.paths, account).ownFolder(), context.clock, context.random,
+                           backupProgressPrinter(context.console, u"Restoring"_s));
     context.notifyDataChanged(); // A failed restore may have written some entries.
     TRY(count);
     context.console.printResult(

@@ -1,6 +1,7 @@
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
 #include "app/profile/accountregistry.h"
+#include "app/profile/automaticbackup.h"
 #include "app/profile/supportreport.h"
 #include "models/store/daybookschema.h"
 #include "sync/client/servercomparison.h"
@@ -126,7 +127,8 @@ Result<ExitCode> runRescue(const CommandContext &context)
     }
     TRY_ASSIGN(const IntegrityReport report, checkDatabase(context));
     TRY_ASSIGN(const Account account, currentAccount(context.paths));
-    TRY_ASSIGN(const auto lost, findLostRecords(context.paths.databasePath(), daybookSchema(), account));
+    TRY_ASSIGN(const auto lost, findLostRecords(context.paths.databasePath(), daybookSchema(), account,
+                                                AutomaticBackup(context.paths, account).ownFolder()));
     const QString snapshot = lost.isEmpty() ? snapshots.value(0).path : lost.first().snapshot.path;
     QString text = describeIntegrity(report);
     if (!lost.isEmpty())

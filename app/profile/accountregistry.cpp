@@ -13,6 +13,7 @@
 #include "sync/store/database.h"
 #include "sync/store/maintenance/accountremoval.h"
 #include "sync/store/maintenance/secureerase.h"
+#include "sync/store/maintenance/snapshots.h"
 #include "sync/testhooks/failpoint.h"
 
 #include <QFileInfo>
@@ -251,6 +252,13 @@ Result<qint64> moveLocalEntries(const ProfilePaths &paths, AccountId id,
         adopted += batchSize;
         if (batchSize == 0 || !shouldContinue()) {
             TRY(moveImportOptions(paths, id));
+            // If the database is lost, only a snapshot can tell who owns the records of earlier snapshots.
+            if (adopted > 0) {
+                if (const auto renewed =
+                        renewDailySnapshot(paths.databasePath(), daybookSchema(), clock.now());
+                    !renewed)
+                    qCWarning(lcStore) << "cannot write a snapshot:" << renewed.error().detail;
+            }
             return adopted;
         }
         QThread::msleep(batchPauseMs);

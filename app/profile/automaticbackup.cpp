@@ -99,25 +99,26 @@ QString AutomaticBackup::settingsPath() const
     return u"%1/automatic-backup-%2.ini"_s.arg(m_paths.path(), fileNameHash(m_account.serverAccountId));
 }
 
-/// Identifies the computer, the data folder and the account. A stored id would be copied with the data
-/// folder.
-QString AutomaticBackup::ownFolderName() const
+QString AutomaticBackup::ownFolder() const
 {
+    const QString folder = QSettings(settingsPath(), QSettings::IniFormat).value(backupFolderKey).toString();
+    if (folder.isEmpty())
+        return {};
+    // The name identifies the computer, the data folder and the account. A stored id would be copied with the
+    // data folder.
     static const QRegularExpression unsafe(u"\\W+"_s, QRegularExpression::UseUnicodePropertiesOption);
     const QString id = fileNameHash(QString::fromLatin1(QSysInfo::machineUniqueId()) + settingsPath());
-    return u"%1-%2-%3"_s.arg(QSysInfo::machineHostName().left(32), m_account.username.left(32), id)
-        .replace(unsafe, u"-"_s);
+    QString name = u"%1-%2-%3"_s.arg(QSysInfo::machineHostName().left(32), m_account.username.left(32), id);
+    return QDir(folder).filePath("Daybook Backups/"_L1 + name.replace(unsafe, u"-"_s));
 }
 
 Result<void> AutomaticBackup::writeIfDue(QSettings &settings, Instant now) const
 {
-    // The mount point of an unplugged drive can be an ordinary, empty folder. The shared folder identifies
+    // The mount point of an unplugged drive can be an ordinary, empty folder. The parent folder identifies
     // the drive, so it is created only for the first backup.
-    const QString sharedPath =
-        QDir(settings.value(backupFolderKey).toString()).filePath(u"Daybook Backups"_s);
+    const QString ownPath = ownFolder();
     if (!settings.contains(backupSuccessKey))
-        TRY(createBackupFolder(sharedPath));
-    const QString ownPath = sharedPath + u'/' + ownFolderName();
+        TRY(createBackupFolder(QFileInfo(ownPath).path()));
     TRY(createBackupFolder(ownPath));
 
     const RotatingFolder folder(ownPath);

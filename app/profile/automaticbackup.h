@@ -21,6 +21,9 @@ public:
 
     /// Returns the stored state. Does not access the chosen folder.
     AutomaticBackupStatus status() const;
+    /// Returns the folder with the backups of this installation and account, or an empty string if the backup
+    /// is off. The folder may not exist.
+    QString ownFolder() const;
     /// Selects the existing \p folder, or turns the backup off if \p folder is empty. Resets the status.
     Result<void> setFolder(const QString &folder) const;
     /// Deletes the setting. The backups are kept, because they may be the last copy of the records.
@@ -32,7 +35,6 @@ public:
 
 private:
     QString settingsPath() const;
-    QString ownFolderName() const;
     Result<void> writeIfDue(QSettings &settings, Instant now) const;
 
     ProfilePaths m_paths;

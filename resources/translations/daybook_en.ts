@@ -89,10 +89,10 @@
 <context>
     <name>daybook::BackupBanners</name>
     <message numerus="yes">
-        <source>%Ln lost record(s) can be restored from the snapshot of %1. Your current entries are kept.</source>
+        <source>%Ln lost change(s) can be restored from the copy of %1. No entry will be deleted.</source>
         <translation>
-            <numerusform>%Ln lost record can be restored from the snapshot of %1. Your current entries are kept.</numerusform>
-            <numerusform>%Ln lost records can be restored from the snapshot of %1. Your current entries are kept.</numerusform>
+            <numerusform>%Ln lost change can be restored from the copy of %1. No entry will be deleted.</numerusform>
+            <numerusform>%Ln lost changes can be restored from the copy of %1. No entry will be deleted.</numerusform>
         </translation>
     </message>
 </context>

@@ -630,8 +630,8 @@
         <translation>값을 입력하세요.</translation>
     </message>
     <message>
-        <source>“%1” can mean %2 or %3. Choose the correct value.</source>
-        <translation>“%1” 값은 %2 또는 %3일 수 있습니다. 올바른 값을 선택하세요.</translation>
+        <source>“%1” can mean %2 or %3. Which one is correct?</source>
+        <translation>“%1” 입력은 %2 또는 %3일 수 있습니다. 어느 값이 맞습니까?</translation>
     </message>
     <message>
         <source>The decimal separator is “%1”. Did you mean %2?</source>
@@ -3021,9 +3021,9 @@ Last error: %2</source>
         <translation>설정…</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln lost record(s) can be restored from the snapshot of %1. Your current entries are kept.</source>
+        <source>%Ln lost change(s) can be restored from the copy of %1. No entry will be deleted.</source>
         <translation>
-            <numerusform>%1 스냅샷에서 손실된 레코드 %Ln개를 복원할 수 있습니다. 현재 기록은 유지됩니다.</numerusform>
+            <numerusform>%1 사본에서 손실된 변경 사항 %Ln개를 복원할 수 있습니다. 삭제되는 기록은 없습니다.</numerusform>
         </translation>
     </message>
     <message>
@@ -3961,8 +3961,8 @@ Last error: %2</source>
         </translation>
     </message>
     <message>
-        <source>Synced entries are downloaded again automatically while you are signed in.</source>
-        <translation>로그인되어 있으면 동기화된 기록이 자동으로 다시 다운로드됩니다.</translation>
+        <source>If you have an account, you may have to sign in again to get its entries back.</source>
+        <translation>계정이 있는 경우, 기록을 되찾으려면 다시 로그인해야 할 수 있습니다.</translation>
     </message>
     <message>
         <source>The damaged database was saved as:
@@ -5947,6 +5947,10 @@ Last error: %2 %3</source>
     <message>
         <source>%1 (daily snapshot)</source>
         <translation>%1 (일일 스냅샷)</translation>
+    </message>
+    <message>
+        <source>%1 (automatic backup)</source>
+        <translation>%1 (자동 백업)</translation>
     </message>
     <message>
         <source>%1 (snapshot before an upgrade)</source>

@@ -9,7 +9,7 @@ namespace daybook {
 /// An automatic copy of a database. See snapshots.h.
 struct Snapshot
 {
-    enum class Reason { Daily, Migration };
+    enum class Reason { Daily, Migration, AutomaticBackup };
 
     QString path;
     Instant createdAt;

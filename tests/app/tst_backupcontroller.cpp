@@ -9,6 +9,7 @@
 #include "ui/backup/restoredialog.h"
 
 #include <QFileDialog>
+#include <QMessageBox>
 #include <QPushButton>
 #include <QTemporaryDir>
 
@@ -108,6 +109,60 @@ private Q_SLOTS:
         WAIT_COMPARE(storedNotes(*application).size(), entryCount);
         restart(application, paths);
         QVERIFY(!showsButton(*application, button));
+    }
+
+    void offersLostLocalEntriesAfterSignIn()
+    {
+        const QTemporaryDir folder;
+        qputenv("XDG_CONFIG_HOME", folder.filePath(u"config"_s).toUtf8());
+        ServerProcess server(folder.filePath(u"server.sqlite"_s));
+        QVERIFY(server.addAccount(u"ana"_s, u"a long password"_s) && server.start());
+        const Installation cli(folder.path());
+        const ProfilePaths paths(cli.dataFolder());
+        QCOMPARE(cli.runCli({u"add"_s, u"1"_s, u"--note"_s, u"precious"_s}).exitCode, 0);
+        QVERIFY(QFile::resize(paths.databasePath(), 0));
+        QCOMPARE(cli.runCli({u"rescue"_s}).exitCode, 0);
+        Application application(paths);
+        QVERIFY(application.start());
+        WindowDriver(application).signIn(server.url(), u"ana"_s, u"a long password"_s);
+        WAIT_VERIFY(!application.sessions().session()->account().isLocalOnly());
+        application.finishBackups();
+        QCOMPARE(listSnapshots(paths.databasePath()).size(), 1); // An empty database needs none.
+        QVERIFY(showsButton(application, "restoreLostButton"));
+        WindowDriver::click(application.window(), "restoreLostButton");
+        WAIT_VERIFY(WindowDriver(application).dialog<QMessageBox>()); // Asks whether to move the entry.
+        QVERIFY(storedNotes(application).isEmpty());
+        QCOMPARE(cli.runCli({u"adopt"_s}).exitCode, 0);
+        QCOMPARE(storedNotes(application), QStringList{u"precious"_s});
+    }
+
+    void offersLostEntriesOfAutomaticBackup()
+    {
+        const QTemporaryDir folder;
+        const Installation cli(folder.path());
+        const ProfilePaths paths(cli.dataFolder());
+        const QString drive = folder.filePath(u"drive"_s);
+        const QString unplugged = folder.filePath(u"unplugged"_s);
+        QVERIFY(QDir().mkdir(drive));
+        QCOMPARE(cli.runCli({u"add"_s, u"1"_s, u"--note"_s, u"in the snapshot"_s}).exitCode, 0);
+        QVERIFY(AutomaticBackup(paths, {}).setFolder(drive));
+        std::optional<Application> application;
+        restart(application, paths);
+        addEntry(*application, u"only in the backup"_s);
+        application->finishBackups();
+        application.reset();
+        QVERIFY(QFile::resize(paths.databasePath(), 0) && QDir().rename(drive, unplugged));
+        QCOMPARE(cli.runCli({u"rescue"_s}).exitCode, 0);
+
+        for (const int entryCount : {1, 2}) {
+            restart(application, paths);
+            QVERIFY(showsButton(*application, "restoreLostButton"));
+            WindowDriver::click(application->window(), "restoreLostButton");
+            WAIT_COMPARE(storedNotes(*application).size(), entryCount);
+            restart(application, paths);
+            QVERIFY(!showsButton(*application, "restoreLostButton"));
+            QDir().rename(unplugged, drive);
+        }
     }
 
     void backsUpToChosenFolderAndWarnsAcrossRestarts()

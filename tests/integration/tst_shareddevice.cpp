@@ -57,7 +57,8 @@ private Q_SLOTS:
         QTest::addColumn<QString>("steps");
         QTest::newRow("not moved") << u"delete ID"_s;
         QTest::newRow("moved") << u"as ana; adopt; delete ID; sync"_s;
-        QTest::newRow("database lost") << u"as ana; adopt; delete ID; sync; lose database; as ana; sync"_s;
+        QTest::newRow("database lost")
+            << u"as ana; adopt; delete ID; sync; snapshot; lose database; as ana; sync"_s;
     }
 
     void ownerRestoresOwnRecords()
@@ -91,7 +92,8 @@ private Q_SLOTS:
     {
         QFETCH(const QString, otherChange);
         QFETCH(const QByteArray, expected);
-        run(u"as ana; adopt; sync; edit ID --value 7654; lose database; as ana; sync; "_s + otherChange);
+        run(u"as ana; adopt; sync; edit ID --value 7654; snapshot; lose database; as ana; sync; "_s +
+            otherChange);
         for (const int count : {1, 0})
             QCOMPARE(cli({u"snapshots"_s, u"--restore-lost"_s, u"--json"_s}).json().value("added"_L1), count);
         QTEST(cli({u"sync"_s}).exitCode, "syncStatus");
@@ -139,7 +141,7 @@ private:
     }
 
     /// Runs CLI commands. The step "as NAME" signs in, "like 1.0" removes the keys that 1.0 did not write,
-    /// and "lose database" leaves only a snapshot.
+    /// "snapshot" replaces the snapshots, and "lose database" empties and recovers the file.
     void run(QString steps) const
     {
         const QStringList commands = steps.replace("ID"_L1, m_entry).split("; "_L1);
@@ -148,8 +150,11 @@ private:
                 QVERIFY(modifySqliteFile(database(), u"DELETE FROM meta WHERE key GLOB 'local_*'"_s) >= 0);
                 continue;
             }
-            if (command == "lose database"_L1) {
+            if (command == "snapshot"_L1) {
                 takeSnapshot();
+                continue;
+            }
+            if (command == "lose database"_L1) {
                 QVERIFY(QFile::resize(database(), 0));
                 QCOMPARE(cli({u"rescue"_s}).exitCode, 0);
                 continue;

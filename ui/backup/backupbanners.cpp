@@ -79,8 +79,8 @@ void BackupBanners::setLostRecords(qint64 count, Instant snapshotTime)
     if (count > 0) {
         const QLocale locale;
         m_lostLabel->setText(
-            tr("%Ln lost record(s) can be restored from the snapshot of %1. Your current entries are kept.",
-               nullptr, static_cast<int>(count))
+            tr("%Ln lost change(s) can be restored from the copy of %1. No entry will be deleted.", nullptr,
+               static_cast<int>(count))
                 .arg(locale.toString(toUtcDateTime(snapshotTime).toLocalTime(), dateTimeFormat(locale))));
     }
     setBackupBannerVisible(*m_lostBanner, *m_lostLabel, count > 0);

@@ -76,9 +76,11 @@ RestoreDialog::RestoreDialog(const QList<Snapshot> &snapshots, QWidget *parent)
     for (const Snapshot &snapshot : snapshots) {
         const QString time =
             locale().toString(toUtcDateTime(snapshot.createdAt).toLocalTime(), dateTimeFormat(locale()));
-        const QString text = snapshot.reason == Snapshot::Reason::Daily
-                                 ? tr("%1 (daily snapshot)")
-                                 : tr("%1 (snapshot before an upgrade)");
+        QString text = tr("%1 (daily snapshot)");
+        if (snapshot.reason == Snapshot::Reason::Migration)
+            text = tr("%1 (snapshot before an upgrade)");
+        else if (snapshot.reason == Snapshot::Reason::AutomaticBackup)
+            text = tr("%1 (automatic backup)");
         m_sources->addItem(createBackupItem(text.arg(time), snapshot.path));
     }
     connect(m_sources, &QListWidget::currentItemChanged, this, [this] {

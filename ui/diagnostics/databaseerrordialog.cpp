@@ -123,8 +123,8 @@ QString recoveryReportText(const RecoveryReport &report)
     else if (report.lostCount > 0)
         lines += DatabaseErrorDialog::tr("%Ln entry(s) could not be recovered.", nullptr,
                                          static_cast<int>(*report.lostCount));
-    lines +=
-        DatabaseErrorDialog::tr("Synced entries are downloaded again automatically while you are signed in.");
+    lines += DatabaseErrorDialog::tr(
+        "If you have an account, you may have to sign in again to get its entries back.");
     lines += snapshotHint();
     lines += DatabaseErrorDialog::tr("The damaged database was saved as:\n%1")
                  .arg(QDir::toNativeSeparators(report.damagedFilePath));

@@ -232,7 +232,7 @@ private:
             if (m_recordCount == 0)
                 continue;
             if (m_source.isLocalOnly())
-                return excludeOtherUsers(owner.has_value());
+                return excludeOtherUsers(owner && m_request.lostIds.isEmpty());
             if (isTarget(m_source) || m_request.allowsOtherAccount)
                 return {};
             return backupError(backupcode::otherAccount,

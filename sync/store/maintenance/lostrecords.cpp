@@ -6,6 +6,7 @@
 #include "sync/store/maintenance/recordinventory.h"
 #include "sync/store/maintenance/snapshots.h"
 
+#include <QFileInfo>
 #include <QLockFile>
 
 namespace daybook {
@@ -32,8 +33,24 @@ Result<void> offerLostRecords(Connection &connection)
     return execute(connection, u"INSERT OR REPLACE INTO meta VALUES (?, '[]')"_s, lostRecordsOfferKey);
 }
 
+QList<Snapshot> listCopies(const QString &databasePath, const QString &backupFolder)
+{
+    QList<Snapshot> copies = listSnapshots(databasePath);
+    const QList<Snapshot> backups =
+        backupFolder.isEmpty() ? QList<Snapshot>() : RotatingFolder(backupFolder).copies();
+    // Each list keeps its order, which does not depend on the clock.
+    qsizetype position = 0;
+    for (Snapshot backup : backups) {
+        while (position < copies.size() && copies[position].createdAt > backup.createdAt)
+            ++position;
+        backup.reason = Snapshot::Reason::AutomaticBackup;
+        copies.insert(position++, backup);
+    }
+    return copies;
+}
+
 Result<QList<LostRecords>> findLostRecords(const QString &databasePath, const Schema &schema,
-                                           const Account &account)
+                                           const Account &account, const QString &backupFolder)
 {
     TRY_ASSIGN(const auto connection, openDatabase(databasePath, schema));
     TRY_ASSIGN(
@@ -47,8 +64,9 @@ Result<QList<LostRecords>> findLostRecords(const QString &databasePath, const Sc
         return lost;
     TRY_ASSIGN(const auto lock, lockSnapshots(databasePath, std::chrono::minutes(1)));
     TRY_ASSIGN(RecordInventory later, RecordInventory::ofDatabase(*connection));
-    bool isComplete = true;
-    for (const Snapshot &snapshot : listSnapshots(databasePath)) {
+    bool isComplete =
+        backupFolder.isEmpty() || QFileInfo::exists(backupFolder); // The drive may be unplugged.
+    for (const Snapshot &snapshot : listCopies(databasePath, backupFolder)) {
         const auto inventory = RecordInventory::ofCopy(*connection, snapshot.path);
         if (!inventory) {
             qCInfo(lcStore) << "cannot read" << snapshot.path << inventory.error().detail;
@@ -65,9 +83,10 @@ Result<QList<LostRecords>> findLostRecords(const QString &databasePath, const Sc
 }
 
 Result<qint64> restoreLostRecords(const QString &databasePath, const Schema &schema, const Account &account,
-                                  Clock &clock, Random &random, const BackupProgress &shouldContinue)
+                                  const QString &backupFolder, Clock &clock, Random &random,
+                                  const BackupProgress &shouldContinue)
 {
-    TRY_ASSIGN(const auto lost, findLostRecords(databasePath, schema, account));
+    TRY_ASSIGN(const auto lost, findLostRecords(databasePath, schema, account, backupFolder));
     qint64 count = 0;
     for (const LostRecords &records : lost) {
         const RestoreRequest request{

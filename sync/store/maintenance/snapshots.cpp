@@ -114,21 +114,24 @@ bool isDailySnapshotDue(const QString &databasePath, Instant now)
 
 Result<void> createDailySnapshot(const QString &databasePath, const Schema &schema, Instant now)
 {
-    if (!isDailySnapshotDue(databasePath, now))
-        return {};
+    return isDailySnapshotDue(databasePath, now) ? renewDailySnapshot(databasePath, schema, now)
+                                                 : Result<void>();
+}
+
+Result<void> renewDailySnapshot(const QString &databasePath, const Schema &schema, Instant now)
+{
     // Open the database first, because a migration takes the lock too.
     TRY_ASSIGN(const auto connection, openDatabase(databasePath, schema));
-    // An empty snapshot would leave the records of the first day unprotected.
-    TRY_ASSIGN(const auto record,
-               selectFirst(*connection, u"SELECT 1 FROM %1"_s.arg(allRecordsSql(schema, u"local_id"_s)),
-                           readNumber));
-    if (!record && listSnapshots(databasePath).isEmpty())
+    // An empty snapshot would leave the records of the day unprotected. A revision shows a deletion.
+    TRY_ASSIGN(const auto row, selectFirst(*connection,
+                                           u"SELECT 1 FROM %1 UNION ALL SELECT 1 FROM record_history"_s.arg(
+                                               allRecordsSql(schema, u"local_id"_s)),
+                                           readNumber));
+    if (!row)
         return {};
     const auto lock = lockSnapshots(databasePath, {});
     if (!lock)
         return lock.error().kind == ErrorKind::StoreBusy ? Result<void>() : lock.error();
-    if (!isDailySnapshotDue(databasePath, now)) // Another process may have been faster.
-        return {};
     return writeSnapshot(*connection, databasePath, now, Snapshot::Reason::Daily);
 }
 

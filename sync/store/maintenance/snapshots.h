@@ -28,11 +28,13 @@ Result<std::unique_ptr<QLockFile>> lockSnapshots(const QString &databasePath, Mi
 
 /// Returns true if the database exists, unless its last daily snapshot is from the local date of \p now.
 bool isDailySnapshotDue(const QString &databasePath, Instant now);
-/// Writes the daily snapshot if it is due, and then rotates; see RotatingFolder. Does not block writers.
-/// The first snapshot is postponed until the database has a record.
+/// Calls renewDailySnapshot() if the daily snapshot is due.
+Result<void> createDailySnapshot(const QString &databasePath, const Schema &schema, Instant now);
+/// Writes a daily snapshot unless the database is empty, and then rotates; see RotatingFolder. Does not block
+/// writers.
 ///
 /// Does nothing while another caller is changing the snapshots. On failure, all snapshots are kept.
-Result<void> createDailySnapshot(const QString &databasePath, const Schema &schema, Instant now);
+Result<void> renewDailySnapshot(const QString &databasePath, const Schema &schema, Instant now);
 /// Writes a snapshot through \p connection, whose database at \p databasePath is about to be migrated.
 Result<void> createMigrationSnapshot(Connection &connection, const QString &databasePath, Instant now);
 

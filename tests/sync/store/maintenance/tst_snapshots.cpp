@@ -65,6 +65,7 @@ private Q_SLOTS:
         const QList<Snapshot> before = snapshots();
         QVERIFY(QFile::resize(before.first().path, QFileInfo(before.first().path).size() - 1));
         lose(id);
+        m_fixture->add(2);
         createOnDays(2, 10);
         QCOMPARE(snapshots().size(), maxSnapshotsPerReason + 2);
     }
@@ -83,8 +84,8 @@ private Q_SLOTS:
         lose(synced);
         lose(lost);
         unwrap(offerLostRecords(*f.connection));
-        QVERIFY(unwrap(findLostRecords(f.path, f.schema, f.signIn(u"a-2"_s))).isEmpty());
-        QCOMPARE(unwrap(restoreLostRecords(f.path, f.schema, f.signIn(u"a-1"_s), f.clock, f.random,
+        QVERIFY(unwrap(findLostRecords(f.path, f.schema, f.signIn(u"a-2"_s), {})).isEmpty());
+        QCOMPARE(unwrap(restoreLostRecords(f.path, f.schema, f.signIn(u"a-1"_s), {}, f.clock, f.random,
                                            [](double) { return true; })),
                  1);
         QVERIFY(unwrap(f.store->entry(lost)).fields == fieldsWith(3));
