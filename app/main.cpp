@@ -82,7 +82,7 @@ std::optional<Options> parseOptions()
     if (!isValid || !parser.positionalArguments().isEmpty()) {
         printError(!isValid ? parser.errorText()
                             : QStringLiteral("unexpected argument '%1'; try --help")
-                                  .arg(parser.positionalArguments().first()));
+                                  .arg(parser.positionalArguments().constFirst()));
         return std::nullopt;
     }
     if (parser.isSet(QStringLiteral("help")) || parser.isSet(QStringLiteral("help-all")))

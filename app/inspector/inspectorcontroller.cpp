@@ -138,7 +138,7 @@ void InspectorController::connectFaults()
             return fault == removed;
         });
         if (match != faults.end())
-            faults.erase(match);
+            faults.removeAt(match - faults.begin());
         m_session->setFaults(faults);
     });
 }

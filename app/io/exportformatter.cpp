@@ -143,7 +143,8 @@ QByteArray ExportFormatter::footer() const
     }
     if (members.isEmpty())
         return "\n]}\n";
-    return "\n],\"" + trackersMemberName.toByteArray() + "\":{\n" + members.values().join(",\n") + "\n}}\n";
+    const QByteArrayList lines = members.values();
+    return "\n],\"" + trackersMemberName.toByteArray() + "\":{\n" + lines.join(",\n") + "\n}}\n";
 }
 
 QByteArray ExportFormatter::toJsonText(const Record &entry) const

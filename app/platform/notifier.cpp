@@ -45,15 +45,16 @@ void Notifier::show(Notification kind)
             << notification.text.toHtmlEscaped() << QStringList{QStringLiteral("default"), tr("Open Daybook")}
             << QVariantMap{{QStringLiteral("desktop-entry"), QGuiApplication::desktopFileName()}} << -1;
     auto *watcher = new QDBusPendingCallWatcher(bus.asyncCall(message), this);
-    connect(watcher, &QDBusPendingCallWatcher::finished, this, [this, watcher, &notification] {
+    connect(watcher, &QDBusPendingCallWatcher::finished, this, [this, watcher, kind] {
+        Popup &popup = m_notifications[static_cast<size_t>(kind)];
         watcher->deleteLater();
         const QDBusPendingReply<uint> reply = *watcher;
         if (reply.isError())
             return;
-        if (notification.text.isEmpty()) // The notification was closed while the call was pending.
+        if (popup.text.isEmpty()) // The notification was closed while the call was pending.
             close(reply.value());
         else
-            notification.id = reply.value();
+            popup.id = reply.value();
     });
 }
 

@@ -5,6 +5,8 @@
 #include <QStandardPaths>
 #include <QStringDecoder>
 
+#include <tuple>
+
 #ifdef Q_OS_UNIX
 #include <csignal>
 #include <unistd.h>
@@ -45,7 +47,7 @@ void ignoreFileSizeSignal() { std::signal(SIGXFSZ, SIG_IGN); }
 bool isDecodableArgument(const char *argument)
 {
     QStringDecoder decoder(QStringDecoder::Utf8, QStringDecoder::Flag::Stateless);
-    [[maybe_unused]] const QString text = decoder.decode(QByteArrayView(argument));
+    std::ignore = QString(decoder.decode(QByteArrayView(argument)));
     return !decoder.hasError();
 }
 

@@ -98,7 +98,7 @@ void SingleInstance::acceptConnections()
     while (QLocalSocket *socket = m_server.nextPendingConnection()) {
         connect(socket, &QLocalSocket::disconnected, socket, &QObject::deleteLater);
         const auto read = [this, socket] {
-            for (const char message : socket->readAll()) {
+            for (const QByteArray messages = socket->readAll(); const char message : messages) {
                 if (message == static_cast<char>(InstanceMessage::DataChanged))
                     Q_EMIT dataChanged();
                 else if (message == static_cast<char>(InstanceMessage::Raise))

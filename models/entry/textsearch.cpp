@@ -20,7 +20,7 @@ void appendFolded(QString &folded, char16_t original)
     // Hangul syllables and kana, which must not be decomposed, lie above this limit.
     constexpr char16_t endOfAlphabets = 0x2000;
     if (original < endOfAlphabets && QChar::decompositionTag(original) == QChar::Canonical) {
-        for (const QChar part : QChar::decomposition(original))
+        for (const QString parts = QChar::decomposition(original); const QChar part : parts)
             appendFolded(folded, part.unicode());
         return;
     }
@@ -46,7 +46,8 @@ QString normalizeAndFold(const QString &text)
 {
     QString folded;
     folded.reserve(text.size());
-    for (const QChar character : text.normalized(QString::NormalizationForm_KC).toLower()) {
+    for (const QString lowercase = text.normalized(QString::NormalizationForm_KC).toLower();
+         const QChar character : lowercase) {
         if (character.unicode() < 0x80)
             folded += character;
         else

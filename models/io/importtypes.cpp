@@ -12,7 +12,7 @@ void ImportReport::skip(SkippedRow row)
     if (rows.size() == maxListedRows)
         return;
     row.text = row.text.left(maxExcerptLength);
-    rows.insert(std::ranges::upper_bound(rows, row.line, {}, &SkippedRow::line), row);
+    rows.insert(std::ranges::upper_bound(std::as_const(rows), row.line, {}, &SkippedRow::line), row);
 }
 
 } // namespace daybook

@@ -232,7 +232,7 @@ private:
             tally.add(m_labels.value(label));
         }
         QList<LabelTotal> totals;
-        for (const auto &[spelling, tally] : groups)
+        for (const auto &[spelling, tally] : std::as_const(groups))
             totals.append(
                 {spelling, tally.counts.total(), tally.sum.dividedBy(m_scales.front().stepsPerUnit())});
         std::stable_sort(totals.begin(), totals.end(),

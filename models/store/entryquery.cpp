@@ -89,7 +89,7 @@ SqlFragment filterCondition(const EntryFilter &filter, const QStringList &spelli
 
 QString quotedColumnOf(const FieldSpec &field)
 {
-    return u'"' + CollectionTable::columnsOf(field).first().name + u'"';
+    return u'"' + CollectionTable::columnsOf(field).constFirst().name + u'"';
 }
 
 /// Returns the text fields as UTF-8 BLOBs, because SQLite is slow at joining text and converting it to

@@ -326,7 +326,7 @@ Result<qint64> ImportWriter::countStoredEntries(const Fields &fields) const
     QVariantList parameters = {toColumn(m_context->account.id)};
     for (const FieldSpec &field : m_comparedFields) {
         // The second column of a time is its UTC offset, which is not compared.
-        const QString column = u'"' + CollectionTable::columnsOf(field).first().name + u'"';
+        const QString column = u'"' + CollectionTable::columnsOf(field).constFirst().name + u'"';
         sql += QStringLiteral(" AND %1 IS ?").arg(column);
         parameters += values.at(table.fieldColumns().indexOf(column));
     }

@@ -361,7 +361,7 @@ void Tracker::adopt(EntryFields &entry, const Tracker &source) const
         move(sourceFields[i].key, targetFields[i].key);
         move(sourceFields[i].replacedMeterKey(), targetFields[i].replacedMeterKey());
     }
-    for (const QString &valueKey : remaining.keys())
+    for (const QStringList valueKeys = remaining.keys(); const QString &valueKey : valueKeys)
         move(valueKey, unusedFieldKey(valueKey, [&entry](const QString &candidate) {
                  return entry.values.contains(candidate);
              }));

@@ -242,13 +242,13 @@ QString Decimal::toString() const
 QString Decimal::toUserText(const QLocale &locale) const
 {
     QString text;
-    for (const QChar c : toString()) {
+    for (const QString plain = toString(); const QChar c : plain) {
         if (c == QLatin1Char('-'))
             text += locale.negativeSign();
         else if (c == QLatin1Char('.'))
             text += locale.decimalPoint();
         else if (locale.zeroDigit().size() == 1)
-            text += QChar(static_cast<char16_t>(locale.zeroDigit()[0].unicode() + (c.unicode() - u'0')));
+            text += QChar(static_cast<char16_t>(locale.zeroDigit().at(0).unicode() + (c.unicode() - u'0')));
         else
             text += c;
     }

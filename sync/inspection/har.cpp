@@ -25,7 +25,7 @@ QJsonValue withoutUserData(const QJsonValue &value)
             u' ');
     if (value.isArray()) {
         QJsonArray array;
-        for (const QJsonValueConstRef element : value.toArray())
+        for (const QJsonArray elements = value.toArray(); const QJsonValueConstRef element : elements)
             array.append(withoutUserData(element));
         return array;
     }

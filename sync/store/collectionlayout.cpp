@@ -35,10 +35,10 @@ Result<Collection> readLayout(const Statement &row)
 {
     Collection layout{row.text(0)};
     const QJsonDocument json = QJsonDocument::fromJson(row.bytes(1));
-    for (const QJsonValue field : json["fields"_L1].toArray())
+    for (const QJsonArray fields = json["fields"_L1].toArray(); const QJsonValueConstRef field : fields)
         layout.fields.append({field["name"_L1].toString(), FieldType(field["type"_L1].toInt()),
                               field["required"_L1].toBool(), field["maxLength"_L1].toInt()});
-    for (const QJsonValue index : json["indexes"_L1].toArray())
+    for (const QJsonArray indexes = json["indexes"_L1].toArray(); const QJsonValueConstRef index : indexes)
         layout.indexes.append(index.toVariant().toStringList());
     if (!json.isObject() || !Schema{{layout}}.check())
         return corruptRowError(u"the layout of the collection %1 is unreadable"_s.arg(layout.name));
@@ -115,7 +115,7 @@ Result<void> dropField(Connection &connection, Collection &layout, const FieldSp
     const CollectionTable before(layout);
     layout.fields.removeOne(field);
     const auto columns = CollectionTable::columnsOf(field);
-    const QVariant absent = CollectionTable({layout.name, {field}}).fieldValues({}).first();
+    const QVariant absent = CollectionTable({layout.name, {field}}).fieldValues({}).constFirst();
     TRY(rewriteRows(connection, before, CollectionTable(layout),
                     u"\"%1\" IS NOT ?"_s.arg(columns.first().name), absent));
     for (const CollectionTable::Column &column : columns)
@@ -208,7 +208,7 @@ Result<void> adaptLayouts(Connection &connection, Transaction &transaction, cons
         }
         const CollectionTable table(descriptor);
         TRY(execute(connection, table.createTableSql()));
-        for (const QString &statement : table.createIndexSql())
+        for (const auto statements = table.createIndexSql(); const QString &statement : statements)
             TRY(execute(connection, statement));
         TRY(storeLayout(connection, transaction, descriptor));
     }

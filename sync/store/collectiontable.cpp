@@ -111,7 +111,7 @@ QMap<QString, QString> CollectionTable::createIndexSql() const
     for (const QStringList &index : m_collection.indexes) {
         QStringList columns;
         for (const QString &fieldName : index)
-            columns.append(quotedIdentifier(columnsOf(*m_collection.field(fieldName)).first().name));
+            columns.append(quotedIdentifier(columnsOf(*m_collection.field(fieldName)).constFirst().name));
         add("INDEX"_L1, "by:"_L1 + index.join(u':'),
             u"(account_id, %1) WHERE deleted = 0"_s.arg(columns.join(", "_L1)));
     }

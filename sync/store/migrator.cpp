@@ -133,7 +133,8 @@ Result<void> createIndexes(Connection &connection, Transaction &, const QList<Co
 {
     TRY(executeSchemaSql(connection, SchemaPart::Indexes));
     for (const Collection &collection : collections)
-        for (const QString &statement : CollectionTable(collection).createIndexSql())
+        for (const auto statements = CollectionTable(collection).createIndexSql();
+             const QString &statement : statements)
             TRY(execute(connection, statement));
     return {};
 }

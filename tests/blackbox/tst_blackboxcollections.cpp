@@ -98,7 +98,7 @@ private Q_SLOTS:
         };
         QCOMPARE(send("notes", "{'a':1,'b':2}").status, 201);
         QCOMPARE(send("notes", "{'b':2.0,'c':null,'a':1}").header("Idempotent-Replayed"), "true");
-        QCOMPARE(jsonBody(send("notes", "{'a':1,'b':3}"))[u"differingFields"], QJsonArray{u"b"_s});
+        QCOMPARE(jsonBody(send("notes", "{'a':1,'b':3}"))[u"differingFields"].toArray(), QJsonArray{u"b"_s});
         QCOMPARE(server::problemCode(send("tasks", "{'a':1,'b':2}")),
                  "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD");
     }

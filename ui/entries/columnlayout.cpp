@@ -96,7 +96,8 @@ QMenu *ColumnLayout::createSortMenu()
         menu->clear();
         const int sortColumn = m_header->sortIndicatorSection();
         const Qt::SortOrder direction = m_header->sortIndicatorOrder();
-        const auto addChoice = [&](const QString &text, int column, Qt::SortOrder order) {
+        const auto addChoice = [this, menu, sortColumn, direction](const QString &text, int column,
+                                                                   Qt::SortOrder order) {
             QAction *action =
                 menu->addAction(text, this, [this, column, order] { m_table->sortByColumn(column, order); });
             action->setCheckable(true);

@@ -147,7 +147,7 @@ PageTable periodTotalTable(const ChartData &chart, const QLocale &locale)
     PageTable table{isMeter ? ReportTables::tr("Consumption") : ReportTables::tr("Totals"),
                     {{ReportTables::tr("Period")}}};
     for (qsizetype item = 0; item < chart.items().size(); ++item)
-        table.rows.append({{chart.itemText(item, locale).first()}});
+        table.rows.append({{chart.itemText(item, locale).constFirst()}});
     addFieldColumns(table, chart, [&](qsizetype row, qsizetype field) -> PageTable::Cell {
         const Bucket &bucket = statistics.buckets[chart.items()[row].source];
         const TrackerField &definition = chart.definition(field);

@@ -148,8 +148,8 @@ void Sidebar::updateModel(const std::function<void()> &change)
     const SidebarModel::Row currentRow = current.isValid() ? m_model->rowAt(current) : SidebarModel::Row();
     const int scrollPosition = verticalScrollBar()->value();
     bool wasReset = false;
-    const auto connection =
-        connect(m_model, &SidebarModel::modelReset, this, [&wasReset] { wasReset = true; });
+    const auto noteReset = [&wasReset] { wasReset = true; };
+    const auto connection = connect(m_model, &SidebarModel::modelReset, this, noteReset);
     change();
     disconnect(connection);
     if (!wasReset)

@@ -67,7 +67,7 @@ bool CsvImport::parse(const QByteArray &bytes, const ProgressCallback &progress)
         return false;
     mapTables();
     completeFormat();
-    for (const ColumnIndex &index : chosen.roles.keys()) {
+    for (const auto indexes = chosen.roles.keys(); const ColumnIndex &index : indexes) {
         if (index.column >= m_report.tables.value(index.table).header.size())
             return fail(tr("Table %1 has no column %2. Choose an existing column.")
                             .arg(index.table + 1)
@@ -88,7 +88,8 @@ bool CsvImport::parse(const QByteArray &bytes, const ProgressCallback &progress)
     m_report.notices.removeDuplicates();
     m_targets = m_planner.plan(m_builder.series(), m_report);
     checkSigns();
-    for (const QString &name : chosen.trackers.keys() + chosen.kinds.keys()) {
+    for (const QStringList names = chosen.trackers.keys() + chosen.kinds.keys();
+         const QString &name : names) {
         if (std::ranges::count(m_report.series, name, &ImportSeries::name) == 0)
             return fail(
                 tr("The file has no series named “%1”. Preview the import to see the names.").arg(name));

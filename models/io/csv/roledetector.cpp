@@ -83,7 +83,7 @@ RoleDetector::RoleDetector(MappedTable &mapped, const ImportOptions &options, co
         }
     }
     for (const ColumnRole role : options.undetectedRoles) {
-        if (m_roles.contains(role) || !options.roles.values().contains(role))
+        if (m_roles.contains(role) || std::ranges::count(options.roles, role) == 0)
             m_undetectedRoles += role;
     }
     if (m_undetectedRoles.contains(ColumnRole::Value))

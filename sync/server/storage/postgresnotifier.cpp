@@ -16,7 +16,7 @@ PostgresNotifier::PostgresNotifier(const QString &url, Listener listener)
       m_listener(std::move(listener))
 {
     m_timer.moveToThread(&m_thread);
-    QObject::connect(&m_timer, &QTimer::timeout, [this] { onTimeout(); });
+    QObject::connect(&m_timer, &QTimer::timeout, &m_timer, [this] { onTimeout(); });
     m_thread.start();
     QMetaObject::invokeMethod(&m_timer, [this] {
         m_timer.start(notifierInterval);
