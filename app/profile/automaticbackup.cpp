@@ -126,6 +126,8 @@ Result<void> AutomaticBackup::writeIfDue(QSettings &settings, Instant now) const
     TRY_ASSIGN(const QString stamp, changeStamp(*connection, daybookSchema(), m_account.id));
     if (!folder.isDailyCopyDue(now) && stamp == settings.value(backupStampKey).toString())
         return {};
+    if (stamp.isEmpty() && !folder.copies().isEmpty()) // After a loss, the newest backup must not be empty.
+        return {};
     TRY(folder.removePartialFiles());
     TRY(folder.add(*connection, now, Snapshot::Reason::Daily, [this](const QString &path) -> Result<void> {
         TRY(writeBackup(m_paths.databasePath(), daybookSchema(), m_account.id, path,

@@ -151,8 +151,11 @@ private Q_SLOTS:
         addEntry(*application, u"only in the backup"_s);
         application->finishBackups();
         application.reset();
-        QVERIFY(QFile::resize(paths.databasePath(), 0) && QDir().rename(drive, unplugged));
+        QVERIFY(QFile::resize(paths.databasePath(), 0));
         QCOMPARE(cli.runCli({u"rescue"_s}).exitCode, 0);
+        restart(application, paths);
+        QCOMPARE(filesContaining(drive, "SQLite"), filesContaining(drive, "only in the backup"));
+        QVERIFY(QDir().rename(drive, unplugged));
 
         for (const int entryCount : {1, 2}) {
             restart(application, paths);

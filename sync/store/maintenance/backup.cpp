@@ -418,7 +418,7 @@ Result<QString> changeStamp(Connection &connection, const Schema &schema, Accoun
     TRY_ASSIGN(const qint64 count, liveRecordCount(connection, schema, account));
     // Each edit and each deletion adds a revision.
     return selectOne(connection,
-                     u"SELECT printf('%d %d %d', ?, max(history_id), max(replaced_at)) "
+                     u"SELECT nullif(printf('%d %d %d', ?, max(history_id), max(replaced_at)), '0 0 0') "
                      "FROM record_history WHERE account_id = ?"_s,
                      readText, count, account);
 }

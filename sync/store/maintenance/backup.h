@@ -15,7 +15,8 @@ namespace daybook {
 /// Receives the progress from 0 to 1, and returns false to cancel. The function then fails with Stale.
 using BackupProgress = std::function<bool(double)>;
 
-/// Returns a text that changes when a record of \p account is added, edited or deleted.
+/// Returns a text that changes when a record of \p account is added, edited or deleted. The text is empty
+/// if the account has neither records nor revisions.
 Result<QString> changeStamp(Connection &connection, const Schema &schema, AccountId account);
 
 /// Writes a verified database to \p path that contains \p account and no data of other accounts.
