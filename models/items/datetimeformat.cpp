@@ -82,6 +82,10 @@ bool hasLocalOffset(const OffsetDateTime &recordedAt)
     return recordedAt.utcOffset == withLocalOffset(recordedAt.instant).utcOffset;
 }
 
-QString offsetText(const OffsetDateTime &recordedAt) { return recordedAt.wallClock().timeZoneAbbreviation(); }
+QString offsetText(const OffsetDateTime &recordedAt)
+{
+    return QStringLiteral("UTC") +
+           (recordedAt.utcOffset.count() == 0 ? QString() : recordedAt.toRfc3339().right(6));
+}
 
 } // namespace daybook

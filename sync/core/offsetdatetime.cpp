@@ -158,7 +158,10 @@ QString OffsetDateTime::toRfc3339() const
 
 QDateTime OffsetDateTime::wallClock() const
 {
-    return toUtcDateTime(instant).toOffsetFromUtc(static_cast<int>(seconds(utcOffset).count()));
+    const QDateTime time =
+        toUtcDateTime(instant).toOffsetFromUtc(static_cast<int>(seconds(utcOffset).count()));
+    // Qt 6.8 rejects offsets beyond 16 hours, which RFC 3339 allows. Keep at least the date and time of day.
+    return time.isValid() ? time : toUtcDateTime(instant + utcOffset);
 }
 
 OffsetDateTime withLocalOffset(Instant instant)

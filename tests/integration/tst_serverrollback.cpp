@@ -310,7 +310,7 @@ private Q_SLOTS:
 
         const QString dumpPath = folder.filePath(u"daybook.dump"_s);
         const QByteArray dump = fileContents(dumpPath);
-        QVERIFY(overwriteFile(dumpPath, dump.chopped(100)));
+        QVERIFY(overwriteFile(dumpPath, dump.left(dump.size() / 2))); // The last bytes can be redundant.
         QVERIFY(!runDocumentedCommands(u"Restore PostgreSQL"_s, postgresql, folder));
         QCOMPARE(storedEntries(postgresql, database).size(), 5);
         QVERIFY(overwriteFile(dumpPath, dump));

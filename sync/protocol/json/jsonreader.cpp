@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <tuple>
 #include <utility>
 
 namespace daybook {
@@ -45,7 +46,7 @@ public:
     // Ignore the parsed numbers, which are rounded to 64 bits, and keep their text.
     bool on_int64(std::int64_t, string_view part, error_code &) { return addNumber(part); }
     bool on_uint64(std::uint64_t, string_view part, error_code &) { return addNumber(part); }
-    bool on_double(double, string_view part, error_code &) { return addNumber(part); }
+    bool on_double(double, string_view part, error_code &error);
     bool on_bool(bool value, error_code &) { return add({value}); }
     bool on_null(error_code &) { return add({nullptr}); }
     bool on_comment_part(string_view, error_code &) { return false; }
@@ -125,6 +126,21 @@ bool TreeBuilder::on_key(string_view part, std::size_t, error_code &error)
     m_duplicateKey = object.name.toString();
     error = boost::json::error::syntax;
     return false;
+}
+
+bool TreeBuilder::on_double(double, string_view part, error_code &error)
+{
+    // Only some versions of Boost.JSON reject an exponent that exceeds an int. All devices must agree.
+    std::string text = takeText(part);
+    if (const std::size_t marker = text.find_first_of("eE"); marker != std::string::npos) {
+        bool isInt = false;
+        std::ignore = QByteArray::fromStdString(text.substr(marker + 1)).toInt(&isInt);
+        if (!isInt) {
+            error = boost::json::error::exponent_overflow;
+            return false;
+        }
+    }
+    return add({JsonNumber{std::move(text)}});
 }
 
 bool TreeBuilder::add(JsonValue &&value)

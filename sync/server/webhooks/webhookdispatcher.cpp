@@ -16,7 +16,7 @@ constexpr Milliseconds scanInterval(250);
 constexpr std::chrono::seconds metricsInterval(10);
 constexpr std::chrono::hours maxEventBackoff(1);
 constexpr std::chrono::minutes maxWebhookBackoff(5);
-constexpr std::chrono::hours maxRetryAfter(24);
+constexpr std::chrono::hours maxRetryAfter(6); // Recent versions of libcurl report at most this value.
 
 } // namespace
 

@@ -50,8 +50,8 @@ TransportRequest parseRawRequest(const QByteArray &bytes)
 /// Removes the access token and the checkpoints, the only parts that may differ between transmissions.
 QByteArray withoutSessionHeaders(QByteArray request)
 {
-    for (const char *name : {"\r\nAuthorization: ", "\r\nDaybook-Checkpoint: "})
-        if (const qsizetype from = request.indexOf(name); from >= 0)
+    for (const char *name : {"\r\nauthorization: ", "\r\ndaybook-checkpoint: "})
+        if (const qsizetype from = request.toLower().indexOf(name); from >= 0)
             request.remove(from, request.indexOf("\r\n", from + 2) - from);
     return request;
 }

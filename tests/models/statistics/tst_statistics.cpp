@@ -24,9 +24,11 @@ OffsetDateTime timeOf(const QString &text)
 {
     const QDate date = day(text.section(u'T', 0, 0));
     const QString time = text.contains(u'T') ? text.section(u'T', 1) : u"00:00"_s;
-    const QDateTime parsed =
-        time.size() > 5 ? QDateTime::fromString(date.toString(Qt::ISODate) + u'T' + time, Qt::ISODate)
-                        : QDateTime(date, QTime::fromString(time), QTimeZone("Europe/Berlin"));
+    if (time.size() > 5) { // QDateTime rejects the largest offsets.
+        const QString full = date.toString(Qt::ISODate) + u'T' + time.left(5) + ":00"_L1 + time.mid(5);
+        return OffsetDateTime::fromRfc3339(full.toStdString()).value();
+    }
+    const QDateTime parsed(date, QTime::fromString(time), QTimeZone("Europe/Berlin"));
     return {fromEpochMilliseconds(parsed.toMSecsSinceEpoch()),
             std::chrono::minutes(parsed.offsetFromUtc() / 60)};
 }

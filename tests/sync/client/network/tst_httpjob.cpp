@@ -175,9 +175,10 @@ void TestHttpJob::sendsRequestUnchanged()
     QCOMPARE(server.requests().size(), 1);
     const QByteArray rawRequestBytes = server.requests().first();
     QVERIFY(rawRequestBytes.startsWith(method + " /v1/entries/x HTTP/1.1\r\n"));
-    QVERIFY(rawRequestBytes.contains("\r\nIdempotency-Key: k\r\n"));
-    QVERIFY(rawRequestBytes.contains("\r\nIf-Match: \"3\"\r\n"));
-    QVERIFY(rawRequestBytes.contains("\r\nAccept-Encoding: identity\r\n"));
+    const QByteArray lowercase = rawRequestBytes.toLower(); // Qt 6.8 sends header names in lowercase.
+    QVERIFY(lowercase.contains("\r\nidempotency-key: k\r\n"));
+    QVERIFY(lowercase.contains("\r\nif-match: \"3\"\r\n"));
+    QVERIFY(lowercase.contains("\r\naccept-encoding: identity\r\n"));
     QVERIFY(rawRequestBytes.endsWith("\r\n\r\n" + request.body));
 }
 

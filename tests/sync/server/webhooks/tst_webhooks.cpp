@@ -233,7 +233,7 @@ private Q_SLOTS:
         QCOMPARE(busy.requests().size(), 3);
     }
 
-    void capsRetryAfterAtOneDay()
+    void capsRetryAfterAtSixHours()
     {
         ScriptedServer busy(
             {ScriptedResponse{ScriptedServer::reply(503, {}, "Retry-After: 9223372036854775807\r\n")}});
@@ -242,7 +242,7 @@ private Q_SLOTS:
         send(create("k1", "1"));
         WAIT_VERIFY(firstWebhookStatus().contains("failing"_L1));
         QCOMPARE(m_fixture->querySql(u"SELECT free_at FROM webhooks"_s).toLongLong(),
-                 toEpochMilliseconds(m_fixture->clock.now() + 24h));
+                 toEpochMilliseconds(m_fixture->clock.now() + 6h));
     }
 
     void preservesEventOrderPerEntry()
