@@ -262,7 +262,7 @@ private Q_SLOTS:
                 ->open();
         });
         add("export scope", ExportScopeDialog::staticMetaObject, [](WindowFixture &f) {
-            (new ExportScopeDialog({}, {SyntheticEntrySource::idAt(1)}, {}, &f.window))->open();
+            (new ExportScopeDialog({EntryFilter()}, {SyntheticEntrySource::idAt(1)}, {}, &f.window))->open();
         });
         add("import", ImportDialog::staticMetaObject, [](WindowFixture &f) {
             ImportReport report;

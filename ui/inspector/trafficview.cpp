@@ -62,6 +62,9 @@ TrafficView::TrafficView(QWidget *parent)
         [this] { m_table->scrollTo(m_model.index(m_table->selectedRow(), 0)); }, Qt::QueuedConnection);
 }
 
+// The table outlives the members, and changes its scroll bar when the model is destroyed.
+TrafficView::~TrafficView() { m_table->verticalScrollBar()->disconnect(this); }
+
 void TrafficView::setupUi()
 {
     m_table->setObjectName(u"trafficTable"_s);

@@ -21,6 +21,7 @@ class TrafficView final : public QWidget
 
 public:
     explicit TrafficView(QWidget *parent = nullptr);
+    ~TrafficView() override;
 
     /// Replaces the rows. Follows new requests unless the user has scrolled up.
     void setExchanges(const QList<HttpExchange> &exchanges);
