@@ -88,8 +88,9 @@ bool CsvImport::parse(const QByteArray &bytes, const ProgressCallback &progress)
     m_report.notices.removeDuplicates();
     m_targets = m_planner.plan(m_builder.series(), m_report);
     checkSigns();
-    for (const QStringList names = chosen.trackers.keys() + chosen.kinds.keys();
-         const QString &name : names) {
+    QStringList chosenNames = chosen.trackers.keys();
+    chosenNames += chosen.kinds.keys();
+    for (const QString &name : std::as_const(chosenNames)) {
         if (std::ranges::count(m_report.series, name, &ImportSeries::name) == 0)
             return fail(
                 tr("The file has no series named “%1”. Preview the import to see the names.").arg(name));
