@@ -131,8 +131,8 @@ foreach(name blackboxcollections blackboxidempotency blackboxvalidation)
   daybook_add_test(blackbox tst_${name} SUFFIX _postgresql_1 ENVIRONMENT "${subject} 1" CONFIGURATIONS Full)
 endforeach()
 
-# These tests depend on the cost of password hashing, which the test presets lower.
-set_tests_properties(tst_service tst_sessions PROPERTIES ENVIRONMENT_MODIFICATION DAYBOOK_TEST_FAST_PASSWORD_HASH=unset:)
+# This test checks the cost of password hashing, which the test presets lower.
+set_tests_properties(tst_service PROPERTIES ENVIRONMENT_MODIFICATION DAYBOOK_TEST_FAST_PASSWORD_HASH=unset:)
 
 daybook_rapidcheck_parameters("max_success=10" tst_importer)
 daybook_rapidcheck_parameters("max_success=6" tst_typingproperties)

@@ -10,10 +10,10 @@ using namespace std::chrono_literals;
 
 namespace {
 
-ServerRequest signInRequest()
+ServerRequest signInRequest(const QString &username = QStringLiteral("ann"),
+                            const QString &password = QStringLiteral("another secret"))
 {
-    return jsonRequest("POST", "/v1/sessions",
-                       encodeSignIn({QStringLiteral("ann"), QStringLiteral("another secret"), {}}));
+    return jsonRequest("POST", "/v1/sessions", encodeSignIn({username, password, {}}));
 }
 
 } // namespace
@@ -29,6 +29,7 @@ private Q_SLOTS:
     void lockedDatabaseReturns503WithoutRecord();
     void fullDiskReturns503WithoutRecord();
     void rejectsSignInWhenQueueIsFull();
+    void signInFloodDoesNotBlockOtherAddresses();
     void shutdownRejectsQueuedSignIns();
     void accountsTakeTurnsWriting();
     void endlessStatementReturns503();
@@ -118,6 +119,31 @@ void TestService::rejectsSignInWhenQueueIsFull()
     QCOMPARE(problemCode(response), QStringLiteral("RATE_LIMITED"));
     QVERIFY(headerValue(response, "Retry-After").toInt() > 0);
     QCOMPARE(queuedSignIns.front().get().status, 401);
+}
+
+/// Five addresses fill their queues. The user's request waits for one check of each.
+void TestService::signInFloodDoesNotBlockOtherAddresses()
+{
+    std::promise<void> release;
+    blockPasswordWorker(release);
+    std::atomic<int> checkedGuessCount = 0;
+    for (int i = 0; i < 100; ++i) {
+        ServerRequest guess = signInRequest(QStringLiteral("nobody%1").arg(i));
+        guess.clientKey = QStringLiteral("192.0.2.%1").arg(i % 5);
+        m_service->service().handle(guess, [&checkedGuessCount](const ServerResponse &response) {
+            checkedGuessCount += response.status == 401 ? 1 : 0;
+        });
+    }
+    std::promise<std::pair<int, int>> outcome;
+    m_service->service().handle(signInRequest(QStringLiteral("ann"), QStringLiteral("a long secret")),
+                                [&](const ServerResponse &response) {
+                                    outcome.set_value({response.status, checkedGuessCount});
+                                });
+    release.set_value();
+    const auto [status, precedingGuessCount] = outcome.get_future().get();
+    m_service->stop();
+    QCOMPARE(status, 201);
+    QCOMPARE(precedingGuessCount, 5);
 }
 
 void TestService::shutdownRejectsQueuedSignIns()

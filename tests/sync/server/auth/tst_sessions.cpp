@@ -60,7 +60,6 @@ private Q_SLOTS:
     void rateLimitsPasswordAttempts();
     void rateLimitsSpreadAttempts_data();
     void rateLimitsSpreadAttempts();
-    void signInFloodDoesNotBlockOtherAddresses();
     void idleSessionEnds();
     void sessionRowsAreBounded();
     void listsDevicesByLastActivity();
@@ -405,24 +404,6 @@ void TestSessions::rateLimitsSpreadAttempts()
         QCOMPARE(m_fixture->send(guess).status, i < allowedCount ? 401 : 429);
     }
     QCOMPARE(m_fixture->send(fromHome).status, 201);
-}
-
-/// Five addresses fill their queues. The user's request waits for at most one further check of each.
-void TestSessions::signInFloodDoesNotBlockOtherAddresses()
-{
-    std::vector<std::future<ServerResponse>> flood;
-    for (int i = 0; i < 100; ++i) {
-        ServerRequest guess = signInRequest(QStringLiteral("nobody%1").arg(i), secret);
-        guess.clientKey = QStringLiteral("192.0.2.%1").arg(i % 5);
-        flood.push_back(m_fixture->sendAsync(guess));
-    }
-    QCOMPARE(m_fixture->send(signInRequest(QStringLiteral("ann"), secret)).status, 201);
-    m_fixture->stop();
-    QStringList codes;
-    for (auto &future : flood)
-        codes.append(problemCode(future.get()));
-    QVERIFY(codes.contains(QStringLiteral("RATE_LIMITED")));
-    QVERIFY(codes.count(QStringLiteral("STORAGE_UNAVAILABLE")) >= 40); // These attempts were still queued.
 }
 
 void TestSessions::idleSessionEnds()
