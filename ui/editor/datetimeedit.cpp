@@ -96,14 +96,14 @@ void DateTimeEdit::showCalendar()
     auto *action = new QWidgetAction(menu);
     action->setDefaultWidget(calendar);
     menu->addAction(action);
-    for (const auto signal : {&QCalendarWidget::clicked, &QCalendarWidget::activated}) {
-        connect(calendar, signal, this, [this, menu](QDate day) {
-            menu->close();
-            setDate(day);
-            selectAll();
-            Q_EMIT editingFinished();
-        });
-    }
+    const auto chooseDay = [this, menu](QDate day) {
+        menu->close();
+        setDate(day);
+        selectAll();
+        Q_EMIT editingFinished();
+    };
+    connect(calendar, &QCalendarWidget::clicked, this, chooseDay);
+    connect(calendar, &QCalendarWidget::activated, this, chooseDay);
     menu->popup(mapToGlobal(rect().bottomLeft()));
     calendar->setFocus();
 }

@@ -158,11 +158,10 @@ void EntryTableView::setModel(QAbstractItemModel *model)
 {
     QTableView::setModel(model);
     // Connect after the base class, so that the row geometry is up to date when these slots run.
-    for (const auto beforeSignal :
-         {&QAbstractItemModel::rowsAboutToBeInserted, &QAbstractItemModel::rowsAboutToBeRemoved})
-        connect(model, beforeSignal, this, &EntryTableView::saveScrollPosition);
-    for (const auto afterSignal : {&QAbstractItemModel::rowsInserted, &QAbstractItemModel::rowsRemoved})
-        connect(model, afterSignal, this, &EntryTableView::restoreScrollPosition);
+    connect(model, &QAbstractItemModel::rowsAboutToBeInserted, this, &EntryTableView::saveScrollPosition);
+    connect(model, &QAbstractItemModel::rowsInserted, this, &EntryTableView::restoreScrollPosition);
+    connect(model, &QAbstractItemModel::rowsAboutToBeRemoved, this, &EntryTableView::saveScrollPosition);
+    connect(model, &QAbstractItemModel::rowsRemoved, this, &EntryTableView::restoreScrollPosition);
     connect(model, &QAbstractItemModel::rowsAboutToBeMoved, this, &EntryTableView::saveScrollPosition);
     connect(model, &QAbstractItemModel::rowsMoved, this, &EntryTableView::restoreScrollPosition);
     connect(model, &QAbstractItemModel::layoutAboutToBeChanged, this, &EntryTableView::prepareLayoutChange);
