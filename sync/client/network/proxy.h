@@ -16,8 +16,9 @@ namespace daybook {
 ///    uppercase, except for the hosts in `no_proxy`.
 /// 3. The settings of the system.
 ///
-/// Fails with ErrorKind::Network if the variable is malformed or names a protocol other than HTTP and SOCKS5.
-/// Qt alone would connect directly in that case. Thread-safe; may block while the system runs a PAC script.
+/// Fails with ErrorKind::Network if the variable is malformed or names a protocol other than HTTP and SOCKS5,
+/// or if the PAC script in the settings of GNOME or KDE cannot be loaded. Qt alone would connect directly in
+/// these cases. Thread-safe; may block while a PAC script loads or runs.
 Result<QNetworkProxy> proxyForUrl(const QUrl &url);
 
 } // namespace daybook
