@@ -31,6 +31,7 @@ add_library(daybook_core STATIC
   record/recorddetails.h
   record/recorddifference.h
   record/recoveryreport.h
+  record/servicestatus.h
   record/syncstate.cpp record/syncstate.h
   testhooks/failpoint.cpp testhooks/failpoint.h)
 target_link_libraries(daybook_core PUBLIC $<BUILD_INTERFACE:daybook_options> Qt6::Core)
@@ -130,7 +131,6 @@ add_library(daybook_client STATIC
   client/pusher.cpp client/pusher.h
   client/requestoutcome.h
   client/servercomparison.cpp client/servercomparison.h
-  client/servicestatus.h
   client/syncphase.cpp client/syncphase.h
   client/syncservice.cpp client/syncservice.h
   client/syncsession.cpp client/syncsession.h

@@ -2,8 +2,8 @@
 
 #include "sync/client/auth/tokenprovider.h"
 #include "sync/client/requestoutcome.h"
-#include "sync/client/servicestatus.h"
 #include "sync/client/syncphase.h"
+#include "sync/record/servicestatus.h"
 
 namespace daybook {
 

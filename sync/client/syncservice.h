@@ -4,11 +4,11 @@
 #include "sync/client/network/transport.h"
 #include "sync/client/network/trustedcertificates.h"
 #include "sync/client/retry/abstracttimer.h"
-#include "sync/client/servicestatus.h"
 #include "sync/core/ids.h"
 #include "sync/core/result.h"
 #include "sync/record/attempt.h"
 #include "sync/record/collection.h"
+#include "sync/record/servicestatus.h"
 
 #include <QObject>
 #include <QThread>

@@ -2,7 +2,7 @@
 
 #include "sync/client/auth/authclient.h"
 #include "sync/client/auth/credentialstore.h"
-#include "sync/client/servicestatus.h"
+#include "sync/record/servicestatus.h"
 #include "sync/store/recordstore.h"
 
 #include <QHash>
