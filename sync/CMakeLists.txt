@@ -80,6 +80,7 @@ add_library(daybook_store STATIC
   store/accounttransfer.cpp store/accounttransfer.h
   store/collectionlayout.cpp store/collectionlayout.h
   store/database.cpp store/database.h
+  store/databasehandle.h
   store/localownership.cpp store/localownership.h
   store/migrator.cpp store/migrator.h
   store/recordlistmodel.cpp store/recordlistmodel.h

@@ -17,4 +17,10 @@ Milliseconds SystemClock::steady() const
     return std::chrono::floor<Milliseconds>(std::chrono::steady_clock::now().time_since_epoch());
 }
 
+Clock &systemClock()
+{
+    static SystemClock clock;
+    return clock;
+}
+
 } // namespace daybook

@@ -43,4 +43,6 @@ public:
     Milliseconds steady() const override;
 };
 
+Clock &systemClock(); ///< returns a shared SystemClock, which has no state
+
 } // namespace daybook

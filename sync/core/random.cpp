@@ -11,4 +11,10 @@ double Random::nextDouble()
 
 quint64 SystemRandom::next64() { return QRandomGenerator::system()->generate64(); }
 
+Random &systemRandom()
+{
+    static SystemRandom random;
+    return random;
+}
+
 } // namespace daybook

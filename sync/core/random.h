@@ -27,6 +27,8 @@ public:
     quint64 next64() override;
 };
 
+Random &systemRandom(); ///< returns a shared SystemRandom, which has no state and is thread-safe
+
 /// A deterministic generator for tests and simulations. Do not use it for production ids.
 class SeededRandom final : public Random
 {
