@@ -69,14 +69,14 @@ Result<std::unique_ptr<AccountSession>> AccountSession::open(const ProfilePaths 
                                                              const CredentialScope &credentials, Clock &clock,
                                                              Random &random)
 {
-    TRY_ASSIGN(auto store, EntryStore::open(paths.databasePath(), account.id, clock, random));
+    TRY_ASSIGN(auto store, EntryStore::open(paths.database(account.id)));
     return std::unique_ptr<AccountSession>(
-        new AccountSession(paths.databasePath(), std::move(store), credentials, clock));
+        new AccountSession(paths.database(), std::move(store), credentials, clock));
 }
 
-AccountSession::AccountSession(QString databasePath, std::unique_ptr<EntryStore> store,
+AccountSession::AccountSession(DatabaseHandle database, std::unique_ptr<EntryStore> store,
                                CredentialScope credentials, const Clock &clock)
-    : m_databasePath(std::move(databasePath)),
+    : m_database(std::move(database)),
       m_credentials(std::move(credentials)),
       m_store(std::move(store)),
       m_model(std::make_unique<EntryTableModel>(*m_store, clock))
@@ -97,9 +97,7 @@ void AccountSession::startService(const ProfilePaths &paths, bool workingOffline
     if (account().isLocalOnly())
         return;
     SyncService::Configuration configuration{
-        paths.databasePath(),
-        daybookSchema(),
-        account().id,
+        m_store->handle(),
         [scope = m_credentials] { return std::make_unique<CredentialStore>(scope); },
     };
     configuration.longPollTimeout = changesLongPollTimeout;
@@ -189,10 +187,8 @@ void AccountSession::updateViewStateInBackground()
     if (m_viewStateReader.isBusy())
         return m_viewStateTimer.start();
     m_viewStateReader.run(
-        [path = m_databasePath, id = account().id](JobPromise &) -> Result<ViewState> {
-            SystemClock clock;
-            SystemRandom random;
-            TRY_ASSIGN(const auto store, EntryStore::open(path, id, clock, random));
+        [database = m_database, id = account().id](JobPromise &) -> Result<ViewState> {
+            TRY_ASSIGN(const auto store, EntryStore::open(database.withAccount(id)));
             return readStoreState(*store);
         },
         [this](const Result<ViewState> &state, bool) {
@@ -216,7 +212,7 @@ AccountSession::comparisonJob(const ProfilePaths &paths) const
             promise.addResult(JobProgress{count});
             return !promise.isCanceled();
         };
-        return compareWithServer(paths.databasePath(), daybookSchema(), id, credentials,
+        return compareWithServer(paths.database(id), credentials,
                                  TrustedCertificates(paths.certificatesPath()), reportProgress, decorator);
     };
 }

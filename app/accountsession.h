@@ -8,6 +8,7 @@
 #include "sync/client/inspection/faultinjector.h"
 #include "sync/client/servercomparison.h"
 #include "sync/client/syncservice.h"
+#include "sync/store/databasehandle.h"
 #include "ui/presentation/viewstate.h"
 
 #include <QObject>
@@ -68,14 +69,14 @@ Q_SIGNALS:
     void storeFailed(const daybook::Error &error); ///< Emitted if the sync service cannot use the database.
 
 private:
-    AccountSession(QString databasePath, std::unique_ptr<EntryStore> store, CredentialScope credentials,
+    AccountSession(DatabaseHandle database, std::unique_ptr<EntryStore> store, CredentialScope credentials,
                    const Clock &clock);
     ViewState withSessionState(ViewState state) const;
     void updateViewState();
     void updateViewStateInBackground();
     void scheduleViewStateUpdate();
 
-    QString m_databasePath;
+    DatabaseHandle m_database;
     CredentialScope m_credentials;
     std::unique_ptr<EntryStore> m_store;
     std::unique_ptr<EntryTableModel> m_model;

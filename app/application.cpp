@@ -22,8 +22,8 @@ Application::Application(ProfilePaths paths, QObject *parent)
       m_comparison(m_paths, m_window),
       m_credentials(m_paths, m_clock, m_sessions, m_window),
       m_entries(m_paths, m_window),
-      m_trackers(m_paths.databasePath(), m_clock, m_preferences, m_window, m_entries),
-      m_reports(m_paths.databasePath(), m_clock, m_window),
+      m_trackers(m_paths.database(), m_clock, m_preferences, m_window, m_entries),
+      m_reports(m_paths.database(), m_clock, m_window),
       m_backups(m_paths, m_clock, m_window),
       m_inspector(m_paths, m_sessions.faultInjector(), m_window),
       m_secondDevice(m_paths)

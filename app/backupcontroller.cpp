@@ -43,7 +43,7 @@ BackupController::BackupController(ProfilePaths paths, const Clock &clock, MainW
                                    QObject *parent)
     : QObject(parent),
       m_paths(std::move(paths)),
-      m_databasePath(m_paths.databasePath()),
+      m_database(m_paths.database()),
       m_clock(clock),
       m_window(window)
 {
@@ -141,7 +141,7 @@ void BackupController::updateLostRecords()
             TRY_ASSIGN(const Account localOnly, AccountRepository(*connection).localOnly());
             // The user may have signed in before restoring the entries that were recorded without an account.
             for (const Account &owner : current.isLocalOnly() ? QList{current} : QList{current, localOnly}) {
-                TRY_ASSIGN(const auto lost, findLostRecords(paths.databasePath(), daybookSchema(), owner,
+                TRY_ASSIGN(const auto lost, findLostRecords(paths.database(), owner,
                                                             AutomaticBackup(paths, owner).ownFolder()));
                 if (!lost.isEmpty())
                     return Offer(owner, lost);
@@ -166,10 +166,7 @@ void BackupController::restoreLost()
     m_window.showSuccess(tr("Restoring entries…"));
     m_jobs.run(
         [paths = m_paths, account = m_lostRecordsOwner](JobPromise &promise) {
-            SystemClock clock;
-            SystemRandom random;
-            return restoreLostRecords(paths.databasePath(), daybookSchema(), account,
-                                      AutomaticBackup(paths, account).ownFolder(), clock, random,
+            return restoreLostRecords(paths.database(), account, AutomaticBackup(paths, account).ownFolder(),
                                       backupProgressOf(promise));
         },
         [this, isLocalOnly = m_lostRecordsOwner.isLocalOnly()](const Result<qint64> &count, bool) {
@@ -186,8 +183,8 @@ void BackupController::restoreLost()
 
 void BackupController::declineLost()
 {
-    m_snapshotJobs.run([path = m_databasePath, account = m_lostRecordsOwner.id](
-                           JobPromise &) { return closeLostRecordsOffer(path, daybookSchema(), account); },
+    m_snapshotJobs.run([database = m_database, account = m_lostRecordsOwner.id](
+                           JobPromise &) { return closeLostRecordsOffer(database.withAccount(account)); },
                        [this](const Result<void> &result, bool) {
                            if (!result)
                                m_window.showWarning(errorText(result.error()));
@@ -198,8 +195,8 @@ void BackupController::declineLost()
 void BackupController::updateSnapshot()
 {
     m_snapshotJobs.run(
-        [path = m_databasePath, now = m_clock.now()](JobPromise &) {
-            return createDailySnapshot(path, daybookSchema(), now);
+        [database = m_database, now = m_clock.now()](JobPromise &) {
+            return createDailySnapshot(database, now);
         },
         [this](const Result<void> &result, bool) {
             const bool wasReported = std::exchange(m_isSnapshotFailureReported, !result);
@@ -211,7 +208,7 @@ void BackupController::updateSnapshot()
                     ? tr("The daily snapshot was not saved because the database is damaged. Choose Sync > "
                          "Sync Inspector, open Diagnostics and click Verify.")
                     : tr("The daily snapshot was not saved. Check the free space and the permissions of %1.")
-                          .arg(QDir::toNativeSeparators(snapshotFolder(m_databasePath))));
+                          .arg(QDir::toNativeSeparators(snapshotFolder(m_database.path))));
         });
 }
 
@@ -235,8 +232,8 @@ void BackupController::backUp(const QString &path)
     dialog->setMinimumDuration(backupProgressDelayMs);
     dialog->setValue(0); // Starts the minimum duration.
     m_jobs.run(
-        [databasePath = m_databasePath, account = m_account.id, path](JobPromise &promise) {
-            return writeBackup(databasePath, daybookSchema(), account, path, backupProgressOf(promise));
+        [database = m_database, account = m_account.id, path](JobPromise &promise) {
+            return writeBackup(database.withAccount(account), path, backupProgressOf(promise));
         },
         [this, dialog, path](const Result<qint64> &count, bool) {
             dialog->deleteLater();
@@ -254,7 +251,7 @@ void BackupController::openRestoreDialog()
     if (m_jobs.isBusy() && m_dialog)
         return;
     auto *dialog = new RestoreDialog(
-        listCopies(m_databasePath, AutomaticBackup(m_paths, m_account).ownFolder()), &m_window);
+        listCopies(m_database.path, AutomaticBackup(m_paths, m_account).ownFolder()), &m_window);
     m_dialog = dialog;
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &RestoreDialog::restoreRequested, this,
@@ -268,11 +265,8 @@ void BackupController::restore(const RestoreRequest &request, RestoreDialog *dia
     m_jobs.cancelAll(); // Only an outdated preview can be running.
     const QPointer<RestoreDialog> receiver(dialog);
     m_jobs.run(
-        [path = m_databasePath, account = m_account.id, request](JobPromise &promise) {
-            SystemClock clock;
-            SystemRandom random;
-            return restoreBackup(path, daybookSchema(), account, request, clock, random,
-                                 backupProgressOf(promise));
+        [database = m_database, account = m_account.id, request](JobPromise &promise) {
+            return restoreBackup(database.withAccount(account), request, backupProgressOf(promise));
         },
         [this, receiver, isPreview = request.isPreview](const Result<RestoreReport> &report,
                                                         bool isCanceled) {

@@ -3,6 +3,7 @@
 #include "app/jobs/jobqueue.h"
 #include "app/profile/profilepaths.h"
 #include "sync/record/backuptypes.h"
+#include "sync/store/databasehandle.h"
 
 #include <QDialog>
 #include <QPointer>
@@ -54,7 +55,7 @@ private:
     void restore(const RestoreRequest &request, RestoreDialog *dialog);
 
     ProfilePaths m_paths;
-    QString m_databasePath;
+    DatabaseHandle m_database;
     const Clock &m_clock;
     MainWindow &m_window;
     Account m_account;

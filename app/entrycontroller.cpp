@@ -23,8 +23,8 @@ EntryController::EntryController(const ProfilePaths &paths, MainWindow &window, 
     : QObject(parent),
       m_window(window),
       m_importExport(paths),
-      m_bulkEdit(paths.databasePath()),
-      m_databasePath(paths.databasePath())
+      m_bulkEdit(paths.database()),
+      m_database(paths.database())
 {
     connectCommands();
     connectBulkEdit();
@@ -200,10 +200,8 @@ void EntryController::loadDeletedEntries()
     using Contents = std::pair<QList<DeletedRecord>, TrackerList>;
     m_deletedEntryJobs.abandonAll();
     m_deletedEntryJobs.run(
-        [path = m_databasePath, account = store().account().id](JobPromise &) -> Result<Contents> {
-            SystemClock clock;
-            SystemRandom random;
-            TRY_ASSIGN(const auto reader, EntryStore::open(path, account, clock, random));
+        [database = m_database, account = store().account().id](JobPromise &) -> Result<Contents> {
+            TRY_ASSIGN(const auto reader, EntryStore::open(database.withAccount(account)));
             TRY_ASSIGN(const auto entries, reader->deletedRecords(entryCollection().name));
             TRY_ASSIGN(const auto trackers, reader->trackers());
             return Contents(entries, trackers);

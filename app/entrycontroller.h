@@ -2,6 +2,7 @@
 
 #include "app/jobs/bulkeditjob.h"
 #include "app/jobs/importexportjob.h"
+#include "sync/store/databasehandle.h"
 #include "ui/editor/entrylookup.h"
 
 #include <QObject>
@@ -93,7 +94,7 @@ private:
     UndoHistory m_historyBeforeImport;
     ImportExportJob m_importExport;
     BulkEditJob m_bulkEdit;
-    QString m_databasePath;
+    DatabaseHandle m_database;
     QPointer<RecentlyDeletedDialog> m_deletedDialog;
     JobQueue m_deletedEntryJobs;
 };

@@ -23,7 +23,7 @@ struct RecoveryFlow
 };
 
 /// Returns nothing if the application is asked to exit during the recovery.
-std::optional<Result<RecoveryReport>> recoverWithProgress(const QString &path)
+std::optional<Result<RecoveryReport>> recoverWithProgress(const DatabaseHandle &database)
 {
     std::optional<Result<RecoveryReport>> report;
     QProgressDialog progress(RecoveryFlow::tr("Recovering entries…"), {}, 0, 0);
@@ -31,16 +31,11 @@ std::optional<Result<RecoveryReport>> recoverWithProgress(const QString &path)
     progress.show();
     QEventLoop loop;
     JobQueue queue;
-    queue.run(
-        [path](JobPromise &) {
-            SystemClock clock;
-            SystemRandom random;
-            return recoverDatabase(path, daybookSchema(), clock, random);
-        },
-        [&](const Result<RecoveryReport> &result, bool) {
-            report = result;
-            loop.quit();
-        });
+    queue.run([database](JobPromise &) { return recoverDatabase(database); },
+              [&](const Result<RecoveryReport> &result, bool) {
+                  report = result;
+                  loop.quit();
+              });
     loop.exec();
     return report;
 }
@@ -58,7 +53,7 @@ bool handleDatabaseError(const Error &error, const ProfilePaths &paths)
 
 bool runRecovery(const ProfilePaths &paths)
 {
-    const auto report = recoverWithProgress(paths.databasePath());
+    const auto report = recoverWithProgress(paths.database());
     if (!report)
         return false;
     if (!*report)

@@ -17,14 +17,12 @@ Result<void> runReportCommand(const ProfilePaths &paths, const QString &request)
 {
     const QJsonDocument json = QJsonDocument::fromJson(request.toUtf8());
     const QString paper = json["paper"_L1].toString();
-    SystemClock clock;
-    SystemRandom random;
     const QStringList trackerKeys = json["trackers"_L1].toVariant().toStringList();
     if (trackerKeys.isEmpty() || !json["account"_L1].isDouble())
         return Error{ErrorKind::InvalidArgument,
                      u"invalid report request; use 'daybook-cli export FILE.pdf'"_s};
     const AccountId account(json["account"_L1].toInteger());
-    TRY_ASSIGN(const auto store, EntryStore::open(paths.databasePath(), account, clock, random));
+    TRY_ASSIGN(const auto store, EntryStore::open(paths.database(account)));
     TRY_ASSIGN(const AccountSettings settings, store->settings());
 
     const ReportRequest report{.trackerKeys = trackerKeys,
@@ -35,8 +33,8 @@ Result<void> runReportCommand(const ProfilePaths &paths, const QString &request)
                                .paperSize = paper.isEmpty()        ? defaultPaperSize()
                                             : paper == "letter"_L1 ? PaperSize::Letter
                                                                    : PaperSize::A4};
-    TRY_ASSIGN(const auto document, loadReport(paths.databasePath(), account, report, Calendar(settings),
-                                               clock.now(), [] { return false; }));
+    TRY_ASSIGN(const auto document, loadReport(paths.database(account), report, Calendar(settings),
+                                               systemClock().now(), [] { return false; }));
     TRY_ASSIGN(const QByteArray pdf, document->toPdf());
     // checkStandardOutputAtExit() reports a failed write.
     std::fwrite(pdf.constData(), 1, static_cast<std::size_t>(pdf.size()), stdout);

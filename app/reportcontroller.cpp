@@ -9,9 +9,10 @@
 
 namespace daybook {
 
-ReportController::ReportController(QString databasePath, const Clock &clock, QWidget &window, QObject *parent)
+ReportController::ReportController(DatabaseHandle database, const Clock &clock, QWidget &window,
+                                   QObject *parent)
     : QObject(parent),
-      m_databasePath(std::move(databasePath)),
+      m_database(std::move(database)),
       m_clock(clock),
       m_window(window)
 {
@@ -61,9 +62,9 @@ void ReportController::load(const ReportRequest &request, const Calendar &calend
 {
     m_jobs.abandonAll();
     m_jobs.run(
-        [path = m_databasePath, account = m_store->account().id, request, calendar,
+        [database = m_database, account = m_store->account().id, request, calendar,
          now = m_clock.now()](JobPromise &promise) {
-            return loadReport(path, account, request, calendar, now,
+            return loadReport(database.withAccount(account), request, calendar, now,
                               [&promise] { return promise.isCanceled(); });
         },
         [this, request](const Result<Document> &document, bool) {

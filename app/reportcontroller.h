@@ -2,6 +2,7 @@
 
 #include "app/jobs/jobqueue.h"
 #include "models/tracker/calendar.h"
+#include "sync/store/databasehandle.h"
 
 #include <memory>
 
@@ -22,7 +23,7 @@ class ReportController final : public QObject
 
 public:
     /// \p clock and \p window, the parent of the dialog, must outlive the controller.
-    ReportController(QString databasePath, const Clock &clock, QWidget &window, QObject *parent = nullptr);
+    ReportController(DatabaseHandle database, const Clock &clock, QWidget &window, QObject *parent = nullptr);
 
     /// Sets the store of the current account, or null. Closes the dialog and abandons the jobs of the
     /// previous account.
@@ -44,7 +45,7 @@ private:
     void print(const Document &document, const std::shared_ptr<QPrinter> &printer);
     void finish(const Result<void> &result, const QString &successText);
 
-    QString m_databasePath;
+    DatabaseHandle m_database;
     const Clock &m_clock;
     QWidget &m_window;
     const EntryStore *m_store = nullptr;

@@ -15,14 +15,14 @@ constexpr std::chrono::seconds firstReminderDelay(3);
 
 } // namespace
 
-TrackerController::TrackerController(const QString &databasePath, const Clock &clock,
+TrackerController::TrackerController(const DatabaseHandle &database, const Clock &clock,
                                      Preferences &preferences, MainWindow &window, EntryController &entries,
                                      QObject *parent)
     : QObject(parent),
       m_clock(clock),
       m_window(window),
       m_entries(entries),
-      m_loader(databasePath, clock),
+      m_loader(database, clock),
       m_reminders(clock, preferences)
 {
     m_minuteTimer.setSingleShot(true);

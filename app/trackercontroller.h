@@ -3,6 +3,7 @@
 #include "app/jobs/bulkeditjob.h"
 #include "app/jobs/statisticsloader.h"
 #include "app/reminderscheduler.h"
+#include "sync/store/databasehandle.h"
 
 #include <QObject>
 #include <QTimer>
@@ -21,7 +22,7 @@ class TrackerController final : public QObject
 
 public:
     /// The objects passed by reference must outlive the controller.
-    TrackerController(const QString &databasePath, const Clock &clock, Preferences &preferences,
+    TrackerController(const DatabaseHandle &database, const Clock &clock, Preferences &preferences,
                       MainWindow &window, EntryController &entries, QObject *parent = nullptr);
 
     /// Shows the trackers of \p session before it returns, and starts loading their summaries.

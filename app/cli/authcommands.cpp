@@ -327,7 +327,7 @@ ExitCode checkServerHasAllData(const CommandContext &context, const Account &acc
     if (!context.arguments.syncFirst)
         std::ignore = syncBeforeSignOut(context);
     const auto comparison = compareWithServer(
-        context.paths.databasePath(), daybookSchema(), account.id, context.credentialScope(account),
+        context.paths.database(account.id), context.credentialScope(account),
         TrustedCertificates(context.paths.certificatesPath()), [&console](qint64 count) {
             console.showProgress(u"Comparing with the server: %1"_s.arg(formatEntryCount(count)));
             return true;

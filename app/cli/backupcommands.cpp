@@ -59,10 +59,9 @@ Result<void> startBackgroundSnapshot(const ProfilePaths &paths)
 Result<ExitCode> restoreLostFromSnapshots(const CommandContext &context)
 {
     TRY_ASSIGN(const Account account, currentAccount(context.paths));
-    const auto count =
-        restoreLostRecords(context.paths.databasePath(), daybookSchema(), account,
-                           AutomaticBackup(context.paths, account).ownFolder(), context.clock, context.random,
-                           backupProgressPrinter(context.console, u"Restoring"_s));
+    const auto count = restoreLostRecords(context.paths.database(), account,
+                                          AutomaticBackup(context.paths, account).ownFolder(),
+                                          backupProgressPrinter(context.console, u"Restoring"_s));
     context.notifyDataChanged(); // A failed restore may have written some entries.
     TRY(count);
     context.console.printResult(
@@ -81,7 +80,7 @@ void updateDailySnapshot(const CommandContext &context)
         return;
     const Result<void> result = QFileInfo(path).size() > maxForegroundSnapshotSize
                                     ? startBackgroundSnapshot(context.paths)
-                                    : createDailySnapshot(path, daybookSchema(), now);
+                                    : createDailySnapshot(context.paths.database(), now);
     if (!result)
         context.console.printWarning(u"Cannot write the daily snapshot: %1"_s.arg(result.error().detail));
 }
@@ -96,9 +95,8 @@ Result<ExitCode> runBackup(const CommandContext &context)
         return Error{ErrorKind::InvalidArgument,
                      u"The file %1 already exists. Choose another name."_s.arg(path), backupcode::unwritable};
     TRY_ASSIGN(const Account account, currentAccount(context.paths));
-    TRY_ASSIGN(const qint64 count,
-               writeBackup(context.paths.databasePath(), daybookSchema(), account.id, path,
-                           backupProgressPrinter(context.console, u"Backing up"_s)));
+    TRY_ASSIGN(const qint64 count, writeBackup(context.paths.database(account.id), path,
+                                               backupProgressPrinter(context.console, u"Backing up"_s)));
     if (const auto profile = profileSummary(context.paths); profile && account.isLocalOnly()) {
         for (const SignedOutAccountSummary &summary : profile->signedOutAccounts)
             context.console.printWarning(
@@ -118,8 +116,7 @@ Result<ExitCode> runRestore(const CommandContext &context)
     const Arguments &arguments = context.arguments;
     TRY_ASSIGN(const Account account, currentAccount(context.paths));
     const auto report = restoreBackup(
-        context.paths.databasePath(), daybookSchema(), account.id,
-        {arguments.path, arguments.dryRun, arguments.allowOtherAccount}, context.clock, context.random,
+        context.paths.database(account.id), {arguments.path, arguments.dryRun, arguments.allowOtherAccount},
         backupProgressPrinter(context.console, arguments.dryRun ? u"Reading"_s : u"Restoring"_s));
     if (!arguments.dryRun) // A failed restore may have written some entries.
         context.notifyDataChanged();
@@ -161,7 +158,7 @@ Result<ExitCode> runSnapshots(const CommandContext &context)
 {
     const QString path = context.paths.databasePath();
     if (context.arguments.updateSnapshots)
-        TRY(createDailySnapshot(path, daybookSchema(), context.clock.now()));
+        TRY(createDailySnapshot(context.paths.database(), context.clock.now()));
     if (context.arguments.restoreLost)
         return restoreLostFromSnapshots(context);
     QJsonArray snapshots;

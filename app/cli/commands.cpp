@@ -35,7 +35,7 @@ Result<std::unique_ptr<EntryStore>> CommandContext::openStore() const
 
 Result<std::unique_ptr<EntryStore>> CommandContext::openStore(AccountId account) const
 {
-    return EntryStore::open(paths.databasePath(), account, clock, random);
+    return EntryStore::open(paths.database(account));
 }
 
 CredentialScope CommandContext::credentialScope(const Account &account) const

@@ -51,8 +51,7 @@ Result<ServerComparison> compareCurrentAccount(const CommandContext &context)
     TRY_ASSIGN(const Account account, currentAccount(context.paths));
     if (account.isLocalOnly() || !account.signedIn)
         return notSignedInError();
-    return compareWithServer(context.paths.databasePath(), daybookSchema(), account.id,
-                             context.credentialScope(account),
+    return compareWithServer(context.paths.database(account.id), context.credentialScope(account),
                              TrustedCertificates(context.paths.certificatesPath()), [&context](qint64 count) {
                                  context.console.showProgress(u"Comparing: %1 received"_s.arg(count));
                                  return true;
@@ -115,8 +114,7 @@ Result<ExitCode> runRescue(const CommandContext &context)
                               "snapshots with 'daybook-cli snapshots' and use 'daybook-cli restore'.\n"_s.arg(
                                   formatInstant(snapshots.first().createdAt)));
     context.console.showProgress(u"Recovering the database..."_s);
-    TRY_ASSIGN(const auto recovery,
-               recoverDatabase(context.paths.databasePath(), daybookSchema(), context.clock, context.random));
+    TRY_ASSIGN(const auto recovery, recoverDatabase(context.paths.database()));
     // Print the location of the previous file even if the following check fails.
     if (!context.console.isJson()) {
         context.console.print(u"recovered: %1 (%2 unsynced), lost: %3\n"_s.arg(
@@ -127,7 +125,7 @@ Result<ExitCode> runRescue(const CommandContext &context)
     }
     TRY_ASSIGN(const IntegrityReport report, checkDatabase(context));
     TRY_ASSIGN(const Account account, currentAccount(context.paths));
-    TRY_ASSIGN(const auto lost, findLostRecords(context.paths.databasePath(), daybookSchema(), account,
+    TRY_ASSIGN(const auto lost, findLostRecords(context.paths.database(), account,
                                                 AutomaticBackup(context.paths, account).ownFolder()));
     const QString snapshot = lost.isEmpty() ? snapshots.value(0).path : lost.first().snapshot.path;
     QString text = describeIntegrity(report);

@@ -54,9 +54,7 @@ Result<SyncRun> syncOnce(const CommandContext &context)
     FaultInjector faultInjector(context.clock);
     faultInjector.setFaults(context.arguments.faults);
     SyncService service(
-        {context.paths.databasePath(),
-         daybookSchema(),
-         account.id,
+        {context.paths.database(account.id),
          [scope = context.credentialScope(account)] { return std::make_unique<CredentialStore>(scope); },
          storeRetryInterval,
          {},

@@ -137,8 +137,7 @@ Result<void> addAtomically(const CommandContext &context, AccountId account,
     QList<ImportedEntry> batch;
     for (const EntryFields &fields : entries)
         batch.append({fields});
-    TRY_ASSIGN(const auto writer, ImportWriter::open(context.paths.databasePath(), account, false,
-                                                     context.clock, context.random));
+    TRY_ASSIGN(const auto writer, ImportWriter::open(context.paths.database(account), false));
     TRY(writer->add(batch));
     return writer->flush();
 }

@@ -38,11 +38,9 @@ VerificationResult toVerificationResult(const IntegrityReport &report)
     return result;
 }
 
-Result<QList<InvalidRecord>> loadInvalidRecords(const QString &databasePath, AccountId account)
+Result<QList<InvalidRecord>> loadInvalidRecords(const DatabaseHandle &database, AccountId account)
 {
-    SystemClock clock;
-    SystemRandom random;
-    TRY_ASSIGN(const auto store, EntryStore::open(databasePath, account, clock, random));
+    TRY_ASSIGN(const auto store, EntryStore::open(database.withAccount(account)));
     return store->invalidRecords();
 }
 
@@ -57,9 +55,9 @@ Result<void> writeReportFile(const QString &path, const QString &text)
 
 } // namespace
 
-Diagnostics::Diagnostics(QString databasePath, QObject *parent)
+Diagnostics::Diagnostics(DatabaseHandle database, QObject *parent)
     : QObject(parent),
-      m_databasePath(std::move(databasePath))
+      m_database(std::move(database))
 {
 }
 
@@ -67,8 +65,8 @@ void Diagnostics::loadMetrics(const Context &context)
 {
     using Metrics = std::pair<QueueMetrics, QList<InvalidRecord>>;
     m_metricsQueue.run(
-        [path = m_databasePath, account = context.account](JobPromise &) -> Result<Metrics> {
-            TRY_ASSIGN(const auto connection, openDatabase(path, daybookSchema()));
+        [database = m_database, account = context.account](JobPromise &) -> Result<Metrics> {
+            TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
             TRY_ASSIGN(const auto queue, queueMetrics(*connection, account, SystemClock().now()));
             TRY_ASSIGN(const auto invalidRecords, loadInvalidRecords(path, account));
             return Metrics{queue, invalidRecords};
@@ -86,8 +84,8 @@ void Diagnostics::loadMetrics(const Context &context)
 void Diagnostics::verify()
 {
     m_verifyQueue.run(
-        [path = m_databasePath](JobPromise &) -> Result<IntegrityReport> {
-            TRY_ASSIGN(const auto connection, openDatabase(path, daybookSchema()));
+        [database = m_database](JobPromise &) -> Result<IntegrityReport> {
+            TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
             return checkIntegrity(*connection, daybookSchema());
         },
         [this](const Result<IntegrityReport> &report, bool) {
@@ -104,9 +102,9 @@ void Diagnostics::verify()
 void Diagnostics::saveReport(const Context &context, const QString &path)
 {
     m_reportQueue.run(
-        [databasePath = m_databasePath, context, path](JobPromise &) -> Result<void> {
-            TRY_ASSIGN(const auto connection, openDatabase(databasePath, daybookSchema()));
-            TRY_ASSIGN(const auto invalidRecords, loadInvalidRecords(databasePath, context.account));
+        [database = m_database, context, path](JobPromise &) -> Result<void> {
+            TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
+            TRY_ASSIGN(const auto invalidRecords, loadInvalidRecords(database, context.account));
             TRY_ASSIGN(const auto text, supportReport(*connection, context.account, invalidRecords,
                                                       context.clockOffset, SystemClock().now()));
             return writeReportFile(path, text);

@@ -3,6 +3,7 @@
 #include "app/jobs/jobqueue.h"
 #include "sync/core/clock.h"
 #include "sync/core/ids.h"
+#include "sync/store/databasehandle.h"
 #include "ui/inspector/diagnosticsview.h"
 
 #include <QObject>
@@ -27,7 +28,7 @@ public:
         std::optional<Milliseconds> clockOffset; ///< See ServiceStatus::clockOffset.
     };
 
-    explicit Diagnostics(QString databasePath, QObject *parent = nullptr);
+    explicit Diagnostics(DatabaseHandle database, QObject *parent = nullptr);
 
     /// Emits metricsLoaded() or failed().
     void loadMetrics(const Context &context);
@@ -50,7 +51,7 @@ Q_SIGNALS:
     void failed(const daybook::Error &error);
 
 private:
-    QString m_databasePath;
+    DatabaseHandle m_database;
     // Separate queues, so that the metrics do not wait for an integrity check.
     JobQueue m_metricsQueue;
     JobQueue m_reportQueue;

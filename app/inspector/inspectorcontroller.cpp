@@ -32,9 +32,10 @@ struct QueuePage
     bool hasMore = false;
 };
 
-Result<QueuePage> readQueuePage(const QString &databasePath, AccountId account, const QueueRequest &request)
+Result<QueuePage> readQueuePage(const DatabaseHandle &database, AccountId account,
+                                const QueueRequest &request)
 {
-    TRY_ASSIGN(const auto connection, openDatabase(databasePath, daybookSchema()));
+    TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
     TRY_ASSIGN(const auto snapshot, ReadTransaction::begin(*connection));
     const QueueListing listing(*connection, daybookSchema(), account);
     QueuePage page;
@@ -65,7 +66,7 @@ InspectorController::InspectorController(ProfilePaths paths, FaultInjector &inje
       m_paths(std::move(paths)),
       m_injector(injector),
       m_window(window),
-      m_diagnostics(m_paths.databasePath()),
+      m_diagnostics(m_paths.database()),
       m_scenarios(m_paths.path())
 {
     m_cooldown.setSingleShot(true);
@@ -173,9 +174,9 @@ void InspectorController::refresh()
     m_inspector->traffic().setExchanges(m_injector.log().exchanges());
     QElapsedTimer timer;
     timer.start();
-    m_refreshQueue.run([path = m_paths.databasePath(), account = m_session->account().id,
+    m_refreshQueue.run([database = m_paths.database(), account = m_session->account().id,
                         request = m_inspector->queue().request()](
-                           JobPromise &) { return readQueuePage(path, account, request); },
+                           JobPromise &) { return readQueuePage(database, account, request); },
                        [this, timer](const Result<QueuePage> &page, bool) {
                            m_cooldown.start(std::max(Milliseconds(timer.elapsed()) * refreshCooldownFactor,
                                                      minRefreshCooldown));

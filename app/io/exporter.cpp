@@ -29,9 +29,7 @@ bool isJsonPath(const QString &path)
 
 Result<TrackerList> loadTrackers(const ProfilePaths &paths, AccountId account)
 {
-    SystemClock clock;
-    SystemRandom random;
-    TRY_ASSIGN(const auto store, EntryStore::open(paths.databasePath(), account, clock, random));
+    TRY_ASSIGN(const auto store, EntryStore::open(paths.database(account)));
     return store->trackers();
 }
 
@@ -48,7 +46,7 @@ Result<PreparedExport> prepareExport(const ProfilePaths &paths, AccountId accoun
                                      bool isJson, const std::function<bool()> &isCanceled)
 {
     TRY_ASSIGN(const TrackerList trackers, loadTrackers(paths, account));
-    TRY_ASSIGN(auto cursor, EntryCursor::open(paths.databasePath(), account, scope, isCanceled));
+    TRY_ASSIGN(auto cursor, EntryCursor::open(paths.database(account), scope, isCanceled));
     ExportFormatter formatter(
         isJson, scope.isEverything() ? ExportFormatter::Everything : ExportFormatter::Part, trackers);
     while (!isJson) {

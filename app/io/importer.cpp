@@ -331,11 +331,8 @@ private:
 Result<ImportReport> openAndImport(const ProfilePaths &paths, AccountId account, const ImportRequest &request,
                                    const ImportProgress &shouldContinue)
 {
-    SystemClock clock;
-    SystemRandom random;
-    TRY_ASSIGN(const auto writer,
-               ImportWriter::open(paths.databasePath(), account, request.skipDuplicates, clock, random));
-    TRY_ASSIGN(const auto store, EntryStore::open(paths.databasePath(), account, clock, random));
+    TRY_ASSIGN(const auto writer, ImportWriter::open(paths.database(account), request.skipDuplicates));
+    TRY_ASSIGN(const auto store, EntryStore::open(paths.database(account)));
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     TRY_ASSIGN(const AccountSettings settings, store->settings());
     if (request.restoresDeleted)

@@ -95,9 +95,8 @@ void AccountTransferJob::purgeExpiredData()
 {
     m_retentionPurge.cancel();
     m_retentionPurge = m_queue.run(
-        [path = m_paths.databasePath()](JobPromise &promise) {
-            return daybook::purgeExpiredData(path, daybookSchema(),
-                                             [&promise] { return !promise.isCanceled(); });
+        [database = m_paths.database()](JobPromise &promise) {
+            return daybook::purgeExpiredData(database, [&promise] { return !promise.isCanceled(); });
         },
         [](const Result<void> &result, bool isCanceled) {
             if (!result && !isCanceled)

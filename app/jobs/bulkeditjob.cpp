@@ -31,9 +31,9 @@ Result<void> runBulkEdit(EntryStore &store, const BulkEditJob::Edit &edit, JobPr
 
 } // namespace
 
-BulkEditJob::BulkEditJob(QString databasePath, QObject *parent)
+BulkEditJob::BulkEditJob(DatabaseHandle database, QObject *parent)
     : QObject(parent),
-      m_databasePath(std::move(databasePath))
+      m_database(std::move(database))
 {
 }
 
@@ -42,11 +42,9 @@ void BulkEditJob::start(EntryStore &store, const Edit &edit)
     // Shared with the handler instead of returned, because the history must also survive an error.
     const auto history = std::make_shared<UndoHistory>(store.takeUndoHistory());
     m_queue.run(
-        [path = m_databasePath, account = store.account().id, edit,
+        [database = m_database, account = store.account().id, edit,
          history](JobPromise &promise) -> Result<void> {
-            SystemClock clock;
-            SystemRandom random;
-            TRY_ASSIGN(const auto workerStore, EntryStore::open(path, account, clock, random));
+            TRY_ASSIGN(const auto workerStore, EntryStore::open(database.withAccount(account)));
             workerStore->restoreUndoHistory(*history);
             const Result<void> result = runBulkEdit(*workerStore, edit, promise);
             *history = workerStore->takeUndoHistory();

@@ -2,6 +2,7 @@
 
 #include "app/jobs/jobqueue.h"
 #include "models/store/entrystore.h"
+#include "sync/store/databasehandle.h"
 
 #include <QObject>
 
@@ -23,7 +24,7 @@ public:
     /// An edit of at most this many entries is fast enough for the GUI thread.
     static constexpr qsizetype maxSynchronousEntries = 200;
 
-    explicit BulkEditJob(QString databasePath, QObject *parent = nullptr);
+    explicit BulkEditJob(DatabaseHandle database, QObject *parent = nullptr);
 
     /// Runs \p edit on a worker thread, with a second store for the account of \p store.
     ///
@@ -42,7 +43,7 @@ Q_SIGNALS:
     void finished(const daybook::Result<void> &result, const daybook::UndoHistory &history);
 
 private:
-    QString m_databasePath;
+    DatabaseHandle m_database;
     UndoHistory m_history; ///< Collects the history of finished edits until the queue is empty.
     JobQueue m_queue;
 };

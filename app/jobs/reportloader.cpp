@@ -55,20 +55,20 @@ Result<QList<EntryFields>> readReportEntries(Connection &connection, AccountId a
 
 } // namespace
 
-Result<std::shared_ptr<const ReportDocument>> loadReport(const QString &databasePath, AccountId account,
+Result<std::shared_ptr<const ReportDocument>> loadReport(const DatabaseHandle &database,
                                                          const ReportRequest &request,
                                                          const Calendar &calendar, Instant now,
                                                          const ReportDocument::CancelCheck &isCanceled)
 {
-    TRY_ASSIGN(const auto connection, openDatabase(databasePath, daybookSchema()));
-    const ReadingQuery query(*connection, account, isCanceled);
+    TRY_ASSIGN(const auto connection, openDatabase(database.path, daybookSchema()));
+    const ReadingQuery query(*connection, database.account, isCanceled);
     QList<ReportSection> sections;
     int remaining = maxReportEntries;
     for (const QString &key : request.trackerKeys) {
         TRY_ASSIGN(const auto statistics,
                    query.statistics({key, reportPeriodOf(request.range, calendar)}, now));
         TRY_ASSIGN(const auto entries,
-                   readReportEntries(*connection, account, statistics, remaining + 1, isCanceled));
+                   readReportEntries(*connection, database.account, statistics, remaining + 1, isCanceled));
         remaining -= static_cast<int>(entries.size());
         if (remaining < 0)
             return Error{ErrorKind::InvalidArgument,

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sync/core/ids.h"
+#include "sync/store/databasehandle.h"
 #include "ui/report/reportdocument.h"
 
 #include <memory>
@@ -14,7 +15,7 @@ namespace daybook {
 ///
 /// Fails with InvalidArgument and a translated detail if the report would be too long, and with Stale once
 /// \p isCanceled returns true. \p request must select at least one tracker.
-Result<std::shared_ptr<const ReportDocument>> loadReport(const QString &databasePath, AccountId account,
+Result<std::shared_ptr<const ReportDocument>> loadReport(const DatabaseHandle &database,
                                                          const ReportRequest &request,
                                                          const Calendar &calendar, Instant now,
                                                          const ReportDocument::CancelCheck &isCanceled);

@@ -18,9 +18,9 @@ constexpr Milliseconds maxStatisticsCooldown = std::chrono::seconds(20);
 
 } // namespace
 
-StatisticsLoader::StatisticsLoader(QString databasePath, const Clock &clock, QObject *parent)
+StatisticsLoader::StatisticsLoader(DatabaseHandle database, const Clock &clock, QObject *parent)
     : QObject(parent),
-      m_databasePath(std::move(databasePath)),
+      m_database(std::move(database)),
       m_clock(clock)
 {
     for (const auto &[channel, load] : {std::pair(&m_overview, &StatisticsLoader::loadOverview),
@@ -91,9 +91,9 @@ void StatisticsLoader::load(Channel &channel, bool isWanted, Read read,
     QElapsedTimer timer;
     timer.start();
     channel.queue.run(
-        [path = m_databasePath, account = *m_account, now = m_clock.now(),
+        [database = m_database, account = *m_account, now = m_clock.now(),
          read = std::move(read)](JobPromise &promise) -> Result<Value> {
-            TRY_ASSIGN(const auto connection, openDatabase(path, daybookSchema()));
+            TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
             return read(ReadingQuery(*connection, account, [&promise] { return promise.isCanceled(); }), now);
         },
         [this, &channel, loaded, timer](const Result<Value> &result, bool) {

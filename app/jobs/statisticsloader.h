@@ -2,6 +2,7 @@
 
 #include "app/jobs/jobqueue.h"
 #include "models/store/readingquery.h"
+#include "sync/store/databasehandle.h"
 
 #include <QObject>
 #include <QTimer>
@@ -20,7 +21,7 @@ class StatisticsLoader final : public QObject
 
 public:
     /// \p clock must outlive the loader.
-    StatisticsLoader(QString databasePath, const Clock &clock, QObject *parent = nullptr);
+    StatisticsLoader(DatabaseHandle database, const Clock &clock, QObject *parent = nullptr);
 
     /// Starts loading for \p account, or stops if it is empty. The request stays.
     void setAccount(const std::optional<AccountId> &account);
@@ -54,7 +55,7 @@ private:
     template<typename Value, typename Read>
     void load(Channel &channel, bool isWanted, Read read, void (StatisticsLoader::*loaded)(const Value &));
 
-    QString m_databasePath;
+    DatabaseHandle m_database;
     const Clock &m_clock;
     std::optional<AccountId> m_account;
     std::optional<StatisticsRequest> m_request;

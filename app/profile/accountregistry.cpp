@@ -159,7 +159,7 @@ Result<void> finishRemovals(const ProfilePaths &paths)
                 settings.remove(shownRemindersKey);
         }
     }
-    return finishPendingRemovals(paths.databasePath(), daybookSchema());
+    return finishPendingRemovals(paths.database());
 }
 
 Result<void> resumeRemovals(const ProfilePaths &paths)
@@ -208,9 +208,7 @@ Result<ProfileSummary> profileSummary(const ProfilePaths &paths)
 Result<QList<Record>> exportUnsynced(const ProfilePaths &paths, AccountId id, const QString &exportPath,
                                      ExistingFile existing)
 {
-    SystemClock clock;
-    SystemRandom random;
-    TRY_ASSIGN(const auto erase, SecureErase::open(paths.databasePath(), daybookSchema(), id, clock, random));
+    TRY_ASSIGN(const auto erase, SecureErase::open(paths.database(id)));
     TRY_ASSIGN(auto unsynced, erase->unsyncedRecords());
     if (exportPath.isEmpty())
         return unsynced;
@@ -223,9 +221,7 @@ Result<QList<Record>> exportUnsynced(const ProfilePaths &paths, AccountId id, co
 Result<void> discardUnsynced(const ProfilePaths &paths, AccountId id, const QList<Record> &unsynced,
                              bool isExported)
 {
-    SystemClock clock;
-    SystemRandom random;
-    TRY_ASSIGN(const auto erase, SecureErase::open(paths.databasePath(), daybookSchema(), id, clock, random));
+    TRY_ASSIGN(const auto erase, SecureErase::open(paths.database(id)));
     const auto policy = isExported ? SecureErase::InFlightPolicy::Keep : SecureErase::InFlightPolicy::Cancel;
     TRY(erase->discard(unsynced, policy));
     return {};
@@ -243,10 +239,7 @@ Result<qint64> moveLocalEntries(const ProfilePaths &paths, AccountId id,
                                 const std::function<bool()> &shouldContinue,
                                 std::optional<AccountId> onlySource)
 {
-    SystemClock clock;
-    SystemRandom random;
-    TRY_ASSIGN(const auto transfer,
-               AccountTransfer::open(paths.databasePath(), daybookSchema(), id, clock, random));
+    TRY_ASSIGN(const auto transfer, AccountTransfer::open(paths.database(id)));
     for (qint64 adopted = 0;;) {
         TRY_ASSIGN(const auto batchSize, transfer->transferBatch(onlySource));
         adopted += batchSize;
@@ -254,9 +247,7 @@ Result<qint64> moveLocalEntries(const ProfilePaths &paths, AccountId id,
             TRY(moveImportOptions(paths, id));
             // If the database is lost, only a snapshot can tell who owns the records of earlier snapshots.
             if (adopted > 0) {
-                if (const auto renewed =
-                        renewDailySnapshot(paths.databasePath(), daybookSchema(), clock.now());
-                    !renewed)
+                if (const auto renewed = renewDailySnapshot(paths.database(), systemClock().now()); !renewed)
                     qCWarning(lcStore) << "cannot write a snapshot:" << renewed.error().detail;
             }
             return adopted;

@@ -1,5 +1,7 @@
 #include "app/profile/profilepaths.h"
 
+#include "models/store/daybookschema.h"
+
 #include <QCryptographicHash>
 #include <QDir>
 #include <QFileInfo>
@@ -24,6 +26,11 @@ ProfilePaths::ProfilePaths(const QString &path)
 }
 
 QString ProfilePaths::databasePath() const { return m_path + QStringLiteral("/daybook.sqlite"); }
+
+DatabaseHandle ProfilePaths::database(AccountId account) const
+{
+    return {databasePath(), daybookSchema(), account};
+}
 
 QString ProfilePaths::settingsPath() const { return m_path + QStringLiteral("/settings.ini"); }
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/core/ids.h"
+#include "sync/store/databasehandle.h"
 
 #include <QString>
 
@@ -20,8 +20,9 @@ public:
 
     const QString &path() const { return m_path; }
     QString databasePath() const;
-    QString settingsPath() const;     ///< the file used by Preferences
-    QString certificatesPath() const; ///< the file used by TrustedCertificates
+    DatabaseHandle database(AccountId account = {}) const; ///< has the schema daybookSchema()
+    QString settingsPath() const;                          ///< the file used by Preferences
+    QString certificatesPath() const;                      ///< the file used by TrustedCertificates
     /// Returns the folder with the temporary profile of the second device of \p account.
     QString secondDevicePath(AccountId account) const;
     /// Returns the name of the single-instance socket. The name is a short hash, because the length of a

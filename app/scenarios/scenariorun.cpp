@@ -91,8 +91,8 @@ Result<void> ScenarioRun::compareWithServer(const QStringList &values)
     session().setSingleStepping(false);
     TRY(waitUntilSynced());
     TRY_ASSIGN(const ServerComparison comparison,
-               daybook::compareWithServer(m_paths.databasePath(), daybookSchema(), session().account().id,
-                                          session().credentials(), TrustedCertificates()));
+               daybook::compareWithServer(m_paths.database(session().account().id), session().credentials(),
+                                          TrustedCertificates()));
     if (!comparison.differences.isEmpty())
         return scenarioFailure(tr("The client and the server differ in %Ln record(s).", nullptr,
                                   static_cast<int>(comparison.differences.size())));

@@ -12,21 +12,21 @@ constexpr qsizetype entriesPerPage = 500;
 
 } // namespace
 
-Result<std::unique_ptr<EntryCursor>> EntryCursor::open(const QString &databasePath, AccountId account,
+Result<std::unique_ptr<EntryCursor>> EntryCursor::open(const DatabaseHandle &database,
                                                        const ExportScope &scope,
                                                        const std::function<bool()> &isCanceled)
 {
-    TRY_ASSIGN(auto connection, openDatabase(databasePath, daybookSchema()));
+    TRY_ASSIGN(auto connection, openDatabase(database.path, daybookSchema()));
     TRY_ASSIGN(auto snapshot, ReadTransaction::begin(*connection));
     std::optional<QList<RecordId>> ids;
     if (scope.filter) {
-        TRY_ASSIGN(ids, EntryQuery(*connection, account)
+        TRY_ASSIGN(ids, EntryQuery(*connection, database.account)
                             .entryIds(*scope.filter, scope.order, EntrySource::noLimit, isCanceled));
     } else if (!scope.isEverything()) {
         ids = scope.ids;
     }
     return std::unique_ptr<EntryCursor>(
-        new EntryCursor(std::move(connection), std::move(snapshot), account, std::move(ids)));
+        new EntryCursor(std::move(connection), std::move(snapshot), database.account, std::move(ids)));
 }
 
 EntryCursor::EntryCursor(std::unique_ptr<Connection> connection, ReadTransaction snapshot, AccountId account,

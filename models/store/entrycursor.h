@@ -6,6 +6,7 @@
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/collectiontable.h"
+#include "sync/store/databasehandle.h"
 
 #include <functional>
 
@@ -18,7 +19,7 @@ class EntryCursor
 {
 public:
     /// Opens a cursor over the entries in \p scope. Fails with Stale once \p isCanceled returns true.
-    static Result<std::unique_ptr<EntryCursor>> open(const QString &databasePath, AccountId account,
+    static Result<std::unique_ptr<EntryCursor>> open(const DatabaseHandle &database,
                                                      const ExportScope &scope = {},
                                                      const std::function<bool()> &isCanceled = {});
 

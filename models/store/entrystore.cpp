@@ -37,18 +37,13 @@ Tracker trackerWithMostFields(const TrackerList &trackers, const QList<Entry> &e
 
 } // namespace
 
-Result<std::unique_ptr<EntryStore>> EntryStore::open(const QString &databasePath, AccountId account,
-                                                     Clock &clock, Random &random, const Schema &schema)
+Result<std::unique_ptr<EntryStore>> EntryStore::open(const DatabaseHandle &database)
 {
-    TRY_ASSIGN(auto context, StoreContext::open(databasePath, schema, account, clock, random));
-    return std::unique_ptr<EntryStore>(new EntryStore(std::move(context), databasePath));
+    TRY_ASSIGN(auto context, StoreContext::open(database));
+    return std::unique_ptr<EntryStore>(new EntryStore(std::move(context)));
 }
 
-EntryStore::EntryStore(std::unique_ptr<StoreContext> context, QString databasePath)
-    : RecordStore(std::move(context)),
-      m_databasePath(std::move(databasePath))
-{
-}
+EntryStore::EntryStore(std::unique_ptr<StoreContext> context) : RecordStore(std::move(context)) {}
 
 Result<RecordId> EntryStore::addEntry(const EntryFields &fields)
 {
@@ -71,10 +66,10 @@ Result<QList<RecordId>> EntryStore::entryIds(const EntryFilter &filter, const En
 
 EntrySource::IdScan EntryStore::idScan(const EntryFilter &filter, const EntryOrder &order) const
 {
-    return [path = m_databasePath, accountId = account().id, filter,
+    return [database = handle(), filter,
             order](const std::function<bool()> &isCanceled) -> Result<QList<RecordId>> {
-        TRY_ASSIGN(const auto connection, openDatabase(path, daybookSchema()));
-        return EntryQuery(*connection, accountId).entryIds(filter, order, noLimit, isCanceled);
+        TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
+        return EntryQuery(*connection, database.account).entryIds(filter, order, noLimit, isCanceled);
     };
 }
 

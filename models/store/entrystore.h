@@ -5,6 +5,7 @@
 #include "models/store/daybookschema.h"
 #include "models/tracker/calendar.h"
 #include "models/tracker/trackerlist.h"
+#include "sync/store/databasehandle.h"
 #include "sync/store/recordstore.h"
 
 #include <QStringList>
@@ -19,10 +20,8 @@ class EntryStore final : public RecordStore, public EntrySource
     Q_OBJECT
 
 public:
-    /// Opens the database like RecordStore::open(). \p schema must contain the collection `entries`.
-    static Result<std::unique_ptr<EntryStore>> open(const QString &databasePath, AccountId account,
-                                                    Clock &clock, Random &random,
-                                                    const Schema &schema = daybookSchema());
+    /// Opens the database like RecordStore::open(). Its schema must contain the collection `entries`.
+    static Result<std::unique_ptr<EntryStore>> open(const DatabaseHandle &database);
 
     /// Adds an entry and returns its id. See RecordStore::create().
     Result<RecordId> addEntry(const EntryFields &fields);
@@ -63,12 +62,10 @@ public:
     Result<QList<RecordId>> idsMatching(const QString &digits, int limit) const;
 
 private:
-    EntryStore(std::unique_ptr<StoreContext> context, QString databasePath);
+    explicit EntryStore(std::unique_ptr<StoreContext> context);
 
     Result<QList<RecordChange>> editsOf(const QList<RecordId> &ids,
                                         const std::function<void(EntryFields &)> &edit) const;
-
-    QString m_databasePath;
 };
 
 } // namespace daybook

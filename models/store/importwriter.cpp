@@ -42,10 +42,9 @@ Fields withStoredParts(const ImportedEntry &entry, const Fields &stored)
 
 } // namespace
 
-Result<std::unique_ptr<ImportWriter>> ImportWriter::open(const QString &databasePath, AccountId account,
-                                                         bool skipDuplicates, Clock &clock, Random &random)
+Result<std::unique_ptr<ImportWriter>> ImportWriter::open(const DatabaseHandle &database, bool skipDuplicates)
 {
-    TRY_ASSIGN(auto context, StoreContext::open(databasePath, daybookSchema(), account, clock, random));
+    TRY_ASSIGN(auto context, StoreContext::open(database));
     // An fsync after every batch would dominate the import time and delay other writers.
     TRY(execute(*context->connection, QStringLiteral("PRAGMA synchronous = NORMAL")));
     return std::unique_ptr<ImportWriter>(new ImportWriter(std::move(context), skipDuplicates));

@@ -2,9 +2,8 @@
 
 #include "models/io/importedentry.h"
 #include "models/store/importedrowindex.h"
-#include "sync/core/clock.h"
-#include "sync/core/random.h"
 #include "sync/record/recorddetails.h"
+#include "sync/store/databasehandle.h"
 
 #include <QHash>
 #include <QList>
@@ -35,8 +34,7 @@ public:
     /// If \p skipDuplicates is true, rows whose id or content the account already has are skipped, even if
     /// the stored entry was edited later. Each stored entry matches only one row: two equal rows become two
     /// entries, and importing the same file again adds nothing.
-    static Result<std::unique_ptr<ImportWriter>> open(const QString &databasePath, AccountId account,
-                                                      bool skipDuplicates, Clock &clock, Random &random);
+    static Result<std::unique_ptr<ImportWriter>> open(const DatabaseHandle &database, bool skipDuplicates);
     ~ImportWriter();
 
     /// Excludes the field \p name from duplicate detection, because the file has no column for it. Call this

@@ -173,17 +173,16 @@ private:
 
 } // namespace
 
-Result<ServerComparison> compareWithServer(const QString &databasePath, const Schema &schema,
-                                           AccountId account, const CredentialScope &credentials,
+Result<ServerComparison> compareWithServer(const DatabaseHandle &database, const CredentialScope &credentials,
                                            const TrustedCertificates &certificates,
                                            const ComparisonProgress &onProgress,
                                            const TransportDecorator &decorator)
 {
-    TRY_ASSIGN(const auto connection, openDatabase(databasePath, schema));
-    TRY_ASSIGN(const Account owner, AccountRepository(*connection).byId(account));
-    ChangeFeedReader feed(owner, schema, credentials, createNetworkTransport(certificates, decorator),
-                          onProgress);
-    return FeedComparer(*connection, schema, account, feed).run();
+    TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
+    TRY_ASSIGN(const Account owner, AccountRepository(*connection).byId(database.account));
+    ChangeFeedReader feed(owner, database.schema, credentials,
+                          createNetworkTransport(certificates, decorator), onProgress);
+    return FeedComparer(*connection, database.schema, database.account, feed).run();
 }
 
 } // namespace daybook

@@ -4,6 +4,7 @@
 #include "sync/client/network/transport.h"
 #include "sync/client/network/trustedcertificates.h"
 #include "sync/record/recorddifference.h"
+#include "sync/store/databasehandle.h"
 
 #include <functional>
 
@@ -23,8 +24,7 @@ using ComparisonProgress = std::function<bool(qint64 receivedCount)>;
 ///
 /// Fails with Network if the server is unreachable or sends no valid response, with Credentials if the user
 /// must sign in again, and with Stale after cancellation.
-Result<ServerComparison> compareWithServer(const QString &databasePath, const Schema &schema,
-                                           AccountId account, const CredentialScope &credentials,
+Result<ServerComparison> compareWithServer(const DatabaseHandle &database, const CredentialScope &credentials,
                                            const TrustedCertificates &certificates,
                                            const ComparisonProgress &onProgress = {},
                                            const TransportDecorator &decorator = {});

@@ -39,8 +39,7 @@ private:
 
     Configuration m_configuration;
     SyncService &m_service; ///< outlives the thread; use only through queued calls
-    SystemClock m_clock;
-    SystemRandom m_random;
+
     QTimer m_reopenTimer{this}; ///< a child, so that moveToThread() moves it too
     bool m_isWorkingOffline = false;
     bool m_isSingleStepping = false;
@@ -53,9 +52,8 @@ void SyncService::WorkerHost::open()
     Q_ASSERT(QThread::currentThread() == thread());
     if (m_worker)
         return;
-    m_leaseOwner.emplace(m_configuration.databasePath);
-    auto store = SyncStore::open(m_configuration.databasePath, m_configuration.schema,
-                                 m_configuration.account, m_leaseOwner->name(), m_clock, m_random,
+    m_leaseOwner.emplace(m_configuration.database.path);
+    auto store = SyncStore::open(m_configuration.database, m_leaseOwner->name(),
                                  [this](const QString &owner) { return m_leaseOwner->isDead(owner); });
     if (!store) {
         m_reopenTimer.start(m_configuration.reopenDelay);
@@ -76,10 +74,11 @@ std::unique_ptr<SyncWorker> SyncService::WorkerHost::createWorker(std::unique_pt
         return createNetworkTransport(m_configuration.trustedCertificates,
                                       m_configuration.transportDecorator);
     };
-    return std::make_unique<SyncWorker>(SyncWorker::Dependencies{
-        std::move(store), createTransport(), createTransport(), createTransport(),
-        m_configuration.tokenStoreFactory(), std::make_unique<EventLoopTimer>(),
-        std::make_unique<EventLoopTimer>(), m_clock, m_random, m_configuration.longPollTimeout});
+    return std::make_unique<SyncWorker>(
+        SyncWorker::Dependencies{std::move(store), createTransport(), createTransport(), createTransport(),
+                                 m_configuration.tokenStoreFactory(), std::make_unique<EventLoopTimer>(),
+                                 std::make_unique<EventLoopTimer>(), *m_configuration.database.clock,
+                                 *m_configuration.database.random, m_configuration.longPollTimeout});
 }
 
 /// The service lives in another thread, so these connections are queued.

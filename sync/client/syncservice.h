@@ -7,8 +7,8 @@
 #include "sync/core/ids.h"
 #include "sync/core/result.h"
 #include "sync/record/attempt.h"
-#include "sync/record/collection.h"
 #include "sync/record/servicestatus.h"
+#include "sync/store/databasehandle.h"
 
 #include <QObject>
 #include <QThread>
@@ -30,9 +30,7 @@ public:
     /// The settings of the service. The constructor copies them.
     struct Configuration
     {
-        QString databasePath;
-        Schema schema; ///< the collections to sync; the same as for the RecordStore
-        AccountId account;
+        DatabaseHandle database; ///< the account and the collections to sync
         TokenStoreFactory tokenStoreFactory;
         Milliseconds reopenDelay = storeRetryInterval; ///< delay before retrying to open the database
         std::chrono::seconds longPollTimeout{};        ///< zero disables long polling

@@ -123,7 +123,8 @@ void SyncSession::storeTokens(const AuthClient::SignInResult &result)
 
 Result<void> SyncSession::switchTo(const Account &account)
 {
-    TRY_ASSIGN(auto nextStore, RecordStore::open(m_databasePath, m_schema, account.id, m_clock, m_random));
+    TRY_ASSIGN(auto nextStore,
+               RecordStore::open({m_databasePath, m_schema, account.id, &m_clock, &m_random}));
     TRY_ASSIGN(const auto signedOutAccounts, AccountRepository(*m_connection).pendingRevocations());
     m_service.reset();
     m_transfer.reset();
@@ -143,9 +144,7 @@ Result<void> SyncSession::switchTo(const Account &account)
 void SyncSession::startService()
 {
     SyncService::Configuration configuration;
-    configuration.databasePath = m_databasePath;
-    configuration.schema = m_schema;
-    configuration.account = m_store->account().id;
+    configuration.database = m_store->handle();
     configuration.tokenStoreFactory = [scope = credentialScope(m_store->account())] {
         return std::make_unique<CredentialStore>(scope);
     };
@@ -168,8 +167,8 @@ Result<void> SyncSession::transferBatch()
     if (!m_service)
         return {};
     if (!m_transfer) {
-        TRY_ASSIGN(m_transfer,
-                   AccountTransfer::open(m_databasePath, m_schema, m_store->account().id, m_clock, m_random));
+        TRY_ASSIGN(m_transfer, AccountTransfer::open(
+                                   {m_databasePath, m_schema, m_store->account().id, &m_clock, &m_random}));
     }
     TRY_ASSIGN(const qint64 count, m_transfer->transferBatch());
     if (count > 0) {

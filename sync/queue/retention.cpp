@@ -137,19 +137,17 @@ Result<bool> Retention::reclaimSpace()
     return after < before;
 }
 
-Result<void> purgeExpiredData(const QString &databasePath, const Schema &schema,
-                              const std::function<bool()> &shouldContinue)
+Result<void> purgeExpiredData(const DatabaseHandle &database, const std::function<bool()> &shouldContinue)
 {
     constexpr int rowsPerTransaction = 200;
     constexpr unsigned long pauseMilliseconds = 5;
-    TRY_ASSIGN(auto connection, openDatabase(databasePath, schema));
+    TRY_ASSIGN(auto connection, openDatabase(database.path, database.schema));
     TRY_ASSIGN(const auto accounts,
                selectAll(*connection, QStringLiteral("SELECT account_id FROM accounts"), readNumber));
-    SystemClock clock;
-    SystemRandom random;
+
     for (const qint64 account : accounts) {
         TRY_ASSIGN(const auto context,
-                   StoreContext::open(std::move(connection), schema, AccountId(account), clock, random));
+                   StoreContext::open(std::move(connection), database.withAccount(AccountId(account))));
         Retention retention(*context);
         while (shouldContinue()) {
             TRY_ASSIGN(const auto hasMore, retention.step(rowsPerTransaction));

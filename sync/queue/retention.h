@@ -1,5 +1,6 @@
 #pragma once
 
+#include "sync/store/databasehandle.h"
 #include "sync/store/storecontext.h"
 
 #include <functional>
@@ -53,7 +54,6 @@ private:
 ///
 /// Blocks the calling thread, and pauses between transactions so that other connections can write.
 /// Stops early if \p shouldContinue returns false.
-Result<void> purgeExpiredData(const QString &databasePath, const Schema &schema,
-                              const std::function<bool()> &shouldContinue);
+Result<void> purgeExpiredData(const DatabaseHandle &database, const std::function<bool()> &shouldContinue);
 
 } // namespace daybook

@@ -16,11 +16,9 @@
 
 namespace daybook {
 
-Result<std::unique_ptr<AccountTransfer>> AccountTransfer::open(const QString &databasePath,
-                                                               const Schema &schema, AccountId account,
-                                                               Clock &clock, Random &random)
+Result<std::unique_ptr<AccountTransfer>> AccountTransfer::open(const DatabaseHandle &database)
 {
-    TRY_ASSIGN(auto context, StoreContext::open(databasePath, schema, account, clock, random));
+    TRY_ASSIGN(auto context, StoreContext::open(database));
     return std::unique_ptr<AccountTransfer>(new AccountTransfer(std::move(context)));
 }
 

@@ -1,8 +1,7 @@
 #pragma once
 
-#include "sync/core/clock.h"
-#include "sync/core/random.h"
 #include "sync/record/record.h"
+#include "sync/store/databasehandle.h"
 
 #include <QList>
 
@@ -20,8 +19,7 @@ class AccountTransfer
 {
 public:
     /// Opens the database like RecordStore::open().
-    static Result<std::unique_ptr<AccountTransfer>> open(const QString &databasePath, const Schema &schema,
-                                                         AccountId account, Clock &clock, Random &random);
+    static Result<std::unique_ptr<AccountTransfer>> open(const DatabaseHandle &database);
     ~AccountTransfer();
 
     /// Moves a batch of records from AccountRepository::transferSources() into this account, in the order of

@@ -54,10 +54,9 @@ struct RecordStore::Private
     std::function<bool()> shouldContinue;
 };
 
-Result<std::unique_ptr<RecordStore>> RecordStore::open(const QString &databasePath, const Schema &schema,
-                                                       AccountId account, Clock &clock, Random &random)
+Result<std::unique_ptr<RecordStore>> RecordStore::open(const DatabaseHandle &database)
 {
-    TRY_ASSIGN(auto context, StoreContext::open(databasePath, schema, account, clock, random));
+    TRY_ASSIGN(auto context, StoreContext::open(database));
     return std::unique_ptr<RecordStore>(new RecordStore(std::move(context)));
 }
 
@@ -72,6 +71,8 @@ RecordStore::RecordStore(std::unique_ptr<StoreContext> context)
 RecordStore::~RecordStore() = default;
 
 const Account &RecordStore::account() const { return d->context->account; }
+
+DatabaseHandle RecordStore::handle() const { return context().handle(); }
 
 const Schema &RecordStore::schema() const { return d->context->schema; }
 

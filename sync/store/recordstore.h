@@ -1,13 +1,12 @@
 #pragma once
 
 #include "sync/core/account.h"
-#include "sync/core/clock.h"
-#include "sync/core/random.h"
 #include "sync/queue/queuemetrics.h"
 #include "sync/record/attempt.h"
 #include "sync/record/conflict.h"
 #include "sync/record/operation.h"
 #include "sync/record/recorddetails.h"
+#include "sync/store/databasehandle.h"
 #include "sync/store/mutations/undohistory.h"
 
 #include <QObject>
@@ -30,16 +29,15 @@ class RecordStore : public QObject
     Q_OBJECT
 
 public:
-    /// Opens the database at \p databasePath, creating or migrating it if necessary.
+    /// Opens the account of \p database, creating or migrating the file if necessary.
     ///
-    /// \p clock and \p random must outlive the store. Fails with NotFound if \p account does not exist. See
-    /// openDatabase() for the other errors.
-    static Result<std::unique_ptr<RecordStore>> open(const QString &databasePath, const Schema &schema,
-                                                     AccountId account, Clock &clock, Random &random);
+    /// Fails with NotFound if the account does not exist. See openDatabase() for the other errors.
+    static Result<std::unique_ptr<RecordStore>> open(const DatabaseHandle &database);
     ~RecordStore() override;
 
     const Account &account() const;
     const Schema &schema() const;
+    DatabaseHandle handle() const; ///< opens the same account in another thread
 
     /// Adds a record and returns its id. The record survives a power failure once the function has returned.
     ///

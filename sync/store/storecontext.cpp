@@ -19,29 +19,27 @@ constexpr int maxRevisionsInDetails = 100;
 
 } // namespace
 
-Result<std::unique_ptr<StoreContext>> StoreContext::open(const QString &databasePath, const Schema &schema,
-                                                         AccountId account, Clock &clock, Random &random)
+Result<std::unique_ptr<StoreContext>> StoreContext::open(const DatabaseHandle &database)
 {
-    TRY_ASSIGN(auto connection, openDatabase(databasePath, schema));
-    return open(std::move(connection), schema, account, clock, random);
+    TRY_ASSIGN(auto connection, openDatabase(database.path, database.schema));
+    return open(std::move(connection), database);
 }
 
 Result<std::unique_ptr<StoreContext>> StoreContext::open(std::unique_ptr<Connection> connection,
-                                                         const Schema &schema, AccountId account,
-                                                         Clock &clock, Random &random)
+                                                         const DatabaseHandle &database)
 {
-    TRY_ASSIGN(auto owner, AccountRepository(*connection).byId(account));
-    return std::unique_ptr<StoreContext>(
-        new StoreContext(std::move(connection), schema, std::move(owner), clock, random));
+    TRY_ASSIGN(auto owner, AccountRepository(*connection).byId(database.account));
+    return std::unique_ptr<StoreContext>(new StoreContext(std::move(connection), database, std::move(owner)));
 }
 
-StoreContext::StoreContext(std::unique_ptr<Connection> sqlConnection, Schema collections, Account owner,
-                           Clock &clock_, Random &random_)
+StoreContext::StoreContext(std::unique_ptr<Connection> sqlConnection, const DatabaseHandle &database,
+                           Account owner)
     : connection(std::move(sqlConnection)),
-      schema(std::move(collections)),
+      path(database.path),
+      schema(database.schema),
       account(std::move(owner)),
-      clock(clock_),
-      random(random_),
+      clock(*database.clock),
+      random(*database.random),
       records(*connection, schema, account.id),
       queue(*connection, schema, account.id),
       attempts(*connection, account.id),

@@ -1,10 +1,9 @@
 #pragma once
 
-#include "sync/core/clock.h"
-#include "sync/core/random.h"
 #include "sync/queue/attemptlog.h"
 #include "sync/queue/operationqueue.h"
 #include "sync/record/recorddetails.h"
+#include "sync/store/databasehandle.h"
 #include "sync/store/history/checkpointlog.h"
 #include "sync/store/recordtable.h"
 #include "sync/store/revisionlog.h"
@@ -20,16 +19,15 @@ class Connection;
 /// Owned by a facade such as RecordStore or SyncStore. Use it only in the thread that opened it.
 struct StoreContext
 {
-    /// Opens the database at \p databasePath. Fails with NotFound if \p account does not exist.
-    static Result<std::unique_ptr<StoreContext>> open(const QString &databasePath, const Schema &schema,
-                                                      AccountId account, Clock &clock, Random &random);
-    /// Takes ownership of \p connection, which must be the result of openDatabase() for \p schema.
+    /// Opens \p database. Fails with NotFound if its account does not exist.
+    static Result<std::unique_ptr<StoreContext>> open(const DatabaseHandle &database);
+    /// Takes ownership of \p connection, which must be the result of openDatabase() for \p database.
     static Result<std::unique_ptr<StoreContext>> open(std::unique_ptr<Connection> connection,
-                                                      const Schema &schema, AccountId account, Clock &clock,
-                                                      Random &random);
+                                                      const DatabaseHandle &database);
     ~StoreContext();
     Q_DISABLE_COPY_MOVE(StoreContext)
 
+    DatabaseHandle handle() const { return {path, schema, account.id, &clock, &random}; }
     RecordId newRecordId() const { return RecordId::timeOrdered(random, clock.now()); }
 
     /// Promotes the record's first unfinished operation to head and updates the sync status. Call this after
@@ -58,6 +56,7 @@ struct StoreContext
     Result<RecordDetails> details(const RecordId &id) const;
 
     std::unique_ptr<Connection> connection;
+    const QString path;
     const Schema schema;
     Account account;
     Clock &clock;
@@ -69,8 +68,7 @@ struct StoreContext
     CheckpointLog checkpoints;
 
 private:
-    StoreContext(std::unique_ptr<Connection> sqlConnection, Schema collections, Account owner, Clock &clock,
-                 Random &random);
+    StoreContext(std::unique_ptr<Connection> sqlConnection, const DatabaseHandle &database, Account owner);
 };
 
 } // namespace daybook

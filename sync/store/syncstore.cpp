@@ -85,11 +85,10 @@ struct SyncStore::Private
     ChangeApplier changeApplier;
 };
 
-Result<std::unique_ptr<SyncStore>> SyncStore::open(const QString &databasePath, const Schema &schema,
-                                                   AccountId account, const QString &leaseOwner, Clock &clock,
-                                                   Random &random, DeadOwnerCheck isOwnerDead)
+Result<std::unique_ptr<SyncStore>> SyncStore::open(const DatabaseHandle &database, const QString &leaseOwner,
+                                                   DeadOwnerCheck isOwnerDead)
 {
-    TRY_ASSIGN(auto context, StoreContext::open(databasePath, schema, account, clock, random));
+    TRY_ASSIGN(auto context, StoreContext::open(database));
     TRY(context->connection->checkWritable());
     TRY_ASSIGN(const auto installId, AccountRepository(*context->connection).installId());
     return std::unique_ptr<SyncStore>(new SyncStore(std::make_unique<Private>(

@@ -1,11 +1,10 @@
 #pragma once
 
 #include "sync/core/account.h"
-#include "sync/core/clock.h"
-#include "sync/core/random.h"
 #include "sync/core/result.h"
 #include "sync/queue/backoffstate.h"
 #include "sync/queue/lease.h"
+#include "sync/store/databasehandle.h"
 #include "sync/store/pulltypes.h"
 
 #include <QList>
@@ -24,12 +23,11 @@ namespace daybook {
 class SyncStore
 {
 public:
-    /// Opens the database at \p databasePath. \p leaseOwner must be unique among all running workers.
+    /// Opens \p database. \p leaseOwner must be unique among all running workers.
     ///
     /// Without \p isOwnerDead, the leases of other owners are reclaimed only after they expire.
-    static Result<std::unique_ptr<SyncStore>> open(const QString &databasePath, const Schema &schema,
-                                                   AccountId account, const QString &leaseOwner, Clock &clock,
-                                                   Random &random, DeadOwnerCheck isOwnerDead = {});
+    static Result<std::unique_ptr<SyncStore>> open(const DatabaseHandle &database, const QString &leaseOwner,
+                                                   DeadOwnerCheck isOwnerDead = {});
     ~SyncStore();
 
     const Account &account() const;

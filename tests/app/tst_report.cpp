@@ -187,7 +187,7 @@ private:
 
     ReportDialog::Document load(const ReportRequest &request) const
     {
-        return *loadReport(paths().databasePath(), store().account().id, request, Calendar(),
+        return *loadReport(paths().database(store().account().id), request, Calendar(),
                            m_application->clock().now(), [] { return false; });
     }
 

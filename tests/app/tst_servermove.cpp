@@ -197,7 +197,7 @@ void TestServerMove::processWithPreviousAddressSendsNothing()
     SystemClock clock;
     SystemRandom random;
     const auto openedBefore = unwrap(
-        SyncStore::open(paths().databasePath(), daybookSchema(), previous.id, u"owner"_s, clock, random));
+        SyncStore::open({paths().databasePath(), daybookSchema(), previous.id, &clock, &random}, u"owner"_s));
     QVERIFY(unwrap(openedBefore->nextReadyAt()));
     const PrefixProxy newAddress(m_server->url());
     run(*m_device, u"set-server "_s + newAddress.url());

@@ -151,9 +151,8 @@ private Q_SLOTS:
         WindowDriver::click(window(), "faultBannerButton");
         QVERIFY(!window().findChild<FaultBanner *>()->isVisible());
         WAIT_VERIFY(isSynced(*m_application));
-        const auto comparison =
-            compareWithServer(paths().databasePath(), daybookSchema(), session().account().id,
-                              session().credentials(), TrustedCertificates());
+        const auto comparison = compareWithServer(paths().database(session().account().id),
+                                                  session().credentials(), TrustedCertificates());
         QCOMPARE(comparison->comparedCount, count);
         QCOMPARE(comparison->differences.size(), 0);
         QCOMPARE(session().store().entry(ids.last())->fields.label, u"edited"_s);

@@ -34,7 +34,8 @@ Result<QByteArray> runSave(const ProfilePaths &folder, qint64 count)
     connection.reset();
     SystemClock clock;
     SystemRandom random;
-    TRY_ASSIGN(const auto store, EntryStore::open(folder.databasePath(), account.id, clock, random));
+    TRY_ASSIGN(const auto store,
+               EntryStore::open({folder.databasePath(), daybookSchema(), account.id, &clock, &random}));
     Durations saves;
     for (qint64 number = 0; number < count; ++number) {
         const EntryFields fields = sampleFields(static_cast<int>(number), clock.now());
@@ -55,7 +56,8 @@ Result<QByteArray> runFirstRows(const ProfilePaths &folder)
     connection.reset();
     SystemClock clock;
     SystemRandom random;
-    TRY_ASSIGN(const auto store, EntryStore::open(folder.databasePath(), account.id, clock, random));
+    TRY_ASSIGN(const auto store,
+               EntryStore::open({folder.databasePath(), daybookSchema(), account.id, &clock, &random}));
     TRY_ASSIGN(const auto entries, store->entries({}, {}, firstRowCount));
     Durations durations;
     durations.add(elapsedMs(timer));

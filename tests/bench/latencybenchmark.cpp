@@ -60,13 +60,14 @@ Result<double> timeSaveDuringPurge(const QString &path)
     SystemRandom random;
     const auto fillResult =
         fillOperations(*connection, account.id, maxFinishedOperations + 3'000, OperationState::Done);
-    const auto store = EntryStore::open(path, account.id, clock, random);
+    const auto store = EntryStore::open({path, daybookSchema(), account.id, &clock, &random});
     if (!fillResult || !store)
         return fillResult ? store.error() : fillResult.error();
     auto purgeResult = std::async(std::launch::async, [&]() -> Result<bool> {
         SystemRandom threadRandom;
-        TRY_ASSIGN(const auto syncStore, SyncStore::open(path, daybookSchema(), account.id,
-                                                         QStringLiteral("bench"), clock, threadRandom));
+        TRY_ASSIGN(const auto syncStore,
+                   SyncStore::open({path, daybookSchema(), account.id, &clock, &threadRandom},
+                                   QStringLiteral("bench")));
         Result<bool> hasMore = true;
         while (hasMore.has_value() && *hasMore)
             hasMore = syncStore->purge(50);

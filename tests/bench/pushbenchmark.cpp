@@ -75,7 +75,8 @@ Result<Durations> timeSavesDuringPush(Testbed &testbed, qint64 operations)
     SystemClock clock;
     SystemRandom random;
     TRY_ASSIGN(const Account account, benchmarkAccount(testbed.databasePath()));
-    TRY_ASSIGN(const auto store, EntryStore::open(testbed.databasePath(), account.id, clock, random));
+    TRY_ASSIGN(const auto store,
+               EntryStore::open({testbed.databasePath(), daybookSchema(), account.id, &clock, &random}));
     Durations saves;
     TRY(testbed.sync(operations, [&]() -> Result<void> {
         QElapsedTimer timer;

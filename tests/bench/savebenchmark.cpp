@@ -20,7 +20,7 @@ Result<QList<ReportRow>> measureSaves(const QDir &folder, const Scale &scale)
     SystemRandom random;
     const QString path = folder.filePath(QStringLiteral("saves.sqlite"));
     TRY_ASSIGN(const auto account, benchmarkAccount(path));
-    TRY_ASSIGN(const auto store, EntryStore::open(path, account.id, clock, random));
+    TRY_ASSIGN(const auto store, EntryStore::open({path, daybookSchema(), account.id, &clock, &random}));
     TRY_ASSIGN(const auto reference, Reference::create(folder));
 
     Durations saves;

@@ -45,7 +45,7 @@ public:
     explicit WindowFixture(const QString &dataFolder)
         : m_folder(dataFolder),
           m_window(m_clock),
-          m_loader(m_folder.databasePath(), m_clock)
+          m_loader(m_folder.database(), m_clock)
     {
         connect(&m_window, &MainWindow::statisticsRequested, &m_loader, &StatisticsLoader::setRequest);
         connect(&m_loader, &StatisticsLoader::statisticsLoaded, &m_window, &MainWindow::setStatistics);

@@ -64,7 +64,7 @@ Result<QList<ReportRow>> measureStatistics(const QDir &folder, const Scale &)
                 "recorded_at = 1736035200000 + record_key * 300000, label = 'label ' || (record_key % 7)"_s));
     SystemClock clock;
     SystemRandom random;
-    TRY_ASSIGN(const auto store, EntryStore::open(path, account.id, clock, random));
+    TRY_ASSIGN(const auto store, EntryStore::open({path, daybookSchema(), account.id, &clock, &random}));
     using enum TrackerKind;
     TRY_ASSIGN(const auto measurement, measureYear(*store, *connection, u"measurement"_s, Measurement, {}));
     TRY_ASSIGN(const auto amount, measureYear(*store, *connection, u"amount with labels"_s, Amount, {}));

@@ -37,9 +37,7 @@ void SyncRunner::startSync(const AuthClient::SignInResult &outcome)
     const auto storage = std::make_shared<MemoryTokenStore::Storage>();
     storage->tokens = outcome.tokens;
     SyncService::Configuration configuration;
-    configuration.databasePath = m_folder.databasePath();
-    configuration.schema = daybookSchema();
-    configuration.account = m_account.id;
+    configuration.database = m_folder.database(m_account.id);
     configuration.tokenStoreFactory = [storage] { return std::make_unique<MemoryTokenStore>(storage); };
     m_service = std::make_unique<SyncService>(configuration);
     Q_EMIT signedIn(m_account);

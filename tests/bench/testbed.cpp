@@ -89,7 +89,7 @@ Result<double> Testbed::importRows(qint64 count)
     const QString path = m_folder.filePath(QStringLiteral("rows.csv"));
     TRY(benchmarkAccount(databasePath()));
     // Otherwise, the CLI would start a snapshot process that is still running during the next measurement.
-    TRY(createDailySnapshot(databasePath(), daybookSchema(), SystemClock().now()));
+    TRY(createDailySnapshot({databasePath(), daybookSchema()}, SystemClock().now()));
     TRY(writeSampleCsv(path, count));
     QProcess cli;
     QElapsedTimer timer;
@@ -106,8 +106,9 @@ Result<void> Testbed::purgeFinishedOperations()
     clock.setNow(SystemClock().now() + pastRetention);
     SystemRandom random;
     TRY_ASSIGN(const Account account, benchmarkAccount(databasePath()));
-    TRY_ASSIGN(const auto store, SyncStore::open(databasePath(), daybookSchema(), account.id,
-                                                 QStringLiteral("bench"), clock, random));
+    TRY_ASSIGN(const auto store,
+               SyncStore::open({databasePath(), daybookSchema(), account.id, &clock, &random},
+                               QStringLiteral("bench")));
     for (bool hasMore = true; hasMore;) {
         TRY_ASSIGN(hasMore, store->purge(1'000));
     }

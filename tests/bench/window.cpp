@@ -68,7 +68,8 @@ int showEntries(const ProfilePaths &folder)
     if (!account)
         return fail(account.error().detail);
     connection->reset();
-    const auto store = EntryStore::open(folder.databasePath(), account->id, clock, random);
+    const auto store =
+        EntryStore::open({folder.databasePath(), daybookSchema(), account->id, &clock, &random});
     if (!store)
         return fail(store.error().detail);
 

@@ -157,8 +157,8 @@ private:
         const CredentialScope credentials{paths().path(), account.serverOrigin, account.serverAccountId};
         credentials.memory->setTokens(
             TokenPair{stringField(m_system->client.storedSession(), "accessToken"), {}});
-        return compareWithServer(paths().databasePath(), daybookSchema(), account.id, credentials,
-                                 TrustedCertificates(), onProgress);
+        return compareWithServer(paths().database(account.id), credentials, TrustedCertificates(),
+                                 onProgress);
     }
 
     int modifyServer(const QString &sql) const

@@ -31,7 +31,7 @@ class TestRecordListModel : public QObject
     {
         const QString path = m_folder->filePath(u"tasks.sqlite"_s);
         const AccountId account = AccountRepository(*openDatabase(path, schema).value()).current()->id;
-        return RecordStore::open(path, schema, account, m_clock, m_random).value();
+        return RecordStore::open({path, schema, account, &m_clock, &m_random}).value();
     }
 
     RecordId add(RecordStore &store, const QString &title, const QString &collection = tasks.name)

@@ -56,7 +56,8 @@ void AccountLifecycle::wakeWorker()
 
 std::unique_ptr<RecordStore> AccountLifecycle::openStore(AccountId account)
 {
-    return unwrap(RecordStore::open(m_device.path(), m_device.schema(), account, m_device.clock, m_random));
+    return unwrap(
+        RecordStore::open({m_device.path(), m_device.schema(), account, &m_device.clock, &m_random}));
 }
 
 std::map<RecordId, Fields> AccountLifecycle::localOnlyRecords() const
@@ -111,8 +112,8 @@ bool AccountLifecycle::adoptLocalRecords()
     if (std::any_of(before.begin(), before.end(), belongsToOtherUser))
         return false;
     const auto existing = recordsOf(m_device.accountId(user));
-    const auto transfer = unwrap(AccountTransfer::open(m_device.path(), m_device.schema(),
-                                                       m_device.accountId(user), m_device.clock, m_random));
+    const auto transfer = unwrap(AccountTransfer::open(
+        {m_device.path(), m_device.schema(), m_device.accountId(user), &m_device.clock, &m_random}));
     run([&] { unwrap(transfer->transferBatch()); });
     const auto after = localOnlyRecords();
     const auto store = openStore(m_device.accountId(user));
@@ -144,9 +145,10 @@ bool AccountLifecycle::adoptLocalRecords()
 bool AccountLifecycle::exportUnsynced()
 {
     m_exportUser = m_device.app->user;
-    m_exported = unwrap(unwrap(SecureErase::open(m_device.path(), m_device.schema(),
-                                                 m_device.accountId(m_exportUser), m_device.clock, m_random))
-                            ->unsyncedRecords());
+    m_exported =
+        unwrap(unwrap(SecureErase::open({m_device.path(), m_device.schema(), m_device.accountId(m_exportUser),
+                                         &m_device.clock, &m_random}))
+                   ->unsyncedRecords());
     return !m_exported.isEmpty();
 }
 
@@ -163,7 +165,7 @@ bool AccountLifecycle::discardExported()
         if (const auto current = openStore(account)->record(record.id))
             before.insert(record.id, *current);
     const auto erase =
-        unwrap(SecureErase::open(m_device.path(), m_device.schema(), account, m_device.clock, m_random));
+        unwrap(SecureErase::open({m_device.path(), m_device.schema(), account, &m_device.clock, &m_random}));
     run([&] { unwrap(erase->discard(exportedRecords)); });
     const auto store = openStore(account);
     for (const Record &exportedRecord : exportedRecords) {

@@ -120,9 +120,9 @@ std::unique_ptr<Device::Client> Device::launch(std::chrono::seconds longPollTime
     const std::shared_ptr<SimulatedProcess> process = client->process;
     process->leaseOwner = QStringLiteral("%1/%2").arg(name).arg(++m_launchCount);
     const auto isOnline = [this] { return isConnected; };
-    client->store = unwrap(RecordStore::open(path(), schema(), account, clock, m_random));
+    client->store = unwrap(RecordStore::open({path(), schema(), account, &clock, &m_random}));
     client->worker = std::make_unique<SyncWorker>(SyncWorker::Dependencies{
-        unwrap(SyncStore::open(path(), schema(), account, process->leaseOwner, clock, m_random)),
+        unwrap(SyncStore::open({path(), schema(), account, &clock, &m_random}, process->leaseOwner)),
         m_network.createTransport(process, isOnline), m_network.createTransport(process, isOnline),
         m_network.createTransport(process, isOnline),
         std::make_unique<MemoryTokenStore>(m_accounts.at(m_currentUser).tokens),

@@ -750,8 +750,8 @@ void Simulation::verifyServerState(UserName user, const ServerSideRecords &serve
 void Simulation::verifyDeviceState(const Device &device, UserName user,
                                    const ServerSideRecords &serverRecords)
 {
-    const auto store = unwrap(RecordStore::open(device.path(), device.schema(), device.accountId(user),
-                                                m_server.clock(), m_random));
+    const auto store = unwrap(RecordStore::open(
+        {device.path(), device.schema(), device.accountId(user), &m_server.clock(), &m_random}));
     std::set<RecordId> ids;
     for (const auto &[id, record] : serverRecords) {
         if (device.schema().find(record.collection) != nullptr)

@@ -113,10 +113,12 @@ struct StoreFixture
           path(existing.isEmpty() ? folder.filePath(QStringLiteral("daybook.sqlite")) : existing),
           connection(unwrap(openDatabase(path, schema))),
           account(signIn(QStringLiteral("a-1"))),
-          store(unwrap(EntryStore::open(path, account.id, clock, random, schema))),
+          store(unwrap(EntryStore::open({path, schema, account.id, &clock, &random}))),
           syncStore(openSyncStore("one"))
     {
     }
+
+    DatabaseHandle handle() { return {path, schema, account.id, &clock, &random}; }
 
     Account signIn(const QString &serverAccountId)
     {
@@ -132,7 +134,7 @@ struct StoreFixture
 
     std::unique_ptr<SyncStore> openSyncStore(const char *owner)
     {
-        return unwrap(SyncStore::open(path, schema, account.id, QLatin1String(owner), clock, random));
+        return unwrap(SyncStore::open({path, schema, account.id, &clock, &random}, QLatin1String(owner)));
     }
 
     RecordId add(qint64 value) { return unwrap(store->addEntry(fieldsWith(value))); }

@@ -57,7 +57,7 @@ public:
         m_account = AccountRepository(*connection).signIn(transaction, account).value().id;
         if (!transaction.commit())
             qFatal("Cannot create the account.");
-        store = EntryStore::open(path(), m_account, clock, random, m_schema).value();
+        store = EntryStore::open({path(), m_schema, m_account, &clock, &random}).value();
     }
 
     QString path() const { return m_folder.filePath(QStringLiteral("daybook.sqlite")); }
@@ -96,9 +96,10 @@ public:
         pullTransport = pullNetwork.get();
         const QString owner = QStringLiteral("owner-%1").arg(++m_startCount);
         worker = std::make_unique<SyncWorker>(SyncWorker::Dependencies{
-            SyncStore::open(path(), m_schema, m_account, owner, clock, random).value(), std::move(network),
-            std::move(sessionNetwork), std::move(pullNetwork), std::make_unique<MemoryTokenStore>(tokens),
-            std::move(workerTimer), std::move(sessionTimer), clock, random, longPollTimeout});
+            SyncStore::open({path(), m_schema, m_account, &clock, &random}, owner).value(),
+            std::move(network), std::move(sessionNetwork), std::move(pullNetwork),
+            std::make_unique<MemoryTokenStore>(tokens), std::move(workerTimer), std::move(sessionTimer),
+            clock, random, longPollTimeout});
         QObject::connect(worker.get(), &SyncWorker::statusChanged, worker.get(),
                          [this](const ServiceStatus &newStatus) { status = newStatus; });
         QObject::connect(worker.get(), &SyncWorker::idle, worker.get(), [this] { ++idleCount; });

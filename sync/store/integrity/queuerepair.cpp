@@ -97,19 +97,19 @@ Result<void> repairAccount(StoreContext &context)
 
 } // namespace
 
-Result<void> repairQueue(const QString &databasePath, const Schema &schema, Clock &clock, Random &random)
+Result<void> repairQueue(const DatabaseHandle &database)
 {
-    TRY_ASSIGN(const auto connection, openDatabase(databasePath, schema));
+    TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
     for (const auto &statement : {restoreAttemptsSql, clearDanglingSuccessorsSql})
         TRY(execute(*connection, statement));
-    TRY(execute(*connection, beginRepairSql.arg(allRecordsSql(schema, QStringLiteral("server_serial")))));
+    TRY(execute(*connection,
+                beginRepairSql.arg(allRecordsSql(database.schema, QStringLiteral("server_serial")))));
     TRY_ASSIGN(const auto accounts,
                selectAll(*connection,
                          QStringLiteral("SELECT account_id FROM accounts WHERE server_origin <> ''"),
                          readNumber));
     for (const qint64 account : accounts) {
-        TRY_ASSIGN(const auto context,
-                   StoreContext::open(databasePath, schema, AccountId(account), clock, random));
+        TRY_ASSIGN(const auto context, StoreContext::open(database.withAccount(AccountId(account))));
         TRY(repairAccount(*context));
     }
     return {};

@@ -459,40 +459,40 @@ Result<QString> replaceDatabase(const QString &path, const QString &recoveredPat
 
 } // namespace
 
-Result<RecoveryReport> recoverDatabase(const QString &path, const Schema &schema, Clock &clock,
-                                       Random &random)
+Result<RecoveryReport> recoverDatabase(const DatabaseHandle &database)
 {
-    TRY_ASSIGN(const bool exists, fileExists(path));
-    if (exists ? !QFileInfo(path).isFile() : listSnapshots(path).isEmpty())
-        return Error{ErrorKind::StoreUnavailable, QStringLiteral("the file %1 does not exist").arg(path)};
-    const QTemporaryDir directory(Connection::temporaryNameTemplate(path));
+    TRY_ASSIGN(const bool exists, fileExists(database.path));
+    if (exists ? !QFileInfo(database.path).isFile() : listSnapshots(database.path).isEmpty())
+        return Error{ErrorKind::StoreUnavailable,
+                     QStringLiteral("the file %1 does not exist").arg(database.path)};
+    const QTemporaryDir directory(Connection::temporaryNameTemplate(database.path));
     if (!directory.isValid())
         return Error{ErrorKind::StoreReadOnly,
                      QStringLiteral("cannot create a temporary folder next to %1: %2")
-                         .arg(path, directory.errorString())};
-    TRY_ASSIGN(const auto copied, copyBestEffort(directory, path, schema));
+                         .arg(database.path, directory.errorString())};
+    TRY_ASSIGN(const auto copied, copyBestEffort(directory, database.path, database.schema));
     Connection &connection = *copied.connection;
     { // The migration needs a connection without the damaged file, whose tables have the same names.
         TRY_ASSIGN(const auto migrated, Connection::openOrCreate(copied.path, latestSchemaVersion, {}));
         TRY(execute(*migrated, u"PRAGMA foreign_keys = OFF"_s));
-        TRY(migrate(*migrated, schema));
-        TRY(reassignOrphans(*migrated, schema));
+        TRY(migrate(*migrated, database.schema));
+        TRY(reassignOrphans(*migrated, database.schema));
         TRY(offerLostRecords(*migrated));
-        for (const Snapshot &snapshot : listSnapshots(path)) // Ignore unreadable snapshots.
+        for (const Snapshot &snapshot : listSnapshots(database.path)) // Ignore unreadable snapshots.
             std::ignore =
                 readCopy(*migrated, snapshot.path, [&] { return copyLocalPeriodOwners(*migrated); });
     }
     TRY(execute(connection, u"SELECT 1 FROM main.sqlite_schema"_s)); // Loads the migrated schema.
     const auto count = [&](const char *condition) {
-        const auto rowCount =
-            selectOne(connection,
-                      u"SELECT count(*) FROM %1 %2"_s.arg(allRecordsSql(schema, u"deleted, sync_state"_s),
-                                                          QLatin1StringView(condition)),
-                      readNumber);
+        const auto rowCount = selectOne(
+            connection,
+            u"SELECT count(*) FROM %1 %2"_s.arg(allRecordsSql(database.schema, u"deleted, sync_state"_s),
+                                                QLatin1StringView(condition)),
+            readNumber);
         return rowCount ? *rowCount : 0;
     };
     const qint64 copiedCount = count("");
-    TRY(repairQueue(copied.path, schema, clock, random));
+    TRY(repairQueue({copied.path, database.schema, {}, database.clock, database.random}));
     RecoveryReport report;
     report.recordCount = count("WHERE deleted = 0");
     report.unsyncedCount = count("WHERE sync_state BETWEEN 1 AND 6");
@@ -500,7 +500,7 @@ Result<RecoveryReport> recoverDatabase(const QString &path, const Schema &schema
         report.lostCount = std::max<qint64>(0, *copied.lost - (count("") - copiedCount));
     TRY(selectFirst(connection, QStringLiteral("PRAGMA main.journal_mode = DELETE"), readText));
     TRY(connection.ioStatus());
-    TRY_ASSIGN(const auto backupPath, replaceDatabase(path, copied.path, clock.now()));
+    TRY_ASSIGN(const auto backupPath, replaceDatabase(database.path, copied.path, database.clock->now()));
     report.damagedFilePath = backupPath;
     return report;
 }

@@ -115,7 +115,7 @@ Result<void> deleteSnapshotRows(Connection &snapshot, Transaction &, const Accou
 }
 
 /// Erases \p accounts from the snapshots, and deletes the damaged copies of the database.
-Result<void> eraseFromCopies(Connection &connection, const QString &databasePath, const Schema &schema,
+Result<void> eraseFromCopies(Connection &connection, const DatabaseHandle &database,
                              const QList<Account> &accounts)
 {
     QStringList recordIds;
@@ -124,7 +124,7 @@ Result<void> eraseFromCopies(Connection &connection, const QString &databasePath
                                                readText, removedRecordsKeyPrefix, account.id));
         recordIds += ids.value_or(u"[]"_s);
     }
-    auto result = eraseFromSnapshots(databasePath, schema, [&](Connection &snapshot) {
+    auto result = eraseFromSnapshots(database, [&](Connection &snapshot) {
         return runInTransaction(snapshot, [&](Transaction &transaction) -> Result<void> {
             TRY_ASSIGN(const auto owner, localRecordOwner(connection, snapshot));
             for (qsizetype i = 0; i < accounts.size(); ++i)
@@ -133,7 +133,7 @@ Result<void> eraseFromCopies(Connection &connection, const QString &databasePath
             return {};
         });
     });
-    for (const QString &path : damagedDatabaseFiles(databasePath))
+    for (const QString &path : damagedDatabaseFiles(database.path))
         if (!QFile::remove(path) && QFile::exists(path))
             result =
                 Error{ErrorKind::InvalidArgument, u"cannot delete %1; check its permissions"_s.arg(path)};
@@ -142,9 +142,9 @@ Result<void> eraseFromCopies(Connection &connection, const QString &databasePath
 
 } // namespace
 
-Result<void> finishPendingRemovals(const QString &databasePath, const Schema &schema)
+Result<void> finishPendingRemovals(const DatabaseHandle &database)
 {
-    TRY_ASSIGN(const auto connection, openDatabase(databasePath, schema));
+    TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
     AccountRepository repository(*connection);
     TRY_ASSIGN(const auto scheduled, repository.pendingRemovals());
     for (const Account &account : scheduled)
@@ -156,7 +156,7 @@ Result<void> finishPendingRemovals(const QString &databasePath, const Schema &sc
         return {};
 
     const auto rewritten = rewriteDatabase(*connection); // Erase the copies even if a reader blocks this.
-    TRY(eraseFromCopies(*connection, databasePath, schema, accounts));
+    TRY(eraseFromCopies(*connection, database, accounts));
     TRY(rewritten);
     return runInTransaction(*connection, [&](Transaction &transaction) -> Result<void> {
         for (const Account &account : std::as_const(accounts)) {

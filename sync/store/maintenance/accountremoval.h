@@ -1,10 +1,9 @@
 #pragma once
 
 #include "sync/core/result.h"
+#include "sync/store/databasehandle.h"
 
 namespace daybook {
-
-struct Schema;
 
 /// Completes the removals that AccountRepository::scheduleRemoval() has recorded. Call this after scheduling
 /// a removal, and at every start.
@@ -15,6 +14,6 @@ struct Schema;
 ///
 /// After a failure or a crash, the removal stays scheduled. Fails with StoreBusy if another connection keeps
 /// reading or writing beyond the busy timeout.
-Result<void> finishPendingRemovals(const QString &databasePath, const Schema &schema);
+Result<void> finishPendingRemovals(const DatabaseHandle &database);
 
 } // namespace daybook

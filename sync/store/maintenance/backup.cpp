@@ -390,16 +390,17 @@ private:
 
 } // namespace
 
-Result<qint64> writeBackup(const QString &databasePath, const Schema &schema, AccountId account,
-                           const QString &path, const BackupProgress &shouldContinue)
+Result<qint64> writeBackup(const DatabaseHandle &database, const QString &path,
+                           const BackupProgress &shouldContinue)
 {
-    TRY_ASSIGN(auto connection, openDatabase(databasePath, schema));
-    if (isDatabaseFile(path, databasePath))
+    TRY_ASSIGN(auto connection, openDatabase(database.path, database.schema));
+    if (isDatabaseFile(path, database.path))
         return backupError(backupcode::unwritable,
                            u"The file %1 is the database that is in use. Choose another name"_s.arg(path));
     qint64 count = 0;
     const auto written = writeDatabaseFile(path, [&](const QString &file) -> Result<void> {
-        TRY_ASSIGN(count, fillBackup(std::move(connection), schema, account, file, shouldContinue));
+        TRY_ASSIGN(count, fillBackup(std::move(connection), database.schema, database.account, file,
+                                     shouldContinue));
         return {};
     });
     if (written)
@@ -423,14 +424,13 @@ Result<QString> changeStamp(Connection &connection, const Schema &schema, Accoun
                      readText, count, account);
 }
 
-Result<RestoreReport> restoreBackup(const QString &databasePath, const Schema &schema, AccountId account,
-                                    const RestoreRequest &request, Clock &clock, Random &random,
+Result<RestoreReport> restoreBackup(const DatabaseHandle &database, const RestoreRequest &request,
                                     const BackupProgress &shouldContinue)
 {
-    TRY_ASSIGN(const auto target, StoreContext::open(databasePath, schema, account, clock, random));
-    if (isDatabaseFile(request.path, databasePath))
+    TRY_ASSIGN(const auto target, StoreContext::open(database));
+    if (isDatabaseFile(request.path, database.path))
         return invalidBackupError(request.path, u"is the database that is in use"_s);
-    TRY_ASSIGN(const auto scratch, createScratchFolder(databasePath));
+    TRY_ASSIGN(const auto scratch, createScratchFolder(database.path));
     return RestoreRun(*target, request, shouldContinue).run(scratch->filePath(u"copy"_s));
 }
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "sync/core/random.h"
 #include "sync/record/backuptypes.h"
 #include "sync/record/collection.h"
+#include "sync/store/databasehandle.h"
 
 #include <functional>
 
@@ -24,8 +24,8 @@ Result<QString> changeStamp(Connection &connection, const Schema &schema, Accoun
 /// Only the owner can read the file. An existing file is replaced atomically, and is unchanged on failure.
 /// Needs no space in the folder of the database.
 /// \returns the number of records in the backup.
-Result<qint64> writeBackup(const QString &databasePath, const Schema &schema, AccountId account,
-                           const QString &path, const BackupProgress &shouldContinue);
+Result<qint64> writeBackup(const DatabaseHandle &database, const QString &path,
+                           const BackupProgress &shouldContinue);
 
 /// Restores the records of a backup or snapshot into \p account, or previews the effect.
 ///
@@ -39,8 +39,7 @@ Result<qint64> writeBackup(const QString &databasePath, const Schema &schema, Ac
 /// Each record keeps its id and is written as an ordinary mutation, so overwritten values become revisions.
 /// No record is deleted. The records are written in batches; after a failure, restoring again writes the
 /// rest.
-Result<RestoreReport> restoreBackup(const QString &databasePath, const Schema &schema, AccountId account,
-                                    const RestoreRequest &request, Clock &clock, Random &random,
+Result<RestoreReport> restoreBackup(const DatabaseHandle &database, const RestoreRequest &request,
                                     const BackupProgress &shouldContinue);
 
 } // namespace daybook

@@ -49,10 +49,10 @@ QList<Snapshot> listCopies(const QString &databasePath, const QString &backupFol
     return copies;
 }
 
-Result<QList<LostRecords>> findLostRecords(const QString &databasePath, const Schema &schema,
-                                           const Account &account, const QString &backupFolder)
+Result<QList<LostRecords>> findLostRecords(const DatabaseHandle &database, const Account &account,
+                                           const QString &backupFolder)
 {
-    TRY_ASSIGN(const auto connection, openDatabase(databasePath, schema));
+    TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
     TRY_ASSIGN(
         const auto offer,
         selectFirst(
@@ -62,11 +62,11 @@ Result<QList<LostRecords>> findLostRecords(const QString &databasePath, const Sc
     QList<LostRecords> lost;
     if (!offer)
         return lost;
-    TRY_ASSIGN(const auto lock, lockSnapshots(databasePath, std::chrono::minutes(1)));
+    TRY_ASSIGN(const auto lock, lockSnapshots(database.path, std::chrono::minutes(1)));
     TRY_ASSIGN(RecordInventory later, RecordInventory::ofDatabase(*connection));
     bool isComplete =
         backupFolder.isEmpty() || QFileInfo::exists(backupFolder); // The drive may be unplugged.
-    for (const Snapshot &snapshot : listCopies(databasePath, backupFolder)) {
+    for (const Snapshot &snapshot : listCopies(database.path, backupFolder)) {
         const auto inventory = RecordInventory::ofCopy(*connection, snapshot.path);
         if (!inventory) {
             qCInfo(lcStore) << "cannot read" << snapshot.path << inventory.error().detail;
@@ -78,31 +78,30 @@ Result<QList<LostRecords>> findLostRecords(const QString &databasePath, const Sc
         later.unite(*inventory);
     }
     if (lost.isEmpty() && isComplete)
-        TRY(closeLostRecordsOffer(databasePath, schema, account.id));
+        TRY(closeLostRecordsOffer(database.withAccount(account.id)));
     return lost;
 }
 
-Result<qint64> restoreLostRecords(const QString &databasePath, const Schema &schema, const Account &account,
-                                  const QString &backupFolder, Clock &clock, Random &random,
-                                  const BackupProgress &shouldContinue)
+Result<qint64> restoreLostRecords(const DatabaseHandle &database, const Account &account,
+                                  const QString &backupFolder, const BackupProgress &shouldContinue)
 {
-    TRY_ASSIGN(const auto lost, findLostRecords(databasePath, schema, account, backupFolder));
+    TRY_ASSIGN(const auto lost, findLostRecords(database, account, backupFolder));
     qint64 count = 0;
     for (const LostRecords &records : lost) {
         const RestoreRequest request{
             .path = records.snapshot.path, .isPreview = false, .lostIds = records.ids};
         TRY_ASSIGN(const RestoreReport report,
-                   restoreBackup(databasePath, schema, account.id, request, clock, random, shouldContinue));
+                   restoreBackup(database.withAccount(account.id), request, shouldContinue));
         count += report.added + report.changed;
     }
     return count;
 }
 
-Result<void> closeLostRecordsOffer(const QString &databasePath, const Schema &schema, AccountId account)
+Result<void> closeLostRecordsOffer(const DatabaseHandle &database)
 {
-    TRY_ASSIGN(const auto connection, openDatabase(databasePath, schema));
+    TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
     return execute(*connection, u"UPDATE meta SET value = json_insert(value, '$[#]', ?) WHERE key = ?"_s,
-                   account, lostRecordsOfferKey);
+                   database.account, lostRecordsOfferKey);
 }
 
 } // namespace daybook

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "sync/store/databasehandle.h"
 #include "sync/store/maintenance/backup.h"
 
 /// \file
@@ -27,13 +28,12 @@ QList<Snapshot> listCopies(const QString &databasePath, const QString &backupFol
 /// Returns the lost records of \p account in listCopies(), or an empty list if the offer is closed.
 ///
 /// Skips damaged copies. Omits deleted records, and synced records, which the next sync downloads again.
-Result<QList<LostRecords>> findLostRecords(const QString &databasePath, const Schema &schema,
-                                           const Account &account, const QString &backupFolder);
+Result<QList<LostRecords>> findLostRecords(const DatabaseHandle &database, const Account &account,
+                                           const QString &backupFolder);
 /// Restores the result of findLostRecords() like restoreBackup(), and returns the number of records.
-Result<qint64> restoreLostRecords(const QString &databasePath, const Schema &schema, const Account &account,
-                                  const QString &backupFolder, Clock &clock, Random &random,
-                                  const BackupProgress &shouldContinue);
+Result<qint64> restoreLostRecords(const DatabaseHandle &database, const Account &account,
+                                  const QString &backupFolder, const BackupProgress &shouldContinue);
 /// Closes the offer for \p account. The snapshots that contain the lost records are kept.
-Result<void> closeLostRecordsOffer(const QString &databasePath, const Schema &schema, AccountId account);
+Result<void> closeLostRecordsOffer(const DatabaseHandle &database);
 
 } // namespace daybook

@@ -74,18 +74,13 @@ Result<void> finishPostponedTruncation(Connection &connection)
     return execute(connection, QStringLiteral("DELETE FROM meta WHERE key = ?"), postponedTruncationKey);
 }
 
-Result<std::unique_ptr<SecureErase>> SecureErase::open(const QString &databasePath, const Schema &schema,
-                                                       AccountId account, Clock &clock, Random &random)
+Result<std::unique_ptr<SecureErase>> SecureErase::open(const DatabaseHandle &database)
 {
-    TRY_ASSIGN(auto context, StoreContext::open(databasePath, schema, account, clock, random));
-    return std::unique_ptr<SecureErase>(new SecureErase(databasePath, std::move(context)));
+    TRY_ASSIGN(auto context, StoreContext::open(database));
+    return std::unique_ptr<SecureErase>(new SecureErase(std::move(context)));
 }
 
-SecureErase::SecureErase(QString databasePath, std::unique_ptr<StoreContext> context)
-    : m_databasePath(std::move(databasePath)),
-      m_context(std::move(context))
-{
-}
+SecureErase::SecureErase(std::unique_ptr<StoreContext> context) : m_context(std::move(context)) {}
 
 SecureErase::~SecureErase() = default;
 
@@ -147,7 +142,7 @@ Result<qint64> SecureErase::discard(const QList<Record> &records, InFlightPolicy
     TRY(inBatches(*m_context->connection, records, discardBatch,
                   [&discarded](const QList<Record> &, const QList<RecordId> &ids) { discarded += ids; }));
     if (!discarded.isEmpty()) {
-        TRY(eraseFromSnapshots(m_databasePath, m_context->schema, [&](Connection &snapshot) {
+        TRY(eraseFromSnapshots(m_context->handle(), [&](Connection &snapshot) {
             return removeFromSnapshot(snapshot, m_context->schema, m_context->account, discarded);
         }));
     }

@@ -1,8 +1,7 @@
 #pragma once
 
-#include "sync/core/clock.h"
-#include "sync/core/random.h"
 #include "sync/record/record.h"
+#include "sync/store/databasehandle.h"
 
 #include <QList>
 
@@ -27,8 +26,7 @@ class SecureErase
 {
 public:
     /// Opens the database like RecordStore::open().
-    static Result<std::unique_ptr<SecureErase>> open(const QString &databasePath, const Schema &schema,
-                                                     AccountId account, Clock &clock, Random &random);
+    static Result<std::unique_ptr<SecureErase>> open(const DatabaseHandle &database);
     ~SecureErase();
 
     /// Returns the records that have unsynced changes, including deletions, from all collections, in the
@@ -53,10 +51,9 @@ public:
     QStringList preparedStatements() const;
 
 private:
-    SecureErase(QString databasePath, std::unique_ptr<StoreContext> context);
+    explicit SecureErase(std::unique_ptr<StoreContext> context);
     Result<void> eraseUnsentData(Transaction &transaction, const RecordId &id);
 
-    QString m_databasePath;
     std::unique_ptr<StoreContext> m_context;
 };
 

@@ -112,27 +112,26 @@ bool isDailySnapshotDue(const QString &databasePath, Instant now)
            RotatingFolder(snapshotFolder(databasePath)).isDailyCopyDue(now);
 }
 
-Result<void> createDailySnapshot(const QString &databasePath, const Schema &schema, Instant now)
+Result<void> createDailySnapshot(const DatabaseHandle &database, Instant now)
 {
-    return isDailySnapshotDue(databasePath, now) ? renewDailySnapshot(databasePath, schema, now)
-                                                 : Result<void>();
+    return isDailySnapshotDue(database.path, now) ? renewDailySnapshot(database, now) : Result<void>();
 }
 
-Result<void> renewDailySnapshot(const QString &databasePath, const Schema &schema, Instant now)
+Result<void> renewDailySnapshot(const DatabaseHandle &database, Instant now)
 {
     // Open the database first, because a migration takes the lock too.
-    TRY_ASSIGN(const auto connection, openDatabase(databasePath, schema));
+    TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
     // An empty snapshot would leave the records of the day unprotected. A revision shows a deletion.
     TRY_ASSIGN(const auto row, selectFirst(*connection,
                                            u"SELECT 1 FROM %1 UNION ALL SELECT 1 FROM record_history"_s.arg(
-                                               allRecordsSql(schema, u"local_id"_s)),
+                                               allRecordsSql(database.schema, u"local_id"_s)),
                                            readNumber));
     if (!row)
         return {};
-    const auto lock = lockSnapshots(databasePath, {});
+    const auto lock = lockSnapshots(database.path, {});
     if (!lock)
         return lock.error().kind == ErrorKind::StoreBusy ? Result<void>() : lock.error();
-    return writeSnapshot(*connection, databasePath, now, Snapshot::Reason::Daily);
+    return writeSnapshot(*connection, database.path, now, Snapshot::Reason::Daily);
 }
 
 Result<void> createMigrationSnapshot(Connection &connection, const QString &databasePath, Instant now)
@@ -148,25 +147,25 @@ Result<void> createMigrationSnapshot(Connection &connection, const QString &data
     return writeSnapshot(connection, databasePath, now, Snapshot::Reason::Migration);
 }
 
-Result<void> eraseFromSnapshots(const QString &databasePath, const Schema &schema,
+Result<void> eraseFromSnapshots(const DatabaseHandle &database,
                                 const std::function<Result<void>(Connection &)> &erase)
 {
     // Lock even if the folder is missing, so that the first snapshot cannot start unnoticed. A snapshot that
     // starts later reads the database after the caller has erased the data.
-    const auto lock = lockSnapshots(databasePath, snapshotLockTimeout);
+    const auto lock = lockSnapshots(database.path, snapshotLockTimeout);
     // The lock file cannot be written on a full disk. No snapshot can be written then either.
     if (!lock && lock.error().kind == ErrorKind::StoreBusy)
         return lock.error();
-    Result<void> result = removeSnapshotLeftovers(databasePath, Instant::max());
+    Result<void> result = removeSnapshotLeftovers(database.path, Instant::max());
     const auto eraseFrom = [&](const Snapshot &snapshot) -> Result<void> {
-        TRY_ASSIGN(const auto connection, openDatabaseCopy(snapshot.path, schema));
+        TRY_ASSIGN(const auto connection, openDatabaseCopy(snapshot.path, database.schema));
         TRY(erase(*connection));
         TRY(execute(*connection, u"VACUUM"_s));
         // Leaving WAL mode removes the WAL, and fails while another process has the snapshot open.
         TRY(selectOne(*connection, u"PRAGMA journal_mode = DELETE"_s, readText));
         return {};
     };
-    for (const Snapshot &snapshot : listSnapshots(databasePath)) {
+    for (const Snapshot &snapshot : listSnapshots(database.path)) {
         auto erased = eraseFrom(snapshot);
         // A readable snapshot may have the last copy of another account's records.
         if (!erased && erased.error().kind == ErrorKind::StoreCorrupt)

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "sync/core/clock.h"
 #include "sync/record/backuptypes.h"
 #include "sync/record/collection.h"
+#include "sync/store/databasehandle.h"
 #include "sync/store/maintenance/rotatingfolder.h"
 
 #include <functional>
@@ -29,12 +29,12 @@ Result<std::unique_ptr<QLockFile>> lockSnapshots(const QString &databasePath, Mi
 /// Returns true if the database exists, unless its last daily snapshot is from the local date of \p now.
 bool isDailySnapshotDue(const QString &databasePath, Instant now);
 /// Calls renewDailySnapshot() if the daily snapshot is due.
-Result<void> createDailySnapshot(const QString &databasePath, const Schema &schema, Instant now);
+Result<void> createDailySnapshot(const DatabaseHandle &database, Instant now);
 /// Writes a daily snapshot unless the database is empty, and then rotates; see RotatingFolder. Does not block
 /// writers.
 ///
 /// Does nothing while another caller is changing the snapshots. On failure, all snapshots are kept.
-Result<void> renewDailySnapshot(const QString &databasePath, const Schema &schema, Instant now);
+Result<void> renewDailySnapshot(const DatabaseHandle &database, Instant now);
 /// Writes a snapshot through \p connection, whose database at \p databasePath is about to be migrated.
 Result<void> createMigrationSnapshot(Connection &connection, const QString &databasePath, Instant now);
 
@@ -45,7 +45,7 @@ Result<void> createMigrationSnapshot(Connection &connection, const QString &data
 /// database, unless the database was recreated. A damaged snapshot is deleted.
 ///
 /// Fails if a file that may contain the data remains.
-Result<void> eraseFromSnapshots(const QString &databasePath, const Schema &schema,
+Result<void> eraseFromSnapshots(const DatabaseHandle &database,
                                 const std::function<Result<void>(Connection &)> &erase);
 
 /// Creates a private folder for temporary copies of the database. If the process is killed, a later snapshot

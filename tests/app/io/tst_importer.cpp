@@ -116,7 +116,7 @@ private:
     }
     static QList<EntryFields> storedFields(const ProfilePaths &folder)
     {
-        const auto cursor = *EntryCursor::open(folder.databasePath(), accountOf(folder));
+        const auto cursor = *EntryCursor::open(folder.database(accountOf(folder)));
         QList<EntryFields> fields;
         for (;;) {
             const QList<Record> page = *cursor->next();
@@ -128,8 +128,8 @@ private:
     }
     std::unique_ptr<EntryStore> openStore(const char *name = "data")
     {
-        return unwrap(
-            EntryStore::open(paths(name).databasePath(), accountOf(paths(name)), m_clock, m_random));
+        return unwrap(EntryStore::open(
+            {paths(name).databasePath(), daybookSchema(), accountOf(paths(name)), &m_clock, &m_random}));
     }
     static QByteArray csvWithRows(int count)
     {
@@ -234,7 +234,8 @@ void TestImporter::exportRoundTrips()
     const bool hasPassed = rc::check([&] {
         const auto entries = *gen::scale(0.3, gen::container<std::vector<EntryFields>>(arbitraryFields()));
         const ProfilePaths from = newFolder();
-        const auto store = *EntryStore::open(from.databasePath(), accountOf(from), m_clock, m_random);
+        const auto store =
+            *EntryStore::open({from.databasePath(), daybookSchema(), accountOf(from), &m_clock, &m_random});
         for (EntryFields fields : entries) {
             fields.label = (*arbitraryFields()).category;
             for (const QString &key : {u"이완기"_s, u"reading:replaced"_s}) {
@@ -267,7 +268,7 @@ void TestImporter::jsonPreservesEntryIds()
     QCOMPARE(runImport(paths("other"), file).duplicates, 3);
     const auto ids = [](const ProfilePaths &folder) {
         QSet<RecordId> entryIds;
-        const auto cursor = *EntryCursor::open(folder.databasePath(), accountOf(folder));
+        const auto cursor = *EntryCursor::open(folder.database(accountOf(folder)));
         const QList<Record> entries = *cursor->next();
         for (const Record &entry : entries)
             entryIds.insert(entry.id);
@@ -444,8 +445,7 @@ void TestImporter::restoresChangesExportedAtSignOut()
     StoreFixture fixture(paths().databasePath());
     const RecordId id = fixture.addSynced(120);
     unwrap(fixture.edit(id, fieldsWith(130)));
-    const auto erase = unwrap(
-        SecureErase::open(fixture.path, daybookSchema(), fixture.account.id, fixture.clock, fixture.random));
+    const auto erase = unwrap(SecureErase::open(fixture.handle()));
     const QList<Record> unsyncedEntries = unwrap(erase->unsyncedRecords());
     unwrap(writeEntries(paths(), fixture.account.id, unsyncedEntries, file, ExistingFile::Fail));
     QCOMPARE(unwrap(erase->discard(unsyncedEntries)), 1);
@@ -487,8 +487,7 @@ void TestImporter::keepsServerStateOfExportedConflict()
     const AttemptOutcome conflict =
         attemptOutcome(AttemptResult::Conflict, QStringLiteral("VERSION_CONFLICT"));
     unwrap(fixture.syncStore->recordConflict(fixture.lease(), conflict, makeServerState(2, serverFields)));
-    const auto erase = unwrap(
-        SecureErase::open(fixture.path, daybookSchema(), fixture.account.id, fixture.clock, fixture.random));
+    const auto erase = unwrap(SecureErase::open(fixture.handle()));
     const QList<Record> unsyncedEntries = unwrap(erase->unsyncedRecords());
     const QString file = m_folder->filePath(QStringLiteral("left.json"));
     unwrap(writeEntries(paths(), fixture.account.id, unsyncedEntries, file, ExistingFile::Fail));

@@ -17,7 +17,7 @@ private Q_SLOTS:
         m_summaryCounts.clear();
         m_fixture = std::make_unique<StoreFixture>();
         m_fixture->add(1);
-        m_loader = std::make_unique<StatisticsLoader>(m_fixture->path, m_fixture->clock);
+        m_loader = std::make_unique<StatisticsLoader>(m_fixture->handle(), m_fixture->clock);
         connect(m_loader.get(), &StatisticsLoader::statisticsLoaded, this,
                 [this](const TrackerStatistics &statistics) { m_counts.append(statistics.overall.count); });
         connect(

@@ -77,8 +77,7 @@ private Q_SLOTS:
     void omitsOtherAccounts()
     {
         const Account other = m_fixture->signIn(u"a-2"_s);
-        const auto store = unwrap(EntryStore::open(m_fixture->path, other.id, m_fixture->clock,
-                                                   m_fixture->random, m_fixture->schema));
+        const auto store = unwrap(EntryStore::open(m_fixture->handle().withAccount(other.id)));
         unwrap(store->addEntry(fieldsWith(2, u"confidential"_s)));
         unwrap(AutomaticBackup(paths(), other).update(day(1)));
         unwrap(backup().update(day(1)));

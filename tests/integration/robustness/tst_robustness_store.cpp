@@ -143,7 +143,7 @@ void TestRobustnessStore::r26_recoversCorruptFile()
         QVERIFY(!opened);
         QVERIFY2(opened.error().kind == ErrorKind::StoreCorrupt, qPrintable(opened.error().detail));
     }
-    const RecoveryReport report = unwrap(recoverDatabase(path, daybookSchema(), m_clock, m_random));
+    const RecoveryReport report = unwrap(recoverDatabase({path, daybookSchema(), {}, &m_clock, &m_random}));
     if (!hasWal) // SQLite would checkpoint a WAL into the file.
         QCOMPARE(fileContents(report.damagedFilePath).mid(pageSize), file.mid(pageSize));
     const StoreFixture after(path);
@@ -167,7 +167,8 @@ void TestRobustnessStore::r26_reportsLostEntries()
         const QString path = copyCrashedDatabase(folder);
         QVERIFY(overwriteFile(path, checkpointedBytes.first(pages * pageSize)) &&
                 QFile::remove(path + QStringLiteral("-wal")));
-        const RecoveryReport report = unwrap(recoverDatabase(path, daybookSchema(), m_clock, m_random));
+        const RecoveryReport report =
+            unwrap(recoverDatabase({path, daybookSchema(), {}, &m_clock, &m_random}));
         if (report.lostCount)
             QCOMPARE(*report.lostCount, syncedCount + unsentCount - report.recordCount);
     }
@@ -183,12 +184,12 @@ void TestRobustnessStore::r26_keepsOriginalIfDiskIsFull()
     QVERIFY(overwriteFile(path, file) && QFile::remove(path + QStringLiteral("-wal")));
     {
         const FullDisk fullDisk(file.size() - pageSize); // Enough space for an empty database.
-        const auto report = recoverDatabase(path, daybookSchema(), m_clock, m_random);
+        const auto report = recoverDatabase({path, daybookSchema(), {}, &m_clock, &m_random});
         QVERIFY(!report);
         QCOMPARE(report.error().kind, ErrorKind::DiskFull);
     }
     QCOMPARE(fileContents(path), file);
-    QCOMPARE(unwrap(recoverDatabase(path, daybookSchema(), m_clock, m_random)).recordCount,
+    QCOMPARE(unwrap(recoverDatabase({path, daybookSchema(), {}, &m_clock, &m_random})).recordCount,
              syncedCount + unsentCount);
 }
 
@@ -196,9 +197,11 @@ void TestRobustnessStore::r26_eachRecoveryKeepsBackup()
 {
     const QTemporaryDir folder;
     const QString path = copyCrashedDatabase(folder);
-    const QString first = unwrap(recoverDatabase(path, daybookSchema(), m_clock, m_random)).damagedFilePath;
+    const QString first =
+        unwrap(recoverDatabase({path, daybookSchema(), {}, &m_clock, &m_random})).damagedFilePath;
     // Within the same second.
-    const QString second = unwrap(recoverDatabase(path, daybookSchema(), m_clock, m_random)).damagedFilePath;
+    const QString second =
+        unwrap(recoverDatabase({path, daybookSchema(), {}, &m_clock, &m_random})).damagedFilePath;
     QCOMPARE(QDir(folder.path()).entryInfoList(QDir::AllEntries | QDir::NoDotAndDotDot, QDir::Name),
              QList<QFileInfo>({QFileInfo(first), QFileInfo(second), QFileInfo(path)}));
 }
@@ -207,7 +210,7 @@ void TestRobustnessStore::r26_resyncsAfterRecovery()
 {
     const QTemporaryDir folder;
     const QString path = copyCrashedDatabase(folder);
-    unwrap(recoverDatabase(path, daybookSchema(), m_clock, m_random));
+    unwrap(recoverDatabase({path, daybookSchema(), {}, &m_clock, &m_random}));
     const StoreFixture after(path);
     QList<RemoteRecord> remoteEntries;
     for (const Entry &entry : allEntries(*after.store))

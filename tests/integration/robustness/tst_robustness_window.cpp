@@ -41,8 +41,7 @@ private:
     void open()
     {
         close();
-        m_fixture->store = unwrap(
-            EntryStore::open(m_fixture->path, m_fixture->account.id, m_fixture->clock, m_fixture->random));
+        m_fixture->store = unwrap(EntryStore::open(m_fixture->handle()));
         EntryStore *store = m_fixture->store.get();
         m_model = std::make_unique<EntryTableModel>(*store, m_fixture->clock);
         m_window = std::make_unique<MainWindow>(m_fixture->clock);

@@ -300,8 +300,7 @@ void TestEntryQuery::searchFollowsLocalState()
     unwrap(m_fixture->store->remove({id}));
     QCOMPARE(matchCount("after"), 0);
     const Account otherAccount = m_fixture->signIn(QStringLiteral("a-2"));
-    const auto otherStore =
-        unwrap(EntryStore::open(m_fixture->path, otherAccount.id, m_fixture->clock, m_fixture->random));
+    const auto otherStore = unwrap(EntryStore::open(m_fixture->handle().withAccount(otherAccount.id)));
     const RecordId theirs = unwrap(otherStore->addEntry(fieldsWith(1, QStringLiteral("theirs"))));
     QCOMPARE(matchCount("theirs"), 0);
     QVERIFY(unwrap(m_fixture->store->entriesById({theirs})).isEmpty());

@@ -142,7 +142,7 @@ void TestEntryStore::reportsNotFoundForDeletedEntry()
 void TestEntryStore::localOnlyAccountQueuesNoOperations()
 {
     const Account local = unwrap(AccountRepository(*fixture().connection).localOnly());
-    const auto store = unwrap(EntryStore::open(fixture().path, local.id, fixture().clock, fixture().random));
+    const auto store = unwrap(EntryStore::open(fixture().handle().withAccount(local.id)));
     QSignalSpy queuedSpy(store.get(), &EntryStore::operationQueued);
     QSignalSpy changedSpy(store.get(), &EntryStore::recordsChanged);
     const RecordId id = unwrap(store->addEntry(fieldsWith(1)));
@@ -161,16 +161,15 @@ void TestEntryStore::accountsAreIsolated()
 {
     const RecordId id = fixture().add(70);
     const Account otherAccount = fixture().signIn(QStringLiteral("b-2"));
-    const auto store =
-        unwrap(EntryStore::open(fixture().path, otherAccount.id, fixture().clock, fixture().random));
+    const auto store = unwrap(EntryStore::open(fixture().handle().withAccount(otherAccount.id)));
     QCOMPARE(unwrap(store->entryIds()).size(), 0);
     QCOMPARE(store->entry(id).error().kind, ErrorKind::NotFound);
     QCOMPARE(store->remove({id}).error().kind, ErrorKind::NotFound);
     QCOMPARE(store->retryChange(id).error().kind, ErrorKind::Stale);
     QVERIFY(unwrap(store->operations(id)).isEmpty());
     QCOMPARE(unwrap(store->queueSummary()), QueueSummary());
-    const auto syncStore = unwrap(SyncStore::open(fixture().path, daybookSchema(), otherAccount.id,
-                                                  QStringLiteral("x"), fixture().clock, fixture().random));
+    const auto syncStore =
+        unwrap(SyncStore::open(fixture().handle().withAccount(otherAccount.id), QStringLiteral("x")));
     QVERIFY(unwrap(syncStore->lease(6, AttemptTrigger::Start)).leases.isEmpty());
 }
 
@@ -197,7 +196,7 @@ void TestEntryStore::failedSaveIsRolledBack()
 
 void TestEntryStore::openFailsForUnknownAccount()
 {
-    QCOMPARE(EntryStore::open(fixture().path, AccountId(77), fixture().clock, fixture().random).error().kind,
+    QCOMPARE(EntryStore::open(fixture().handle().withAccount(AccountId(77))).error().kind,
              ErrorKind::NotFound);
 }
 

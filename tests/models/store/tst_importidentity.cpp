@@ -99,8 +99,7 @@ private Q_SLOTS:
         const RecordId id = fixture().addSynced(1);
         const Account other = fixture().signIn(u"a-2"_s);
         unwrap(writer(other)->add({{fieldsWith(1), id}}));
-        const auto store =
-            unwrap(EntryStore::open(fixture().path, other.id, fixture().clock, fixture().random));
+        const auto store = unwrap(EntryStore::open(fixture().handle().withAccount(other.id)));
         QVERIFY(store->remove({id}).has_value());
         QCOMPARE(describeEntry(fixture(), id), u"1 synced"_s);
     }
@@ -160,14 +159,12 @@ private Q_SLOTS:
     void remembersDeletionWithoutAccount()
     {
         const Account local = unwrap(AccountRepository(*fixture().connection).localOnly());
-        const auto store =
-            unwrap(EntryStore::open(fixture().path, local.id, fixture().clock, fixture().random));
+        const auto store = unwrap(EntryStore::open(fixture().handle().withAccount(local.id)));
         importDerivedEntry(local, *store);
         unwrap(store->undo());
         unwrap(store->remove({importDerivedEntry(local, *store)}));
         QCOMPARE(unwrap(writer(local)->add({derivedEntry()})), 0);
-        const auto transfer = unwrap(AccountTransfer::open(
-            fixture().path, daybookSchema(), fixture().account.id, fixture().clock, fixture().random));
+        const auto transfer = unwrap(AccountTransfer::open(fixture().handle()));
         unwrap(transfer->transferBatch(local.id));
         QCOMPARE(unwrap(writer(fixture().account)->add({derivedEntry()})), 0);
     }
@@ -193,8 +190,7 @@ private:
     }
     std::unique_ptr<ImportWriter> writer(const Account &account)
     {
-        return unwrap(
-            ImportWriter::open(fixture().path, account.id, true, fixture().clock, fixture().random));
+        return unwrap(ImportWriter::open(fixture().handle().withAccount(account.id), true));
     }
     StoreFixture &fixture() { return *m_fixture; }
 

@@ -120,8 +120,7 @@ private Q_SLOTS:
         unwrap(m_fixture->edit(id, fieldsWith(7)));
         const auto noReply = attemptOutcome(AttemptResult::Unknown, clientcode::noReply);
         unwrap(m_fixture->syncStore->recordRetry(m_fixture->lease(), noReply, std::chrono::seconds(10)));
-        const auto erase = unwrap(SecureErase::open(m_fixture->path, daybookSchema(), m_fixture->account.id,
-                                                    m_fixture->clock, m_fixture->random));
+        const auto erase = unwrap(SecureErase::open(m_fixture->handle()));
         unwrap(erase->discard(unwrap(erase->unsyncedRecords())));
         m_fixture->acknowledge(m_fixture->lease(), makeServerState(2, fieldsWith(7)));
         m_fixture->acknowledge(m_fixture->lease(), makeServerState(3, fieldsWith(1)));
@@ -161,8 +160,7 @@ private Q_SLOTS:
     {
         m_fixture->add(1);
         const Account other = m_fixture->signIn(QStringLiteral("a-2"));
-        const auto otherWriter =
-            unwrap(ImportWriter::open(m_fixture->path, other.id, true, m_fixture->clock, m_fixture->random));
+        const auto otherWriter = unwrap(ImportWriter::open(m_fixture->handle().withAccount(other.id), true));
         QCOMPARE(unwrap(otherWriter->add({{fieldsWith(1)}})), 1);
     }
 
@@ -198,8 +196,7 @@ private Q_SLOTS:
 private:
     std::unique_ptr<ImportWriter> writer(bool skipDuplicates = true) const
     {
-        return unwrap(ImportWriter::open(m_fixture->path, m_fixture->account.id, skipDuplicates,
-                                         m_fixture->clock, m_fixture->random));
+        return unwrap(ImportWriter::open(m_fixture->handle(), skipDuplicates));
     }
     qsizetype visibleCount() const { return unwrap(m_fixture->store->entries({}, {}, 100)).size(); }
 

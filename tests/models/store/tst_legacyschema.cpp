@@ -104,7 +104,7 @@ private Q_SLOTS:
         if (isRecovered) {
             FakeClock clock;
             SeededRandom random(1);
-            QCOMPARE(unwrap(recoverDatabase(m_path, daybookSchema(), clock, random)).recordCount, 2);
+            QCOMPARE(unwrap(recoverDatabase({m_path, daybookSchema(), {}, &clock, &random})).recordCount, 2);
         }
         // The first sync compares all records, and uploads the entry that the server lacks.
         StoreFixture migrated(m_path);
@@ -248,7 +248,7 @@ private Q_SLOTS:
                                                                    QByteArray(pageSize, '\x55'))));
         FakeClock clock;
         SeededRandom random(1);
-        QCOMPARE(unwrap(recoverDatabase(m_path, daybookSchema(), clock, random)).recordCount, 300);
+        QCOMPARE(unwrap(recoverDatabase({m_path, daybookSchema(), {}, &clock, &random})).recordCount, 300);
         connection = open();
         QVERIFY(unwrap(checkIntegrity(*connection, daybookSchema())).isClean());
         QCOMPARE(queryNumber(*connection, u"SELECT count(*) FROM entries WHERE note = 'note ' || value"_s),

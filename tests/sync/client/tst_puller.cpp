@@ -94,8 +94,9 @@ private Q_SLOTS:
         m_respond = [&](const TransportRequest &request) {
             if (++requestCount <= 2) {
                 const auto other =
-                    SyncStore::open(fixture().path(), daybookSchema(), fixture().store->account().id,
-                                    QStringLiteral("other"), fixture().clock, m_fixture->random)
+                    SyncStore::open({fixture().path(), daybookSchema(), fixture().store->account().id,
+                                     &fixture().clock, &m_fixture->random},
+                                    QStringLiteral("other"))
                         .value();
                 if (!other->applyChanges(other->pullPosition().value(), {}, QStringLiteral("one.0"), false))
                     qFatal("cannot advance the pull checkpoint");

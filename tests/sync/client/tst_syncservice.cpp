@@ -124,7 +124,7 @@ private Q_SLOTS:
     void emitsStoppedOnce()
     {
         SyncService::Configuration withoutDatabase = configuration();
-        withoutDatabase.databasePath = m_folder->filePath(QStringLiteral("none"));
+        withoutDatabase.database.path = m_folder->filePath(QStringLiteral("none"));
         for (int i = 0; i < 200; ++i) {
             SyncService service(withoutDatabase);
             QSignalSpy idle(&service, &SyncService::idle);
@@ -229,7 +229,7 @@ private Q_SLOTS:
         ScriptedServer server({captivePortal});
         addEntry(server);
         SyncService::Configuration invalidPath = configuration();
-        invalidPath.databasePath = m_folder->filePath(QStringLiteral("daybook.sqlite/impossible.sqlite"));
+        invalidPath.database.path = m_folder->filePath(QStringLiteral("daybook.sqlite/impossible.sqlite"));
         SyncService service(invalidPath);
         QSignalSpy failed(&service, &SyncService::storeFailed);
         QSignalSpy idle(&service, &SyncService::idle);
@@ -247,9 +247,9 @@ private Q_SLOTS:
         addEntry(server);
         m_store.reset();
         SyncService::Configuration broken = configuration();
-        broken.databasePath = m_folder->filePath(QStringLiteral("broken.sqlite"));
+        broken.database.path = m_folder->filePath(QStringLiteral("broken.sqlite"));
         broken.reopenDelay = Milliseconds(20);
-        QFile file(broken.databasePath);
+        QFile file(broken.database.path);
         QVERIFY(file.open(QIODevice::WriteOnly));
         QVERIFY(file.write(QByteArray(8192, 'x')) > 0);
         file.close();
@@ -257,7 +257,7 @@ private Q_SLOTS:
         QSignalSpy failed(&service, &SyncService::storeFailed);
         service.start();
         WAIT_VERIFY(failed.count() >= 2);
-        std::filesystem::rename(path().toStdString(), broken.databasePath.toStdString());
+        std::filesystem::rename(path().toStdString(), broken.database.path.toStdString());
         WAIT_VERIFY(server.requests().value(0).startsWith("POST /v1/entries"));
     }
 
@@ -276,7 +276,7 @@ private:
         m_account = AccountRepository(*connection).signIn(transaction, ann).value().id;
         if (!transaction.commit())
             qFatal("cannot create the account");
-        m_store = EntryStore::open(path(), m_account, m_clock, m_random).value();
+        m_store = EntryStore::open({path(), daybookSchema(), m_account, &m_clock, &m_random}).value();
         EntryFields fields;
         fields.recordedAt.instant = m_clock.now();
         return m_store->addEntry(fields).value();
@@ -286,7 +286,7 @@ private:
     {
         const auto storage = std::make_shared<MemoryTokenStore::Storage>();
         storage->tokens = {QStringLiteral("access"), QStringLiteral("refresh")};
-        return {path(), daybookSchema(), m_account,
+        return {{path(), daybookSchema(), m_account},
                 [storage] { return std::make_unique<MemoryTokenStore>(storage); }};
     }
 

@@ -273,9 +273,11 @@ private Q_SLOTS:
             return problemReply(429, "RATE_LIMITED", {{"Retry-After", "3600"}});
         };
         m_fixture->start();
-        const auto other = SyncStore::open(m_fixture->path(), daybookSchema(), m_fixture->store->account().id,
-                                           QStringLiteral("other"), m_fixture->clock, m_fixture->random)
-                               .value();
+        const auto other =
+            SyncStore::open({m_fixture->path(), daybookSchema(), m_fixture->store->account().id,
+                             &m_fixture->clock, &m_fixture->random},
+                            QStringLiteral("other"))
+                .value();
         QVERIFY(other->setBackoffState({}, {{}, {}, 1}).value());
         m_fixture->serve();
         QCOMPARE(requestCount, 1);

@@ -67,8 +67,8 @@ void leasedByDeadProcess(SyncFixture &fixture)
     fixture.start();
     const auto account = fixture.store->account().id;
     fixture.worker.reset();
-    const auto deadProcessStore = SyncStore::open(fixture.path(), daybookSchema(), account,
-                                                  QStringLiteral("dead"), fixture.clock, fixture.random);
+    const auto deadProcessStore = SyncStore::open(
+        {fixture.path(), daybookSchema(), account, &fixture.clock, &fixture.random}, QStringLiteral("dead"));
     QCOMPARE(deadProcessStore.value()->lease(entryCount, AttemptTrigger::Start).value().leases.size(),
              entryCount);
 }

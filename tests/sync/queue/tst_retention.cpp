@@ -330,16 +330,14 @@ void TestRetention::ignoresOtherAccounts()
     const RecordId latestEntryId = fixture().addSynced(2);
     const Account firstAccount = fixture().account;
     fixture().account = fixture().signIn(QStringLiteral("a-2"));
-    fixture().store = unwrap(EntryStore::open(fixture().path, fixture().account.id, fixture().clock,
-                                              fixture().random, fixture().schema));
+    fixture().store = unwrap(EntryStore::open(fixture().handle()));
     fixture().syncStore = fixture().openSyncStore("theirs");
     const RecordId otherEntry = fixture().addSynced(3);
     fixture().addSynced(4);
     fixture().clock.advance(week);
     purge();
     QCOMPARE(fixture().operations(otherEntry), QString());
-    const auto firstStore = unwrap(EntryStore::open(fixture().path, firstAccount.id, fixture().clock,
-                                                    fixture().random, fixture().schema));
+    const auto firstStore = unwrap(EntryStore::open(fixture().handle().withAccount(firstAccount.id)));
     QCOMPARE(unwrap(firstStore->operations(first)).size(), 1);
     QCOMPARE(unwrap(firstStore->operations(latestEntryId)).size(), 1);
 }
@@ -383,8 +381,7 @@ void TestRetention::statementsUseIndexes()
     fixture().addSynced(1);
     fixture().addSynced(2);
     fixture().clock.advance(week);
-    const auto context = unwrap(StoreContext::open(fixture().path, fixture().schema, fixture().account.id,
-                                                   fixture().clock, fixture().random));
+    const auto context = unwrap(StoreContext::open(fixture().handle()));
     Retention retention(*context);
     while (unwrap(retention.step(10))) {
     }

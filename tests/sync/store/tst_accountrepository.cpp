@@ -92,7 +92,7 @@ private Q_SLOTS:
         FakeClock clock;
         SeededRandom random{1};
         const QString path = m_folder->filePath(QStringLiteral("daybook.sqlite"));
-        const auto store = unwrap(EntryStore::open(path, ada.id, clock, random));
+        const auto store = unwrap(EntryStore::open({path, daybookSchema(), ada.id, &clock, &random}));
         const RecordId id = unwrap(store->addEntry(fieldsWith(1)));
         unwrap(store->update({id, fieldsWith(1), {}, fieldsWith(2)}));
         unwrap(store->addEntry(fieldsWith(3)));

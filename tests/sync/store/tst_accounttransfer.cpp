@@ -16,10 +16,9 @@ private Q_SLOTS:
     void init()
     {
         m_fixture = std::make_unique<StoreFixture>(entryAndTaskSchema());
-        m_local = unwrap(EntryStore::open(m_fixture->path, unwrap(accounts().localOnly()).id,
-                                          m_fixture->clock, m_fixture->random, m_fixture->schema));
-        m_transfer = unwrap(AccountTransfer::open(m_fixture->path, m_fixture->schema, m_fixture->account.id,
-                                                  m_fixture->clock, m_fixture->random));
+        m_local =
+            unwrap(EntryStore::open(m_fixture->handle().withAccount(unwrap(accounts().localOnly()).id)));
+        m_transfer = unwrap(AccountTransfer::open(m_fixture->handle()));
     }
 
     void cleanup() { QCOMPARE(m_fixture->integrityViolations(), QString()); }
@@ -167,12 +166,10 @@ private Q_SLOTS:
                     .isEmpty()); // The replaced account can never sign in again.
         QCOMPARE(unwrap(accounts().transferableRecordCount(m_fixture->schema)), 3);
 
-        const auto transfer = unwrap(AccountTransfer::open(m_fixture->path, m_fixture->schema, recreated,
-                                                           m_fixture->clock, m_fixture->random));
+        const auto transfer = unwrap(AccountTransfer::open(m_fixture->handle().withAccount(recreated)));
         QCOMPARE(unwrap(transfer->transferBatch()), 3);
         QCOMPARE(unwrap(transfer->transferBatch()), 0);
-        const auto store = unwrap(EntryStore::open(m_fixture->path, recreated, m_fixture->clock,
-                                                   m_fixture->random, m_fixture->schema));
+        const auto store = unwrap(EntryStore::open(m_fixture->handle().withAccount(recreated)));
         for (const auto &[id, value] : {std::pair(synced, 1), {edited, 3}, {inFlight, 4}}) {
             QVERIFY(unwrap(store->entry(id)).fields == fieldsWith(value));
             const QList<Operation> operations = unwrap(store->operations(id));
@@ -190,18 +187,17 @@ private Q_SLOTS:
         unwrap(transaction.commit());
         const AccountId recreated = m_fixture->signIn(QStringLiteral("a-2")).id;
         QCOMPARE(unwrap(accounts().transferableRecordCount(m_fixture->schema)), 0);
-        QCOMPARE(unwrap(unwrap(AccountTransfer::open(m_fixture->path, m_fixture->schema, recreated,
-                                                     m_fixture->clock, m_fixture->random))
-                            ->transferBatch()),
-                 0);
+        QCOMPARE(
+            unwrap(
+                unwrap(AccountTransfer::open(m_fixture->handle().withAccount(recreated)))->transferBatch()),
+            0);
         QCOMPARE(unwrap(accounts().signedOutSummaries(m_fixture->schema)).size(), 1);
     }
 
     void transferRequiresSignedInAccount()
     {
-        const auto transfer = unwrap(AccountTransfer::open(m_fixture->path, m_fixture->schema,
-                                                           unwrap(accounts().localOnly()).id,
-                                                           m_fixture->clock, m_fixture->random));
+        const auto transfer =
+            unwrap(AccountTransfer::open(m_fixture->handle().withAccount(unwrap(accounts().localOnly()).id)));
         QCOMPARE(transfer->transferBatch().error().kind, ErrorKind::Credentials);
     }
 
@@ -210,8 +206,7 @@ private Q_SLOTS:
     {
         unwrap(m_local->addEntry(fieldsWith(1)));
         QCOMPARE(unwrap(m_transfer->transferBatch()), 1);
-        const auto erase = unwrap(SecureErase::open(m_fixture->path, m_fixture->schema, m_fixture->account.id,
-                                                    m_fixture->clock, m_fixture->random));
+        const auto erase = unwrap(SecureErase::open(m_fixture->handle()));
         QCOMPARE(unwrap(erase->discard(unwrap(erase->unsyncedRecords()))), 1);
         int deletions = 0;
         for (const QString &sql : m_transfer->preparedStatements() + erase->preparedStatements()) {

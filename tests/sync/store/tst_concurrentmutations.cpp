@@ -57,8 +57,9 @@ private:
 
     std::unique_ptr<SyncStore> open(const char *owner)
     {
-        return unwrap(SyncStore::open(m_fixture.path, daybookSchema(), m_fixture.account.id,
-                                      QLatin1String(owner), m_clock, m_random));
+        return unwrap(
+            SyncStore::open({m_fixture.path, daybookSchema(), m_fixture.account.id, &m_clock, &m_random},
+                            QLatin1String(owner)));
     }
 
     size_t randomBelow(size_t bound) { return size_t(m_random.next64() % bound); }

@@ -273,8 +273,7 @@ private Q_SLOTS:
     /// SQLite must push each condition into the UNION ALL over the collections.
     void queriesOverAllCollectionsUseIndexes()
     {
-        InspectableStore inspected(unwrap(StoreContext::open(
-            fixture().path, fixture().schema, fixture().account.id, fixture().clock, fixture().random)));
+        InspectableStore inspected(unwrap(StoreContext::open(fixture().handle())));
         StoreContext &context = inspected.context();
         const QStringList setupStatements = context.connection->preparedStatements();
         const RecordId id = addSyncedTask(sample());

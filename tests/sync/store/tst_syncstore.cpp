@@ -267,9 +267,9 @@ void TestSyncStore::concurrentWorkersLeaseDistinctOperations()
     for (auto &ids : leasedIds)
         threads.emplace_back([this, &ids] {
             SeededRandom random(7);
-            const auto syncStore =
-                unwrap(SyncStore::open(fixture().path, daybookSchema(), fixture().account.id,
-                                       QString::number(quintptr(&ids)), fixture().clock, random));
+            const auto syncStore = unwrap(SyncStore::open(
+                {fixture().path, daybookSchema(), fixture().account.id, &fixture().clock, &random},
+                QString::number(quintptr(&ids))));
             for (;;) {
                 const auto leases = unwrap(syncStore->lease(2, AttemptTrigger::NewOperation)).leases;
                 if (leases.isEmpty())

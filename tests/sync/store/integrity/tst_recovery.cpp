@@ -73,7 +73,7 @@ private Q_SLOTS:
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"damaged.sqlite"_s);
         QVERIFY(overwriteFile(path, file));
-        const RecoveryReport report = unwrap(recoverDatabase(path, m_schema, m_clock, m_random));
+        const RecoveryReport report = unwrap(recoverDatabase({path, m_schema, {}, &m_clock, &m_random}));
         QCOMPARE(report.recordCount, 3 * recordsPerCollection);
         QCOMPARE(report.unsyncedCount, 3 * recordsPerCollection - 30);
         QCOMPARE(report.lostCount.value_or(0), 0);
@@ -90,7 +90,7 @@ private Q_SLOTS:
         for (const QString &loss : {u"DELETE FROM tasks WHERE sync_state <> 0"_s,
                                     u"DELETE FROM offline_operations WHERE collection = 'quotes'"_s})
             unwrap(execute(*unwrap(openDatabase(path, m_schema)), loss));
-        unwrap(recoverDatabase(path, m_schema, m_clock, m_random));
+        unwrap(recoverDatabase({path, m_schema, {}, &m_clock, &m_random}));
         const StoreFixture recovered(m_schema, path);
         QCOMPARE(recovered.integrityViolations(), QString());
         QCOMPARE(allRecords(recovered), m_records);

@@ -34,9 +34,7 @@ private Q_SLOTS:
         const auto localStore = openStore(unwrap(m_accounts->localOnly()));
         unwrap(localStore->addEntry(fieldsWith(1, u"secret transferred"_s)));
         takeSnapshot();
-        unwrap(unwrap(AccountTransfer::open(m_fixture->path, m_fixture->schema, m_fixture->account.id,
-                                            m_fixture->clock, m_fixture->random))
-                   ->transferBatch());
+        unwrap(unwrap(AccountTransfer::open(m_fixture->handle()))->transferBatch());
         const auto otherStore = openStore(m_fixture->signIn(u"b-1"_s));
         for (int i = 0; i < 40; ++i) {
             const QString text = u"secret %1 "_s.arg(i).repeated(i + 1);
@@ -55,7 +53,7 @@ private Q_SLOTS:
             QVERIFY(overwriteFile(path, "secret"));
 
         unwrap(schedule(m_fixture->account, true));
-        unwrap(finishPendingRemovals(m_fixture->path, m_fixture->schema));
+        unwrap(finishPendingRemovals(m_fixture->handle()));
         QCOMPARE(filesContaining(m_fixture->folder.path(), "secret"), QStringList());
         QCOMPARE(liveEntryCount(*otherStore), 40);
         QCOMPARE(listSnapshots(m_fixture->path).size(), 3);
@@ -69,7 +67,7 @@ private Q_SLOTS:
         m_fixture->add(1);
         takeSnapshot();
         const auto fail = [](Connection &) -> Result<void> { return Error{ErrorKind::DiskFull, {}}; };
-        QVERIFY(!eraseFromSnapshots(m_fixture->path, m_fixture->schema, fail));
+        QVERIFY(!eraseFromSnapshots(m_fixture->handle(), fail));
         QCOMPARE(listSnapshots(m_fixture->path).size(), 1);
     }
 
@@ -78,14 +76,14 @@ private Q_SLOTS:
         const RecordId id = unwrap(m_fixture->store->addEntry(fieldsWith(1, u"secret"_s)));
         unwrap(m_fixture->store->remove({id})); // Leaves a revision in the replaced account.
         unwrap(schedule(m_fixture->signIn(u"a-2"_s), true));
-        unwrap(finishPendingRemovals(m_fixture->path, m_fixture->schema));
+        unwrap(finishPendingRemovals(m_fixture->handle()));
         QCOMPARE(filesContaining(m_fixture->folder.path(), "secret"), QStringList());
     }
 
     void staleStoreCannotWriteAfterRemoval()
     {
         unwrap(schedule(m_fixture->account, false));
-        unwrap(finishPendingRemovals(m_fixture->path, m_fixture->schema));
+        unwrap(finishPendingRemovals(m_fixture->handle()));
         QCOMPARE(unwrap(m_accounts->pendingRevocations()).value(0).serverAccountId, u"a-1"_s);
 
         QVERIFY(m_fixture->signIn(u"a-1"_s).id != m_fixture->account.id);
@@ -116,11 +114,11 @@ private Q_SLOTS:
         {
             const auto reader = unwrap(ReadTransaction::begin(*m_fixture->connection));
             m_fixture->queryNumber(u"SELECT count(*) FROM entries"_s);
-            const auto blocked = finishPendingRemovals(m_fixture->path, m_fixture->schema);
+            const auto blocked = finishPendingRemovals(m_fixture->handle());
             QVERIFY(!blocked);
             QCOMPARE(blocked.error().kind, ErrorKind::StoreBusy);
         }
-        unwrap(finishPendingRemovals(m_fixture->path, m_fixture->schema));
+        unwrap(finishPendingRemovals(m_fixture->handle()));
         QCOMPARE(filesContaining(m_fixture->folder.path(), "secret"), QStringList());
     }
 
@@ -134,14 +132,13 @@ private:
 
     std::unique_ptr<EntryStore> openStore(const Account &account) const
     {
-        return unwrap(EntryStore::open(m_fixture->path, account.id, m_fixture->clock, m_fixture->random,
-                                       m_fixture->schema));
+        return unwrap(EntryStore::open(m_fixture->handle().withAccount(account.id)));
     }
 
     void takeSnapshot()
     {
         m_snapshotTime += std::chrono::days(1);
-        unwrap(createDailySnapshot(m_fixture->path, m_fixture->schema, m_snapshotTime));
+        unwrap(createDailySnapshot(m_fixture->handle(), m_snapshotTime));
     }
 
     /// Writes a snapshot with schema version 8, which has a full-text index.

@@ -61,7 +61,7 @@ private Q_SLOTS:
     void readsOtherAccountOfSnapshotOnlyForSameUsername()
     {
         unwrap(m_fixture->store->addEntry(fieldsWith(1, u"confidential"_s)));
-        unwrap(createDailySnapshot(m_fixture->path, m_fixture->schema, m_fixture->clock.now()));
+        unwrap(createDailySnapshot(m_fixture->handle(), m_fixture->clock.now()));
         m_fixture->account = m_fixture->signIn(u"a-2"_s);
         const QString snapshot = listSnapshots(m_fixture->path).first().path;
         const auto rename = [this](const QString &username) {
@@ -90,7 +90,7 @@ private Q_SLOTS:
     {
         const StoreFixture older(olderEntryAndTaskSchema());
         const RecordId id = unwrap(older.store->create(u"tasks"_s, taskFields(u"Mow"_s)));
-        unwrap(writeBackup(older.path, older.schema, older.account.id, backupPath(), keepGoing));
+        unwrap(writeBackup(older.handle(), backupPath(), keepGoing));
         const QByteArray original = fileContents(backupPath());
         QCOMPARE(unwrap(restore({backupPath(), false})).added, 1);
         QVERIFY(m_fixture->lastOperation(id).mayExistOnServer);
@@ -127,25 +127,18 @@ private Q_SLOTS:
     void canceledBackupKeepsExistingFile()
     {
         QVERIFY(overwriteFile(backupPath(), "earlier"));
-        QVERIFY(!writeBackup(m_fixture->path, m_fixture->schema, m_fixture->account.id, backupPath(),
-                             [](double) { return false; }));
+        QVERIFY(!writeBackup(m_fixture->handle(), backupPath(), [](double) { return false; }));
         QCOMPARE(fileContents(backupPath()), QByteArray("earlier"));
-        QVERIFY(!writeBackup(m_fixture->path, m_fixture->schema, m_fixture->account.id, m_fixture->path,
-                             keepGoing));
+        QVERIFY(!writeBackup(m_fixture->handle(), m_fixture->path, keepGoing));
     }
 
 private:
     static bool keepGoing(double) { return true; }
     QString backupPath() const { return m_fixture->folder.filePath(u"backup.daybook"_s); }
-    qint64 backUp() const
-    {
-        return unwrap(
-            writeBackup(m_fixture->path, m_fixture->schema, m_fixture->account.id, backupPath(), keepGoing));
-    }
+    qint64 backUp() const { return unwrap(writeBackup(m_fixture->handle(), backupPath(), keepGoing)); }
     Result<RestoreReport> restore(const RestoreRequest &request)
     {
-        return restoreBackup(m_fixture->path, m_fixture->schema, m_fixture->account.id, request,
-                             m_fixture->clock, m_fixture->random, keepGoing);
+        return restoreBackup(m_fixture->handle(), request, keepGoing);
     }
     static QList<qint64> counts(const Result<RestoreReport> &result)
     {

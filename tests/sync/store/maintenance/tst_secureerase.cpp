@@ -19,8 +19,7 @@ private Q_SLOTS:
     void init()
     {
         m_fixture = std::make_unique<StoreFixture>(entryAndTaskSchema());
-        m_erase = unwrap(SecureErase::open(m_fixture->path, m_fixture->schema, m_fixture->account.id,
-                                           m_fixture->clock, m_fixture->random));
+        m_erase = unwrap(SecureErase::open(m_fixture->handle()));
     }
 
     void cleanup() { QCOMPARE(m_fixture->integrityViolations(), QString()); }

@@ -84,9 +84,8 @@ private Q_SLOTS:
         lose(synced);
         lose(lost);
         unwrap(offerLostRecords(*f.connection));
-        QVERIFY(unwrap(findLostRecords(f.path, f.schema, f.signIn(u"a-2"_s), {})).isEmpty());
-        QCOMPARE(unwrap(restoreLostRecords(f.path, f.schema, f.signIn(u"a-1"_s), {}, f.clock, f.random,
-                                           [](double) { return true; })),
+        QVERIFY(unwrap(findLostRecords(f.handle(), f.signIn(u"a-2"_s), {})).isEmpty());
+        QCOMPARE(unwrap(restoreLostRecords(f.handle(), f.signIn(u"a-1"_s), {}, [](double) { return true; })),
                  1);
         QVERIFY(unwrap(f.store->entry(lost)).fields == fieldsWith(3));
         QVERIFY(unwrap(f.store->entry(edited)).fields == fieldsWith(20));
@@ -133,8 +132,7 @@ private Q_SLOTS:
         unwrap(createOnDay(1));
         QVERIFY(overwriteFile(snapshots().last().path, "damaged, but confidential"));
 
-        const auto erase = unwrap(SecureErase::open(m_fixture->path, m_fixture->schema, m_fixture->account.id,
-                                                    m_fixture->clock, m_fixture->random));
+        const auto erase = unwrap(SecureErase::open(m_fixture->handle()));
         QCOMPARE(unwrap(erase->discard(unwrap(erase->unsyncedRecords()))), 2);
         QCOMPARE(QDir(snapshotFolder(m_fixture->path)).entryList(QDir::Files).size(), 1);
         const QByteArray content = fileContents(snapshots().first().path);
@@ -144,7 +142,7 @@ private Q_SLOTS:
 private:
     Result<void> createOnDay(int day) const
     {
-        return createDailySnapshot(m_fixture->path, m_fixture->schema, m_fixture->clock.now() + days(day));
+        return createDailySnapshot(m_fixture->handle(), m_fixture->clock.now() + days(day));
     }
     void createOnDays(int first, int last) const
     {

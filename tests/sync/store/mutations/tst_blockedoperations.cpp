@@ -103,11 +103,7 @@ private:
         updateHead(u"payload_version = 9"_s);
         unwrap(fixture().syncStore->lease(1, AttemptTrigger::Start));
     }
-    void restart()
-    {
-        fixture().store =
-            unwrap(EntryStore::open(fixture().path, fixture().account.id, fixture().clock, fixture().random));
-    }
+    void restart() { fixture().store = unwrap(EntryStore::open(fixture().handle())); }
     StoreFixture &fixture() { return *m_fixture; }
 
     std::unique_ptr<StoreFixture> m_fixture;

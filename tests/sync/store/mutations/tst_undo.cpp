@@ -289,8 +289,7 @@ void TestUndo::neverOverwritesOtherProcess()
     const RecordId id = fixture().add(100);
     play(fixture(), id, QStringLiteral("lease ack ") + mutation);
     // Simulates another process, such as the CLI.
-    const auto otherStore =
-        unwrap(EntryStore::open(fixture().path, fixture().account.id, fixture().clock, fixture().random));
+    const auto otherStore = unwrap(EntryStore::open(fixture().handle()));
     const EntryFields fields = unwrap(otherStore->entry(id)).fields;
     unwrap(otherStore->update({id, fields, 1, fieldsWith(7)}));
     QVERIFY(!otherStore->undoState().redo);
@@ -317,8 +316,7 @@ void TestUndo::keepsDeletionByOtherProcess()
     const RecordId id = fixture().add(100);
     play(fixture(), id, QStringLiteral("lease ack delete"));
     unwrap(fixture().store->discardChange(id));
-    const auto otherStore =
-        unwrap(EntryStore::open(fixture().path, fixture().account.id, fixture().clock, fixture().random));
+    const auto otherStore = unwrap(EntryStore::open(fixture().handle()));
     unwrap(otherStore->update({id, fieldsWith(100), 1, fieldsWith(7)}));
     unwrap(otherStore->remove({id}));
     play(fixture(), id, QStringLiteral("undo!"));
@@ -426,7 +424,7 @@ void TestUndo::failedBatchRemainsUndoable()
 void TestUndo::worksInLocalOnlyAccount()
 {
     const Account local = unwrap(AccountRepository(*fixture().connection).localOnly());
-    const auto store = unwrap(EntryStore::open(fixture().path, local.id, fixture().clock, fixture().random));
+    const auto store = unwrap(EntryStore::open(fixture().handle().withAccount(local.id)));
     const auto value = [&](const RecordId &id) {
         const auto entry = store->entry(id);
         return entry ? entry->fields.value.toString() : QStringLiteral("gone");

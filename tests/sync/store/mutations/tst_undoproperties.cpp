@@ -18,8 +18,7 @@ public:
         for (qint64 value = 1; value <= 3; ++value)
             fixture.add(value);
         drain();
-        fixture.store =
-            unwrap(EntryStore::open(fixture.path, fixture.account.id, fixture.clock, fixture.random));
+        fixture.store = unwrap(EntryStore::open(fixture.handle()));
     }
 
     /// Performs the user action selected by \p action on the entry selected by \p target.
