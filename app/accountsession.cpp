@@ -67,7 +67,7 @@ ViewState readStoreState(const RecordStore &store)
 Result<std::unique_ptr<AccountSession>> AccountSession::open(const ProfilePaths &paths,
                                                              const Account &account,
                                                              const CredentialScope &credentials, Clock &clock,
-                                                             Random &random)
+                                                             Random &)
 {
     TRY_ASSIGN(auto store, EntryStore::open(paths.database(account.id)));
     return std::unique_ptr<AccountSession>(
@@ -187,7 +187,7 @@ void AccountSession::updateViewStateInBackground()
     if (m_viewStateReader.isBusy())
         return m_viewStateTimer.start();
     m_viewStateReader.run(
-        [database = m_database, id = account().id](JobPromise &) -> Result<ViewState> {
+        [database = m_database, id = account().id](const Progress &) -> Result<ViewState> {
             TRY_ASSIGN(const auto store, EntryStore::open(database.withAccount(id)));
             return readStoreState(*store);
         },
@@ -203,17 +203,13 @@ void AccountSession::scheduleViewStateUpdate()
         m_viewStateTimer.start();
 }
 
-std::function<Result<ServerComparison>(JobPromise &)>
+std::function<Result<ServerComparison>(const Progress &)>
 AccountSession::comparisonJob(const ProfilePaths &paths) const
 {
     return [paths, id = account().id, credentials = m_credentials,
-            decorator = transportDecorator()](JobPromise &promise) {
-        const auto reportProgress = [&promise](qint64 count) {
-            promise.addResult(JobProgress{count});
-            return !promise.isCanceled();
-        };
+            decorator = transportDecorator()](const Progress &progress) {
         return compareWithServer(paths.database(id), credentials,
-                                 TrustedCertificates(paths.certificatesPath()), reportProgress, decorator);
+                                 TrustedCertificates(paths.certificatesPath()), progress, decorator);
     };
 }
 

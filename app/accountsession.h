@@ -8,6 +8,7 @@
 #include "sync/client/inspection/faultinjector.h"
 #include "sync/client/servercomparison.h"
 #include "sync/client/syncservice.h"
+#include "sync/core/progress.h"
 #include "sync/store/databasehandle.h"
 #include "ui/presentation/viewstate.h"
 
@@ -55,7 +56,7 @@ public:
     /// it.
     TransportDecorator transportDecorator() const;
     /// Returns a job for a JobQueue that compares the local records with the server and reports its progress.
-    std::function<Result<ServerComparison>(JobPromise &)> comparisonJob(const ProfilePaths &paths) const;
+    std::function<Result<ServerComparison>(const Progress &)> comparisonJob(const ProfilePaths &paths) const;
 
     /// Reloads the model and wakes the sync service after another connection has changed the database.
     void reload(AttemptTrigger trigger = AttemptTrigger::ExternalChange);

@@ -27,16 +27,6 @@ namespace {
 constexpr std::chrono::hours snapshotCheckInterval(1);
 constexpr int backupProgressDelayMs = 500; // Shorter backups show no progress dialog.
 
-BackupProgress backupProgressOf(JobPromise &promise)
-{
-    return [&promise, lastPercent = -1](double fraction) mutable {
-        // The promise stores every result, so report only visible changes.
-        if (const int percent = qRound(fraction * 100); std::exchange(lastPercent, percent) != percent)
-            promise.addResult(JobProgress{.fraction = fraction});
-        return !promise.isCanceled();
-    };
-}
-
 } // namespace
 
 BackupController::BackupController(ProfilePaths paths, const Clock &clock, MainWindow &window,
@@ -99,7 +89,7 @@ void BackupController::startAccountJobs()
 void BackupController::updateAutomaticBackup()
 {
     m_automaticJobs.run(
-        [backup = AutomaticBackup(m_paths, m_account), now = m_clock.now()](JobPromise &) {
+        [backup = AutomaticBackup(m_paths, m_account), now = m_clock.now()](const Progress &) {
             return backup.update(now);
         },
         [this](const Result<void> &result, bool) {
@@ -124,7 +114,7 @@ void BackupController::setBackupFolder(const QString &folder)
 {
     // A running backup must store its status before the folder changes.
     m_automaticJobs.run([backup = AutomaticBackup(m_paths, m_account),
-                         folder](JobPromise &) { return backup.setFolder(folder); },
+                         folder](const Progress &) { return backup.setFolder(folder); },
                         [this](const Result<void> &result, bool) {
                             if (!result)
                                 m_window.showWarning(errorText(result.error()));
@@ -136,7 +126,7 @@ void BackupController::updateLostRecords()
 {
     using Offer = std::pair<Account, QList<LostRecords>>;
     m_snapshotJobs.run(
-        [paths = m_paths, current = m_account](JobPromise &) -> Result<Offer> {
+        [paths = m_paths, current = m_account](const Progress &) -> Result<Offer> {
             TRY_ASSIGN(const auto connection, openDatabase(paths.databasePath(), daybookSchema()));
             TRY_ASSIGN(const Account localOnly, AccountRepository(*connection).localOnly());
             // The user may have signed in before restoring the entries that were recorded without an account.
@@ -165,9 +155,9 @@ void BackupController::restoreLost()
     m_window.backupBanners().setLostRecords(0);
     m_window.showSuccess(tr("Restoring entries…"));
     m_jobs.run(
-        [paths = m_paths, account = m_lostRecordsOwner](JobPromise &promise) {
+        [paths = m_paths, account = m_lostRecordsOwner](const Progress &progress) {
             return restoreLostRecords(paths.database(), account, AutomaticBackup(paths, account).ownFolder(),
-                                      backupProgressOf(promise));
+                                      progress);
         },
         [this, isLocalOnly = m_lostRecordsOwner.isLocalOnly()](const Result<qint64> &count, bool) {
             Q_EMIT recordsChanged();
@@ -184,7 +174,7 @@ void BackupController::restoreLost()
 void BackupController::declineLost()
 {
     m_snapshotJobs.run([database = m_database, account = m_lostRecordsOwner.id](
-                           JobPromise &) { return closeLostRecordsOffer(database.withAccount(account)); },
+                           const Progress &) { return closeLostRecordsOffer(database.withAccount(account)); },
                        [this](const Result<void> &result, bool) {
                            if (!result)
                                m_window.showWarning(errorText(result.error()));
@@ -195,7 +185,7 @@ void BackupController::declineLost()
 void BackupController::updateSnapshot()
 {
     m_snapshotJobs.run(
-        [database = m_database, now = m_clock.now()](JobPromise &) {
+        [database = m_database, now = m_clock.now()](const Progress &) {
             return createDailySnapshot(database, now);
         },
         [this](const Result<void> &result, bool) {
@@ -232,15 +222,15 @@ void BackupController::backUp(const QString &path)
     dialog->setMinimumDuration(backupProgressDelayMs);
     dialog->setValue(0); // Starts the minimum duration.
     m_jobs.run(
-        [database = m_database, account = m_account.id, path](JobPromise &promise) {
-            return writeBackup(database.withAccount(account), path, backupProgressOf(promise));
+        [database = m_database, account = m_account.id, path](const Progress &progress) {
+            return writeBackup(database.withAccount(account), path, progress);
         },
         [this, dialog, path](const Result<qint64> &count, bool) {
             dialog->deleteLater();
             if (count)
                 m_window.showSuccess(
                     tr("%Ln record(s) backed up to %1.", nullptr, static_cast<int>(*count)).arg(path));
-            else if (count.error().kind != ErrorKind::Stale) // Stale means that the user stopped the backup.
+            else if (count.error().kind != ErrorKind::Canceled)
                 m_window.showWarning(errorText(count.error()));
         });
     connect(dialog, &QProgressDialog::canceled, &m_jobs, &JobQueue::cancelAll);
@@ -265,8 +255,8 @@ void BackupController::restore(const RestoreRequest &request, RestoreDialog *dia
     m_jobs.cancelAll(); // Only an outdated preview can be running.
     const QPointer<RestoreDialog> receiver(dialog);
     m_jobs.run(
-        [database = m_database, account = m_account.id, request](JobPromise &promise) {
-            return restoreBackup(database.withAccount(account), request, backupProgressOf(promise));
+        [database = m_database, account = m_account.id, request](const Progress &progress) {
+            return restoreBackup(database.withAccount(account), request, progress);
         },
         [this, receiver, isPreview = request.isPreview](const Result<RestoreReport> &report,
                                                         bool isCanceled) {
@@ -275,7 +265,7 @@ void BackupController::restore(const RestoreRequest &request, RestoreDialog *dia
             if (receiver && !(isPreview && isCanceled))
                 receiver->setResult(report);
         },
-        [receiver](const JobProgress &progress) {
+        [receiver](const Progress::Value &progress) {
             if (receiver)
                 receiver->setProgress(progress.fraction);
         });

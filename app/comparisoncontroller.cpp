@@ -54,7 +54,7 @@ void ComparisonController::compare()
             else
                 m_dialog->showError(errorText(comparison.error()));
         },
-        [this](const JobProgress &progress) { m_dialog->showProgress(progress.count); });
+        [this](const Progress::Value &progress) { m_dialog->showProgress(progress.count); });
 }
 
 /// Compares again after the sync service has finished the repair or has failed.

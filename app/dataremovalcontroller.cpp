@@ -38,7 +38,7 @@ void DataRemovalController::remove(const Account &account)
 
 void DataRemovalController::resume()
 {
-    m_queue.run([paths = m_paths](JobPromise &) { return resumeRemovals(paths); },
+    m_queue.run([paths = m_paths](const Progress &) { return resumeRemovals(paths); },
                 [this](const Result<void> &result, bool) {
                     if (result || m_dialog)
                         return;
@@ -75,7 +75,7 @@ void DataRemovalController::compare(const Account &account)
             else
                 scheduleRemoval(account, false);
         },
-        [this](const JobProgress &progress) {
+        [this](const Progress::Value &progress) {
             if (m_dialog)
                 m_dialog->setComparedCount(progress.count);
         });
@@ -95,7 +95,7 @@ void DataRemovalController::scheduleRemoval(const Account &account, bool isLossC
 void DataRemovalController::finishRemoval()
 {
     m_dialog->showRemoving();
-    m_queue.run([paths = m_paths](JobPromise &) { return finishRemovals(paths); },
+    m_queue.run([paths = m_paths](const Progress &) { return finishRemovals(paths); },
                 [this](const Result<void> &result, bool) {
                     Q_EMIT removalEnded();
                     if (m_dialog && result)

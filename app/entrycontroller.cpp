@@ -200,7 +200,7 @@ void EntryController::loadDeletedEntries()
     using Contents = std::pair<QList<DeletedRecord>, TrackerList>;
     m_deletedEntryJobs.abandonAll();
     m_deletedEntryJobs.run(
-        [database = m_database, account = store().account().id](JobPromise &) -> Result<Contents> {
+        [database = m_database, account = store().account().id](const Progress &) -> Result<Contents> {
             TRY_ASSIGN(const auto reader, EntryStore::open(database.withAccount(account)));
             TRY_ASSIGN(const auto entries, reader->deletedRecords(entryCollection().name));
             TRY_ASSIGN(const auto trackers, reader->trackers());

@@ -31,7 +31,7 @@ std::optional<Result<RecoveryReport>> recoverWithProgress(const DatabaseHandle &
     progress.show();
     QEventLoop loop;
     JobQueue queue;
-    queue.run([database](JobPromise &) { return recoverDatabase(database); },
+    queue.run([database](const Progress &) { return recoverDatabase(database); },
               [&](const Result<RecoveryReport> &result, bool) {
                   report = result;
                   loop.quit();

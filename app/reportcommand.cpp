@@ -33,8 +33,8 @@ Result<void> runReportCommand(const ProfilePaths &paths, const QString &request)
                                .paperSize = paper.isEmpty()        ? defaultPaperSize()
                                             : paper == "letter"_L1 ? PaperSize::Letter
                                                                    : PaperSize::A4};
-    TRY_ASSIGN(const auto document, loadReport(paths.database(account), report, Calendar(settings),
-                                               systemClock().now(), [] { return false; }));
+    TRY_ASSIGN(const auto document,
+               loadReport(paths.database(account), report, Calendar(settings), systemClock().now(), {}));
     TRY_ASSIGN(const QByteArray pdf, document->toPdf());
     // checkStandardOutputAtExit() reports a failed write.
     std::fwrite(pdf.constData(), 1, static_cast<std::size_t>(pdf.size()), stdout);

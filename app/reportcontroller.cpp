@@ -63,9 +63,8 @@ void ReportController::load(const ReportRequest &request, const Calendar &calend
     m_jobs.abandonAll();
     m_jobs.run(
         [database = m_database, account = m_store->account().id, request, calendar,
-         now = m_clock.now()](JobPromise &promise) {
-            return loadReport(database.withAccount(account), request, calendar, now,
-                              [&promise] { return promise.isCanceled(); });
+         now = m_clock.now()](const Progress &progress) {
+            return loadReport(database.withAccount(account), request, calendar, now, progress);
         },
         [this, request](const Result<Document> &document, bool) {
             m_dialog->setDocument(request, document);
@@ -75,8 +74,8 @@ void ReportController::load(const ReportRequest &request, const Calendar &calend
 void ReportController::save(const Document &document, const QString &path)
 {
     m_jobs.run(
-        [document, path](JobPromise &promise) -> Result<void> {
-            TRY_ASSIGN(const QByteArray pdf, document->toPdf([&promise] { return promise.isCanceled(); }));
+        [document, path](const Progress &progress) -> Result<void> {
+            TRY_ASSIGN(const QByteArray pdf, document->toPdf(progress));
             return writeExportFile(path, pdf, ExistingFile::Replace);
         },
         [this, path](const Result<void> &result, bool) {
@@ -86,13 +85,10 @@ void ReportController::save(const Document &document, const QString &path)
 
 void ReportController::print(const Document &document, const std::shared_ptr<QPrinter> &printer)
 {
-    m_jobs.run(
-        [document, printer](JobPromise &promise) {
-            return document->print(*printer, [&promise] { return promise.isCanceled(); });
-        },
-        [this](const Result<void> &result, bool) {
-            finish(result, tr("The report was sent to the printer."));
-        });
+    m_jobs.run([document, printer](const Progress &progress) { return document->print(*printer, progress); },
+               [this](const Result<void> &result, bool) {
+                   finish(result, tr("The report was sent to the printer."));
+               });
 }
 
 /// Closes the dialog and reports \p successText, or shows the error in the dialog.

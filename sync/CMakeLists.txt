@@ -10,6 +10,7 @@ add_library(daybook_core STATIC
   core/logging.cpp core/logging.h
   core/offsetdatetime.cpp core/offsetdatetime.h
   core/outputcheck.cpp core/outputcheck.h
+  core/progress.h
   core/random.cpp core/random.h
   core/result.h
   core/serveraddress.cpp core/serveraddress.h

@@ -190,8 +190,7 @@ Result<Account> startSessionAtNewAddress(const CommandContext &context,
     TRY_ASSIGN(const ServerChange change, changeServerAddress(context.paths, previous->id, session.account));
     if (change.duplicate) {
         // After a failure, the result of the command refers to 'adopt'.
-        const auto moved = moveLocalEntries(
-            context.paths, change.account.id, [] { return true; }, change.duplicate);
+        const auto moved = moveLocalEntries(context.paths, change.account.id, {}, change.duplicate);
         if (!moved)
             context.console.printWarning(moved.error().detail);
     }
@@ -328,10 +327,9 @@ ExitCode checkServerHasAllData(const CommandContext &context, const Account &acc
         std::ignore = syncBeforeSignOut(context);
     const auto comparison = compareWithServer(
         context.paths.database(account.id), context.credentialScope(account),
-        TrustedCertificates(context.paths.certificatesPath()), [&console](qint64 count) {
-            console.showProgress(u"Comparing with the server: %1"_s.arg(formatEntryCount(count)));
-            return true;
-        });
+        TrustedCertificates(context.paths.certificatesPath()), {[&console](const Progress::Value &value) {
+            console.showProgress(u"Comparing with the server: %1"_s.arg(formatEntryCount(value.count)));
+        }});
     if (!comparison) {
         Error error = comparison.error();
         if (error.detail.endsWith(u'.'))
@@ -464,8 +462,7 @@ Result<ExitCode> runAdopt(const CommandContext &context)
     context.console.showProgress(u"Moving entries..."_s);
     const Schema otherCollections{{trackerCollection(), settingCollection()}};
     TRY_ASSIGN(const qint64 othersBefore, remainingRecordCount(context.paths, otherCollections, onlySource));
-    TRY_ASSIGN(const qint64 recordCount, moveLocalEntries(
-                                             context.paths, account.id, [] { return true; }, onlySource));
+    TRY_ASSIGN(const qint64 recordCount, moveLocalEntries(context.paths, account.id, {}, onlySource));
     context.notifyDataChanged();
     TRY_ASSIGN(const qint64 othersAfter, remainingRecordCount(context.paths, otherCollections, onlySource));
     const qint64 otherCount = othersBefore - othersAfter;

@@ -21,12 +21,11 @@ namespace {
 /// A snapshot of this size takes a few hundredths of a second. Another process copies a larger database.
 constexpr qint64 maxForegroundSnapshotSize = 4 * 1024 * 1024;
 
-BackupProgress backupProgressPrinter(Console &console, const QString &activity)
+Progress backupProgressPrinter(Console &console, const QString &activity)
 {
-    return [&console, activity](double fraction) {
-        console.showProgress(u"%1: %2%"_s.arg(activity).arg(qRound(fraction * 100)));
-        return true;
-    };
+    return {[&console, activity](const Progress::Value &value) {
+        console.showProgress(u"%1: %2%"_s.arg(activity).arg(qRound(value.fraction * 100)));
+    }};
 }
 
 QString describeBackupAccount(const Account &account)

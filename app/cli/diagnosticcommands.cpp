@@ -52,10 +52,10 @@ Result<ServerComparison> compareCurrentAccount(const CommandContext &context)
     if (account.isLocalOnly() || !account.signedIn)
         return notSignedInError();
     return compareWithServer(context.paths.database(account.id), context.credentialScope(account),
-                             TrustedCertificates(context.paths.certificatesPath()), [&context](qint64 count) {
-                                 context.console.showProgress(u"Comparing: %1 received"_s.arg(count));
-                                 return true;
-                             });
+                             TrustedCertificates(context.paths.certificatesPath()),
+                             {[&context](const Progress::Value &value) {
+                                 context.console.showProgress(u"Comparing: %1 received"_s.arg(value.count));
+                             }});
 }
 
 /// Runs the remote part of `verify`, and appends its results to \p json and \p text.

@@ -44,10 +44,9 @@ Result<ExitCode> runExport(const CommandContext &context)
     Console &console = context.console;
     TRY_ASSIGN(const Account account, selectAccount(context.paths, arguments.account));
     TRY_ASSIGN(const ExportScope scope, makeExportScope(context, account.id));
-    const auto showProgress = [&console](qint64 count) {
-        console.showProgress(u"Exporting: %1"_s.arg(formatEntryCount(count)));
-        return true;
-    };
+    const Progress showProgress{[&console](const Progress::Value &value) {
+        console.showProgress(u"Exporting: %1"_s.arg(formatEntryCount(value.count)));
+    }};
     if (arguments.path == "-"_L1) {
         // A program that reads the output may write to the same terminal, so show no progress.
         TRY(streamEntries(context.paths, account.id, scope, console.isJson(),

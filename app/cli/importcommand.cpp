@@ -268,13 +268,11 @@ Result<ExitCode> runImport(const CommandContext &context)
     Console &console = context.console;
     TRY_ASSIGN(const Account account, currentAccount(context.paths));
     TRY_ASSIGN(const ImportRequest request, makeImportRequest(context.arguments));
-    const ImportReport report = importFile(
-        context.paths, account.id, request, [&console](const ImportReport &partial, double fraction) {
-            const bool hasRows = partial.importedCount() + partial.duplicates > 0;
-            console.showProgress(
-                (hasRows ? u"Importing: %1%"_s : u"Reading: %1%"_s).arg(qRound(fraction * 100)));
-            return true;
-        });
+    const ImportReport report =
+        importFile(context.paths, account.id, request, {[&console](const Progress::Value &value) {
+                       console.showProgress((value.count > 0 ? u"Importing: %1%"_s : u"Reading: %1%"_s)
+                                                .arg(qRound(value.fraction * 100)));
+                   }});
     if (report.importedCount() + report.removed > 0 && request.writeEntries)
         context.notifyDataChanged();
     if (report.question && !report.error)

@@ -25,7 +25,7 @@ void runMaintenance(const CommandContext &context, ExitCode code)
         code == ExitCode::Success || code == ExitCode::ChangesPending || code == ExitCode::NeedsAttention;
     if (!changesEntries || !hasCommandCompleted)
         return;
-    if (const auto purged = purgeExpiredData(context.paths.database(), [] { return true; }); !purged)
+    if (const auto purged = purgeExpiredData(context.paths.database(), {}); !purged)
         context.console.printWarning(
             QStringLiteral("Cannot purge expired data: %1").arg(purged.error().detail));
     updateDailySnapshot(context);

@@ -65,7 +65,7 @@ void Diagnostics::loadMetrics(const Context &context)
 {
     using Metrics = std::pair<QueueMetrics, QList<InvalidRecord>>;
     m_metricsQueue.run(
-        [database = m_database, account = context.account](JobPromise &) -> Result<Metrics> {
+        [database = m_database, account = context.account](const Progress &) -> Result<Metrics> {
             TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
             TRY_ASSIGN(const auto queue, queueMetrics(*connection, account, SystemClock().now()));
             TRY_ASSIGN(const auto invalidRecords, loadInvalidRecords(path, account));
@@ -84,7 +84,7 @@ void Diagnostics::loadMetrics(const Context &context)
 void Diagnostics::verify()
 {
     m_verifyQueue.run(
-        [database = m_database](JobPromise &) -> Result<IntegrityReport> {
+        [database = m_database](const Progress &) -> Result<IntegrityReport> {
             TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
             return checkIntegrity(*connection, daybookSchema());
         },
@@ -99,10 +99,10 @@ void Diagnostics::verify()
         });
 }
 
-void Diagnostics::saveReport(const Context &context, const QString &path)
+void Diagnostics::saveReport(const Context &context, const QString &database.path)
 {
     m_reportQueue.run(
-        [database = m_database, context, path](JobPromise &) -> Result<void> {
+        [database = m_database, context, path](const Progress &) -> Result<void> {
             TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
             TRY_ASSIGN(const auto invalidRecords, loadInvalidRecords(database, context.account));
             TRY_ASSIGN(const auto text, supportReport(*connection, context.account, invalidRecords,

@@ -176,7 +176,7 @@ void InspectorController::refresh()
     timer.start();
     m_refreshQueue.run([database = m_paths.database(), account = m_session->account().id,
                         request = m_inspector->queue().request()](
-                           JobPromise &) { return readQueuePage(database, account, request); },
+                           const Progress &) { return readQueuePage(database, account, request); },
                        [this, timer](const Result<QueuePage> &page, bool) {
                            m_cooldown.start(std::max(Milliseconds(timer.elapsed()) * refreshCooldownFactor,
                                                      minRefreshCooldown));
@@ -190,7 +190,7 @@ void InspectorController::refresh()
 void InspectorController::exportTraffic(const QString &path, HarContent content)
 {
     m_exportQueue.run(
-        [path, content, exchanges = m_injector.log().exchanges()](JobPromise &) {
+        [path, content, exchanges = m_injector.log().exchanges()](const Progress &) {
             return writeExportFile(path, toHar(exchanges, content), ExistingFile::Replace);
         },
         [this, path](const Result<void> &written, bool) {

@@ -40,19 +40,16 @@ struct PreparedExport
     ExportFormatter formatter;
 };
 
-Error exportCanceledError() { return {ErrorKind::Stale, QStringLiteral("the export was canceled")}; }
-
 Result<PreparedExport> prepareExport(const ProfilePaths &paths, AccountId account, const ExportScope &scope,
-                                     bool isJson, const std::function<bool()> &isCanceled)
+                                     bool isJson, const Progress &progress)
 {
     TRY_ASSIGN(const TrackerList trackers, loadTrackers(paths, account));
-    TRY_ASSIGN(auto cursor, EntryCursor::open(paths.database(account), scope, isCanceled));
+    TRY_ASSIGN(auto cursor, EntryCursor::open(paths.database(account), scope, progress));
     ExportFormatter formatter(
         isJson, scope.isEverything() ? ExportFormatter::Everything : ExportFormatter::Part, trackers);
     while (!isJson) {
         TRY_ASSIGN(const auto entries, cursor->next());
-        if (isCanceled())
-            return exportCanceledError();
+        TRY(progress.check());
         if (entries.isEmpty())
             break;
         formatter.addColumnsFor(entries);
@@ -129,11 +126,9 @@ Result<void> writeEntries(const ProfilePaths &paths, AccountId account, const QL
 }
 
 Result<qint64> exportEntries(const ProfilePaths &paths, AccountId account, const ExportScope &scope,
-                             const QString &path, ExistingFile existing,
-                             const std::function<bool(qint64)> &shouldContinue)
+                             const QString &path, ExistingFile existing, const Progress &progress)
 {
-    TRY_ASSIGN(auto source,
-               prepareExport(paths, account, scope, isJsonPath(path), [&] { return !shouldContinue(0); }));
+    TRY_ASSIGN(auto source, prepareExport(paths, account, scope, isJsonPath(path), progress));
     QByteArray header = source.formatter.header();
     bool isComplete = false;
     qint64 count = 0;
@@ -142,8 +137,7 @@ Result<qint64> exportEntries(const ProfilePaths &paths, AccountId account, const
             return QByteArray();
         TRY_ASSIGN(const auto entries, source.cursor->next());
         count += entries.size();
-        if (!shouldContinue(count))
-            return exportCanceledError();
+        TRY(progress.report({count}));
         isComplete = entries.isEmpty();
         return std::exchange(header, {}) +
                (isComplete ? source.formatter.footer() : source.formatter.format(entries));
@@ -154,7 +148,7 @@ Result<qint64> exportEntries(const ProfilePaths &paths, AccountId account, const
 Result<void> streamEntries(const ProfilePaths &paths, AccountId account, const ExportScope &scope,
                            bool isJson, const std::function<void(const QByteArray &)> &write)
 {
-    TRY_ASSIGN(auto source, prepareExport(paths, account, scope, isJson, [] { return false; }));
+    TRY_ASSIGN(auto source, prepareExport(paths, account, scope, isJson, {}));
     write(source.formatter.header());
     for (;;) {
         TRY_ASSIGN(const auto entries, source.cursor->next());

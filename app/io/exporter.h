@@ -1,6 +1,7 @@
 #pragma once
 
 #include "models/io/exportscope.h"
+#include "sync/core/progress.h"
 
 #include <QList>
 
@@ -30,12 +31,10 @@ Result<void> writeEntries(const ProfilePaths &paths, AccountId account, const QL
 /// Writes a snapshot of the entries in \p scope to \p path, in a form that importFile() reads without loss.
 /// Formats and durability are the same as for writeEntries().
 ///
-/// Calls \p shouldContinue after each batch with the number of entries so far. If it returns false, the
-/// export fails with Stale and writes no file.
+/// Reports the number of entries to \p progress after each batch. A canceled export writes no file.
 /// \returns the number of exported entries.
 Result<qint64> exportEntries(const ProfilePaths &paths, AccountId account, const ExportScope &scope,
-                             const QString &path, ExistingFile existing,
-                             const std::function<bool(qint64)> &shouldContinue);
+                             const QString &path, ExistingFile existing, const Progress &progress);
 
 /// Produces the same content as exportEntries(), but passes it to \p write in chunks.
 /// The format is JSON if \p isJson is true, and otherwise CSV.

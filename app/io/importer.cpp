@@ -105,13 +105,13 @@ class ImportRun
 {
 public:
     ImportRun(const ImportRequest &request, ImportWriter &writer, EntryStore &store, ImportContext context,
-              const SavedImportOptions &savedOptions, const ImportProgress &shouldContinue)
+              const SavedImportOptions &savedOptions, const Progress &progress)
         : m_request(request),
           m_writer(writer),
           m_store(store),
           m_context(std::move(context)),
           m_savedOptions(savedOptions),
-          m_shouldContinue(shouldContinue),
+          m_progress(progress),
           m_source(request.path.isEmpty() ? static_cast<QIODevice &>(m_buffer) : m_file)
     {
         m_buffer.setData(request.pastedText);
@@ -156,7 +156,8 @@ private:
         };
         const double share = m_request.writeEntries ? analysisShare : 1 - analysisShare;
         CsvImport csv(m_request.options, m_context, m_report);
-        if (!csv.parse(bytes, [&](double fraction) { return shouldContinue(fraction * share); }))
+        if (!csv.parse(bytes, {[&](const Progress::Value &value) { shouldContinue(value.fraction * share); },
+                               [this] { return m_report.isCanceled || m_report.error.has_value(); }}))
             return;
         for (const QString &name : csv.absentFields())
             m_writer.ignoreField(name);
@@ -192,7 +193,9 @@ private:
     bool shouldContinue(double fraction)
     {
         m_report.isCanceled =
-            m_report.isCanceled || (!m_report.error && !m_shouldContinue(m_report, fraction) && fraction < 1);
+            m_report.isCanceled ||
+            (!m_report.error && !m_progress.report({m_request.writeEntries ? m_report.added : 0, fraction}) &&
+             fraction < 1);
         return !m_report.error && !m_report.isCanceled;
     }
 
@@ -319,7 +322,7 @@ private:
     EntryStore &m_store;
     ImportContext m_context; ///< as of the start of the import
     const SavedImportOptions &m_savedOptions;
-    const ImportProgress &m_shouldContinue;
+    const Progress &m_progress;
     QBuffer m_buffer;
     QFile m_file;
     QIODevice &m_source; ///< refers to m_buffer or m_file
@@ -329,7 +332,7 @@ private:
 
 /// Fails only if the import cannot start.
 Result<ImportReport> openAndImport(const ProfilePaths &paths, AccountId account, const ImportRequest &request,
-                                   const ImportProgress &shouldContinue)
+                                   const Progress &progress)
 {
     TRY_ASSIGN(const auto writer, ImportWriter::open(paths.database(account), request.skipDuplicates));
     TRY_ASSIGN(const auto store, EntryStore::open(paths.database(account)));
@@ -338,7 +341,7 @@ Result<ImportReport> openAndImport(const ProfilePaths &paths, AccountId account,
     if (request.restoresDeleted)
         writer->restoreDeletedEntries();
     ImportReport report = ImportRun(request, *writer, *store, {trackers, settings.dayStartHour},
-                                    SavedImportOptions(paths, account), shouldContinue)
+                                    SavedImportOptions(paths, account), progress)
                               .run();
     if (const auto synced = report.importedCount() + report.removed > 0 && request.writeEntries
                                 ? writer->flush()
@@ -351,9 +354,9 @@ Result<ImportReport> openAndImport(const ProfilePaths &paths, AccountId account,
 } // namespace
 
 ImportReport importFile(const ProfilePaths &paths, AccountId account, const ImportRequest &request,
-                        const ImportProgress &shouldContinue)
+                        const Progress &progress)
 {
-    const auto result = openAndImport(paths, account, request, shouldContinue);
+    const auto result = openAndImport(paths, account, request, progress);
     if (result)
         return *result;
     ImportReport report;

@@ -1,16 +1,13 @@
 #pragma once
 
 #include "models/io/importtypes.h"
+#include "sync/core/progress.h"
 
 #include <functional>
 
 namespace daybook {
 
 class ProfilePaths;
-
-/// Called regularly with the report so far and the completed fraction of the import, from 0 to 1.
-/// Returns false to cancel the import.
-using ImportProgress = std::function<bool(const ImportReport &, double)>;
 
 /// Imports a CSV or JSON file into \p account, or previews the import.
 ///
@@ -20,6 +17,6 @@ using ImportProgress = std::function<bool(const ImportReport &, double)>;
 /// The tracker definitions in a JSON export are restored, unless the account has a definition with that key.
 /// A complete CSV import saves its options for the next file with the same header.
 ImportReport importFile(const ProfilePaths &paths, AccountId account, const ImportRequest &request,
-                        const ImportProgress &shouldContinue);
+                        const Progress &progress);
 
 } // namespace daybook

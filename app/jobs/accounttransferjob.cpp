@@ -28,7 +28,7 @@ void AccountTransferJob::exportUnsynced(AccountId account, const QString &export
     cancelMove();
     m_retentionPurge.cancel();
     m_export = m_queue.run(
-        [paths = m_paths, account, exportPath](JobPromise &) {
+        [paths = m_paths, account, exportPath](const Progress &) {
             return daybook::exportUnsynced(paths, account, exportPath, ExistingFile::Replace);
         },
         [this, account, exportPath](const Result<QList<Record>> &unsynced, bool isCanceled) {
@@ -54,12 +54,14 @@ void AccountTransferJob::finishExport()
 void AccountTransferJob::discardUnsynced(AccountId account, const QList<Record> &unsynced, bool isExported)
 {
     m_retentionPurge.cancel();
-    m_queue.run([paths = m_paths, account, unsynced, isExported](
-                    JobPromise &) { return daybook::discardUnsynced(paths, account, unsynced, isExported); },
-                [this](const Result<void> &result, bool) {
-                    if (!result)
-                        Q_EMIT discardFailed(result.error());
-                });
+    m_queue.run(
+        [paths = m_paths, account, unsynced, isExported](const Progress &) {
+            return daybook::discardUnsynced(paths, account, unsynced, isExported);
+        },
+        [this](const Result<void> &result, bool) {
+            if (!result)
+                Q_EMIT discardFailed(result.error());
+        });
 }
 
 void AccountTransferJob::moveLocalEntries(AccountId account, std::optional<AccountId> onlySource)
@@ -71,21 +73,15 @@ void AccountTransferJob::moveLocalEntries(AccountId account, std::optional<Accou
     m_moveTarget = account;
     m_moveSource = onlySource;
     m_move = m_queue.run(
-        [paths = m_paths, account, onlySource](JobPromise &promise) {
-            return daybook::moveLocalEntries(
-                paths, account,
-                [&promise] {
-                    promise.addResult(JobProgress{});
-                    return !promise.isCanceled();
-                },
-                onlySource);
+        [paths = m_paths, account, onlySource](const Progress &progress) {
+            return daybook::moveLocalEntries(paths, account, progress, onlySource);
         },
         [this](const Result<qint64> &count, bool isCanceled) {
             if (!count && !isCanceled)
                 Q_EMIT failed(count.error());
             Q_EMIT entriesMoved();
         },
-        [this, throttle = ReloadThrottle()](const JobProgress &) mutable {
+        [this, throttle = ReloadThrottle()](const Progress::Value &) mutable {
             if (throttle.tryAcquire())
                 Q_EMIT entriesMoved();
         });
@@ -94,14 +90,13 @@ void AccountTransferJob::moveLocalEntries(AccountId account, std::optional<Accou
 void AccountTransferJob::purgeExpiredData()
 {
     m_retentionPurge.cancel();
-    m_retentionPurge = m_queue.run(
-        [database = m_paths.database()](JobPromise &promise) {
-            return daybook::purgeExpiredData(database, [&promise] { return !promise.isCanceled(); });
-        },
-        [](const Result<void> &result, bool isCanceled) {
-            if (!result && !isCanceled)
-                qCWarning(lcStore) << "cannot purge expired data:" << result.error().detail;
-        });
+    m_retentionPurge =
+        m_queue.run([database = m_paths.database()](
+                        const Progress &progress) { return daybook::purgeExpiredData(database, progress); },
+                    [](const Result<void> &result, bool isCanceled) {
+                        if (!result && !isCanceled)
+                            qCWarning(lcStore) << "cannot purge expired data:" << result.error().detail;
+                    });
 }
 
 } // namespace daybook

@@ -16,16 +16,17 @@ namespace {
 /// The minimum pause between batches. Other writers poll for the write lock at least every millisecond.
 constexpr qint64 minBatchPauseMs = 3;
 
-Result<void> runBulkEdit(EntryStore &store, const BulkEditJob::Edit &edit, JobPromise &promise)
+Result<void> runBulkEdit(EntryStore &store, const BulkEditJob::Edit &edit, const Progress &progress)
 {
-    store.setBatchCallback([&promise, batchTimer = QElapsedTimer()]() mutable {
-        // Pause for as long as the last batch took, so that the write lock is free half of the time.
-        if (batchTimer.isValid())
-            QThread::msleep(static_cast<unsigned long>(std::max(minBatchPauseMs, batchTimer.elapsed())));
-        batchTimer.start();
-        promise.addResult(JobProgress{});
-        return !promise.isCanceled();
-    });
+    store.setProgress(
+        {[&progress, batchTimer = QElapsedTimer()](const Progress::Value &value) mutable {
+             // Pause for as long as the last batch took, so that the write lock is free half of the time.
+             if (batchTimer.isValid())
+                 QThread::msleep(static_cast<unsigned long>(std::max(minBatchPauseMs, batchTimer.elapsed())));
+             batchTimer.start();
+             progress.onReport(value);
+         },
+         progress.shouldCancel});
     return edit(store);
 }
 
@@ -43,10 +44,10 @@ void BulkEditJob::start(EntryStore &store, const Edit &edit)
     const auto history = std::make_shared<UndoHistory>(store.takeUndoHistory());
     m_queue.run(
         [database = m_database, account = store.account().id, edit,
-         history](JobPromise &promise) -> Result<void> {
+         history](const Progress &progress) -> Result<void> {
             TRY_ASSIGN(const auto workerStore, EntryStore::open(database.withAccount(account)));
             workerStore->restoreUndoHistory(*history);
-            const Result<void> result = runBulkEdit(*workerStore, edit, promise);
+            const Result<void> result = runBulkEdit(*workerStore, edit, progress);
             *history = workerStore->takeUndoHistory();
             return result;
         },
@@ -54,7 +55,7 @@ void BulkEditJob::start(EntryStore &store, const Edit &edit)
             m_history.append(*history);
             Q_EMIT finished(result, isBusy() ? UndoHistory() : std::exchange(m_history, {}));
         },
-        [this, throttle = ReloadThrottle()](const JobProgress &) mutable {
+        [this, throttle = ReloadThrottle()](const Progress::Value &) mutable {
             if (throttle.tryAcquire())
                 Q_EMIT recordsChanged();
         });

@@ -17,12 +17,8 @@ void ImportExportJob::startImport(AccountId account, const ImportRequest &reques
 {
     cancel();
     m_queue.run(
-        [paths = m_paths, account, request](JobPromise &promise) -> Result<ImportReport> {
-            ImportReport report =
-                importFile(paths, account, request, [&](const ImportReport &partial, double fraction) {
-                    promise.addResult(JobProgress{request.writeEntries ? partial.added : 0, fraction});
-                    return !promise.isCanceled();
-                });
+        [paths = m_paths, account, request](const Progress &progress) -> Result<ImportReport> {
+            ImportReport report = importFile(paths, account, request, progress);
             if (report.importedCount() + report.series.size() > UndoHistory::maxChanges)
                 report.notices +=
                     tr("An import of more than %L1 entries cannot be undone.").arg(UndoHistory::maxChanges);
@@ -37,7 +33,7 @@ void ImportExportJob::startImport(AccountId account, const ImportRequest &reques
             notStarted.isWriteRequested = notStarted.isCanceled = true;
             Q_EMIT imported(report ? *report : notStarted);
         },
-        [this, throttle = ReloadThrottle()](const JobProgress &progress) mutable {
+        [this, throttle = ReloadThrottle()](const Progress::Value &progress) mutable {
             Q_EMIT importProgressed(progress.count, progress.fraction);
             if (progress.count > 0 && throttle.tryAcquire())
                 Q_EMIT recordsChanged();
@@ -48,12 +44,8 @@ void ImportExportJob::startExport(AccountId account, const QString &path, const 
 {
     cancel();
     m_queue.run(
-        [paths = m_paths, account, path, scope](JobPromise &promise) {
-            return exportEntries(paths, account, scope, path, ExistingFile::Replace,
-                                 [&promise](qint64 count) {
-                                     promise.addResult(JobProgress{.count = count});
-                                     return !promise.isCanceled();
-                                 });
+        [paths = m_paths, account, path, scope](const Progress &progress) {
+            return exportEntries(paths, account, scope, path, ExistingFile::Replace, progress);
         },
         [this, path](const Result<qint64> &count, bool) {
             if (count)
@@ -61,7 +53,7 @@ void ImportExportJob::startExport(AccountId account, const QString &path, const 
             else
                 Q_EMIT exportFailed(count.error());
         },
-        [this](const JobProgress &progress) { Q_EMIT exportProgressed(progress.count); });
+        [this](const Progress::Value &progress) { Q_EMIT exportProgressed(progress.count); });
 }
 
 } // namespace daybook

@@ -31,10 +31,23 @@ void JobQueue::waitAndFinishAll()
         finishFirst();
 }
 
+Progress JobQueue::progressOf(QPromise<Progress::Value> &promise)
+{
+    return {[&promise, last = Progress::Value()](const Progress::Value &value) mutable {
+                // The promise stores every result, so skip invisible changes of the fraction.
+                const double change = std::abs(value.fraction - last.fraction);
+                if (value.count == last.count && change > 0 && change < 0.005)
+                    return;
+                last = value;
+                promise.addResult(value);
+            },
+            [&promise] { return promise.isCanceled(); }};
+}
+
 void JobQueue::watch(const JobFuture &future, std::function<void(bool)> onFinished,
                      const ProgressHandler &onProgress)
 {
-    auto *watcher = new QFutureWatcher<JobProgress>(this);
+    auto *watcher = new QFutureWatcher<Progress::Value>(this);
     connect(watcher, &QFutureWatcherBase::finished, this, &JobQueue::finishFirst);
     if (onProgress) {
         connect(watcher, &QFutureWatcherBase::resultReadyAt, this,

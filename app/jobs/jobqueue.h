@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/core/result.h"
+#include "sync/core/progress.h"
 
 #include <QFutureWatcher>
 #include <QObject>
@@ -15,38 +15,30 @@
 
 namespace daybook {
 
-/// An intermediate result that a job reports with QPromise::addResult().
-struct JobProgress
-{
-    qint64 count = 0;    ///< Entries processed so far, if the job counts them.
-    double fraction = 0; ///< From 0 to 1, if the job knows its size.
-};
-
-using JobPromise = QPromise<JobProgress>;
-using JobFuture = QFuture<JobProgress>;
+using JobFuture = QFuture<Progress::Value>;
 
 /// Runs background jobs with QtConcurrent, one at a time and in the order of submission.
 ///
 /// Each queue has its own thread pool, so a long job never delays the jobs of another queue. A job opens,
 /// uses and closes its own database connection, and captures everything that it needs by value.
 ///
-/// Cancellation is cooperative: the owner calls QFuture::cancel(), and the job polls QPromise::isCanceled().
+/// Cancellation is cooperative: the owner calls QFuture::cancel(), and the job checks its Progress.
 /// All functions must be called on the thread of the queue, and all handlers run on that thread.
 class JobQueue final : public QObject
 {
     Q_OBJECT
 
 public:
-    using ProgressHandler = std::function<void(const JobProgress &)>;
+    using ProgressHandler = std::function<void(const Progress::Value &)>;
 
     explicit JobQueue(QObject *parent = nullptr);
     /// Calls abandonAll() and waits for the running job.
     ~JobQueue() override;
 
-    /// Queues \p work, a function that takes a JobPromise reference and returns a Result.
+    /// Queues \p work, a function that takes a Progress and returns a Result.
     ///
     /// \p onFinished receives that Result and a flag that is true if the job was canceled. If the job was
-    /// canceled before it started, the Result is a Stale error. \p onProgress is not called after
+    /// canceled before it started, the Result is a Canceled error. \p onProgress is not called after
     /// cancellation.
     /// \returns a future for canceling the job. Do not wait on it: that could run the job out of order on the
     /// calling thread. Use waitForDone() instead.
@@ -55,10 +47,12 @@ public:
     {
         // QPromise drops results after cancellation, but a canceled job may have committed some changes and
         // must report them. The final result therefore bypasses the promise.
-        const auto result = std::make_shared<std::invoke_result_t<Work, JobPromise &>>(
-            Error{ErrorKind::Stale, QStringLiteral("the job was canceled")});
-        const JobFuture future = QtConcurrent::run(
-            &m_pool, [work = std::move(work), result](JobPromise &promise) { *result = work(promise); });
+        const auto result =
+            std::make_shared<std::invoke_result_t<Work, const Progress &>>(Progress::canceledError());
+        const JobFuture future =
+            QtConcurrent::run(&m_pool, [work = std::move(work), result](QPromise<Progress::Value> &promise) {
+                *result = work(progressOf(promise));
+            });
         watch(
             future,
             [onFinished = std::move(onFinished), result](bool isCanceled) {
@@ -84,10 +78,11 @@ public:
 private:
     struct Job
     {
-        QFutureWatcher<JobProgress> *watcher = nullptr;
+        QFutureWatcher<Progress::Value> *watcher = nullptr;
         std::function<void(bool)> onFinished;
     };
 
+    static Progress progressOf(QPromise<Progress::Value> &promise);
     void watch(const JobFuture &future, std::function<void(bool)> onFinished,
                const ProgressHandler &onProgress);
     void finishFirst();

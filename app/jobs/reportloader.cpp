@@ -34,7 +34,7 @@ Period reportPeriodOf(const DateRange &range, const Calendar &calendar)
 /// Returns up to \p limit entries of \p statistics, oldest first.
 Result<QList<EntryFields>> readReportEntries(Connection &connection, AccountId account,
                                              const TrackerStatistics &statistics, int limit,
-                                             const ReportDocument::CancelCheck &isCanceled)
+                                             const Progress &progress)
 {
     constexpr qsizetype batchSize = 500;
     const EntryQuery query(connection, account);
@@ -43,9 +43,9 @@ Result<QList<EntryFields>> readReportEntries(Connection &connection, AccountId a
                              .to = statistics.period.range.to,
                              .dayStartHour = statistics.calendar.dayStartHour()};
     TRY_ASSIGN(const auto snapshot, ReadTransaction::begin(connection));
-    TRY_ASSIGN(const auto ids, query.entryIds(filter, {.direction = Qt::AscendingOrder}, limit, isCanceled));
+    TRY_ASSIGN(const auto ids, query.entryIds(filter, {.direction = Qt::AscendingOrder}, limit, progress));
     QList<EntryFields> entries;
-    for (qsizetype first = 0; first < ids.size() && !isCanceled(); first += batchSize) {
+    for (qsizetype first = 0; first < ids.size() && !progress.isCanceled(); first += batchSize) {
         TRY_ASSIGN(const auto batch, query.entriesById(ids.mid(first, batchSize)));
         for (const Entry &entry : batch)
             entries += entry.fields;
@@ -58,17 +58,17 @@ Result<QList<EntryFields>> readReportEntries(Connection &connection, AccountId a
 Result<std::shared_ptr<const ReportDocument>> loadReport(const DatabaseHandle &database,
                                                          const ReportRequest &request,
                                                          const Calendar &calendar, Instant now,
-                                                         const ReportDocument::CancelCheck &isCanceled)
+                                                         const Progress &progress)
 {
     TRY_ASSIGN(const auto connection, openDatabase(database.path, daybookSchema()));
-    const ReadingQuery query(*connection, database.account, isCanceled);
+    const ReadingQuery query(*connection, database.account, progress);
     QList<ReportSection> sections;
     int remaining = maxReportEntries;
     for (const QString &key : request.trackerKeys) {
         TRY_ASSIGN(const auto statistics,
                    query.statistics({key, reportPeriodOf(request.range, calendar)}, now));
         TRY_ASSIGN(const auto entries,
-                   readReportEntries(*connection, database.account, statistics, remaining + 1, isCanceled));
+                   readReportEntries(*connection, database.account, statistics, remaining + 1, progress));
         remaining -= static_cast<int>(entries.size());
         if (remaining < 0)
             return Error{ErrorKind::InvalidArgument,
@@ -78,9 +78,8 @@ Result<std::shared_ptr<const ReportDocument>> loadReport(const DatabaseHandle &d
                          u"FILE_ERROR"_s};
         sections.append({statistics, entries});
     }
-    auto document = std::make_shared<const ReportDocument>(request, sections, isCanceled);
-    if (isCanceled())
-        return Error{ErrorKind::Stale, u"the report was canceled"_s};
+    auto document = std::make_shared<const ReportDocument>(request, sections, progress);
+    TRY(progress.check());
     return document;
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sync/core/ids.h"
+#include "sync/core/progress.h"
 #include "sync/store/databasehandle.h"
 #include "ui/report/reportdocument.h"
 
@@ -14,10 +15,10 @@ namespace daybook {
 /// year is titled and compared as such.
 ///
 /// Fails with InvalidArgument and a translated detail if the report would be too long, and with Stale once
-/// \p isCanceled returns true. \p request must select at least one tracker.
+/// \p progress returns true. \p request must select at least one tracker.
 Result<std::shared_ptr<const ReportDocument>> loadReport(const DatabaseHandle &database,
                                                          const ReportRequest &request,
                                                          const Calendar &calendar, Instant now,
-                                                         const ReportDocument::CancelCheck &isCanceled);
+                                                         const Progress &progress);
 
 } // namespace daybook

@@ -92,9 +92,9 @@ void StatisticsLoader::load(Channel &channel, bool isWanted, Read read,
     timer.start();
     channel.queue.run(
         [database = m_database, account = *m_account, now = m_clock.now(),
-         read = std::move(read)](JobPromise &promise) -> Result<Value> {
+         read = std::move(read)](const Progress &progress) -> Result<Value> {
             TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
-            return read(ReadingQuery(*connection, account, [&promise] { return promise.isCanceled(); }), now);
+            return read(ReadingQuery(*connection, account, progress), now);
         },
         [this, &channel, loaded, timer](const Result<Value> &result, bool) {
             channel.cooldown.start(std::clamp(Milliseconds(timer.elapsed()) * statisticsCooldownFactor,

@@ -235,15 +235,14 @@ Result<qint64> remainingRecordCount(const ProfilePaths &paths, const Schema &sch
     return onlySource ? accounts.recordCount(schema, *onlySource) : accounts.transferableRecordCount(schema);
 }
 
-Result<qint64> moveLocalEntries(const ProfilePaths &paths, AccountId id,
-                                const std::function<bool()> &shouldContinue,
+Result<qint64> moveLocalEntries(const ProfilePaths &paths, AccountId id, const Progress &progress,
                                 std::optional<AccountId> onlySource)
 {
     TRY_ASSIGN(const auto transfer, AccountTransfer::open(paths.database(id)));
     for (qint64 adopted = 0;;) {
         TRY_ASSIGN(const auto batchSize, transfer->transferBatch(onlySource));
         adopted += batchSize;
-        if (batchSize == 0 || !shouldContinue()) {
+        if (batchSize == 0 || !progress.report({adopted})) {
             TRY(moveImportOptions(paths, id));
             // If the database is lost, only a snapshot can tell who owns the records of earlier snapshots.
             if (adopted > 0) {

@@ -2,6 +2,7 @@
 
 #include "models/entry/entry.h"
 #include "sync/core/account.h"
+#include "sync/core/progress.h"
 #include "sync/core/result.h"
 
 #include <QList>
@@ -83,11 +84,10 @@ Result<QList<Record>> exportUnsynced(const ProfilePaths &paths, AccountId id, co
 Result<void> discardUnsynced(const ProfilePaths &paths, AccountId id, const QList<Record> &unsynced,
                              bool isExported);
 /// Moves the entries of the local-only account, and of any deleted account that account \p id replaces, into
-/// account \p id. Works in batches until \p shouldContinue returns false. If \p onlySource is set, moves only
+/// account \p id. Works in batches until \p progress cancels it. If \p onlySource is set, moves only
 /// the entries of that account.
 /// \returns the number of moved records, including trackers and settings.
-Result<qint64> moveLocalEntries(const ProfilePaths &paths, AccountId id,
-                                const std::function<bool()> &shouldContinue,
+Result<qint64> moveLocalEntries(const ProfilePaths &paths, AccountId id, const Progress &progress,
                                 std::optional<AccountId> onlySource = {});
 /// Returns the number of records in the collections of \p schema that moveLocalEntries() has not moved into
 /// the current account yet.

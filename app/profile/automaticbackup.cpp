@@ -130,7 +130,7 @@ Result<void> AutomaticBackup::writeIfDue(QSettings &settings, Instant now) const
         return {};
     TRY(folder.removePartialFiles());
     TRY(folder.add(*connection, now, Snapshot::Reason::Daily, [this](const QString &path) -> Result<void> {
-        TRY(writeBackup(m_paths.database(m_account.id), path, [](double) { return true; }));
+        TRY(writeBackup(m_paths.database(m_account.id), path, {}));
         return {};
     }));
     settings.setValue(backupStampKey, stamp);

@@ -232,7 +232,8 @@ Result<QStringList> ScenarioRun::serverValues()
 {
     QMap<RecordId, QString> values;
     ChangeFeedReader feed(session().account(), daybookSchema(), session().credentials(),
-                          std::make_unique<NetworkTransport>(), [this](qint64) { return !m_isStopped; });
+                          std::make_unique<NetworkTransport>(),
+                          {.shouldCancel = [this] { return m_isStopped; }});
     TRY(feed.read({}, [&values](const RemoteChange &change) {
         if (change.deleted)
             values.remove(change.record.id);
@@ -303,7 +304,7 @@ Result<void> ScenarioRun::sleep(Milliseconds duration)
         QTimer::singleShot(std::min(duration, Milliseconds(100)), Qt::PreciseTimer, &loop, &QEventLoop::quit);
         loop.exec();
     }
-    return m_isStopped ? Error{ErrorKind::Stale, tr("The scenario was stopped.")} : Result<void>();
+    return m_isStopped ? Error{ErrorKind::Canceled, tr("The scenario was stopped.")} : Result<void>();
 }
 
 /// Starts the program \p name. The command `sign-in` receives the password.

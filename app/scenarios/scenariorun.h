@@ -10,8 +10,8 @@ namespace daybook {
 /// The throwaway server, profile and window of one scenario, and the actions that a scenario can take.
 ///
 /// Functions that return a Result wait in a local event loop, so a scenario is sequential code. They fail
-/// with a translated message after a timeout, and with ErrorKind::Stale after stop(). The destructor ends the
-/// server and deletes all files.
+/// with a translated message after a timeout, and with ErrorKind::Canceled after stop(). The destructor ends
+/// the server and deletes all files.
 class ScenarioRun final : public QObject
 {
     Q_OBJECT

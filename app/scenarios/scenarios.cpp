@@ -333,7 +333,7 @@ Result<bool> runScenario(const Scenario &scenario, const ScenarioOptions &option
     if (const auto concluded = run.conclude(verdict, options.screenshotPath); result)
         result = concluded;
     if (run.isStopped())
-        return Error{ErrorKind::Stale, Scenario::tr("The scenario was stopped.")};
+        return Error{ErrorKind::Canceled, Scenario::tr("The scenario was stopped.")};
     printScenarioLine(result ? scenarioPassedPrefix + scenario.info.name
                              : scenarioFailedPrefix + scenario.info.name + ": "_L1 + result.error().detail);
     if (options.isWatched && options.name == scenario.info.name)

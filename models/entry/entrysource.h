@@ -2,6 +2,7 @@
 
 #include "models/entry/entryfilter.h"
 #include "models/entry/entryorder.h"
+#include "sync/core/progress.h"
 
 #include <functional>
 #include <limits>
@@ -16,8 +17,8 @@ class EntrySource
 public:
     static constexpr int noLimit = std::numeric_limits<int>::max();
 
-    /// Computes the result of entryIds() in any thread. Fails with Stale once \p isCanceled returns true.
-    using IdScan = std::function<Result<QList<RecordId>>(const std::function<bool()> &isCanceled)>;
+    /// Computes the result of entryIds() in any thread. Fails with Canceled if \p progress cancels it.
+    using IdScan = std::function<Result<QList<RecordId>>(const Progress &progress)>;
 
     virtual ~EntrySource() = default;
 

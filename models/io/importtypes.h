@@ -124,7 +124,4 @@ struct ImportReport
     void skip(SkippedRow row);
 };
 
-/// Receives the completed fraction of a task, from 0 to 1. Returns false to cancel the task.
-using ProgressCallback = std::function<bool(double)>;
-
 } // namespace daybook

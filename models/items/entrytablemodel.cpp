@@ -332,7 +332,7 @@ void EntryTableModel::startScan()
     m_scanDuration.start();
     m_scan.setFuture(QtConcurrent::run(&m_scanThread, [scan = m_source.idScan(m_filter, m_order),
                                                        oldIds = m_ids](QPromise<Result<RowUpdate>> &promise) {
-        const auto ids = scan([&promise] { return promise.isCanceled(); });
+        const auto ids = scan({.shouldCancel = [&promise] { return promise.isCanceled(); }});
         promise.addResult(ids ? Result<RowUpdate>(RowUpdate::between(oldIds, *ids)) : ids.error());
     }));
 }

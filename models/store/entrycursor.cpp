@@ -13,15 +13,14 @@ constexpr qsizetype entriesPerPage = 500;
 } // namespace
 
 Result<std::unique_ptr<EntryCursor>> EntryCursor::open(const DatabaseHandle &database,
-                                                       const ExportScope &scope,
-                                                       const std::function<bool()> &isCanceled)
+                                                       const ExportScope &scope, const Progress &progress)
 {
     TRY_ASSIGN(auto connection, openDatabase(database.path, daybookSchema()));
     TRY_ASSIGN(auto snapshot, ReadTransaction::begin(*connection));
     std::optional<QList<RecordId>> ids;
     if (scope.filter) {
         TRY_ASSIGN(ids, EntryQuery(*connection, database.account)
-                            .entryIds(*scope.filter, scope.order, EntrySource::noLimit, isCanceled));
+                            .entryIds(*scope.filter, scope.order, EntrySource::noLimit, progress));
     } else if (!scope.isEverything()) {
         ids = scope.ids;
     }

@@ -2,6 +2,7 @@
 
 #include "models/io/exportscope.h"
 #include "sync/core/account.h"
+#include "sync/core/progress.h"
 #include "sync/sql/connection.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
@@ -18,10 +19,9 @@ namespace daybook {
 class EntryCursor
 {
 public:
-    /// Opens a cursor over the entries in \p scope. Fails with Stale once \p isCanceled returns true.
-    static Result<std::unique_ptr<EntryCursor>> open(const DatabaseHandle &database,
-                                                     const ExportScope &scope = {},
-                                                     const std::function<bool()> &isCanceled = {});
+    /// Opens a cursor over the entries in \p scope. Fails with Canceled if \p progress cancels it.
+    static Result<std::unique_ptr<EntryCursor>>
+    open(const DatabaseHandle &database, const ExportScope &scope = {}, const Progress &progress = {});
 
     /// Returns the next page, or an empty list at the end.
     Result<QList<Record>> next();

@@ -125,7 +125,7 @@ QList<RecordId> sortedIds(const QList<RecordId> &ids, const QList<Value> &values
 /// Reads the rows in the order of the time index. Searching and sorting by other fields happen here, because
 /// SQLite ignores case only for ASCII, and Qt SQL cannot interrupt a statement that is sorting.
 Result<QList<RecordId>> EntryQuery::entryIds(const EntryFilter &filter, const EntryOrder &order, int limit,
-                                             const std::function<bool()> &isCanceled) const
+                                             const Progress &progress) const
 {
     const bool isByMember = order.field.startsWith(EntryOrder::valuesPrefix);
     const FieldSpec *sortField = entryCollection().field(isByMember ? u"values"_s : order.field);
@@ -163,8 +163,7 @@ Result<QList<RecordId>> EntryQuery::entryIds(const EntryFilter &filter, const En
     QStringList texts;
     QList<qint64> numbers;
     while (!isByTime || ids.size() < limit) {
-        if (isCanceled && isCanceled())
-            return Error{ErrorKind::Stale, u"The query was canceled."_s};
+        TRY(progress.check());
         TRY_ASSIGN(const bool hasRow, row.next());
         if (!hasRow)
             break;

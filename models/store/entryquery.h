@@ -2,6 +2,7 @@
 
 #include "models/entry/entrysource.h"
 #include "sync/core/account.h"
+#include "sync/core/progress.h"
 
 namespace daybook {
 
@@ -14,9 +15,9 @@ public:
     EntryQuery(Connection &connection, AccountId account) : m_connection(connection), m_account(account) {}
 
     /// Implements EntrySource::entryIds(). Fails with InvalidArgument if \p order names an unknown field, and
-    /// with Stale once \p isCanceled returns true.
+    /// with Canceled if \p progress cancels it.
     Result<QList<RecordId>> entryIds(const EntryFilter &filter, const EntryOrder &order, int limit,
-                                     const std::function<bool()> &isCanceled = {}) const;
+                                     const Progress &progress = {}) const;
     /// Implements EntrySource::entriesById().
     Result<QList<Entry>> entriesById(const QList<RecordId> &ids) const;
 

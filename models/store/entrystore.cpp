@@ -66,10 +66,9 @@ Result<QList<RecordId>> EntryStore::entryIds(const EntryFilter &filter, const En
 
 EntrySource::IdScan EntryStore::idScan(const EntryFilter &filter, const EntryOrder &order) const
 {
-    return [database = handle(), filter,
-            order](const std::function<bool()> &isCanceled) -> Result<QList<RecordId>> {
+    return [database = handle(), filter, order](const Progress &progress) -> Result<QList<RecordId>> {
         TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
-        return EntryQuery(*connection, database.account).entryIds(filter, order, noLimit, isCanceled);
+        return EntryQuery(*connection, database.account).entryIds(filter, order, noLimit, progress);
     };
 }
 

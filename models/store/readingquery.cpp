@@ -36,10 +36,10 @@ QList<Tracker> trackersToSummarize(const TrackerList &list)
 
 } // namespace
 
-ReadingQuery::ReadingQuery(Connection &connection, AccountId account, std::function<bool()> isCanceled)
+ReadingQuery::ReadingQuery(Connection &connection, AccountId account, Progress progress)
     : m_connection(connection),
       m_account(account),
-      m_isCanceled(std::move(isCanceled))
+      m_progress(std::move(progress))
 {
 }
 
@@ -50,7 +50,7 @@ Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &requ
     TRY_ASSIGN(const auto settingRecords, records(settingCollection()));
     TRY_ASSIGN(const auto spellings, EntryQuery(m_connection, m_account).spellingsOf(request.trackerKey));
     const Tracker tracker = TrackerList(trackerRecords, {}).forCategory(request.trackerKey);
-    ReadingScanner source(m_connection, m_account, tracker, spellings, m_isCanceled);
+    ReadingScanner source(m_connection, m_account, tracker, spellings, m_progress);
     return computeStatistics(source, tracker, request.period, Calendar(AccountSettings::from(settingRecords)),
                              now, request.bucketUnit);
 }
@@ -73,7 +73,7 @@ Result<TrackerOverview> ReadingQuery::overview(Instant now) const
     const Calendar calendar(overview.settings);
     for (const Tracker &tracker : trackersToSummarize(overview.trackers)) {
         ReadingScanner source(m_connection, m_account, tracker, spellings.value(foldCategory(tracker.key)),
-                              m_isCanceled);
+                              m_progress);
         TRY_ASSIGN(overview.summaries[tracker.key], computeSummary(source, tracker, calendar, now));
     }
     return overview;

@@ -3,6 +3,7 @@
 #include "models/statistics/statistics.h"
 #include "models/tracker/trackerlist.h"
 #include "sync/core/account.h"
+#include "sync/core/progress.h"
 
 namespace daybook {
 
@@ -27,11 +28,11 @@ struct TrackerOverview
 /// Computes statistics from the entries of one account. Use it only in the thread of its connection.
 ///
 /// The functions take about a second per million readings, so call them in a worker thread. They fail with
-/// Stale once `isCanceled` returns true.
+/// Stale once `progress` returns true.
 class ReadingQuery
 {
 public:
-    ReadingQuery(Connection &connection, AccountId account, std::function<bool()> isCanceled = {});
+    ReadingQuery(Connection &connection, AccountId account, Progress progress = {});
 
     /// Uses the stored tracker and account settings. See computeStatistics() for further errors.
     Result<TrackerStatistics> statistics(const StatisticsRequest &request, Instant now) const;
@@ -42,7 +43,7 @@ private:
 
     Connection &m_connection;
     AccountId m_account;
-    std::function<bool()> m_isCanceled;
+    Progress m_progress;
 };
 
 } // namespace daybook

@@ -50,12 +50,12 @@ Result<Decimal> parseCanonicalNumber(std::string_view text)
 } // namespace
 
 ReadingScanner::ReadingScanner(Connection &connection, AccountId account, const Tracker &tracker,
-                               QStringList spellings, std::function<bool()> isCanceled)
+                               QStringList spellings, Progress progress)
     : m_connection(connection),
       m_account(account),
       m_kind(tracker.kind),
       m_spellings(std::move(spellings)),
-      m_isCanceled(std::move(isCanceled))
+      m_progress(std::move(progress))
 {
     for (const TrackerField &field : tracker.visibleFields()) {
         if (m_fieldCount > 0)
@@ -96,8 +96,8 @@ Result<void> ReadingScanner::scan(Instant from, Instant until, Qt::SortOrder ord
     constexpr int rowsPerCancelCheck = 1024;
     Reading reading = emptyReading();
     for (qint64 count = 0; !cursors.empty(); ++count) {
-        if (count % rowsPerCancelCheck == 0 && m_isCanceled && m_isCanceled())
-            return Error{ErrorKind::Stale, u"the query was canceled"_s};
+        if (count % rowsPerCancelCheck == 0)
+            TRY(m_progress.check());
         const auto cursor = std::min_element(cursors.begin(), cursors.end(), comesFirst);
         Statement &row = **cursor;
         TRY(readValues(row, reading));

@@ -2,6 +2,7 @@
 
 #include "models/statistics/reading.h"
 #include "sync/core/account.h"
+#include "sync/core/progress.h"
 
 namespace daybook {
 
@@ -13,10 +14,10 @@ class Statement;
 class ReadingScanner final : public ReadingSource
 {
 public:
-    /// \p spellings are the categories that belong to \p tracker. A scan fails with Stale once \p isCanceled
-    /// returns true.
+    /// \p spellings are the categories that belong to \p tracker. A scan fails with Canceled if \p progress
+    /// cancels it.
     ReadingScanner(Connection &connection, AccountId account, const Tracker &tracker, QStringList spellings,
-                   std::function<bool()> isCanceled);
+                   Progress progress);
 
     Result<void> scan(Instant from, Instant until, Qt::SortOrder order, const Visitor &visit) override;
     Result<QList<Reading>> readings(const QList<qint64> &keys) override;
@@ -40,7 +41,7 @@ private:
     TrackerKind m_kind;
     qsizetype m_fieldCount = 0;
     QStringList m_spellings;
-    std::function<bool()> m_isCanceled;
+    Progress m_progress;
     std::vector<Member> m_members;
 };
 

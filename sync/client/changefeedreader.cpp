@@ -22,10 +22,10 @@ Error signInRequiredError()
 } // namespace
 
 ChangeFeedReader::ChangeFeedReader(const Account &account, Schema schema, const CredentialScope &credentials,
-                                   std::unique_ptr<Transport> transport, ProgressHandler onProgress)
+                                   std::unique_ptr<Transport> transport, Progress progress)
     : m_account(account),
       m_schema(std::move(schema)),
-      m_onProgress(std::move(onProgress)),
+      m_progress(std::move(progress)),
       m_transport(std::move(transport)),
       m_credentials(credentials),
       m_tokenProvider(account, *m_transport, m_credentials, std::make_unique<EventLoopTimer>(), m_clock)
@@ -50,12 +50,10 @@ Result<QString> ChangeFeedReader::read(QString cursor, const ChangeHandler &onCh
 
 Result<void> ChangeFeedReader::reportProgress()
 {
-    if (!m_onProgress || !m_nextProgress.hasExpired())
+    if (!m_nextProgress.hasExpired())
         return {};
     m_nextProgress.setRemainingTime(feedProgressInterval / 2); // Timers can fire early.
-    if (!m_onProgress(m_receivedCount))
-        return Error{ErrorKind::Stale, QStringLiteral("the task was canceled")};
-    return {};
+    return m_progress.report({m_receivedCount});
 }
 
 Result<ChangePage> ChangeFeedReader::fetchPage(const QString &cursor)

@@ -3,6 +3,7 @@
 #include "sync/client/auth/credentialstore.h"
 #include "sync/client/auth/tokenprovider.h"
 #include "sync/client/network/transport.h"
+#include "sync/core/progress.h"
 #include "sync/protocol/changemessages.h"
 
 #include <QDeadlineTimer>
@@ -18,12 +19,9 @@ class ChangeFeedReader
 {
 public:
     using ChangeHandler = std::function<Result<void>(const RemoteChange &)>;
-    /// Receives the number of changes read so far. Returning false cancels the reader.
-    using ProgressHandler = std::function<bool(qint64)>;
-
-    /// \p onProgress may be empty.
+    /// Reports the number of received records to \p progress.
     ChangeFeedReader(const Account &account, Schema schema, const CredentialScope &credentials,
-                     std::unique_ptr<Transport> transport, ProgressHandler onProgress);
+                     std::unique_ptr<Transport> transport, Progress progress);
 
     /// Calls \p onChange for each change after \p cursor, or for all changes if \p cursor is empty.
     ///
@@ -43,7 +41,7 @@ private:
 
     Account m_account;
     Schema m_schema;
-    ProgressHandler m_onProgress;
+    Progress m_progress;
     QDeadlineTimer m_nextProgress{0};
     qint64 m_receivedCount = 0;
 

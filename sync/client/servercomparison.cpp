@@ -174,14 +174,13 @@ private:
 } // namespace
 
 Result<ServerComparison> compareWithServer(const DatabaseHandle &database, const CredentialScope &credentials,
-                                           const TrustedCertificates &certificates,
-                                           const ComparisonProgress &onProgress,
+                                           const TrustedCertificates &certificates, const Progress &progress,
                                            const TransportDecorator &decorator)
 {
     TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
     TRY_ASSIGN(const Account owner, AccountRepository(*connection).byId(database.account));
     ChangeFeedReader feed(owner, database.schema, credentials,
-                          createNetworkTransport(certificates, decorator), onProgress);
+                          createNetworkTransport(certificates, decorator), progress);
     return FeedComparer(*connection, database.schema, database.account, feed).run();
 }
 

@@ -17,6 +17,7 @@ enum class ErrorKind {
     InvalidArgument,  ///< any other invalid input
     NotFound,         ///< the record, operation or account does not exist locally
     Stale,            ///< the row was changed concurrently
+    Canceled,         ///< the caller canceled the task; see Progress
     StoreUnavailable, ///< the database file or its folder cannot be opened or created
     StoreReadOnly,    ///< the database file, its folder or the file system is read-only
     StoreBusy,        ///< another connection held the write lock beyond the busy timeout

@@ -137,7 +137,7 @@ Result<bool> Retention::reclaimSpace()
     return after < before;
 }
 
-Result<void> purgeExpiredData(const DatabaseHandle &database, const std::function<bool()> &shouldContinue)
+Result<void> purgeExpiredData(const DatabaseHandle &database, const Progress &progress)
 {
     constexpr int rowsPerTransaction = 200;
     constexpr unsigned long pauseMilliseconds = 5;
@@ -149,7 +149,7 @@ Result<void> purgeExpiredData(const DatabaseHandle &database, const std::functio
         TRY_ASSIGN(const auto context,
                    StoreContext::open(std::move(connection), database.withAccount(AccountId(account))));
         Retention retention(*context);
-        while (shouldContinue()) {
+        while (!progress.isCanceled()) {
             TRY_ASSIGN(const auto hasMore, retention.step(rowsPerTransaction));
             if (!hasMore)
                 break;

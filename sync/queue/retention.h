@@ -1,5 +1,6 @@
 #pragma once
 
+#include "sync/core/progress.h"
 #include "sync/store/databasehandle.h"
 #include "sync/store/storecontext.h"
 
@@ -53,7 +54,7 @@ private:
 /// account.
 ///
 /// Blocks the calling thread, and pauses between transactions so that other connections can write.
-/// Stops early if \p shouldContinue returns false.
-Result<void> purgeExpiredData(const DatabaseHandle &database, const std::function<bool()> &shouldContinue);
+/// Stops early if \p progress cancels it.
+Result<void> purgeExpiredData(const DatabaseHandle &database, const Progress &progress);
 
 } // namespace daybook

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "sync/core/progress.h"
 #include "sync/core/result.h"
 
 #include <QList>
@@ -73,14 +74,13 @@ inline constexpr qsizetype recordsPerTransaction = 50;
 /// Processes \p items in batches, each in its own transaction.
 ///
 /// Calls `work(transaction, batch)` and, after the commit, `onCommitted(batch, result)`. Stops at the first
-/// error. Fails with Stale if \p shouldContinue returns false before a batch.
+/// error. Reports to \p progress before each batch.
 template<typename Item, typename Work, typename OnCommitted>
 Result<void> inBatches(Connection &connection, const QList<Item> &items, const Work &work,
-                       const OnCommitted &onCommitted, const std::function<bool()> &shouldContinue = {})
+                       const OnCommitted &onCommitted, const Progress &progress = {})
 {
     for (qsizetype offset = 0; offset < items.size(); offset += recordsPerTransaction) {
-        if (shouldContinue && !shouldContinue())
-            return Error{ErrorKind::Stale, QStringLiteral("the task was canceled")};
+        TRY(progress.report({}));
         const QList<Item> batch = items.mid(offset, recordsPerTransaction);
         TRY_ASSIGN(const auto outcome, runInTransaction(connection, [&](Transaction &transaction) {
                        return work(transaction, batch);

@@ -51,7 +51,7 @@ struct RecordStore::Private
     FailedOperations failedOperations;
     UndoWriter undoWriter;
     UndoHistory history;
-    std::function<bool()> shouldContinue;
+    Progress progress;
 };
 
 Result<std::unique_ptr<RecordStore>> RecordStore::open(const DatabaseHandle &database)
@@ -142,7 +142,7 @@ Result<void> RecordStore::applyChanges(MutationKind kind, const QList<RecordChan
                 ids += change.id;
             undoable += applied;
         },
-        d->shouldContinue);
+        d->progress);
     if (!undoable.isEmpty())
         recordUndo(kind, undoable);
     if (!ids.isEmpty())
@@ -196,7 +196,7 @@ Result<qint64> RecordStore::resolveAllConflicts(KeptVersion kept)
             total.resolved += changes.resolved;
             total.copies += changes.copies;
         },
-        d->shouldContinue);
+        d->progress);
     if (!total.resolved.isEmpty()) {
         takeUndoHistory(); // See resolveConflict().
         notifyChanged(total.resolved + total.copies);
@@ -243,7 +243,7 @@ Result<qint64> RecordStore::forEachRejected(const QString &errorCode, const Work
     Ids changed;
     const auto result = inBatches(
         *d->context->connection, rejected, changeBatch,
-        [&changed](const Ids &, const Ids &batch) { changed += batch; }, d->shouldContinue);
+        [&changed](const Ids &, const Ids &batch) { changed += batch; }, d->progress);
     if (!changed.isEmpty())
         notifyChanged(changed);
     TRY(result);
@@ -321,7 +321,7 @@ Result<void> RecordStore::undoDeletions(const QList<RecordId> &ids)
             return d->undoWriter.undoDeletions(transaction, batch);
         },
         [&total](const QList<RecordId> &, const UndoResult &batchResult) { total += batchResult; },
-        d->shouldContinue);
+        d->progress);
     if (!total.changes.isEmpty()) {
         recordUndo(MutationKind::Add, total.changes);
         notifyChanged(ids);
@@ -351,7 +351,7 @@ Result<void> RecordStore::revert(UndoHistory::Direction direction)
             total += batchResult;
             processed += batch.size();
         },
-        d->shouldContinue);
+        d->progress);
 
     QList<RecordId> changed;
     for (const RecordChange &change : std::as_const(total.changes))
@@ -381,10 +381,7 @@ void RecordStore::restoreUndoHistory(UndoHistory history)
     modifyUndoHistory(*this, [&] { d->history = std::move(history); });
 }
 
-void RecordStore::setBatchCallback(std::function<bool()> shouldContinue)
-{
-    d->shouldContinue = std::move(shouldContinue);
-}
+void RecordStore::setProgress(Progress progress) { d->progress = std::move(progress); }
 
 // --- Reading ---------------------------------------------------------------------------------------------
 

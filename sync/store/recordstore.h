@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sync/core/account.h"
+#include "sync/core/progress.h"
 #include "sync/queue/queuemetrics.h"
 #include "sync/record/attempt.h"
 #include "sync/record/conflict.h"
@@ -139,9 +140,9 @@ public:
     UndoHistory takeUndoHistory();
     /// Inserts \p history before the mutations that were recorded since takeUndoHistory().
     void restoreUndoHistory(UndoHistory history);
-    /// Sets a function that is called before each batch of a bulk change. The function may sleep to let other
-    /// connections write. If it returns false, the change stops with Stale.
-    void setBatchCallback(std::function<bool()> shouldContinue);
+    /// Sets the object that bulk changes report to before each batch. Its callback may sleep to let other
+    /// connections write.
+    void setProgress(Progress progress);
 
     Result<Record> record(const RecordId &id) const; ///< includes records whose deletion is pending
     /// Returns all records of \p collection, including pending deletions, in ascending order of their ids.

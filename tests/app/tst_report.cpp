@@ -122,7 +122,7 @@ private Q_SLOTS:
         printer.setFromTo(2, 2);
         QVERIFY(document->print(printer));
         QCOMPARE(fileContents(printer.outputFileName()).count("/Type /Page\n"), 1);
-        QCOMPARE(document->toPdf([] { return true; }).error().kind, ErrorKind::Stale);
+        QCOMPARE(document->toPdf({.shouldCancel = [] { return true; }}).error().kind, ErrorKind::Canceled);
     }
 
     void dialogValidatesChoicesAndSavesPdf()
@@ -188,7 +188,7 @@ private:
     ReportDialog::Document load(const ReportRequest &request) const
     {
         return *loadReport(paths().database(store().account().id), request, Calendar(),
-                           m_application->clock().now(), [] { return false; });
+                           m_application->clock().now(), {});
     }
 
     QStringList pagesOf(const ReportRequest &request) const

@@ -203,8 +203,8 @@ void TestServerMove::processWithPreviousAddressSendsNothing()
     run(*m_device, u"set-server "_s + newAddress.url());
     QVERIFY(!unwrap(openedBefore->nextReadyAt()));
 
-    SyncService openedAfter({paths().databasePath(), daybookSchema(), previous.id,
-                             [scope] { return std::make_unique<CredentialStore>(scope); }});
+    SyncService openedAfter(
+        {paths().database(previous.id), [scope] { return std::make_unique<CredentialStore>(scope); }});
     openedAfter.start();
     WAIT_COMPARE(openedAfter.status().connection, ServiceStatus::Connection::SignInNeeded);
     QVERIFY(!newAddress.requests().contains("previous-"));

@@ -14,8 +14,7 @@ extern "C" int LLVMFuzzerTestOneInput(const unsigned char *data, std::size_t siz
         options.format = {.encoding = "utf-8", .decimalPoint = u'.', .dateOrder = DateOrder::DayFirst};
     ImportReport report;
     CsvImport csv(options, {}, report);
-    if (!csv.parse({reinterpret_cast<const char *>(data), static_cast<qsizetype>(size)},
-                   [](double) { return true; })) {
+    if (!csv.parse({reinterpret_cast<const char *>(data), static_cast<qsizetype>(size)}, {})) {
         if (!report.question && !report.error)
             std::abort();
         return 0;

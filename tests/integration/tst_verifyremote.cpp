@@ -79,8 +79,8 @@ private Q_SLOTS:
         const QString deleted = m_system->addEntry(u"2"_s);
         QCOMPARE(m_system->sync().exitCode, 0);
         bool hasSynced = false;
-        const auto comparison = compare([&](qint64 receivedCount) {
-            if (receivedCount == 0) {
+        const auto comparison = compare({[&](const Progress::Value &value) {
+            if (value.count == 0) {
                 QThread::msleep(60); // Ensures a call directly after the first page.
             } else if (!std::exchange(hasSynced, true)) {
                 m_system->addEntry(u"3"_s);
@@ -88,8 +88,7 @@ private Q_SLOTS:
                 m_system->client.runCli({u"delete"_s, deleted});
                 m_system->sync();
             }
-            return true;
-        });
+        }});
         QVERIFY(comparison && hasSynced);
         QCOMPARE(m_system->serverEntries().size(), 3);
         QCOMPARE(comparison->differences.size(), 0);
@@ -99,10 +98,10 @@ private Q_SLOTS:
     void failsIfCanceledOrUnreachableOrSignedOut()
     {
         m_system->server.suspend();
-        const auto canceled = compare([calls = 0](qint64) mutable { return ++calls < 3; });
+        const auto canceled = compare({.shouldCancel = [calls = 0]() mutable { return ++calls >= 3; }});
         m_system->server.resume();
         QVERIFY(!canceled);
-        QCOMPARE(canceled.error().kind, ErrorKind::Stale);
+        QCOMPARE(canceled.error().kind, ErrorKind::Canceled);
 
         m_system->server.terminate();
         const ProcessResult result = verify();
@@ -151,14 +150,13 @@ private:
     }
 
     /// Runs the comparison in this process, with the tokens of the client.
-    Result<ServerComparison> compare(const ComparisonProgress &onProgress) const
+    Result<ServerComparison> compare(const Progress &progress) const
     {
         TRY_ASSIGN(const Account account, currentAccount(paths()));
         const CredentialScope credentials{paths().path(), account.serverOrigin, account.serverAccountId};
         credentials.memory->setTokens(
             TokenPair{stringField(m_system->client.storedSession(), "accessToken"), {}});
-        return compareWithServer(paths().database(account.id), credentials, TrustedCertificates(),
-                                 onProgress);
+        return compareWithServer(paths().database(account.id), credentials, TrustedCertificates(), progress);
     }
 
     int modifyServer(const QString &sql) const

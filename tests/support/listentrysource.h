@@ -1,6 +1,7 @@
 #pragma once
 
 #include "models/entry/entrysource.h"
+#include "sync/core/progress.h"
 
 #include <QHash>
 
@@ -55,9 +56,9 @@ public:
     IdScan idScan(const EntryFilter &filter, const EntryOrder &order) const override
     {
         ++scanCount;
-        return [snapshot = *this, filter, order](const std::function<bool()> &isCanceled) {
+        return [snapshot = *this, filter, order](const Progress &progress) {
             if (snapshot.onScan)
-                snapshot.onScan(isCanceled);
+                snapshot.onScan(progress);
             return snapshot.entryIds(filter, order);
         };
     }
@@ -79,7 +80,7 @@ public:
     mutable int scanCount = 0;       ///< Calls of idScan().
     bool shouldFail = false;
     /// Called in the worker thread at the start of a scan, after its snapshot was taken.
-    std::function<void(const std::function<bool()> &isCanceled)> onScan;
+    std::function<void(const Progress &progress)> onScan;
 
 private:
     static Error injectedError() { return {ErrorKind::StoreUnavailable, QStringLiteral("injected failure")}; }

@@ -179,7 +179,7 @@ void RestoreDialog::setResult(const Result<RestoreReport> &result)
         setState(result->added + result->changed > 0 ? State::Ready : State::Idle);
     } else {
         const Error &error = result.error();
-        if (error.kind != ErrorKind::Stale) // Stale means that the user stopped the restore.
+        if (error.kind != ErrorKind::Canceled)
             m_message->showError(errorText(error));
         if (error.code == backupcode::otherAccount)
             m_allowOtherAccount->show();

@@ -202,7 +202,7 @@ void ImportExportController::handleExportFinished(qint64 count, const QString &p
 void ImportExportController::handleExportFailed(const Error &error)
 {
     closeExportDialog();
-    if (error.kind != ErrorKind::Stale) // Stale means that the user stopped the export.
+    if (error.kind != ErrorKind::Canceled)
         Q_EMIT failed(errorText(error));
 }
 

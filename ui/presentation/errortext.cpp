@@ -242,6 +242,7 @@ QString errorText(const Error &error)
             return error.detail;
         return invalidArgumentText(error);
     case ErrorKind::NotFound: return ErrorText::tr("The entry no longer exists.");
+    case ErrorKind::Canceled: return ErrorText::tr("The task was canceled.");
     case ErrorKind::Stale:
         if (error.code == QLatin1StringView("SOME_CHANGED_SINCE"))
             return ErrorText::tr("The action was undone, except for entries that have changed since.");

@@ -155,7 +155,7 @@ QList<qreal> PageLayout::columnWidths(const PageTable &table) const
     return widths;
 }
 
-void PageLayout::addTable(const PageTable &table, const std::function<bool()> &isCanceled)
+void PageLayout::addTable(const PageTable &table, const Progress &progress)
 {
     const QList<qreal> widths = columnWidths(table);
     QList<QHash<QString, QStringList>> wrappedTexts(widths.size()); // Most columns repeat their texts.
@@ -205,7 +205,7 @@ void PageLayout::addTable(const PageTable &table, const std::function<bool()> &i
         static_cast<qreal>(lineCountOf(header) + std::min<qsizetype>(table.rows.size(), 4));
     addHeader(keptLines * (tableLineHeight + tableRowPadding * 2));
     for (const auto &row : table.rows) {
-        if (isCanceled && isCanceled())
+        if (progress.isCanceled())
             return;
         const qsizetype lineCount = lineCountOf(row);
         addSpacing(tableRowPadding);

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "sync/core/progress.h"
+
 #include <QColor>
 #include <QFont>
 #include <QRectF>
@@ -69,8 +71,8 @@ public:
     void addText(const QRectF &rect, const QString &text, const PageTextStyle &style,
                  Qt::Alignment alignment = Qt::AlignLeft);
     /// Adds \p table with wrapped cells, and repeats its header on each page. Splits a row only if it is
-    /// taller than half a page. Returns early once \p isCanceled returns true.
-    void addTable(const PageTable &table, const std::function<bool()> &isCanceled = {});
+    /// taller than half a page. Returns early once \p progress returns true.
+    void addTable(const PageTable &table, const Progress &progress = {});
 
     /// Paints the page with the index \p page.
     void paintPage(QPainter &painter, int page) const;

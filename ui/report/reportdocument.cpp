@@ -55,7 +55,7 @@ Error reportPrintError()
 } // namespace
 
 ReportDocument::ReportDocument(const ReportRequest &request, const QList<ReportSection> &sections,
-                               const CancelCheck &isCanceled)
+                               const Progress &progress)
     : m_pageSize(request.paperSize == PaperSize::Letter ? QPageSize::Letter : QPageSize::A4),
       m_layout(m_pageSize.sizePixels(96))
 {
@@ -68,9 +68,9 @@ ReportDocument::ReportDocument(const ReportRequest &request, const QList<ReportS
             addFigures(statistics);
         addChart(statistics);
         for (const PageTable &table : reportSummaryTables(statistics, m_locale))
-            m_layout.addTable(table, isCanceled);
+            m_layout.addTable(table, progress);
         if (!section.entries.isEmpty())
-            m_layout.addTable(reportEntryTable(section, request.includesNotes, m_locale), isCanceled);
+            m_layout.addTable(reportEntryTable(section, request.includesNotes, m_locale), progress);
 
         QStringList footer{request.name, statistics.tracker.title(), reportPeriodText(statistics, m_locale)};
         footer.removeAll(QString());
@@ -190,13 +190,12 @@ void ReportDocument::paintPage(QPainter &painter, int page) const
 }
 
 Result<void> ReportDocument::paintPages(QPainter &painter, QPagedPaintDevice &device,
-                                        const CancelCheck &isCanceled) const
+                                        const Progress &progress) const
 {
     const QPageRanges ranges = device.pageRanges();
     bool isFirstPage = true;
     for (int page = 0; page < pageCount(); ++page) {
-        if (isCanceled && isCanceled())
-            return Error{ErrorKind::Stale, u"the report was canceled"_s};
+        TRY(progress.check());
         if (!ranges.isEmpty() && !ranges.contains(page + 1))
             continue;
         if (!std::exchange(isFirstPage, false) && !device.newPage())
@@ -206,7 +205,7 @@ Result<void> ReportDocument::paintPages(QPainter &painter, QPagedPaintDevice &de
     return {};
 }
 
-Result<QByteArray> ReportDocument::toPdf(const CancelCheck &isCanceled) const
+Result<QByteArray> ReportDocument::toPdf(const Progress &progress) const
 {
     // QPdfWriter ignores write errors, so it writes to memory.
     QBuffer buffer;
@@ -216,18 +215,18 @@ Result<QByteArray> ReportDocument::toPdf(const CancelCheck &isCanceled) const
     writer.setCreator(u"Daybook"_s);
     writer.setPageLayout({m_pageSize, QPageLayout::Portrait, {}});
     QPainter painter(&writer);
-    TRY(paintPages(painter, writer, isCanceled));
+    TRY(paintPages(painter, writer, progress));
     painter.end();
     return buffer.data();
 }
 
-Result<void> ReportDocument::print(QPrinter &printer, const CancelCheck &isCanceled) const
+Result<void> ReportDocument::print(QPrinter &printer, const Progress &progress) const
 {
     printer.setFullPage(true); // The layout includes the margins.
     QPainter painter;
     if (!painter.begin(&printer))
         return reportPrintError();
-    const Result<void> painted = paintPages(painter, printer, isCanceled);
+    const Result<void> painted = paintPages(painter, printer, progress);
     if (!painted)
         printer.abort();
     const bool isEnded = painter.end();

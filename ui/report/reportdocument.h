@@ -1,5 +1,6 @@
 #pragma once
 
+#include "sync/core/progress.h"
 #include "ui/report/pagelayout.h"
 #include "ui/report/report.h"
 
@@ -20,12 +21,10 @@ class ReportDocument
     Q_DECLARE_TR_FUNCTIONS(ReportDocument)
 
 public:
-    using CancelCheck = std::function<bool()>;
-
-    /// Lays out \p sections, which must not be empty. The document is incomplete if \p isCanceled has
+    /// Lays out \p sections, which must not be empty. The document is incomplete if \p progress has
     /// returned true.
     ReportDocument(const ReportRequest &request, const QList<ReportSection> &sections,
-                   const CancelCheck &isCanceled = {});
+                   const Progress &progress = {});
 
     /// Returns the names of the trackers and the period.
     QString title() const { return m_title; }
@@ -34,16 +33,15 @@ public:
 
     /// Paints the page with the index \p page, scaled to the painter's device.
     void paintPage(QPainter &painter, int page) const;
-    /// Returns the content of a PDF file. Fails with Stale once \p isCanceled returns true.
-    Result<QByteArray> toPdf(const CancelCheck &isCanceled = {}) const;
+    /// Returns the content of a PDF file. Fails with Canceled if \p progress cancels it.
+    Result<QByteArray> toPdf(const Progress &progress = {}) const;
     /// Prints the pages in the page ranges of \p printer, or all pages if it has none.
     ///
-    /// Fails with Stale once \p isCanceled returns true. Other errors have a translated detail.
-    Result<void> print(QPrinter &printer, const CancelCheck &isCanceled = {}) const;
+    /// Fails with Canceled if \p progress cancels it. Other errors have a translated detail.
+    Result<void> print(QPrinter &printer, const Progress &progress = {}) const;
 
 private:
-    Result<void> paintPages(QPainter &painter, QPagedPaintDevice &device,
-                            const CancelCheck &isCanceled) const;
+    Result<void> paintPages(QPainter &painter, QPagedPaintDevice &device, const Progress &progress) const;
     void addHeader(const TrackerStatistics &statistics, const QString &name);
     void addFigures(const TrackerStatistics &statistics);
     void addChart(const TrackerStatistics &statistics);

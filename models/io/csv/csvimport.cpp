@@ -56,14 +56,14 @@ CsvImport::CsvImport(ImportOptions options, ImportContext context, ImportReport 
 {
 }
 
-bool CsvImport::parse(const QByteArray &bytes, const ProgressCallback &progress)
+bool CsvImport::parse(const QByteArray &bytes, const Progress &progress)
 {
     if (bytes.startsWith("PK\x03\x04") || bytes.startsWith("\xD0\xCF\x11\xE0") || bytes.startsWith("%PDF") ||
         bytes.startsWith("\x1F\x8B"))
         return fail(tr("The file is a workbook, a document or an archive. Save or extract the data as a CSV "
                        "file, and import that file."));
     const ImportOptions chosen = m_options;
-    if (!readLayout(bytes) || !applySavedOptions(bytes) || !progress(0.2))
+    if (!readLayout(bytes) || !applySavedOptions(bytes) || !progress.report({.fraction = 0.2}))
         return false;
     mapTables();
     completeFormat();
@@ -78,9 +78,13 @@ bool CsvImport::parse(const QByteArray &bytes, const ProgressCallback &progress)
     const auto tableCount = double(m_tables.size());
     for (const MappedTable &mapped : std::as_const(m_tables)) {
         auto source =
-            TableReader(mapped, m_options, m_context.dayStartHour, m_report).read([&](double fraction) {
-                return progress(0.4 + 0.4 * (double(m_sources.size()) + fraction) / tableCount);
-            });
+            TableReader(mapped, m_options, m_context.dayStartHour, m_report)
+                .read({[&](const Progress::Value &value) {
+                           std::ignore = progress.report(
+                               {.fraction =
+                                    0.4 + 0.4 * (double(m_sources.size()) + value.fraction) / tableCount});
+                       },
+                       progress.shouldCancel});
         if (!source)
             return false;
         m_builder.add(m_sources.emplace_back(std::move(*source)));
@@ -95,7 +99,7 @@ bool CsvImport::parse(const QByteArray &bytes, const ProgressCallback &progress)
             return fail(
                 tr("The file has no series named “%1”. Preview the import to see the names.").arg(name));
     }
-    return !m_report.question && progress(1);
+    return !m_report.question && progress.report({.fraction = 1});
 }
 
 bool CsvImport::readLayout(const QByteArray &bytes)

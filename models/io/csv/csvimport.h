@@ -3,6 +3,7 @@
 #include "models/io/csv/roledetector.h"
 #include "models/io/csv/trackerplanner.h"
 #include "models/io/importedentry.h"
+#include "sync/core/progress.h"
 
 #include <list>
 #include <memory>
@@ -36,7 +37,7 @@ public:
     Q_DISABLE_COPY_MOVE(CsvImport)
 
     /// Analyzes \p bytes. Returns false after an error, a question or cancellation. Call it only once.
-    bool parse(const QByteArray &bytes, const ProgressCallback &progress);
+    bool parse(const QByteArray &bytes, const Progress &progress);
 
     qsizetype entryCount() const { return m_builder.entries().size(); }
     ImportedEntry entry(qsizetype index) const; ///< in the order of the file

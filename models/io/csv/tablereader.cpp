@@ -60,11 +60,11 @@ TableReader::TableReader(const MappedTable &mapped, const ImportOptions &options
     }
 }
 
-std::optional<SourceTable> TableReader::read(const ProgressCallback &progress)
+std::optional<SourceTable> TableReader::read(const Progress &progress)
 {
     const qsizetype count = m_mapped.table.rows.size();
     for (qsizetype i = 0; i < count; ++i) {
-        if (i % rowsPerProgressReport == 0 && !progress(double(i) / double(count)))
+        if (i % rowsPerProgressReport == 0 && !progress.report({.fraction = double(i) / double(count)}))
             return std::nullopt;
         readRow(i);
     }

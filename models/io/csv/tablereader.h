@@ -3,6 +3,7 @@
 #include "models/io/csv/numberparser.h"
 #include "models/io/csv/sourcetable.h"
 #include "models/io/csv/timecolumnreader.h"
+#include "sync/core/progress.h"
 
 namespace daybook {
 
@@ -20,7 +21,7 @@ public:
                 ImportReport &report);
 
     /// Returns no value if \p progress cancels the task.
-    std::optional<SourceTable> read(const ProgressCallback &progress);
+    std::optional<SourceTable> read(const Progress &progress);
 
 private:
     /// The origin of a SourceMeasurement.

@@ -56,11 +56,6 @@ Error toBackupError(const Error &error, const QString &path)
     }
 }
 
-Result<void> reportBackupProgress(const BackupProgress &shouldContinue, double fraction)
-{
-    return shouldContinue(fraction) ? Result<void>() : staleError(u"the task was canceled"_s);
-}
-
 /// Returns true if \p path is the database or one of its WAL files. Closing such a file outside SQLite would
 /// release the locks of this process.
 bool isDatabaseFile(const QString &path, const QString &databasePath)
@@ -121,7 +116,7 @@ Result<void> copyAccountRows(Connection &connection, AccountId account)
 /// Writes the backup to the empty file \p path, and returns the number of records. Closes \p connection,
 /// which releases the file and rolls back after a failure.
 Result<qint64> fillBackup(std::unique_ptr<Connection> connection, const Schema &schema, AccountId account,
-                          const QString &path, const BackupProgress &shouldContinue)
+                          const QString &path, const Progress &progress)
 {
     TRY_ASSIGN(const int version, connection->userVersion());
     TRY(execute(*connection, u"ATTACH ? AS backup"_s, path));
@@ -134,9 +129,9 @@ Result<qint64> fillBackup(std::unique_ptr<Connection> connection, const Schema &
         TRY(execute(*connection, sql));
     TRY(copyDefinitions(*connection, "TABLE"_L1));
     TRY(copyAccountRows(*connection, account));
-    TRY(reportBackupProgress(shouldContinue, 0.3));
+    TRY(progress.report({.fraction = 0.3}));
     TRY(copyDefinitions(*connection, "INDEX"_L1));
-    TRY(reportBackupProgress(shouldContinue, 0.7));
+    TRY(progress.report({.fraction = 0.7}));
     TRY_ASSIGN(const qint64 count, liveRecordCount(*connection, schema, account));
     TRY(execute(*connection, u"COMMIT"_s));
     TRY(checkPages(*connection, "backup"_L1));
@@ -180,10 +175,10 @@ Result<void> copyBackupFile(const QString &path, const QString &copyPath)
 class RestoreRun
 {
 public:
-    RestoreRun(StoreContext &target, const RestoreRequest &request, const BackupProgress &shouldContinue)
+    RestoreRun(StoreContext &target, const RestoreRequest &request, const Progress &progress)
         : m_target(target),
           m_request(request),
-          m_shouldContinue(shouldContinue)
+          m_progress(progress)
     {
     }
 
@@ -275,9 +270,9 @@ private:
                 const qint64 doneCount =
                     report.added + report.changed + report.unchanged + report.skipped + report.ofOtherAccount;
                 // Validation takes only a small part of the time of a restore.
-                TRY(reportBackupProgress(m_shouldContinue, shouldWrite || m_request.isPreview
-                                                               ? double(doneCount) / double(m_recordCount)
-                                                               : 0));
+                TRY(m_progress.report({.fraction = shouldWrite || m_request.isPreview
+                                                       ? double(doneCount) / double(m_recordCount)
+                                                       : 0}));
                 TRY(shouldWrite ? writeBatch(*batch, report) : processBatch(nullptr, *batch, report));
             }
         }
@@ -380,7 +375,7 @@ private:
 
     StoreContext &m_target;
     const RestoreRequest &m_request;
-    const BackupProgress &m_shouldContinue;
+    const Progress &m_progress;
     std::unique_ptr<Connection> m_backup; ///< the migrated copy of the file
     Account m_source;
     QSet<RecordId> m_excludedIds;
@@ -390,8 +385,7 @@ private:
 
 } // namespace
 
-Result<qint64> writeBackup(const DatabaseHandle &database, const QString &path,
-                           const BackupProgress &shouldContinue)
+Result<qint64> writeBackup(const DatabaseHandle &database, const QString &path, const Progress &progress)
 {
     TRY_ASSIGN(auto connection, openDatabase(database.path, database.schema));
     if (isDatabaseFile(path, database.path))
@@ -399,14 +393,14 @@ Result<qint64> writeBackup(const DatabaseHandle &database, const QString &path,
                            u"The file %1 is the database that is in use. Choose another name"_s.arg(path));
     qint64 count = 0;
     const auto written = writeDatabaseFile(path, [&](const QString &file) -> Result<void> {
-        TRY_ASSIGN(count, fillBackup(std::move(connection), database.schema, database.account, file,
-                                     shouldContinue));
+        TRY_ASSIGN(count,
+                   fillBackup(std::move(connection), database.schema, database.account, file, progress));
         return {};
     });
     if (written)
         return count;
     const Error &error = written.error();
-    if (error.kind == ErrorKind::Stale || error.kind == ErrorKind::StoreCorrupt ||
+    if (error.kind == ErrorKind::Canceled || error.kind == ErrorKind::StoreCorrupt ||
         error.code == storecode::ioError)
         return error;
     return backupError(
@@ -425,13 +419,13 @@ Result<QString> changeStamp(Connection &connection, const Schema &schema, Accoun
 }
 
 Result<RestoreReport> restoreBackup(const DatabaseHandle &database, const RestoreRequest &request,
-                                    const BackupProgress &shouldContinue)
+                                    const Progress &progress)
 {
     TRY_ASSIGN(const auto target, StoreContext::open(database));
     if (isDatabaseFile(request.path, database.path))
         return invalidBackupError(request.path, u"is the database that is in use"_s);
     TRY_ASSIGN(const auto scratch, createScratchFolder(database.path));
-    return RestoreRun(*target, request, shouldContinue).run(scratch->filePath(u"copy"_s));
+    return RestoreRun(*target, request, progress).run(scratch->filePath(u"copy"_s));
 }
 
 } // namespace daybook

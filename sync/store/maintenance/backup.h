@@ -1,5 +1,6 @@
 #pragma once
 
+#include "sync/core/progress.h"
 #include "sync/record/backuptypes.h"
 #include "sync/record/collection.h"
 #include "sync/store/databasehandle.h"
@@ -12,9 +13,6 @@
 
 namespace daybook {
 
-/// Receives the progress from 0 to 1, and returns false to cancel. The function then fails with Stale.
-using BackupProgress = std::function<bool(double)>;
-
 /// Returns a text that changes when a record of \p account is added, edited or deleted. The text is empty
 /// if the account has neither records nor revisions.
 Result<QString> changeStamp(Connection &connection, const Schema &schema, AccountId account);
@@ -24,8 +22,7 @@ Result<QString> changeStamp(Connection &connection, const Schema &schema, Accoun
 /// Only the owner can read the file. An existing file is replaced atomically, and is unchanged on failure.
 /// Needs no space in the folder of the database.
 /// \returns the number of records in the backup.
-Result<qint64> writeBackup(const DatabaseHandle &database, const QString &path,
-                           const BackupProgress &shouldContinue);
+Result<qint64> writeBackup(const DatabaseHandle &database, const QString &path, const Progress &progress);
 
 /// Restores the records of a backup or snapshot into \p account, or previews the effect.
 ///
@@ -40,6 +37,6 @@ Result<qint64> writeBackup(const DatabaseHandle &database, const QString &path,
 /// No record is deleted. The records are written in batches; after a failure, restoring again writes the
 /// rest.
 Result<RestoreReport> restoreBackup(const DatabaseHandle &database, const RestoreRequest &request,
-                                    const BackupProgress &shouldContinue);
+                                    const Progress &progress);
 
 } // namespace daybook

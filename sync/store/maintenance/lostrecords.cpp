@@ -83,7 +83,7 @@ Result<QList<LostRecords>> findLostRecords(const DatabaseHandle &database, const
 }
 
 Result<qint64> restoreLostRecords(const DatabaseHandle &database, const Account &account,
-                                  const QString &backupFolder, const BackupProgress &shouldContinue)
+                                  const QString &backupFolder, const Progress &progress)
 {
     TRY_ASSIGN(const auto lost, findLostRecords(database, account, backupFolder));
     qint64 count = 0;
@@ -91,7 +91,7 @@ Result<qint64> restoreLostRecords(const DatabaseHandle &database, const Account 
         const RestoreRequest request{
             .path = records.snapshot.path, .isPreview = false, .lostIds = records.ids};
         TRY_ASSIGN(const RestoreReport report,
-                   restoreBackup(database.withAccount(account.id), request, shouldContinue));
+                   restoreBackup(database.withAccount(account.id), request, progress));
         count += report.added + report.changed;
     }
     return count;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "sync/core/progress.h"
 #include "sync/store/databasehandle.h"
 #include "sync/store/maintenance/backup.h"
 
@@ -32,7 +33,7 @@ Result<QList<LostRecords>> findLostRecords(const DatabaseHandle &database, const
                                            const QString &backupFolder);
 /// Restores the result of findLostRecords() like restoreBackup(), and returns the number of records.
 Result<qint64> restoreLostRecords(const DatabaseHandle &database, const Account &account,
-                                  const QString &backupFolder, const BackupProgress &shouldContinue);
+                                  const QString &backupFolder, const Progress &progress);
 /// Closes the offer for \p account. The snapshots that contain the lost records are kept.
 Result<void> closeLostRecordsOffer(const DatabaseHandle &database);
 

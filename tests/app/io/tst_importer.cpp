@@ -28,8 +28,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-bool alwaysContinue(const ImportReport &, double) { return true; }
-
 Decimal whole(int number) { return *Decimal::fromThousandths(number * 1000); }
 
 /// Saves a tracker with the key \p key and the fields `first`, `low` and `high`.
@@ -105,14 +103,13 @@ private:
     QByteArray read(const char *name) const { return fileContents(path(name)); }
     static AccountId accountOf(const ProfilePaths &folder) { return currentAccount(folder)->id; }
     static ImportReport runImport(const ProfilePaths &folder, const QString &file, bool writes = true,
-                                  const ImportProgress &shouldContinue = alwaysContinue)
+                                  const Progress &progress = {})
     {
-        return importFile(folder, accountOf(folder), {file, {}, true, writes}, shouldContinue);
+        return importFile(folder, accountOf(folder), {file, {}, true, writes}, progress);
     }
     static Result<qint64> exportAll(const ProfilePaths &folder, const QString &file)
     {
-        return exportEntries(folder, accountOf(folder), {}, file, ExistingFile::Fail,
-                             [](qint64) { return true; });
+        return exportEntries(folder, accountOf(folder), {}, file, ExistingFile::Fail, {});
     }
     static QList<EntryFields> storedFields(const ProfilePaths &folder)
     {
@@ -194,10 +191,10 @@ void TestImporter::resumesAfterCancel()
 {
     const int count = testSize(2100, 3000); // Several batches.
     const QString file = write(csvWithRows(count));
-    const ImportReport canceledReport =
-        runImport(paths(), file, true, [](const ImportReport &partial, double fraction) {
-            return partial.added == 0 || fraction == 1; // Cancel after the first batch.
-        });
+    bool hasAdded = false; // Cancel after the first batch.
+    const ImportReport canceledReport = runImport(
+        paths(), file, true,
+        {[&](const Progress::Value &value) { hasAdded = value.count > 0; }, [&] { return hasAdded; }});
     QVERIFY(canceledReport.added > 0 && canceledReport.added < count);
     QCOMPARE(storedFields(paths()).size(), canceledReport.added);
     const ImportReport resumedReport = runImport(paths(), file);
@@ -401,7 +398,7 @@ void TestImporter::resolvesTrackerNames()
     QCOMPARE(storedFields(paths()).first().category, u"a"_s);
     ImportRequest request{write("Date,Value\n2026-04-03,1\n"), {}, true, true};
     request.options.tracker = u"Renamed"_s;
-    QCOMPARE(importFile(paths(), accountOf(paths()), request, alwaysContinue).duplicates, 1);
+    QCOMPARE(importFile(paths(), accountOf(paths()), request, {}).duplicates, 1);
 }
 
 void TestImporter::keepsValuesThatFileCannotExpress_data()
@@ -592,7 +589,7 @@ void TestImporter::remembersOptionsPerHeaderAndAccount()
                            .trackers = {{u"Mood"_s, u"Spirit"_s}}},
                           true,
                           true};
-    QCOMPARE(importFile(paths(), accountOf(paths()), request, alwaysContinue).added, 1);
+    QCOMPARE(importFile(paths(), accountOf(paths()), request, {}).added, 1);
     // The saved date order applies only if the file is ambiguous.
     for (const char *row : {"03/03/2026,1,2", "03/04/2026,1,2", "15/03/2026,1,2"}) {
         const EntryFields entry = runImport(paths(), write(header + row)).preview.value(0);
@@ -604,7 +601,7 @@ void TestImporter::remembersOptionsPerHeaderAndAccount()
     QVERIFY(runImport(paths("other"), write(header + "03/05/2026,1,2")).question);
     request.options = {};
     request.usesSavedOptions = false;
-    QVERIFY(importFile(paths(), accountOf(paths()), request, alwaysContinue).question);
+    QVERIFY(importFile(paths(), accountOf(paths()), request, {}).question);
 }
 
 void TestImporter::reportsBadRows_data()
@@ -651,7 +648,7 @@ void TestImporter::reportsUnavailableDatabase()
 {
     const QString file = write("03.04.2026;1,5\n");
     const ImportReport report =
-        importFile(ProfilePaths(file), accountOf(paths()), {file, {}, true, true}, alwaysContinue);
+        importFile(ProfilePaths(file), accountOf(paths()), {file, {}, true, true}, {});
     QVERIFY(report.error && report.isWriteRequested);
 }
 
@@ -664,11 +661,11 @@ void TestImporter::diskFullLosesNoData()
     const auto connection = *openDatabase(paths().databasePath(), daybookSchema());
     {
         const FullDisk fullDisk;
-        const ImportReport report = importFile(paths(), account, {file, {}, true, true}, alwaysContinue);
+        const ImportReport report = importFile(paths(), account, {file, {}, true, true}, {});
         QVERIFY(report.error);
         QCOMPARE(report.error->kind, ErrorKind::DiskFull);
-        const auto exportResult = exportEntries(paths(), account, {}, path("all.csv"), ExistingFile::Replace,
-                                                [](qint64) { return true; });
+        const auto exportResult =
+            exportEntries(paths(), account, {}, path("all.csv"), ExistingFile::Replace, {});
         QVERIFY(!exportResult && exportResult.error().detail.contains(path("all.csv")));
     }
     QCOMPARE(read("all.csv"), QByteArray("earlier"));

@@ -14,18 +14,18 @@ namespace {
 /// Returns a job that releases \p started, runs until it is canceled and then returns 7.
 auto untilCanceled(QSemaphore &started)
 {
-    return [&started](JobPromise &promise) -> Result<int> {
+    return [&started](const Progress &progress) -> Result<int> {
         started.release();
-        while (!promise.isCanceled())
+        while (!progress.isCanceled())
             QThread::msleep(1);
-        promise.addResult(JobProgress{});
+        progress.onReport({});
         return 7;
     };
 }
 
 auto returning(int value)
 {
-    return [value](JobPromise &) -> Result<int> { return value; };
+    return [value](const Progress &) -> Result<int> { return value; };
 }
 
 } // namespace
@@ -42,9 +42,9 @@ private Q_SLOTS:
         std::atomic<QThread *> worker = nullptr;
         JobQueue queue;
         queue.run(
-            [&worker](JobPromise &promise) -> Result<int> {
+            [&worker](const Progress &progress) -> Result<int> {
                 worker = QThread::currentThread();
-                promise.addResult(JobProgress{.count = 5});
+                progress.onReport({.count = 5});
                 return 1;
             },
             logResult(), logProgress());
@@ -124,7 +124,7 @@ private:
 
     JobQueue::ProgressHandler logProgress()
     {
-        return [this](const JobProgress &progress) {
+        return [this](const Progress::Value &progress) {
             m_log.append("progress " + QByteArray::number(progress.count));
         };
     }

@@ -22,7 +22,7 @@ QStringList describeImport(const QByteArray &bytes, const ImportOptions &options
     ImportReport report;
     context.today = QDate(2026, 12, 1);
     CsvImport csv(options, context, report);
-    if (!csv.parse(bytes, [](double) { return true; })) {
+    if (!csv.parse(bytes, {})) {
         const QStringList topics =
             u"encoding decimal dates time value role direction sign tracker"_s.split(u' ');
         return {report.question ? u"question: "_s + topics.at(int(report.question->topic)) : u"error"_s};
@@ -61,8 +61,7 @@ QList<RecordId> derivedIds(const QByteArray &bytes, const ImportOptions &options
     ImportReport report;
     CsvImport csv(options, {}, report);
     QList<RecordId> ids;
-    for (qsizetype i = 0, count = csv.parse(bytes, [](double) { return true; }) ? csv.entryCount() : 0;
-         i < count; ++i)
+    for (qsizetype i = 0, count = csv.parse(bytes, {}) ? csv.entryCount() : 0; i < count; ++i)
         ids += *csv.entry(i).id;
     return ids;
 }
@@ -389,9 +388,8 @@ void TestCsvImport::reportsEverythingLeftOut()
 {
     ImportReport report;
     CsvImport csv({}, {}, report);
-    QVERIFY(
-        csv.parse("Title\nDate,Serial,Mood,Unused\n2026-02-03,7,1.23456,0\n2026-02-04,7,--,0\nTotal,,1,\n",
-                  [](double) { return true; }));
+    QVERIFY(csv.parse(
+        "Title\nDate,Serial,Mood,Unused\n2026-02-03,7,1.23456,0\n2026-02-04,7,--,0\nTotal,,1,\n", {}));
     QList<std::pair<qint64, SkippedRow::Reason>> rows;
     for (const SkippedRow &row : std::as_const(report.skippedRows))
         rows += {row.line, row.reason};

@@ -36,9 +36,9 @@ struct TableFixture
     /// Makes the following scans wait until they are canceled or until \p gate is released.
     void blockScans()
     {
-        source.onScan = [this](const std::function<bool()> &isCanceled) {
+        source.onScan = [this](const Progress &progress) {
             startedScans.release();
-            while (!isCanceled() && gate.available() == 0)
+            while (!progress.isCanceled() && gate.available() == 0)
                 QThread::msleep(1);
         };
     }
@@ -388,11 +388,12 @@ private Q_SLOTS:
     {
         auto table = std::make_unique<TableFixture>(300);
         std::atomic<bool> wasCanceled = false;
-        table->source.onScan = [&](const std::function<bool()> &isCanceled) {
+        table->source.onScan = [&](const Progress &progress) {
             table->startedScans.release();
-            for (const QDeadlineTimer deadline(testTimeoutMs); !isCanceled() && !deadline.hasExpired();)
+            for (const QDeadlineTimer deadline(testTimeoutMs);
+                 !progress.isCanceled() && !deadline.hasExpired();)
                 QThread::msleep(1);
-            wasCanceled = isCanceled();
+            wasCanceled = progress.isCanceled();
         };
         table->model.sort(EntryTableModel::Value);
         table->startedScans.acquire();

@@ -313,7 +313,7 @@ void TestEntryQuery::scanRunsInAnotherThread()
     const EntrySource::IdScan scan = m_fixture->store->idScan({.search = QStringLiteral("eight")},
                                                               {QStringLiteral("value"), Qt::AscendingOrder});
     Result<QList<RecordId>> ids = Error();
-    const std::unique_ptr<QThread> thread(QThread::create([&] { ids = scan([] { return false; }); }));
+    const std::unique_ptr<QThread> thread(QThread::create([&] { ids = scan({}); }));
     thread->start();
     QVERIFY(thread->wait());
     QCOMPARE(unwrap(ids), expected);
@@ -325,9 +325,9 @@ void TestEntryQuery::scanCanBeCanceled()
     for (int i = 0; i < 5; ++i)
         add(i, "", "", i);
     int checks = 0;
-    const auto ids =
-        m_fixture->store->idScan({.search = QStringLiteral("absent")}, {})([&] { return ++checks == 3; });
-    QCOMPARE(ids.error().kind, ErrorKind::Stale);
+    const auto ids = m_fixture->store->idScan({.search = QStringLiteral("absent")},
+                                              {})({.shouldCancel = [&] { return ++checks == 3; }});
+    QCOMPARE(ids.error().kind, ErrorKind::Canceled);
 }
 
 void TestEntryQuery::readsById()

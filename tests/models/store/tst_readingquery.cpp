@@ -76,9 +76,10 @@ private Q_SLOTS:
     void canBeCanceled()
     {
         m_fixture->add(1);
-        const ReadingQuery canceled(*m_fixture->connection, m_fixture->account.id, [] { return true; });
-        QCOMPARE(canceled.statistics({}, now()).error().kind, ErrorKind::Stale);
-        QCOMPARE(canceled.overview(now()).error().kind, ErrorKind::Stale);
+        const ReadingQuery canceled(*m_fixture->connection, m_fixture->account.id,
+                                    {.shouldCancel = [] { return true; }});
+        QCOMPARE(canceled.statistics({}, now()).error().kind, ErrorKind::Canceled);
+        QCOMPARE(canceled.overview(now()).error().kind, ErrorKind::Canceled);
     }
 
     void limitsSummaries()

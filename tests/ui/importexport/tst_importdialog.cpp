@@ -243,7 +243,7 @@ private Q_SLOTS:
         QCOMPARE(requested.size(), 1);
         controller.handleExportFinished(1200, QStringLiteral("/no/such/a.csv"));
         VERIFY_CONTAINS(succeeded.first().first().toString(), "1,200", "/no/such/a.csv");
-        controller.handleExportFailed({ErrorKind::Stale, {}});
+        controller.handleExportFailed({ErrorKind::Canceled, {}});
         QCOMPARE(failed.size(), 0);
         controller.handleExportFailed({ErrorKind::InvalidArgument, QStringLiteral("no")});
         QCOMPARE(failed.size(), 1);

@@ -90,7 +90,7 @@ private Q_SLOTS:
     {
         const StoreFixture older(olderEntryAndTaskSchema());
         const RecordId id = unwrap(older.store->create(u"tasks"_s, taskFields(u"Mow"_s)));
-        unwrap(writeBackup(older.handle(), backupPath(), keepGoing));
+        unwrap(writeBackup(older.handle(), backupPath(), {}));
         const QByteArray original = fileContents(backupPath());
         QCOMPARE(unwrap(restore({backupPath(), false})).added, 1);
         QVERIFY(m_fixture->lastOperation(id).mayExistOnServer);
@@ -127,18 +127,17 @@ private Q_SLOTS:
     void canceledBackupKeepsExistingFile()
     {
         QVERIFY(overwriteFile(backupPath(), "earlier"));
-        QVERIFY(!writeBackup(m_fixture->handle(), backupPath(), [](double) { return false; }));
+        QVERIFY(!writeBackup(m_fixture->handle(), backupPath(), {.shouldCancel = [] { return true; }}));
         QCOMPARE(fileContents(backupPath()), QByteArray("earlier"));
-        QVERIFY(!writeBackup(m_fixture->handle(), m_fixture->path, keepGoing));
+        QVERIFY(!writeBackup(m_fixture->handle(), m_fixture->path, {}));
     }
 
 private:
-    static bool keepGoing(double) { return true; }
     QString backupPath() const { return m_fixture->folder.filePath(u"backup.daybook"_s); }
-    qint64 backUp() const { return unwrap(writeBackup(m_fixture->handle(), backupPath(), keepGoing)); }
+    qint64 backUp() const { return unwrap(writeBackup(m_fixture->handle(), backupPath(), {})); }
     Result<RestoreReport> restore(const RestoreRequest &request)
     {
-        return restoreBackup(m_fixture->handle(), request, keepGoing);
+        return restoreBackup(m_fixture->handle(), request, {});
     }
     static QList<qint64> counts(const Result<RestoreReport> &result)
     {

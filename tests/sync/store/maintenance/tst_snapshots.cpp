@@ -85,8 +85,7 @@ private Q_SLOTS:
         lose(lost);
         unwrap(offerLostRecords(*f.connection));
         QVERIFY(unwrap(findLostRecords(f.handle(), f.signIn(u"a-2"_s), {})).isEmpty());
-        QCOMPARE(unwrap(restoreLostRecords(f.handle(), f.signIn(u"a-1"_s), {}, [](double) { return true; })),
-                 1);
+        QCOMPARE(unwrap(restoreLostRecords(f.handle(), f.signIn(u"a-1"_s), {}, {})), 1);
         QVERIFY(unwrap(f.store->entry(lost)).fields == fieldsWith(3));
         QVERIFY(unwrap(f.store->entry(edited)).fields == fieldsWith(20));
     }
