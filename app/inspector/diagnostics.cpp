@@ -68,7 +68,7 @@ void Diagnostics::loadMetrics(const Context &context)
         [database = m_database, account = context.account](const Progress &) -> Result<Metrics> {
             TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
             TRY_ASSIGN(const auto queue, queueMetrics(*connection, account, SystemClock().now()));
-            TRY_ASSIGN(const auto invalidRecords, loadInvalidRecords(path, account));
+            TRY_ASSIGN(const auto invalidRecords, loadInvalidRecords(database, account));
             return Metrics{queue, invalidRecords};
         },
         [this, context](const Result<Metrics> &metrics, bool) {
@@ -99,7 +99,7 @@ void Diagnostics::verify()
         });
 }
 
-void Diagnostics::saveReport(const Context &context, const QString &database.path)
+void Diagnostics::saveReport(const Context &context, const QString &path)
 {
     m_reportQueue.run(
         [database = m_database, context, path](const Progress &) -> Result<void> {

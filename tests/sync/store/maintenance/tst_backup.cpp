@@ -88,7 +88,7 @@ private Q_SLOTS:
 
     void migratesCopyOfOlderBackup()
     {
-        const StoreFixture older(olderEntryAndTaskSchema());
+        StoreFixture older(olderEntryAndTaskSchema());
         const RecordId id = unwrap(older.store->create(u"tasks"_s, taskFields(u"Mow"_s)));
         unwrap(writeBackup(older.handle(), backupPath(), {}));
         const QByteArray original = fileContents(backupPath());
