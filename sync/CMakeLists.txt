@@ -25,10 +25,11 @@ add_library(daybook_core STATIC
   record/backuptypes.h
   record/collection.cpp record/collection.h
   record/conflict.cpp record/conflict.h
+  record/field.cpp record/field.h
   record/fields.cpp record/fields.h
   record/merge.cpp record/merge.h
   record/operation.cpp record/operation.h
-  record/record.h
+  record/record.cpp record/record.h
   record/recorddetails.h
   record/recorddifference.h
   record/recoveryreport.h

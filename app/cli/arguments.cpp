@@ -159,8 +159,8 @@ Result<QDate> parseDate(const QString &text)
 QStringList sortFieldNames()
 {
     QStringList names;
-    for (const FieldSpec &field : entryCollection().fields) {
-        if (field.type != FieldType::Json)
+    for (const Field &field : entryCollection().fields) {
+        if (field.type != Field::Json)
             names += field.name == EntryOrder::timeField ? u"time"_s : field.name;
     }
     return names << EntryOrder::syncStateField;
@@ -919,8 +919,8 @@ void ArgumentParser::addFieldOptions(CLI::App *command)
               });
     addTrackerOption(command, "The tracker, up to 64 characters");
     addOption(command, "--note", "TEXT", "The note, up to 2000 characters", m_arguments.note);
-    for (const FieldSpec &field : additionalEntryFields()) {
-        const bool isText = field.type == FieldType::Text;
+    for (const Field &field : additionalEntryFields()) {
+        const bool isText = field.type == Field::Text;
         const QString limit = isText ? u"%1 characters"_s.arg(field.maximumCodePoints) : u"3 decimals"_s;
         addHandledOption(command, "--" + field.name.toStdString(), isText ? "TEXT" : "VALUE",
                          u"The %1, up to %2"_s.arg(field.name, limit).toStdString(),

@@ -34,7 +34,7 @@ QJsonValue toJsonOrNull(const std::optional<Decimal> &number)
 QJsonObject toJson(const Collection &collection, const Fields &fields)
 {
     QJsonObject object;
-    for (const FieldSpec &field : collection.fields) {
+    for (const Field &field : collection.fields) {
         const FieldValue value = fields.value(field.name);
         if (const auto *number = std::get_if<Decimal>(&value))
             object[field.name] = toJsonOrNull(*number);
@@ -71,7 +71,7 @@ QString formatDescription(const Tracker &tracker, const Fields &fields)
 {
     EntryFields entry = EntryFields::from(fields);
     QStringList parts = {tracker.name, entry.note};
-    for (const FieldSpec &field : additionalEntryFields()) {
+    for (const Field &field : additionalEntryFields()) {
         if (fields.contains(field.name))
             parts += field.name + u'=' + formatFieldValue(fields.value(field.name));
     }

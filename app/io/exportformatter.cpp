@@ -28,8 +28,8 @@ qint64 exportedVersion(const Record &entry) { return entry.server ? entry.server
 QByteArray encodeExportedTracker(const Tracker &tracker)
 {
     Fields fields = tracker.toFields();
-    for (const FieldSpec &field : trackerCollection().fields) {
-        if (field.type == FieldType::Json)
+    for (const Field &field : trackerCollection().fields) {
+        if (field.type == Field::Json)
             fields.set(field.name, QString::fromUtf8(fields.get<JsonText>(field.name).json));
     }
     return encodeFields(fields);
@@ -40,8 +40,8 @@ QByteArray encodeExportedTracker(const Tracker &tracker)
 Result<Tracker> decodeExportedTracker(const QByteArray &json)
 {
     TRY_ASSIGN(Fields fields, decodeFields(trackerCollection(), json));
-    for (const FieldSpec &field : trackerCollection().fields) {
-        if (field.type == FieldType::Json && hasType(fields.value(field.name), FieldType::Text))
+    for (const Field &field : trackerCollection().fields) {
+        if (field.type == Field::Json && std::holds_alternative<QString>(fields.value(field.name)))
             fields.set(field.name, JsonText{fields.get<QString>(field.name).toUtf8()});
     }
     TRY_ASSIGN(fields, prepareFields(trackerCollection(), fields));
@@ -67,7 +67,7 @@ void ExportFormatter::addColumnsFor(const QList<Record> &entries)
 
 void ExportFormatter::addColumnsFor(const Fields &fields)
 {
-    for (const FieldSpec &field : additionalEntryFields()) {
+    for (const Field &field : additionalEntryFields()) {
         if (fields.contains(field.name))
             m_usedFields += field.name;
     }
@@ -94,7 +94,7 @@ const Tracker &ExportFormatter::useTracker(const QString &category)
 QStringList ExportFormatter::additionalColumns() const
 {
     QStringList names;
-    for (const FieldSpec &field : additionalEntryFields()) {
+    for (const Field &field : additionalEntryFields()) {
         if (m_usedFields.contains(field.name))
             names += field.name;
     }

@@ -51,7 +51,7 @@ Result<EntryValues> decodeEntryValues(const QByteArray &json)
         return invalid;
     EntryValues values;
     for (const auto &[key, value] : *members) {
-        if (!hasType(value, FieldType::Decimal))
+        if (!std::holds_alternative<Decimal>(value))
             return invalid;
         values.insert(key, std::get<Decimal>(value));
     }
@@ -62,15 +62,13 @@ const Collection &entryCollection()
 {
     static const Collection collection{
         .name = u"entries"_s,
-        .fields = {{.name = u"value"_s,
-                    .type = FieldType::Decimal,
-                    .isRequired = true,
-                    .mergeGroup = valuesMergeGroup},
-                   {.name = u"recordedAt"_s, .type = FieldType::Time, .isRequired = true},
-                   {.name = u"category"_s, .maximumCodePoints = maximumCategoryCodePoints},
-                   {.name = u"note"_s, .maximumCodePoints = maximumNoteCodePoints},
-                   {.name = u"label"_s, .maximumCodePoints = maximumLabelCodePoints},
-                   {.name = u"values"_s, .type = FieldType::Json, .mergeGroup = valuesMergeGroup}},
+        .fields =
+            {{.name = u"value"_s, .type = Field::Decimal, .isRequired = true, .mergeGroup = valuesMergeGroup},
+             {.name = u"recordedAt"_s, .type = Field::DateTime, .isRequired = true},
+             {.name = u"category"_s, .maximumCodePoints = maximumCategoryCodePoints},
+             {.name = u"note"_s, .maximumCodePoints = maximumNoteCodePoints},
+             {.name = u"label"_s, .maximumCodePoints = maximumLabelCodePoints},
+             {.name = u"values"_s, .type = Field::Json, .mergeGroup = valuesMergeGroup}},
         .indexes = {{u"recordedAt"_s}, {u"category"_s, u"recordedAt"_s}},
         .validate = validateEntry,
         // Released clients depend on this list. New fields must not be added to it.

@@ -20,8 +20,8 @@ bool matchesSyncFilter(EntryFilter::Sync sync, const Entry &entry)
 QString searchedText(const Fields &fields)
 {
     QString text;
-    for (const FieldSpec &field : entryCollection().fields) {
-        if (field.type == FieldType::Text)
+    for (const Field &field : entryCollection().fields) {
+        if (field.type == Field::Text)
             text += fields.get<QString>(field.name) + u' ';
     }
     return text;

@@ -14,13 +14,12 @@ struct FieldTitle
 
 } // namespace
 
-const QList<FieldSpec> &additionalEntryFields()
+const QList<Field> &additionalEntryFields()
 {
-    static const QList<FieldSpec> additional = [] {
-        QList<FieldSpec> fields = entryCollection().fields;
-        fields.removeIf([](const FieldSpec &field) {
-            return field.type == FieldType::Json ||
-                   entryCollection().flatEndpoint->fields.contains(field.name);
+    static const QList<Field> additional = [] {
+        QList<Field> fields = entryCollection().fields;
+        fields.removeIf([](const Field &field) {
+            return field.type == Field::Json || entryCollection().flatEndpoint->fields.contains(field.name);
         });
         return fields;
     }();
@@ -57,11 +56,11 @@ QString formatFieldValue(const FieldValue &value, const QLocale &locale)
     return {};
 }
 
-Result<FieldValue> parseFieldValue(const FieldSpec &field, const QString &text, const QLocale &locale)
+Result<FieldValue> parseFieldValue(const Field &field, const QString &text, const QLocale &locale)
 {
     if (text.isEmpty())
         return FieldValue();
-    if (field.type == FieldType::Decimal) {
+    if (field.type == Field::Decimal) {
         TRY_ASSIGN(const Decimal number, Decimal::fromUserText(text, locale));
         return FieldValue(number);
     }

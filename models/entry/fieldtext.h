@@ -11,7 +11,7 @@ namespace daybook {
 ///
 /// The editors, the command line and the file formats iterate over this list, so they need no code for a new
 /// field of type Text or Decimal.
-const QList<FieldSpec> &additionalEntryFields();
+const QList<Field> &additionalEntryFields();
 
 /// Returns the translated title of the entry field \p name, or \p name itself if the field has no title.
 QString fieldTitle(const QString &name);
@@ -23,7 +23,7 @@ QString formatFieldValue(const FieldValue &value, const QLocale &locale = QLocal
 /// Converts \p text to a value of the optional \p field. Empty text yields an absent value.
 ///
 /// Fails with InvalidText if the text is too long, and with InvalidValue if a decimal is invalid.
-Result<FieldValue> parseFieldValue(const FieldSpec &field, const QString &text,
+Result<FieldValue> parseFieldValue(const Field &field, const QString &text,
                                    const QLocale &locale = QLocale::c());
 
 } // namespace daybook

@@ -25,7 +25,7 @@ bool looksLikeFormula(QStringView text)
 QString toCsvCell(const FieldValue &value, const QLocale &locale)
 {
     const QString text = formatFieldValue(value, locale);
-    return hasType(value, FieldType::Text) ? escapeFormula(text) : text;
+    return std::holds_alternative<QString>(value) ? escapeFormula(text) : text;
 }
 
 QString toCsvRow(const QStringList &cells, QLatin1Char separator)

@@ -21,7 +21,7 @@ QString columnRoleName(ColumnRole role)
 {
     static const QStringList names =
         u"ignore time time-of-day zone value debit credit direction balance unit tracker note"_s.split(u' ');
-    const FieldSpec *field = additionalFieldOf(role);
+    const Field *field = additionalFieldOf(role);
     return field ? field->name : names.at(int(role));
 }
 
@@ -33,7 +33,7 @@ std::optional<ColumnRole> columnRoleFromName(const QString &name)
     return role == allColumnRoles().end() ? std::nullopt : std::optional(*role);
 }
 
-const FieldSpec *additionalFieldOf(ColumnRole role)
+const Field *additionalFieldOf(ColumnRole role)
 {
     const int index = int(role) - int(ColumnRole::FirstAdditionalField);
     return index < 0 ? nullptr : &additionalEntryFields().at(index);

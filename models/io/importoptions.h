@@ -28,7 +28,7 @@ const QList<ColumnRole> &allColumnRoles();
 QString columnRoleName(ColumnRole role);
 std::optional<ColumnRole> columnRoleFromName(const QString &name);
 /// Returns the member of additionalEntryFields() that \p role stands for, or null.
-const FieldSpec *additionalFieldOf(ColumnRole role);
+const Field *additionalFieldOf(ColumnRole role);
 /// Returns true if several columns of one table can have \p role.
 bool isRepeatableRole(ColumnRole role);
 

@@ -23,7 +23,7 @@ const QStringList &columnFields()
                           u"category"_s,
                           u"value"_s,
                           u"note"_s};
-        for (const FieldSpec &field : additionalEntryFields())
+        for (const Field &field : additionalEntryFields())
             names += field.name;
         return names;
     }();

@@ -87,7 +87,7 @@ SqlFragment filterCondition(const EntryFilter &filter, const QStringList &spelli
     return condition;
 }
 
-QString quotedColumnOf(const FieldSpec &field)
+QString quotedColumnOf(const Field &field)
 {
     return u'"' + CollectionTable::columnsOf(field).constFirst().name + u'"';
 }
@@ -97,8 +97,8 @@ QString quotedColumnOf(const FieldSpec &field)
 QStringList searchedColumns()
 {
     QStringList columns;
-    for (const FieldSpec &field : entryCollection().fields) {
-        if (field.type == FieldType::Text)
+    for (const Field &field : entryCollection().fields) {
+        if (field.type == Field::Text)
             columns += u"CAST(%1 AS BLOB)"_s.arg(quotedColumnOf(field));
     }
     return columns;
@@ -128,11 +128,11 @@ Result<QList<RecordId>> EntryQuery::entryIds(const EntryFilter &filter, const En
                                              const Progress &progress) const
 {
     const bool isByMember = order.field.startsWith(EntryOrder::valuesPrefix);
-    const FieldSpec *sortField = entryCollection().field(isByMember ? u"values"_s : order.field);
+    const Field *sortField = entryCollection().field(isByMember ? u"values"_s : order.field);
     if (!sortField && order.field != EntryOrder::syncStateField)
         return Error{ErrorKind::InvalidArgument, u"Entries have no field '%1'."_s.arg(order.field)};
     const bool isByTime = order.isByTime();
-    const bool isByText = sortField && sortField->type == FieldType::Text;
+    const bool isByText = sortField && sortField->type == Field::Text;
     const TextSearch search(filter.search);
 
     QStringList columns{u"local_id"_s};

@@ -62,7 +62,7 @@ ImportWriter::~ImportWriter() = default;
 
 void ImportWriter::ignoreField(const QString &name)
 {
-    m_comparedFields.removeIf([&name](const FieldSpec &field) { return field.name == name; });
+    m_comparedFields.removeIf([&name](const Field &field) { return field.name == name; });
 }
 
 Result<qint64> ImportWriter::add(const QList<ImportedEntry> &entries)
@@ -323,7 +323,7 @@ Result<qint64> ImportWriter::countStoredEntries(const Fields &fields) const
     const QVariantList values = table.fieldValues(fields);
     QString sql = QStringLiteral("SELECT count(*) FROM entries WHERE account_id = ? AND deleted = 0");
     QVariantList parameters = {toColumn(m_context->account.id)};
-    for (const FieldSpec &field : m_comparedFields) {
+    for (const Field &field : m_comparedFields) {
         // The second column of a time is its UTC offset, which is not compared.
         const QString column = u'"' + CollectionTable::columnsOf(field).constFirst().name + u'"';
         sql += QStringLiteral(" AND %1 IS ?").arg(column);
@@ -375,7 +375,7 @@ void ImportWriter::addRevision(const RecordId &id, const Fields &revision, const
 QByteArray ImportWriter::contentKey(const Fields &fields) const
 {
     Fields content;
-    for (const FieldSpec &field : m_comparedFields) {
+    for (const Field &field : m_comparedFields) {
         const FieldValue value = fields.value(field.name);
         const auto *time = std::get_if<OffsetDateTime>(&value);
         content.set(field.name, time ? OffsetDateTime{time->instant, {}} : value);

@@ -110,7 +110,7 @@ private:
 
     std::unique_ptr<StoreContext> m_context;
     bool m_skipDuplicates;
-    QList<FieldSpec> m_comparedFields;
+    QList<Field> m_comparedFields;
     QHash<QByteArray, FormerOwners> m_revisions; ///< by content key
     bool m_isHistoryLoaded = false;
     QHash<size_t, qint64> m_occurrences; ///< number of rows read, by content hash

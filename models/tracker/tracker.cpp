@@ -59,11 +59,11 @@ Result<TrackerField> decodeTrackerField(const JsonValue &object)
             {.name = u"key"_s, .isRequired = true, .maximumCodePoints = 2 * maximumTrackerNameCodePoints},
             {.name = u"name"_s, .isRequired = true, .maximumCodePoints = maximumTrackerNameCodePoints},
             {.name = u"unit"_s, .maximumCodePoints = maximumUnitCodePoints},
-            {.name = u"decimals"_s, .type = FieldType::Decimal},
-            {.name = u"duration"_s, .type = FieldType::Boolean},
-            {.name = u"minimum"_s, .type = FieldType::Decimal},
-            {.name = u"maximum"_s, .type = FieldType::Decimal},
-            {.name = u"hidden"_s, .type = FieldType::Boolean}}};
+            {.name = u"decimals"_s, .type = Field::Decimal},
+            {.name = u"duration"_s, .type = Field::Boolean},
+            {.name = u"minimum"_s, .type = Field::Decimal},
+            {.name = u"maximum"_s, .type = Field::Decimal},
+            {.name = u"hidden"_s, .type = Field::Boolean}}};
     TRY_ASSIGN(const Fields values, fieldsFromJson(members, object));
     TRY(members.check(values));
     TrackerField field{.key = values.get<QString>(u"key"_s),
@@ -176,19 +176,16 @@ const Collection &trackerCollection()
              {.name = u"name"_s, .maximumCodePoints = maximumTrackerNameCodePoints},
              {.name = u"color"_s, .isRequired = true, .maximumCodePoints = 7},
              {.name = u"kind"_s, .isRequired = true, .maximumCodePoints = 32, .mergeGroup = DefinitionGroup},
-             {.name = u"fields"_s,
-              .type = FieldType::Json,
-              .isRequired = true,
-              .mergeGroup = DefinitionGroup},
+             {.name = u"fields"_s, .type = Field::Json, .isRequired = true, .mergeGroup = DefinitionGroup},
              {.name = u"targetPeriod"_s,
               .isRequired = true,
               .maximumCodePoints = 32,
               .mergeGroup = DefinitionGroup},
-             {.name = u"defaultValue"_s, .type = FieldType::Decimal},
+             {.name = u"defaultValue"_s, .type = Field::Decimal},
              {.name = u"reminderTime"_s, .maximumCodePoints = 5, .mergeGroup = ReminderGroup},
-             {.name = u"reminderDays"_s, .type = FieldType::Decimal, .mergeGroup = ReminderGroup},
-             {.name = u"archived"_s, .type = FieldType::Boolean},
-             {.name = u"hidden"_s, .type = FieldType::Boolean}},
+             {.name = u"reminderDays"_s, .type = Field::Decimal, .mergeGroup = ReminderGroup},
+             {.name = u"archived"_s, .type = Field::Boolean},
+             {.name = u"hidden"_s, .type = Field::Boolean}},
         .validate = validateTracker,
         .mergeCreates = mergeCreatedTrackers};
     return collection;

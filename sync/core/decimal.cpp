@@ -1,5 +1,6 @@
 #include "sync/core/decimal.h"
 
+#include <QDebug>
 #include <QStringList>
 
 #include <algorithm>
@@ -253,6 +254,12 @@ QString Decimal::toUserText(const QLocale &locale) const
             text += c;
     }
     return text;
+}
+
+QDebug operator<<(QDebug debug, Decimal value)
+{
+    const QDebugStateSaver saver(debug);
+    return debug.nospace().noquote() << "Decimal(" << value.toString() << ')';
 }
 
 } // namespace daybook

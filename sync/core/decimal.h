@@ -55,4 +55,6 @@ private:
     qint64 m_thousandths = 0;
 };
 
+QDebug operator<<(QDebug debug, Decimal value);
+
 } // namespace daybook

@@ -2,6 +2,7 @@
 
 #include "sync/core/clock.h"
 
+#include <QDebug>
 #include <QHashFunctions>
 #include <QString>
 #include <QUuid>
@@ -53,6 +54,12 @@ template<typename Tag>
 size_t qHash(const UuidId<Tag> &id, size_t seed = 0)
 {
     return qHash(id.uuid(), seed);
+}
+
+template<typename Tag>
+QDebug operator<<(QDebug debug, const UuidId<Tag> &id)
+{
+    return debug << id.toString();
 }
 
 /// Identifies a record on all devices and on the server. The client generates it. It is unique within an

@@ -1,5 +1,6 @@
 #include "sync/core/offsetdatetime.h"
 
+#include <QDebug>
 #include <QVarLengthArray>
 
 #include <optional>
@@ -185,6 +186,12 @@ QList<OffsetDateTime> resolveLocalTime(const QDateTime &wallClock)
             candidates.append(candidate);
     }
     return candidates;
+}
+
+QDebug operator<<(QDebug debug, const OffsetDateTime &time)
+{
+    const QDebugStateSaver saver(debug);
+    return debug.nospace().noquote() << "OffsetDateTime(" << time.toRfc3339() << ')';
 }
 
 } // namespace daybook

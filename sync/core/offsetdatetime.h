@@ -39,4 +39,6 @@ OffsetDateTime withLocalOffset(Instant instant);
 /// The list is empty in a daylight saving time gap and has two elements in an overlap.
 QList<OffsetDateTime> resolveLocalTime(const QDateTime &wallClock);
 
+QDebug operator<<(QDebug debug, const OffsetDateTime &time);
+
 } // namespace daybook

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <QDebug>
 #include <QString>
 
 #include <cstdlib>
@@ -40,6 +41,13 @@ struct Error
 
     bool operator==(const Error &) const = default;
 };
+
+inline QDebug operator<<(QDebug debug, const Error &error)
+{
+    const QDebugStateSaver saver(debug);
+    return debug.nospace() << "Error(kind " << int(error.kind) << ", " << error.detail << ", " << error.code
+                           << ')';
+}
 
 /// Holds either a value or an Error, like std::expected.
 ///

@@ -30,14 +30,14 @@ void canonicalize(JsonValue &value) // NOLINT(misc-no-recursion): readJson() lim
     }
 }
 
-FieldValue toFieldValue(const JsonValue &value, const FieldSpec *spec)
+FieldValue toFieldValue(const JsonValue &value, const Field *spec)
 {
     if (value.isNull())
         return {};
     if (const auto *flag = std::get_if<bool>(&value.content))
         return *flag;
     if (const auto *text = std::get_if<JsonString>(&value.content)) {
-        if (spec && spec->type == FieldType::Time)
+        if (spec && spec->type == Field::DateTime)
             if (const auto time = OffsetDateTime::fromRfc3339(text->utf8))
                 return *time;
         return text->toString();
@@ -60,21 +60,28 @@ struct FieldSerializer
     QByteArray operator()(const JsonText &text) const { return text.json; }
 };
 
-/// Adds the number of values in \p value to \p count, and returns the number of levels of arrays and objects.
-int measureJson(const JsonValue &value, int &count) // NOLINT(misc-no-recursion): see canonicalize().
+struct JsonSize
 {
-    ++count;
-    int depth = 0;
+    int depth = 0; ///< the number of levels of arrays and objects
+    int valueCount = 1;
+};
+
+JsonSize measureJson(const JsonValue &value) // NOLINT(misc-no-recursion): see canonicalize().
+{
+    JsonSize size{1, 1};
+    const auto add = [&size](const JsonSize &child) {
+        size = {std::max(size.depth, child.depth + 1), size.valueCount + child.valueCount};
+    };
     if (const auto *array = std::get_if<JsonArray>(&value.content)) {
         for (const JsonValue &element : *array)
-            depth = std::max(depth, measureJson(element, count));
+            add(measureJson(element));
     } else if (const auto *object = std::get_if<JsonObject>(&value.content)) {
         for (const JsonMember &member : *object)
-            depth = std::max(depth, measureJson(member.value, count));
+            add(measureJson(member.value));
     } else {
-        return 0;
+        return {};
     }
-    return depth + 1;
+    return size;
 }
 
 bool isEncodable(const OffsetDateTime &time)
@@ -137,16 +144,35 @@ Result<void> checkFieldLimits(const Collection &collection, const Fields &fields
     if (!std::ranges::all_of(nested.names(), [](const QString &name) { return isValidFieldName(name); }))
         return Error{ErrorKind::InvalidArgument, u"a field name must start with a letter and have at most 64 "
                                                  "ASCII letters, digits and underscores"_s};
+    // The limits apply to all fields together. An error names the field that contributes most.
+    const auto largest = [&nested](const auto &measure) {
+        return std::max_element(nested.begin(), nested.end(),
+                                [&measure](const auto &a, const auto &b) {
+                                    return measure(encodeFieldValue(a.second)) <
+                                           measure(encodeFieldValue(b.second));
+                                })
+            ->first;
+    };
+    const auto sizeError = [&](const QString &message, qsizetype limit, const auto &measure) {
+        return limitError(u"the %1 is too large; "_s.arg(largest(measure)) + message, limit);
+    };
     const QByteArray json = encodeFields(nested);
     if (json.size() > maximumFieldsBytes)
-        return limitError(u"the fields can have at most %1 bytes of JSON"_s, maximumFieldsBytes);
+        return sizeError(u"the fields can have at most %1 bytes of JSON"_s, maximumFieldsBytes,
+                         [](const QByteArray &field) { return field.size(); });
 
     TRY_ASSIGN(const JsonValue object, parseFieldJson(json));
-    int valueCount = 0;
-    if (measureJson(object, valueCount) > maximumFieldsDepth)
-        return limitError(u"the fields can have at most %1 levels of nesting"_s, maximumFieldsDepth);
-    if (valueCount > maximumFieldsValues)
-        return limitError(u"the fields can have at most %1 JSON values"_s, maximumFieldsValues);
+    const JsonSize size = measureJson(object);
+    const auto sizeOf = [](const QByteArray &field) {
+        const auto parsed = parseFieldJson(field);
+        return parsed ? measureJson(*parsed) : JsonSize();
+    };
+    if (size.depth > maximumFieldsDepth)
+        return sizeError(u"the fields can have at most %1 levels of nesting"_s, maximumFieldsDepth,
+                         [&](const QByteArray &field) { return sizeOf(field).depth; });
+    if (size.valueCount > maximumFieldsValues)
+        return sizeError(u"the fields can have at most %1 JSON values"_s, maximumFieldsValues,
+                         [&](const QByteArray &field) { return sizeOf(field).valueCount; });
     return {};
 }
 

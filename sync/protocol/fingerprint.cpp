@@ -22,11 +22,11 @@ void appendWithLength(QByteArray &bytes, const QByteArray &part)
     bytes += part;
 }
 
-void appendTopLevelField(QByteArray &bytes, const FieldSpec &spec, const Fields &fields)
+void appendTopLevelField(QByteArray &bytes, const Field &spec, const Fields &fields)
 {
-    if (spec.type == FieldType::Decimal)
+    if (spec.type == Field::Decimal)
         appendBigEndian(bytes, fields.get<Decimal>(spec.name).thousandths());
-    else if (spec.type == FieldType::Time)
+    else if (spec.type == Field::DateTime)
         appendBigEndian(bytes, toEpochMilliseconds(fields.get<OffsetDateTime>(spec.name).instant));
     else
         appendWithLength(bytes, fields.get<QString>(spec.name).toUtf8());

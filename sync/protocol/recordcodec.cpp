@@ -11,21 +11,21 @@ namespace daybook {
 
 namespace {
 
-FieldValue readTopLevelField(ObjectReader &members, const FieldSpec &spec)
+FieldValue readTopLevelField(ObjectReader &members, const Field &spec)
 {
     switch (spec.type) {
-    case FieldType::Decimal: return members.decimal(spec.name);
-    case FieldType::Time: return members.time(spec.name);
+    case Field::Decimal: return members.decimal(spec.name);
+    case Field::DateTime: return members.time(spec.name);
     default: return members.optionalText(spec.name, spec.maximumCodePoints);
     }
 }
 
 /// Top-level members are always present. An absent field is written as empty text, zero or the Unix epoch.
-FieldValue topLevelValue(const Fields &fields, const FieldSpec &spec)
+FieldValue topLevelValue(const Fields &fields, const Field &spec)
 {
     switch (spec.type) {
-    case FieldType::Decimal: return fields.get<Decimal>(spec.name);
-    case FieldType::Time: return fields.get<OffsetDateTime>(spec.name);
+    case Field::Decimal: return fields.get<Decimal>(spec.name);
+    case Field::DateTime: return fields.get<OffsetDateTime>(spec.name);
     default: return fields.get<QString>(spec.name);
     }
 }

@@ -85,7 +85,7 @@ std::optional<Problem> checkRecordRequest(const Collection &collection, const Re
     const QString pointer = jsonPointerSegment(member::fields);
     if (const auto checked = checkFieldLimits(collection, request.fields); !checked)
         return validationFailed({{pointer, checked.error().detail}});
-    for (const FieldSpec &spec : collection.fields)
+    for (const Field &spec : collection.fields)
         if (const auto checked = spec.check(request.fields.value(spec.name)); !checked)
             return validationFailed({{pointer + jsonPointerSegment(spec.name), checked.error().detail}});
     if (const auto checked = collection.validate ? collection.validate(request.fields) : Result<void>();

@@ -1,7 +1,5 @@
 #include "sync/record/collection.h"
 
-#include "sync/core/text.h"
-
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -20,18 +18,6 @@ const T *findByName(const QList<T> &list, const QString &name)
     return item == list.end() ? nullptr : &*item;
 }
 
-QLatin1StringView typeDescription(FieldType type)
-{
-    switch (type) {
-    case FieldType::Text: return "text"_L1;
-    case FieldType::Decimal: return "a decimal number with at most three fraction digits"_L1;
-    case FieldType::Time: return "a time with a UTC offset"_L1;
-    case FieldType::Boolean: return "true or false"_L1;
-    case FieldType::Json: return "a JSON array or object"_L1;
-    }
-    return {};
-}
-
 Error descriptorError(const Collection &collection, const QString &field, const char *problem)
 {
     return {ErrorKind::InvalidArgument,
@@ -40,7 +26,7 @@ Error descriptorError(const Collection &collection, const QString &field, const 
 
 Result<void> checkDescriptor(const Collection &collection)
 {
-    for (const FieldSpec &field : collection.fields) {
+    for (const Field &field : collection.fields) {
         if (!isValidFieldName(field.name))
             return descriptorError(
                 collection, field.name,
@@ -48,8 +34,10 @@ Result<void> checkDescriptor(const Collection &collection)
                 "and underscores");
         if (collection.field(field.name) != &field)
             return descriptorError(collection, field.name, "the field is described twice");
-        if (typeDescription(field.type).isEmpty())
-            return descriptorError(collection, field.name, "the type must be a FieldType");
+        if (field.type < Field::Text || field.type > Field::Map)
+            return descriptorError(collection, field.name, "the type must be a Field::Type");
+        if (field.scale < 0 || field.scale > Field::maximumScale)
+            return descriptorError(collection, field.name, "the scale must be between 0 and 15");
         if (field.maximumCodePoints < 1)
             return descriptorError(collection, field.name, "maximumCodePoints must be positive");
         if (&field - collection.fields.constData() >= maximumFieldCount)
@@ -65,10 +53,10 @@ Result<void> checkDescriptor(const Collection &collection)
     if (!collection.flatEndpoint)
         return {};
     for (const QString &name : collection.flatEndpoint->fields) {
-        const FieldSpec *field = collection.field(name);
-        const bool isRequiredScalar = field && field->isRequired &&
-                                      (field->type == FieldType::Decimal || field->type == FieldType::Time);
-        if (!isRequiredScalar && !(field && field->type == FieldType::Text && !field->isRequired))
+        const Field *field = collection.field(name);
+        const bool isRequiredScalar = field && field->isRequired && field->scale == Field::defaultScale &&
+                                      (field->type == Field::Decimal || field->type == Field::DateTime);
+        if (!isRequiredScalar && !(field && field->type == Field::Text && !field->isRequired))
             return descriptorError(collection, name,
                                    "a top-level field must be optional text, or a required decimal or time");
     }
@@ -89,26 +77,15 @@ bool isValidFieldName(QStringView name)
     return pattern.match(name.toString()).hasMatch();
 }
 
-Result<void> FieldSpec::check(const FieldValue &value) const
-{
-    if (std::holds_alternative<std::monostate>(value))
-        return isRequired ? Error{ErrorKind::InvalidArgument, u"the %1 is required"_s.arg(name)}
-                          : Result<void>();
-    if (!hasType(value, type))
-        return Error{ErrorKind::InvalidArgument, u"the %1 must be %2"_s.arg(name, typeDescription(type))};
-    return type == FieldType::Text ? checkText(std::get<QString>(value), maximumCodePoints, name)
-                                   : Result<void>();
-}
-
-const FieldSpec *Collection::field(const QString &fieldName) const { return findByName(fields, fieldName); }
+const Field *Collection::field(const QString &fieldName) const { return findByName(fields, fieldName); }
 
 QStringList Collection::mergeUnit(const QString &fieldName) const
 {
-    const FieldSpec *member = field(fieldName);
+    const Field *member = field(fieldName);
     if (!member || member->mergeGroup == 0)
         return {fieldName};
     QStringList names;
-    for (const FieldSpec &spec : fields)
+    for (const Field &spec : fields)
         if (spec.mergeGroup == member->mergeGroup)
             names.append(spec.name);
     return names;
@@ -116,15 +93,37 @@ QStringList Collection::mergeUnit(const QString &fieldName) const
 
 Result<void> Collection::check(const Fields &values) const
 {
-    for (const FieldSpec &spec : fields)
+    for (const Field &spec : fields)
         TRY(spec.check(values.value(spec.name)));
     return validate ? validate(values) : Result<void>();
+}
+
+Result<Fields> Collection::toFields(const QVariantMap &changes, Fields base) const
+{
+    for (const auto &[fieldName, value] : changes.asKeyValueRange()) {
+        const Field *described = field(fieldName);
+        if (!described)
+            return Error{ErrorKind::InvalidArgument,
+                         u"the collection \"%1\" has no field \"%2\""_s.arg(name, fieldName)};
+        TRY_ASSIGN(const FieldValue converted, described->fromVariant(value));
+        base.set(fieldName, converted);
+    }
+    return base;
+}
+
+QVariantMap Collection::toValues(const Fields &values) const
+{
+    QVariantMap result;
+    for (const Field &described : fields)
+        if (const QVariant value = described.toVariant(values.value(described.name)); !value.isNull())
+            result.insert(described.name, value);
+    return result;
 }
 
 Fields Collection::withUnknownFields(const Fields &values, const Fields &source) const
 {
     Fields result = source;
-    for (const FieldSpec &spec : fields)
+    for (const Field &spec : fields)
         result.set(spec.name, values.value(spec.name));
     return result;
 }

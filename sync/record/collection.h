@@ -1,7 +1,6 @@
 #pragma once
 
-#include "sync/core/result.h"
-#include "sync/record/fields.h"
+#include "sync/record/field.h"
 
 #include <QList>
 
@@ -22,21 +21,6 @@ bool isValidCollectionName(QStringView name);
 /// Returns true if \p name matches `[A-Za-z][A-Za-z0-9_]{0,63}`.
 bool isValidFieldName(QStringView name);
 
-/// Describes one field of a Collection.
-struct FieldSpec
-{
-    QString name; ///< the JSON member; see isValidFieldName()
-    FieldType type = FieldType::Text;
-    bool isRequired = false;      ///< a field that is added after a release must be optional
-    int maximumCodePoints = 2000; ///< applies only to FieldType::Text
-    int mergeGroup = 0;           ///< fields with the same nonzero group are merged as a unit
-
-    /// Checks the presence, type and length of \p value. The error names the field.
-    Result<void> check(const FieldValue &value) const;
-
-    bool operator==(const FieldSpec &) const = default;
-};
-
 /// Describes an HTTP endpoint of `schemaVersion` 1, whose bodies have a fixed list of fields as top-level
 /// members. All other fields of the collection are *nested* in the member `fields`. See protocol.md.
 ///
@@ -46,7 +30,7 @@ struct FlatEndpoint
     QByteArray path;        ///< such as `/v1/entries`
     QString idMember;       ///< the JSON member for the RecordId
     QString serverIdMember; ///< the JSON member for the id that the server assigns
-    QStringList fields;     ///< top-level fields of type Text, Decimal or Time, in fingerprint order
+    QStringList fields;     ///< top-level fields of type Text, Decimal or DateTime, in fingerprint order
 
     bool operator==(const FlatEndpoint &) const = default;
 };
@@ -57,7 +41,7 @@ struct FlatEndpoint
 struct Collection
 {
     QString name; ///< the name in URLs and of the SQLite table; see isValidCollectionName()
-    QList<FieldSpec> fields = {};
+    QList<Field> fields = {};
     /// Lists of field names for which the local database keeps an index. An index starts with the account and
     /// omits deleted records.
     QList<QStringList> indexes = {};
@@ -70,11 +54,17 @@ struct Collection
     std::optional<Fields> (*mergeCreates)(const Fields &local, const Fields &remote) = nullptr;
 
     /// Returns the description of the field \p fieldName, or null if there is none.
-    const FieldSpec *field(const QString &fieldName) const;
+    const Field *field(const QString &fieldName) const;
     /// Returns the names in the merge group of the field \p fieldName, or only that name if it has no group.
     QStringList mergeUnit(const QString &fieldName) const;
     /// Checks each described field of \p values and then calls `validate`. Ignores other fields.
     Result<void> check(const Fields &values) const;
+
+    /// Returns \p base with the \p changes, which are converted with Field::fromVariant(). Fails and names
+    /// the field if it is not described or its value does not convert. Does not call check().
+    Result<Fields> toFields(const QVariantMap &changes, Fields base = {}) const;
+    /// Converts the described fields of \p values with Field::toVariant(). Omits absent fields.
+    QVariantMap toValues(const Fields &values) const;
 
     /// Returns the described fields of \p values together with the undescribed fields of \p source.
     Fields withUnknownFields(const Fields &values, const Fields &source) const;

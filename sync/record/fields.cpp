@@ -1,5 +1,7 @@
 #include "sync/record/fields.h"
 
+#include <QDebug>
+
 #include <algorithm>
 
 namespace daybook {
@@ -58,5 +60,22 @@ QStringList Fields::names() const
 }
 
 bool operator==(const Fields &a, const Fields &b) { return a.m_values == b.m_values; }
+
+QDebug operator<<(QDebug debug, const Fields &fields)
+{
+    const QDebugStateSaver saver(debug);
+    const auto print = [&debug]<typename T>(const T &value) {
+        if constexpr (std::is_same_v<T, JsonText>)
+            debug << value.json.constData();
+        else if constexpr (!std::is_same_v<T, std::monostate>)
+            debug << value;
+    };
+    debug.nospace() << "Fields(";
+    for (const char *separator = ""; const auto &[name, value] : fields) {
+        debug << std::exchange(separator, ", ") << name << ": ";
+        std::visit(print, value);
+    }
+    return debug << ')';
+}
 
 } // namespace daybook

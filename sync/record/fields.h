@@ -21,13 +21,11 @@ struct JsonText
     bool operator==(const JsonText &) const = default;
 };
 
-/// The value of one field. std::monostate means that the field is absent.
+/// The exact value of one field, as it is stored and synced. std::monostate means that the field is absent.
+///
+/// Each JSON value has one form, so a client keeps the fields that it does not describe. For example, a
+/// Field::Date is text, and a Field::Real is a Decimal if it has few digits. See Field::toVariant().
 using FieldValue = std::variant<std::monostate, QString, Decimal, OffsetDateTime, bool, JsonText>;
-
-/// The type of a field. Each enumerator is the index of its alternative in FieldValue.
-enum class FieldType { Text = 1, Decimal = 2, Time = 3, Boolean = 4, Json = 5 };
-
-inline bool hasType(const FieldValue &value, FieldType type) { return value.index() == size_t(type); }
 
 /// The content of a record: values by field name. Implicitly shared.
 ///
@@ -67,5 +65,7 @@ private:
     /// Sorted by name. A record has few fields, and a list needs one allocation for all of them.
     QList<std::pair<QString, FieldValue>> m_values;
 };
+
+QDebug operator<<(QDebug debug, const Fields &fields);
 
 } // namespace daybook

@@ -1,5 +1,8 @@
 #include "sync/record/merge.h"
 
+#include <QJsonArray>
+#include <QJsonDocument>
+
 #include <algorithm>
 
 namespace daybook {
@@ -11,6 +14,73 @@ bool isSameValue(const FieldValue &a, const FieldValue &b)
     const auto *timeA = std::get_if<OffsetDateTime>(&a);
     const auto *timeB = std::get_if<OffsetDateTime>(&b);
     return timeA && timeB ? timeA->instant == timeB->instant : a == b;
+}
+
+/// The JSON text of each element of a TextSet or member of a Map, by its text or key.
+using Members = QMap<QString, QByteArray>;
+
+/// Splits a TextSet or a Map. QJsonDocument would change the notation of numbers, and thus fingerprints.
+Members splitMembers(const FieldValue &value)
+{
+    Members members;
+    const auto *text = std::get_if<JsonText>(&value);
+    const QByteArray json = text ? text->json.trimmed() : QByteArray();
+    QString key;
+    for (qsizetype i = 1, start = 1, depth = 0, stringCount = 0; i < json.size(); ++i) {
+        if (json[i] == '"') {
+            const qsizetype quote = i;
+            for (++i; i < json.size() && json[i] != '"'; ++i)
+                i += json[i] == '\\' ? 1 : 0;
+            if (stringCount++ == 0)
+                key = QJsonDocument::fromJson('[' + json.mid(quote, i + 1 - quote) + ']')
+                          .array()
+                          .at(0)
+                          .toString();
+        } else if (depth == 0 && (json[i] == ',' || i == json.size() - 1)) {
+            if (std::exchange(stringCount, 0) > 0)
+                members.insert(key, json.mid(start, i - start));
+            start = i + 1;
+        } else if (json[i] == '[' || json[i] == '{') {
+            ++depth;
+        } else if (json[i] == ']' || json[i] == '}') {
+            --depth;
+        }
+    }
+    return members;
+}
+
+/// Returns true if \p field is merged by member, and the three values are absent or have its type.
+bool isMergedByMember(const Field *field, std::initializer_list<Fields> states)
+{
+    return field && field->mergeGroup == 0 && (field->type == Field::TextSet || field->type == Field::Map) &&
+           std::ranges::all_of(states, [field](const Fields &state) {
+               return !state.contains(field->name) || field->accepts(state.value(field->name));
+           });
+}
+
+/// Applies the changes from \p base to \p remote to the members of \p field in \p result.
+void mergeMembers(const Field &field, const Fields &base, const Fields &remote, MergeResult &result)
+{
+    const Members baseMembers = splitMembers(base.value(field.name));
+    const Members remoteMembers = splitMembers(remote.value(field.name));
+    Members members = splitMembers(result.fields.value(field.name));
+    bool hasConflict = false;
+    for (const QStringList keys = baseMembers.keys() + remoteMembers.keys(); const QString &key : keys) {
+        const QByteArray theirs = remoteMembers.value(key);
+        if (theirs == baseMembers.value(key) || theirs == members.value(key))
+            continue;
+        if (members.value(key) != baseMembers.value(key))
+            hasConflict = true;
+        else if (theirs.isEmpty())
+            members.remove(key);
+        else
+            members.insert(key, theirs);
+    }
+    const QByteArray content = members.values().join(',');
+    const JsonText merged{field.type == Field::Map ? '{' + content + '}' : '[' + content + ']'};
+    result.fields.set(field.name, members.isEmpty() ? FieldValue() : merged);
+    if (hasConflict)
+        result.conflicts.append(field.name);
 }
 
 } // namespace
@@ -28,10 +98,12 @@ MergeResult mergeFields(const Collection &collection, const Fields &base, const 
         };
         if (!touchesUnit(remoteChanges))
             continue;
-        if (touchesUnit(localChanges))
-            result.conflicts.append(name);
-        else
+        if (!touchesUnit(localChanges))
             result.fields.set(name, remote.value(name));
+        else if (const Field *field = collection.field(name); isMergedByMember(field, {base, local, remote}))
+            mergeMembers(*field, base, remote, result);
+        else
+            result.conflicts.append(name);
     }
     return result;
 }

@@ -17,8 +17,9 @@ struct MergeResult
 ///
 /// Each merge group of \p collection is merged as a unit, and every other field by itself, including fields
 /// that \p collection does not describe. A unit that only one side changed takes that side's values.
-/// Identical changes do not conflict. Times that differ only in their UTC offset count as equal, and the
-/// local offset is kept. The result is not validated.
+/// A Field::TextSet without a group is merged by element, and such a Field::Map by key; its keys without a
+/// conflict are merged even if another key conflicts. Identical changes do not conflict. Times that differ
+/// only in their UTC offset count as equal, and the local offset is kept. The result is not validated.
 MergeResult mergeFields(const Collection &collection, const Fields &base, const Fields &local,
                         const Fields &remote);
 

@@ -27,10 +27,21 @@ struct Record
     Fields fields;
     bool deleted = false;
     std::optional<ServerState> server = {}; ///< empty until the server has acknowledged the record
-    SyncStatus sync = {};
+    SyncStatus sync = {};                   ///< the sync state, and the error if there is one
+    /// The fields in which the user must choose a side while the state is SyncState::Conflict. The list is
+    /// empty if one side deleted the record.
+    QStringList conflictingFields = {};
+
+    /// Returns the field \p name as Field::toVariant() converts it, or a null QVariant if it is absent.
+    QVariant value(const QString &name) const;
+    QVariantMap values() const; ///< the described fields that are present
+    /// Returns the last known values on the server, or an empty map if the server does not have the record.
+    QVariantMap serverValues() const;
 
     bool operator==(const Record &) const = default;
 };
+
+QDebug operator<<(QDebug debug, const Record &record);
 
 /// An edit of a record, together with the merge base that is needed to detect concurrent changes.
 ///

@@ -133,8 +133,8 @@ ServerResponse Service::Private::configResponse() const
     config.maximumBatch = maximumBatchOperations;
     config.collectionLimit = maximumCollections;
     if (const Collection *flat = options.schema.flatCollection())
-        for (const FieldSpec &field : flat->fields)
-            if (field.type == FieldType::Text && flat->flatEndpoint->fields.contains(field.name))
+        for (const Field &field : flat->fields)
+            if (field.type == Field::Text && flat->flatEndpoint->fields.contains(field.name))
                 config.maximumCodePoints.insert(field.name, field.maximumCodePoints);
     config.schemaVersions = {flatSchemaVersion, nestedSchemaVersion};
     config.serverTime = clock.now();

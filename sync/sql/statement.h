@@ -84,6 +84,7 @@ public:
 
     bool isNull(int column) const { return m_query.isNull(column); }
     qint64 number(int column) const { return m_query.value(column).toLongLong(); }
+    double real(int column) const { return m_query.value(column).toDouble(); }
     bool flag(int column) const { return number(column) != 0; }
     QString text(int column) const { return m_query.value(column).toString(); }
     QByteArray bytes(int column) const { return m_query.value(column).toByteArray(); }

@@ -19,11 +19,15 @@ namespace {
 QString encodeLayout(const Collection &layout)
 {
     QJsonArray fields;
-    for (const FieldSpec &field : layout.fields)
-        fields.append(QJsonObject{{u"name"_s, field.name},
-                                  {u"type"_s, int(field.type)},
-                                  {u"required"_s, field.isRequired},
-                                  {u"maxLength"_s, field.maximumCodePoints}});
+    for (const Field &field : layout.fields) {
+        QJsonObject object{{u"name"_s, field.name},
+                           {u"type"_s, int(field.type)},
+                           {u"required"_s, field.isRequired},
+                           {u"maxLength"_s, field.maximumCodePoints}};
+        if (field.scale != Field::defaultScale)
+            object.insert("scale"_L1, field.scale);
+        fields.append(object);
+    }
     QJsonArray indexes;
     for (const QStringList &index : layout.indexes)
         indexes.append(QJsonArray::fromStringList(index));
@@ -36,8 +40,9 @@ Result<Collection> readLayout(const Statement &row)
     Collection layout{row.text(0)};
     const QJsonDocument json = QJsonDocument::fromJson(row.bytes(1));
     for (const QJsonArray fields = json["fields"_L1].toArray(); const QJsonValueConstRef field : fields)
-        layout.fields.append({field["name"_L1].toString(), FieldType(field["type"_L1].toInt()),
-                              field["required"_L1].toBool(), field["maxLength"_L1].toInt()});
+        layout.fields.append({field["name"_L1].toString(), Field::Type(field["type"_L1].toInt()),
+                              field["required"_L1].toBool(), field["maxLength"_L1].toInt(), 0,
+                              field["scale"_L1].toInt(Field::defaultScale)});
     for (const QJsonArray indexes = json["indexes"_L1].toArray(); const QJsonValueConstRef index : indexes)
         layout.indexes.append(index.toVariant().toStringList());
     if (!json.isObject() || !Schema{{layout}}.check())
@@ -57,21 +62,22 @@ Result<Schema> readKnownLayouts(Connection &connection, const Schema &schema)
     return Schema{layouts};
 }
 
-/// Returns true if \p collection has a field with the name and type of \p field, and thus the same columns.
-bool hasColumnsOf(const Collection &collection, const FieldSpec &field)
+/// Returns true if \p collection has a field with the name, type and scale of \p field, and thus the same
+/// columns.
+bool hasColumnsOf(const Collection &collection, const Field &field)
 {
-    const FieldSpec *other = collection.field(field.name);
-    return other != nullptr && other->type == field.type;
+    const Field *other = collection.field(field.name);
+    return other != nullptr && other->type == field.type && other->scale == field.scale;
 }
 
 /// Returns the layout that a table with the layout \p stored has after it is adapted to \p descriptor.
 Collection adaptedLayout(const Collection &stored, const Collection &descriptor)
 {
     Collection layout{descriptor.name, {}, descriptor.indexes};
-    for (const FieldSpec &field : stored.fields)
+    for (const Field &field : stored.fields)
         if (hasColumnsOf(descriptor, field))
             layout.fields.append(*descriptor.field(field.name));
-    for (const FieldSpec &field : descriptor.fields)
+    for (const Field &field : descriptor.fields)
         if (!hasColumnsOf(stored, field))
             layout.fields.append(field);
     return layout;
@@ -110,7 +116,7 @@ Result<void> rewriteRows(Connection &connection, const CollectionTable &from, co
 }
 
 /// Moves the values of \p field to `extra_fields`, drops its columns and removes it from \p layout.
-Result<void> dropField(Connection &connection, Collection &layout, const FieldSpec &field)
+Result<void> dropField(Connection &connection, Collection &layout, const Field &field)
 {
     const CollectionTable before(layout);
     layout.fields.removeOne(field);
@@ -124,7 +130,7 @@ Result<void> dropField(Connection &connection, Collection &layout, const FieldSp
 }
 
 /// Adds the columns of \p field, fills them from `extra_fields` and appends the field to \p layout.
-Result<void> addField(Connection &connection, Collection &layout, const FieldSpec &field)
+Result<void> addField(Connection &connection, Collection &layout, const Field &field)
 {
     const CollectionTable before(layout);
     layout.fields.append(field);
@@ -155,10 +161,10 @@ Result<void> adaptTable(Connection &connection, Transaction &transaction, const 
     }
 
     Collection layout{stored.name, stored.fields};
-    for (const FieldSpec &field : stored.fields)
+    for (const Field &field : stored.fields)
         if (!hasColumnsOf(descriptor, field))
             TRY(dropField(connection, layout, field));
-    for (const FieldSpec &field : descriptor.fields)
+    for (const Field &field : descriptor.fields)
         if (!hasColumnsOf(stored, field))
             TRY(addField(connection, layout, field));
     for (const QString &statement : std::as_const(newIndexes))

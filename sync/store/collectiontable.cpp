@@ -6,6 +6,8 @@
 
 #include <QRegularExpression>
 
+#include <cmath>
+
 using namespace Qt::StringLiterals;
 
 namespace daybook {
@@ -34,13 +36,49 @@ Result<Fields> readJsonFields(const Collection &collection, const Statement &row
     return fields ? fields : corruptRowError(fields.error().detail);
 }
 
+/// Returns true if the column of \p field restores \p value exactly. Another client may have written a value
+/// of another type, or a number in another notation.
+bool fitsColumn(const Field &field, const FieldValue &value)
+{
+    const bool isNumber =
+        field.type == Field::Integer || field.type == Field::Real || field.type == Field::Decimal;
+    if (!field.accepts(value))
+        return false;
+    if (!isNumber || std::holds_alternative<Decimal>(value))
+        return true;
+    const auto restored = field.fromVariant(field.toVariant(value));
+    return restored && *restored == value;
+}
+
+/// Reads \p field from the \p column, which is not NULL.
+Result<FieldValue> readColumnValue(const Field &field, const Statement &row, int column)
+{
+    switch (field.type) {
+    case Field::Text:
+    case Field::Date: return FieldValue(row.text(column));
+    case Field::Boolean: return FieldValue(row.flag(column));
+    case Field::Integer: return field.fromVariant(row.number(column));
+    case Field::Real: return field.fromVariant(row.real(column));
+    case Field::DateTime:
+        return FieldValue(OffsetDateTime{row.instant(column), std::chrono::minutes(row.number(column + 1))});
+    case Field::TextSet:
+    case Field::Map:
+    case Field::Json: return FieldValue(JsonText{row.text(column).toUtf8()});
+    case Field::Decimal: break;
+    }
+    if (field.scale != Field::defaultScale)
+        return field.fromVariant(row.real(column) / std::pow(10.0, field.scale));
+    TRY_ASSIGN(const Decimal number, Decimal::fromThousandths(row.number(column)));
+    return FieldValue(number);
+}
+
 } // namespace
 
 CollectionTable::CollectionTable(const Collection &collection)
     : m_collection(collection),
       m_name(quotedIdentifier(collection.name))
 {
-    for (const FieldSpec &field : collection.fields)
+    for (const Field &field : collection.fields)
         for (const Column &column : columnsOf(field))
             m_fieldColumns.append(quotedIdentifier(column.name));
     m_fieldColumns.append(quotedIdentifier(u"extra_fields"_s));
@@ -48,18 +86,45 @@ CollectionTable::CollectionTable(const Collection &collection)
 }
 
 /// Absent text is stored as '', so that queries need no special case. Other absent values are NULL.
-QList<CollectionTable::Column> CollectionTable::columnsOf(const FieldSpec &field)
+QList<CollectionTable::Column> CollectionTable::columnsOf(const Field &field)
 {
     static const QRegularExpression wordStart(u"(?<=[a-z0-9])([A-Z])"_s);
     const QString name = QString(field.name).replace(wordStart, uR"(_\1)"_s).toLower();
     switch (field.type) {
-    case FieldType::Text: return {{name, u"TEXT NOT NULL DEFAULT ''"_s}};
-    case FieldType::Json: return {{name, u"TEXT"_s}};
-    case FieldType::Time: return {{name, u"INTEGER"_s}, {name + "_offset"_L1, u"INTEGER"_s}};
-    case FieldType::Decimal:
-    case FieldType::Boolean: break;
+    case Field::Text: return {{name, u"TEXT NOT NULL DEFAULT ''"_s}};
+    case Field::Date:
+    case Field::TextSet:
+    case Field::Map:
+    case Field::Json: return {{name, u"TEXT"_s}};
+    case Field::Real: return {{name, u"REAL"_s}};
+    case Field::DateTime: return {{name, u"INTEGER"_s}, {name + "_offset"_L1, u"INTEGER"_s}};
+    case Field::Integer:
+    case Field::Decimal:
+    case Field::Boolean: break;
     }
     return {{name, u"INTEGER"_s}};
+}
+
+/// A date is stored as YYYY-MM-DD, and a decimal as a multiple of its last fraction digit.
+QVariant CollectionTable::columnValue(const Field &field, const FieldValue &value)
+{
+    if (!field.accepts(value))
+        return field.type == Field::Text ? toColumn(QString()) : QVariant();
+    switch (field.type) {
+    case Field::Text:
+    case Field::Date: return toColumn(std::get<QString>(value));
+    case Field::Boolean: return int(std::get<bool>(value));
+    case Field::Integer:
+    case Field::Real: return field.toVariant(value);
+    case Field::DateTime: return toColumn(std::get<OffsetDateTime>(value).instant);
+    case Field::TextSet:
+    case Field::Map:
+    case Field::Json: return QString::fromUtf8(std::get<JsonText>(value).json);
+    case Field::Decimal: break;
+    }
+    if (field.scale != Field::defaultScale)
+        return qint64(std::llround(field.toVariant(value).toDouble() * std::pow(10.0, field.scale)));
+    return toColumn(std::get<Decimal>(value));
 }
 
 Result<void> CollectionTable::check() const
@@ -76,7 +141,7 @@ Result<void> CollectionTable::check() const
     QStringList usedNames{u"rowid"_s};
     for (const QString &definition : QString(commonColumnDefinitions).split(", "_L1))
         usedNames.append(definition.section(u' ', 0, 0));
-    for (const FieldSpec &field : m_collection.fields) {
+    for (const Field &field : m_collection.fields) {
         for (const Column &column : columnsOf(field)) {
             if (usedNames.contains(column.name))
                 return Error{ErrorKind::InvalidArgument,
@@ -91,7 +156,7 @@ Result<void> CollectionTable::check() const
 QString CollectionTable::createTableSql() const
 {
     QString definitions = commonColumnDefinitions;
-    for (const FieldSpec &field : m_collection.fields)
+    for (const Field &field : m_collection.fields)
         for (const Column &column : columnsOf(field))
             definitions += u", %1 %2"_s.arg(quotedIdentifier(column.name), column.definition);
     return u"CREATE TABLE %1 (%2) STRICT"_s.arg(m_name, definitions);
@@ -122,28 +187,17 @@ QVariantList CollectionTable::fieldValues(const Fields &fields) const
 {
     QVariantList values;
     values.reserve(m_fieldColumns.size());
-    for (const FieldSpec &field : m_collection.fields) {
+    for (const Field &field : m_collection.fields) {
         const FieldValue value = fields.value(field.name);
-        // Another client may have written a value of another type. It is kept in extra_fields.
-        if (!hasType(value, field.type)) {
-            values.insert(values.size(), field.type == FieldType::Time ? 2 : 1,
-                          field.type == FieldType::Text ? toColumn(QString()) : QVariant());
-            continue;
-        }
-        switch (field.type) {
-        case FieldType::Text: values << toColumn(std::get<QString>(value)); break;
-        case FieldType::Decimal: values << toColumn(std::get<Decimal>(value)); break;
-        case FieldType::Boolean: values << int(std::get<bool>(value)); break;
-        case FieldType::Json: values << QString::fromUtf8(std::get<JsonText>(value).json); break;
-        case FieldType::Time:
-            values << toColumn(std::get<OffsetDateTime>(value).instant)
-                   << toColumn(std::get<OffsetDateTime>(value).utcOffset);
-            break;
+        values << columnValue(field, value);
+        if (field.type == Field::DateTime) {
+            const auto *time = std::get_if<OffsetDateTime>(&value);
+            values << (time ? toColumn(time->utcOffset) : QVariant());
         }
     }
     Fields extra;
     for (const auto &[name, value] : fields)
-        if (const FieldSpec *field = m_collection.field(name); !field || !hasType(value, field->type))
+        if (const Field *field = m_collection.field(name); !field || !fitsColumn(*field, value))
             extra.set(name, value);
     values.append(extra.isEmpty() ? QVariant() : QString::fromUtf8(encodeFields(extra)));
     return values;
@@ -151,32 +205,19 @@ QVariantList CollectionTable::fieldValues(const Fields &fields) const
 
 Result<Fields> CollectionTable::readFields(const Statement &row, int column) const
 {
-    Fields fields;
+    Fields extra;
     if (const int extraColumn = column + int(m_fieldColumns.size()) - 1; !row.isNull(extraColumn)) {
-        TRY_ASSIGN(fields, readJsonFields(m_collection, row, extraColumn));
+        TRY_ASSIGN(extra, readJsonFields(m_collection, row, extraColumn));
     }
-    for (const FieldSpec &field : m_collection.fields) {
-        const int first = std::exchange(column, column + (field.type == FieldType::Time ? 2 : 1));
-        if (row.isNull(first))
+    Fields fields = extra;
+    for (const Field &field : m_collection.fields) {
+        const int first = std::exchange(column, column + (field.type == Field::DateTime ? 2 : 1));
+        if (row.isNull(first) || extra.contains(field.name))
             continue;
-        switch (field.type) {
-        case FieldType::Text:
-            if (const QString text = row.text(first); !text.isEmpty())
-                fields.set(field.name, text);
-            break;
-        case FieldType::Boolean: fields.set(field.name, row.flag(first)); break;
-        case FieldType::Json: fields.set(field.name, JsonText{row.text(first).toUtf8()}); break;
-        case FieldType::Time:
-            fields.set(field.name,
-                       OffsetDateTime{row.instant(first), std::chrono::minutes(row.number(first + 1))});
-            break;
-        case FieldType::Decimal:
-            const auto number = Decimal::fromThousandths(row.number(first));
-            if (!number)
-                return corruptRowError(number.error().detail);
-            fields.set(field.name, *number);
-            break;
-        }
+        const auto value = readColumnValue(field, row, first);
+        if (!value)
+            return corruptRowError(value.error().detail);
+        fields.set(field.name, *value);
     }
     return fields;
 }

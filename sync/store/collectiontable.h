@@ -25,7 +25,10 @@ public:
 
     explicit CollectionTable(const Collection &collection);
 
-    static QList<Column> columnsOf(const FieldSpec &field);
+    static QList<Column> columnsOf(const Field &field);
+    /// Returns the content of the first column of \p field for \p value, which sorts like the values. A value
+    /// of another type counts as absent.
+    static QVariant columnValue(const Field &field, const FieldValue &value);
 
     const Collection &collection() const { return m_collection; }
     const QString &name() const { return m_name; } ///< the quoted table name

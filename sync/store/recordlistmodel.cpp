@@ -14,35 +14,35 @@ bool isListedRecord(const Record &record)
            record.sync.state == SyncState::NeedsAttention;
 }
 
-QVariant fieldToVariant(const FieldSpec &field, const Fields &fields)
+QVariant fieldToVariant(const Field &field, const Fields &fields)
 {
     const QString &name = field.name;
     switch (field.type) {
-    case FieldType::Text: return fields.get<QString>(name);
-    case FieldType::Decimal:
+    case Field::Text: return fields.get<QString>(name);
+    case Field::Decimal:
         return fields.contains(name) ? fields.get<Decimal>(name).toUserText(QLocale()) : QString();
-    case FieldType::Time:
+    case Field::DateTime:
         return fields.contains(name) ? fields.get<OffsetDateTime>(name).wallClock() : QDateTime();
-    case FieldType::Boolean: return fields.get<bool>(name);
-    case FieldType::Json: return QString::fromUtf8(fields.get<JsonText>(name).json);
+    case Field::Boolean: return fields.get<bool>(name);
+    case Field::Json: return QString::fromUtf8(fields.get<JsonText>(name).json);
+    default: return field.toVariant(fields.value(name));
     }
-    return {};
 }
 
-Result<FieldValue> variantToField(const FieldSpec &field, const QVariant &value)
+Result<FieldValue> variantToField(const Field &field, const QVariant &value)
 {
     const QString text = value.toString();
     if (text.isEmpty())
         return FieldValue();
     switch (field.type) {
-    case FieldType::Text: break;
-    case FieldType::Decimal: {
+    case Field::Text: break;
+    case Field::Decimal: {
         TRY_ASSIGN(const Decimal number, value.typeId() == QMetaType::QString
                                              ? Decimal::fromUserText(text, QLocale())
                                              : Decimal::fromJsonNumber(text.toStdString()));
         return FieldValue(number);
     }
-    case FieldType::Time: {
+    case Field::DateTime: {
         const QDateTime time = value.toDateTime();
         if (!time.isValid())
             return Error{ErrorKind::InvalidTime,
@@ -50,8 +50,9 @@ Result<FieldValue> variantToField(const FieldSpec &field, const QVariant &value)
         return FieldValue(OffsetDateTime{fromEpochMilliseconds(time.toMSecsSinceEpoch()),
                                          std::chrono::minutes(time.offsetFromUtc() / 60)});
     }
-    case FieldType::Boolean: return FieldValue(value.toBool());
-    case FieldType::Json: return FieldValue(JsonText{text.toUtf8()});
+    case Field::Boolean: return FieldValue(value.toBool());
+    case Field::Json: return FieldValue(JsonText{text.toUtf8()});
+    default: return field.fromVariant(value);
     }
     return FieldValue(text);
 }
@@ -136,8 +137,8 @@ QVariant RecordListModel::data(const QModelIndex &index, int role) const
     if (!index.isValid())
         return {};
     const Record &current = record(index.row());
-    const FieldSpec &field = m_collection.fields.at(index.column());
-    const bool isCheckBox = field.type == FieldType::Boolean;
+    const Field &field = m_collection.fields.at(index.column());
+    const bool isCheckBox = field.type == Field::Boolean;
     switch (role) {
     case Qt::DisplayRole: return isCheckBox ? QVariant() : fieldToVariant(field, current.fields);
     case Qt::EditRole: return fieldToVariant(field, current.fields);
@@ -166,7 +167,7 @@ Qt::ItemFlags RecordListModel::flags(const QModelIndex &index) const
     const Qt::ItemFlags readOnly = QAbstractTableModel::flags(index);
     if (!index.isValid() || record(index.row()).deleted)
         return readOnly;
-    const bool isCheckBox = m_collection.fields.at(index.column()).type == FieldType::Boolean;
+    const bool isCheckBox = m_collection.fields.at(index.column()).type == Field::Boolean;
     return readOnly | (isCheckBox ? Qt::ItemIsUserCheckable : Qt::ItemIsEditable);
 }
 
@@ -185,7 +186,7 @@ bool RecordListModel::setData(const QModelIndex &index, const QVariant &value, i
     const bool isCheckRole = role == Qt::CheckStateRole && flags(index).testFlag(Qt::ItemIsUserCheckable);
     if (!index.isValid() || !m_store || !(role == Qt::EditRole || isFieldRole || isCheckRole))
         return false;
-    const FieldSpec &field = m_collection.fields.at(isFieldRole ? role - FirstFieldRole : index.column());
+    const Field &field = m_collection.fields.at(isFieldRole ? role - FirstFieldRole : index.column());
     const auto saved = saveField(index.row(), field, isCheckRole ? value.toInt() == Qt::Checked : value);
     if (!saved)
         Q_EMIT failed(saved.error());
@@ -194,7 +195,7 @@ bool RecordListModel::setData(const QModelIndex &index, const QVariant &value, i
 
 /// Uses the displayed record as the merge base, so that a change that the model has not read yet is merged
 /// instead of overwritten.
-Result<void> RecordListModel::saveField(int row, const FieldSpec &field, const QVariant &value)
+Result<void> RecordListModel::saveField(int row, const Field &field, const QVariant &value)
 {
     TRY_ASSIGN(const FieldValue converted, variantToField(field, value));
     const Record &shown = record(row);

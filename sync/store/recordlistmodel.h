@@ -69,7 +69,7 @@ Q_SIGNALS:
 
 private:
     void updateRow(const RecordId &id, const std::optional<Record> &current);
-    Result<void> saveField(int row, const FieldSpec &field, const QVariant &value);
+    Result<void> saveField(int row, const Field &field, const QVariant &value);
 
     Collection m_collection;
     QPointer<RecordStore> m_store;

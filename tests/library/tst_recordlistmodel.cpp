@@ -16,11 +16,11 @@ using namespace Qt::StringLiterals;
 enum Column { Title, Price, Due, Done, Tags, ColumnCount };
 
 const Collection tasks{u"tasks"_s,
-                       {{u"title"_s, FieldType::Text, true, 10},
-                        {u"price"_s, FieldType::Decimal},
-                        {u"due"_s, FieldType::Time},
-                        {u"done"_s, FieldType::Boolean},
-                        {u"tags"_s, FieldType::Json}}};
+                       {{u"title"_s, Field::Text, true, 10},
+                        {u"price"_s, Field::Decimal},
+                        {u"due"_s, Field::DateTime},
+                        {u"done"_s, Field::Boolean},
+                        {u"tags"_s, Field::Json}}};
 const Schema schema{{tasks, {u"notes"_s, {{u"title"_s}}}}};
 
 class TestRecordListModel : public QObject

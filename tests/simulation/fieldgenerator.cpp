@@ -9,10 +9,10 @@ namespace daybook {
 namespace {
 
 /// Omits the JSON field `values` of an entry. The collection `goals` covers merge groups.
-QList<FieldSpec> enteredFields(const Collection &collection)
+QList<Field> enteredFields(const Collection &collection)
 {
-    QList<FieldSpec> fields = collection.fields;
-    fields.removeIf([](const FieldSpec &field) { return field.type == FieldType::Json; });
+    QList<Field> fields = collection.fields;
+    fields.removeIf([](const Field &field) { return field.type == Field::Json; });
     return fields;
 }
 
@@ -26,7 +26,7 @@ const Collection &FieldGenerator::randomCollection(const Schema &schema)
 Fields FieldGenerator::create(const Collection &collection, Instant now)
 {
     Fields fields;
-    for (const FieldSpec &field : enteredFields(collection))
+    for (const Field &field : enteredFields(collection))
         fields.set(field.name, randomValue(field, now));
     m_enteredRanges.insert(rangeOf(fields));
     return fields;
@@ -37,10 +37,10 @@ Fields FieldGenerator::modify(const Collection &collection, Fields fields, Insta
 {
     static const QStringList frequent = {u"value"_s,   u"note"_s,    u"label"_s,
                                          u"minimum"_s, u"maximum"_s, u"dueAt"_s};
-    QList<FieldSpec> candidates = enteredFields(collection);
+    QList<Field> candidates = enteredFields(collection);
     if (randomInt(5) > 0)
-        candidates.removeIf([](const FieldSpec &field) { return !frequent.contains(field.name); });
-    const FieldSpec &field = candidates[randomInt(static_cast<int>(candidates.size()))];
+        candidates.removeIf([](const Field &field) { return !frequent.contains(field.name); });
+    const Field &field = candidates[randomInt(static_cast<int>(candidates.size()))];
     for (const FieldValue previous = fields.value(field.name); fields.value(field.name) == previous;)
         fields.set(field.name, randomValue(field, now));
     if (field.mergeGroup != 0)
@@ -53,14 +53,14 @@ bool FieldGenerator::hasMixedMergeGroup(const Fields &fields) const
     return !m_enteredRanges.contains(rangeOf(fields));
 }
 
-FieldValue FieldGenerator::randomValue(const FieldSpec &field, Instant now)
+FieldValue FieldGenerator::randomValue(const Field &field, Instant now)
 {
     if (!field.isRequired && randomInt(4) == 0)
         return {};
     ++m_counter;
-    if (field.type == FieldType::Decimal)
+    if (field.type == Field::Decimal)
         return Decimal::fromThousandths(m_counter * 125).value();
-    if (field.type == FieldType::Time)
+    if (field.type == Field::DateTime)
         return OffsetDateTime{now + Milliseconds(m_counter), std::chrono::minutes(60 * (randomInt(24) - 11))};
     return u"text %1"_s.arg(m_counter);
 }

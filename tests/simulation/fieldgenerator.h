@@ -24,7 +24,7 @@ public:
     bool hasMixedMergeGroup(const Fields &fields) const;
 
 private:
-    FieldValue randomValue(const FieldSpec &field, Instant now);
+    FieldValue randomValue(const Field &field, Instant now);
     int randomInt(int bound) { return static_cast<int>(m_random.next64() % static_cast<quint64>(bound)); }
 
     Random &m_random;

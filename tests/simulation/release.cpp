@@ -14,7 +14,7 @@ namespace {
 
 Collection withoutField(Collection collection, const QString &name)
 {
-    collection.fields.removeIf([&name](const FieldSpec &field) { return field.name == name; });
+    collection.fields.removeIf([&name](const Field &field) { return field.name == name; });
     return collection;
 }
 
@@ -25,9 +25,9 @@ const Schema &schemaOf(Release release)
     static const Collection goals{
         .name = u"goals"_s,
         .fields = {{.name = u"note"_s, .isRequired = true},
-                   {.name = u"minimum"_s, .type = FieldType::Decimal, .isRequired = true, .mergeGroup = 1},
-                   {.name = u"maximum"_s, .type = FieldType::Decimal, .isRequired = true, .mergeGroup = 1},
-                   {.name = u"dueAt"_s, .type = FieldType::Time}}};
+                   {.name = u"minimum"_s, .type = Field::Decimal, .isRequired = true, .mergeGroup = 1},
+                   {.name = u"maximum"_s, .type = Field::Decimal, .isRequired = true, .mergeGroup = 1},
+                   {.name = u"dueAt"_s, .type = Field::DateTime}}};
     static const Collection oldEntries = withoutField(entryCollection(), u"label"_s);
     static const std::array schemas = {Schema{{oldEntries}},
                                        Schema{{oldEntries, withoutField(goals, u"dueAt"_s)}},
@@ -46,7 +46,7 @@ const Collection &latestCollection(const QString &name)
 QStringList unknownFieldNames(const Collection &collection)
 {
     QStringList names;
-    for (const FieldSpec &field : latestCollection(collection.name).fields) {
+    for (const Field &field : latestCollection(collection.name).fields) {
         if (collection.field(field.name) == nullptr)
             names.append(field.name);
     }

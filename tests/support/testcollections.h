@@ -13,11 +13,11 @@ inline const Collection &taskCollection()
     static const Collection collection{
         .name = u"tasks"_s,
         .fields = {{.name = u"title"_s, .isRequired = true, .maximumCodePoints = 100},
-                   {.name = u"done"_s, .type = FieldType::Boolean},
-                   {.name = u"doneAt"_s, .type = FieldType::Time},
-                   {.name = u"tags"_s, .type = FieldType::Json},
-                   {.name = u"minHours"_s, .type = FieldType::Decimal, .mergeGroup = 1},
-                   {.name = u"maxHours"_s, .type = FieldType::Decimal, .mergeGroup = 1}},
+                   {.name = u"done"_s, .type = Field::Boolean},
+                   {.name = u"doneAt"_s, .type = Field::DateTime},
+                   {.name = u"tags"_s, .type = Field::Json},
+                   {.name = u"minHours"_s, .type = Field::Decimal, .mergeGroup = 1},
+                   {.name = u"maxHours"_s, .type = Field::Decimal, .mergeGroup = 1}},
         .indexes = {{u"doneAt"_s}},
         .validate = [](const Fields &fields) -> Result<void> {
             if (fields.contains(u"doneAt"_s) && !fields.get<bool>(u"done"_s))
@@ -31,7 +31,7 @@ inline const Collection &taskCollection()
 /// `validate` function.
 inline Collection withoutFields(Collection collection, const QStringList &names)
 {
-    collection.fields.removeIf([&](const FieldSpec &field) { return names.contains(field.name); });
+    collection.fields.removeIf([&](const Field &field) { return names.contains(field.name); });
     for (const QString &name : names)
         collection.indexes.removeIf([&](const QStringList &index) { return index.contains(name); });
     collection.validate = nullptr;

@@ -87,7 +87,7 @@ void ConflictGrid::createFieldRows()
 {
     QHash<int, qsizetype> rowOfGroup;
     QWidget *previous = m_deletionRow.server;
-    for (const FieldSpec &field : std::as_const(m_conflict.collection.fields)) {
+    for (const Field &field : std::as_const(m_conflict.collection.fields)) {
         if (field.mergeGroup == 0 || !rowOfGroup.contains(field.mergeGroup)) {
             rowOfGroup[field.mergeGroup] = m_fieldRows.size();
             const Row &row = m_fieldRows.emplaceBack(createRow());

@@ -66,7 +66,7 @@ EntryEditDialog::EntryEditDialog(const Entry &entry, const TrackerList &trackers
 /// Adds an input for each of the additionalEntryFields() that EntryInputs does not cover.
 void EntryEditDialog::addAdditionalEditors()
 {
-    for (const FieldSpec &field : additionalEntryFields()) {
+    for (const Field &field : additionalEntryFields()) {
         if (field.name == u"label")
             continue;
         auto *edit = new QLineEdit(formatFieldValue(Fields(m_entry.fields).value(field.name), locale()));

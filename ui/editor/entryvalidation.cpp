@@ -132,12 +132,12 @@ std::variant<EntryFields, FieldError>
 validateTexts(const EntryFields &entry, const QMap<QString, QString> &texts, const QLocale &locale)
 {
     Fields fields = entry;
-    for (const FieldSpec &field : entryCollection().fields) {
+    for (const Field &field : entryCollection().fields) {
         if (!texts.contains(field.name))
             continue;
         const QString text = removeUnstorableCharacters(texts[field.name]);
         const auto value = parseFieldValue(field, text, locale);
-        if (!value && field.type == FieldType::Decimal)
+        if (!value && field.type == Field::Decimal)
             return FieldError{field.name, invalidNumberText(text, locale)};
         if (!value)
             return FieldError{

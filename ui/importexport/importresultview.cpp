@@ -47,7 +47,7 @@ public:
 QStringList textFieldNames()
 {
     QStringList names;
-    for (const FieldSpec &field : additionalEntryFields())
+    for (const Field &field : additionalEntryFields())
         names += field.name;
     return names << u"note"_s;
 }

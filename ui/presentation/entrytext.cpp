@@ -243,7 +243,7 @@ QStringList detailLines(const Collection &collection, const Fields &fields, cons
         omitted = {u"value"_s, u"category"_s, u"recordedAt"_s};
         lines = hiddenValueLines(trackers.forCategory(entry.category), entry, locale);
     }
-    for (const FieldSpec &field : collection.fields) {
+    for (const Field &field : collection.fields) {
         const QString title = recordFieldTitle(collection, field.name);
         if (fields.contains(field.name) && !title.isEmpty() && !omitted.contains(field.name))
             lines += titledLine(title, recordFieldText(collection, fields, field.name, trackers, locale));
@@ -263,7 +263,7 @@ QString recordText(const Collection &collection, const Fields &fields, const Tra
 QString clipboardText(const QList<Entry> &entries, const TrackerList &trackers, const QLocale &locale)
 {
     QStringList names = {u"recordedAt"_s, u"value"_s, u"category"_s, u"note"_s};
-    for (const FieldSpec &field : additionalEntryFields()) {
+    for (const Field &field : additionalEntryFields()) {
         const auto hasValue = [&field](const Entry &entry) {
             return Fields(entry.fields).contains(field.name);
         };

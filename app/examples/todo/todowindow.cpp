@@ -10,7 +10,7 @@ using namespace Qt::StringLiterals;
 Collection todoCollection()
 {
     return {.name = u"todos"_s,
-            .fields = {{.name = u"done"_s, .type = FieldType::Boolean},
+            .fields = {{.name = u"done"_s, .type = Field::Boolean},
                        {.name = u"title"_s, .isRequired = true, .maximumCodePoints = 200}}};
 }
 

@@ -301,7 +301,7 @@ QStringList CsvImport::absentFields() const
 {
     QStringList names;
     for (const ColumnRole role : allColumnRoles()) {
-        if (const FieldSpec *field = additionalFieldOf(role); field && !m_tables.first().roles.contains(role))
+        if (const Field *field = additionalFieldOf(role); field && !m_tables.first().roles.contains(role))
             names += field->name;
     }
     if (m_sources.front().measurements.size() == 1)

@@ -147,7 +147,7 @@ void RoleDetector::detectDaybookColumns()
     if (m_options.tracker.isEmpty() && !assign(find(u"category"_s), ColumnRole::Tracker))
         assign(find(trackerColumnName), ColumnRole::Tracker);
     for (const ColumnRole role : allColumnRoles()) {
-        if (const FieldSpec *field = additionalFieldOf(role))
+        if (const Field *field = additionalFieldOf(role))
             assign(find(field->name), role);
     }
     for (int i = 0; i < header.size(); ++i) {
@@ -336,7 +336,7 @@ bool RoleDetector::isMeasurement(int index) const
         column.isMostly(column.numbers + column.durations) && !column.isMostly(column.dates);
     if (phrase.has(Term::Value))
         return hasNumbers || column.name.name.compare("value"_L1, Qt::CaseInsensitive) == 0;
-    const auto isAdditionalField = [&column](const FieldSpec &field) {
+    const auto isAdditionalField = [&column](const Field &field) {
         return column.name.name.compare(field.name, Qt::CaseInsensitive) == 0;
     };
     if (!hasNumbers || column.zeros == column.filled ||
@@ -581,7 +581,7 @@ bool RoleDetector::separatesEqualTimes(int column) const
 void RoleDetector::detectText()
 {
     for (const ColumnRole role : allColumnRoles()) {
-        const FieldSpec *field = additionalFieldOf(role);
+        const Field *field = additionalFieldOf(role);
         if (!field)
             continue;
         const auto fits = [field](const ColumnProfile &column) {

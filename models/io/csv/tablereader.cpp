@@ -459,14 +459,13 @@ std::optional<TableReader::CellError> TableReader::readText(const CsvRow &row, S
             source.series = text;
             if (!checkText(text, maximumCategoryCodePoints, "category"))
                 return CellError{SkipReason::InvalidText, column};
-        } else if (const FieldSpec *field = additionalFieldOf(role)) {
+        } else if (const Field *field = additionalFieldOf(role)) {
             const auto number =
-                field->type == FieldType::Decimal ? parseQuantity(text, m_decimalPoint) : std::nullopt;
+                field->type == Field::Decimal ? parseQuantity(text, m_decimalPoint) : std::nullopt;
             const auto value = number ? Result<FieldValue>(number->value) : parseFieldValue(*field, text);
             if (!value)
-                return CellError{field->type == FieldType::Text ? SkipReason::InvalidText
-                                                                : SkipReason::InvalidValue,
-                                 column};
+                return CellError{
+                    field->type == Field::Text ? SkipReason::InvalidText : SkipReason::InvalidValue, column};
             source.textFields.set(field->name, *value);
         }
     }

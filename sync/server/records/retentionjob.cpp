@@ -76,9 +76,9 @@ Fields redactedFields(const Collection &collection, const Fields &fields)
     const Fields flat = collection.flatFields(fields);
     Fields redacted;
     for (const auto &[name, value] : flat) {
-        if (hasType(value, FieldType::Time))
+        if (std::holds_alternative<OffsetDateTime>(value))
             redacted.set(name, value);
-        else if (hasType(value, FieldType::Decimal))
+        else if (std::holds_alternative<Decimal>(value))
             redacted.set(name, Decimal());
     }
     return redacted;

@@ -32,7 +32,7 @@ int legacyFieldColumnCount(const Collection &collection)
 {
     int count = 0;
     for (const QString &name : collection.flatEndpoint->fields)
-        count += collection.field(name)->type == FieldType::Time ? 2 : 1;
+        count += collection.field(name)->type == Field::DateTime ? 2 : 1;
     return count;
 }
 
@@ -48,10 +48,10 @@ Fields readLegacyFields(const Transaction &transaction, const Rows &rows, const 
     Fields fields;
     int column = LeadingColumnCount;
     for (const QString &name : collection.flatEndpoint->fields) {
-        const FieldType type = collection.field(name)->type;
-        if (type == FieldType::Decimal) {
+        const Field::Type type = collection.field(name)->type;
+        if (type == Field::Decimal) {
             fields.set(name, rows.required(Decimal::fromThousandths(rows.integer(column++))));
-        } else if (type == FieldType::Time) {
+        } else if (type == Field::DateTime) {
             const Instant instant = fromEpochMilliseconds(rows.integer(column++));
             fields.set(name, OffsetDateTime{instant, std::chrono::minutes(rows.integer(column++))});
         } else {

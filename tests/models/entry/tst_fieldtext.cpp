@@ -15,7 +15,7 @@ private Q_SLOTS:
     void additionalFieldsAreComplete()
     {
         QVERIFY(!additionalEntryFields().isEmpty());
-        for (const FieldSpec &field : additionalEntryFields()) {
+        for (const Field &field : additionalEntryFields()) {
             const auto value = parseFieldValue(field, u"1"_s);
             QVERIFY2(value && !field.isRequired,
                      qPrintable(field.name + " must be optional text or an optional decimal"_L1));
@@ -42,9 +42,8 @@ private Q_SLOTS:
     {
         QFETCH(bool, isDecimal);
         QFETCH(QString, text);
-        const FieldSpec field{.name = u"extra"_s,
-                              .type = isDecimal ? FieldType::Decimal : FieldType::Text,
-                              .maximumCodePoints = 3};
+        const Field field{
+            .name = u"extra"_s, .type = isDecimal ? Field::Decimal : Field::Text, .maximumCodePoints = 3};
         const QLocale german(QLocale::German);
         const auto value = parseFieldValue(field, text, german);
         QTEST(value.has_value(), "isValid");

@@ -108,14 +108,14 @@ private Q_SLOTS:
         const auto row = [](const char *name, const QList<Collection> &collections, const char *message) {
             QTest::newRow(name) << collections << QString::fromLatin1(message);
         };
-        const auto withSpec = [](const FieldSpec &field) {
+        const auto withSpec = [](const Field &field) {
             Collection collection = taskCollection();
             collection.fields.append(field);
             return collection;
         };
         row("invalid field name", {withSpec({u"due date"_s})}, "\"tasks\", field \"due date\"");
         row("duplicate field", {withSpec({u"done"_s})}, "\"tasks\", field \"done\"");
-        row("invalid type", {withSpec({u"due"_s, FieldType{}})}, "\"tasks\", field \"due\"");
+        row("invalid type", {withSpec({u"due"_s, Field::Type{}})}, "\"tasks\", field \"due\"");
         row("invalid length", {withSpec({.name = u"note"_s, .maximumCodePoints = 0})},
             "\"tasks\", field \"note\"");
         Collection wide{u"wide"_s};

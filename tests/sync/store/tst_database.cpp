@@ -22,9 +22,9 @@ QStringList taskTableDefinition(Connection &connection)
                             readText));
 }
 
-Collection withType(Collection collection, const QString &name, FieldType type)
+Collection withType(Collection collection, const QString &name, Field::Type type)
 {
-    for (FieldSpec &field : collection.fields)
+    for (Field &field : collection.fields)
         if (field.name == name)
             field.type = type;
     return collection;
@@ -48,16 +48,16 @@ private Q_SLOTS:
     {
         QTest::addColumn<Collection>("other");
         const Collection &tasks = taskCollection();
-        for (const FieldSpec &field : tasks.fields)
+        for (const Field &field : tasks.fields)
             QTest::addRow("without %s", qPrintable(field.name)) << withoutFields(tasks, {field.name});
         QTest::newRow("without several") << olderEntryAndTaskSchema().collections.last();
-        QTest::newRow("indexed time as text") << withType(tasks, u"doneAt"_s, FieldType::Text);
-        QTest::newRow("decimal as boolean") << withType(tasks, u"minHours"_s, FieldType::Boolean);
+        QTest::newRow("indexed time as text") << withType(tasks, u"doneAt"_s, Field::Text);
+        QTest::newRow("decimal as boolean") << withType(tasks, u"minHours"_s, Field::Boolean);
         Collection changed = tasks;
         changed.indexes = {{u"done"_s, u"title"_s}};
         QTest::newRow("other index") << changed;
         changed = withoutFields(tasks, {u"minHours"_s});
-        changed.fields.prepend({u"min_hours"_s, FieldType::Decimal});
+        changed.fields.prepend({u"min_hours"_s, Field::Decimal});
         changed.fields.prepend({u"order"_s});
         QTest::newRow("reused column name and SQL keyword") << changed;
     }

@@ -107,7 +107,7 @@ private Q_SLOTS:
     void selectsMergeGroupAsUnit()
     {
         RecordConflict conflict = editConflict();
-        for (FieldSpec &field : conflict.collection.fields)
+        for (Field &field : conflict.collection.fields)
             field.mergeGroup = field.name == u"value" || field.name == u"note" ? 1 : 0;
         conflict.local = fields(72'000, "tired");
         open(conflict);

@@ -1,0 +1,315 @@
+#include "sync/record/field.h"
+
+#include "sync/core/text.h"
+
+#include <QDebug>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+
+using namespace Qt::StringLiterals;
+
+namespace daybook {
+
+namespace {
+
+/// A double represents every integer up to this magnitude.
+constexpr qint64 maxExactInteger = qint64(1) << std::numeric_limits<double>::digits;
+
+Error typeError(const Field &field)
+{
+    QString expected;
+    switch (field.type) {
+    case Field::Text: expected = u"text"_s; break;
+    case Field::Boolean: expected = u"true or false"_s; break;
+    case Field::Integer: expected = u"a whole number that fits in 64 bits"_s; break;
+    case Field::Real: expected = u"a finite number that fits in a double"_s; break;
+    case Field::Decimal:
+        expected = u"a decimal number with at most %1 digits before the point and %2 after it"_s
+                       .arg(Field::maximumScale - field.scale)
+                       .arg(field.scale);
+        break;
+    case Field::Date: expected = u"a date in the years 0001 to 9999"_s; break;
+    case Field::DateTime: expected = u"a time with a UTC offset"_s; break;
+    case Field::TextSet: expected = u"a list of texts"_s; break;
+    case Field::Map: expected = u"a map of JSON values"_s; break;
+    case Field::Json: expected = u"a JSON array or object"_s; break;
+    }
+    return {ErrorKind::InvalidArgument, u"the %1 must be %2"_s.arg(field.name, expected)};
+}
+
+// --- Numbers ---------------------------------------------------------------------------------------------
+
+/// Returns the JSON number \p text in the form that the JSON decoder gives it.
+FieldValue numberValue(const QByteArray &text)
+{
+    const auto decimal = Decimal::fromJsonNumber(text.toStdString());
+    return decimal ? FieldValue(*decimal) : JsonText{text};
+}
+
+std::optional<qint64> integerOfValue(const FieldValue &value)
+{
+    if (const auto *decimal = std::get_if<Decimal>(&value); decimal && decimal->thousandths() % 1000 == 0)
+        return decimal->thousandths() / 1000;
+    bool isInteger = false;
+    const auto *text = std::get_if<JsonText>(&value);
+    const qint64 integer = text ? text->json.toLongLong(&isInteger) : 0;
+    return isInteger ? std::optional(integer) : std::nullopt;
+}
+
+std::optional<double> realOfValue(const FieldValue &value)
+{
+    if (const auto *decimal = std::get_if<Decimal>(&value))
+        return double(decimal->thousandths()) / 1000;
+    bool isNumber = false;
+    const auto *text = std::get_if<JsonText>(&value);
+    const double real = text ? text->json.toDouble(&isNumber) : 0;
+    return isNumber && std::isfinite(real) ? std::optional(real) : std::nullopt;
+}
+
+/// Returns true if \p value is a decimal of \p scale. Each decimal with 15 digits has a double of its own.
+bool fitsScale(const FieldValue &value, int scale)
+{
+    if (scale == Field::defaultScale)
+        return std::holds_alternative<Decimal>(value);
+    const std::optional<double> real = realOfValue(value);
+    if (!real)
+        return false;
+    const double factor = std::pow(10.0, scale);
+    const double units = std::round(*real * factor);
+    return std::abs(units) <= double(Decimal::maximumThousandths) && units / factor == *real;
+}
+
+std::optional<qint64> integerOfVariant(const QVariant &value)
+{
+    switch (value.typeId()) {
+    case QMetaType::Short:
+    case QMetaType::UShort:
+    case QMetaType::Int:
+    case QMetaType::UInt:
+    case QMetaType::Long:
+    case QMetaType::LongLong: return value.toLongLong();
+    case QMetaType::ULong:
+    case QMetaType::ULongLong:
+        return value.toULongLong() <= quint64(std::numeric_limits<qint64>::max())
+                   ? std::optional(value.toLongLong())
+                   : std::nullopt;
+    default: return {};
+    }
+}
+
+std::optional<double> realOfVariant(const QVariant &value)
+{
+    if (value.metaType() == QMetaType::fromType<Decimal>())
+        return realOfValue(value.value<Decimal>());
+    if (const auto integer = integerOfVariant(value))
+        return *integer >= -maxExactInteger && *integer <= maxExactInteger ? std::optional(double(*integer))
+                                                                           : std::nullopt;
+    const bool isFloatingPoint = value.typeId() == QMetaType::Double || value.typeId() == QMetaType::Float;
+    return isFloatingPoint && std::isfinite(value.toDouble()) ? std::optional(value.toDouble())
+                                                              : std::nullopt;
+}
+
+// --- Dates and JSON --------------------------------------------------------------------------------------
+
+/// Returns an invalid date unless \p value has the form YYYY-MM-DD.
+QDate dateOfValue(const FieldValue &value)
+{
+    const auto *text = std::get_if<QString>(&value);
+    const QDate date = text ? QDate::fromString(*text, Qt::ISODate) : QDate();
+    return date.isValid() && date.toString(Qt::ISODate) == *text ? date : QDate();
+}
+
+/// Returns an undefined value if \p value is not JSON.
+QJsonValue jsonOfValue(const FieldValue &value)
+{
+    const auto *text = std::get_if<JsonText>(&value);
+    // QJsonDocument parses only arrays and objects, but the text can be a number.
+    return text ? QJsonDocument::fromJson('[' + text->json + ']').array().at(0) : QJsonValue::Undefined;
+}
+
+/// Returns an undefined value if a part of \p value has no JSON form. QJsonValue::fromVariant() would replace
+/// that part with null or text.
+QJsonValue jsonOfVariant(const QVariant &value) // NOLINT(misc-no-recursion): follows the caller's nesting.
+{
+    if (const auto integer = integerOfVariant(value))
+        return *integer;
+    if (const auto real = realOfVariant(value))
+        return *real;
+    switch (value.typeId()) {
+    case QMetaType::UnknownType:
+    case QMetaType::Nullptr: return QJsonValue::Null;
+    case QMetaType::Bool: return value.toBool();
+    case QMetaType::QString: return value.toString();
+    case QMetaType::QJsonValue: return jsonOfVariant(value.toJsonValue().toVariant());
+    case QMetaType::QJsonArray: return jsonOfVariant(value.toJsonArray().toVariantList());
+    case QMetaType::QJsonObject: return jsonOfVariant(value.toJsonObject().toVariantMap());
+    case QMetaType::QJsonDocument: return jsonOfVariant(value.toJsonDocument().toVariant());
+    case QMetaType::QStringList:
+    case QMetaType::QVariantList: {
+        QJsonArray array;
+        for (const QVariantList elements = value.toList(); const QVariant &element : elements) {
+            const QJsonValue json = jsonOfVariant(element);
+            if (json.isUndefined())
+                return QJsonValue::Undefined;
+            array.append(json);
+        }
+        return array;
+    }
+    case QMetaType::QVariantHash:
+    case QMetaType::QVariantMap: {
+        QJsonObject object;
+        for (const QVariantMap members = value.toMap();
+             const auto &[key, member] : members.asKeyValueRange()) {
+            const QJsonValue json = jsonOfVariant(member);
+            if (json.isUndefined())
+                return QJsonValue::Undefined;
+            object.insert(key, json);
+        }
+        return object;
+    }
+    default: return QJsonValue::Undefined;
+    }
+}
+
+std::optional<QStringList> textsOfJson(const QJsonValue &json)
+{
+    QStringList texts;
+    for (const QJsonArray array = json.toArray(); const QJsonValueConstRef element : array) {
+        if (!element.isString())
+            return {};
+        texts.append(element.toString());
+    }
+    texts.sort();
+    texts.removeDuplicates();
+    return json.isArray() ? std::optional(texts) : std::nullopt;
+}
+
+FieldValue containerValue(const QJsonValue &json)
+{
+    const auto document = json.isArray() ? QJsonDocument(json.toArray()) : QJsonDocument(json.toObject());
+    return JsonText{document.toJson(QJsonDocument::Compact)};
+}
+
+/// Returns no value if \p value, which is not null, does not convert to \p type.
+std::optional<FieldValue> convertVariant(Field::Type type, const QVariant &value)
+{
+    switch (type) {
+    case Field::Text:
+        if (value.typeId() == QMetaType::QString)
+            return value.toString().isEmpty() ? FieldValue() : value.toString();
+        break;
+    case Field::Boolean:
+        if (value.typeId() == QMetaType::Bool)
+            return value.toBool();
+        break;
+    case Field::Integer:
+        if (const auto integer = integerOfVariant(value))
+            return numberValue(QByteArray::number(*integer));
+        if (const auto real = realOfVariant(value); real && std::abs(*real) <= double(maxExactInteger))
+            return numberValue(QByteArray::number(*real, 'f', QLocale::FloatingPointShortest));
+        break;
+    case Field::Real:
+    case Field::Decimal:
+        if (const auto real = realOfVariant(value))
+            return numberValue(
+                QByteArray::number(*real, type == Field::Real ? 'g' : 'f', QLocale::FloatingPointShortest));
+        break;
+    case Field::Date:
+        if (value.typeId() == QMetaType::QDate)
+            return value.toDate().toString(Qt::ISODate);
+        break;
+    case Field::DateTime:
+        if (const QDateTime time = value.toDateTime();
+            value.typeId() == QMetaType::QDateTime && time.isValid())
+            return OffsetDateTime{fromEpochMilliseconds(time.toMSecsSinceEpoch()),
+                                  std::chrono::minutes(time.offsetFromUtc() / 60)};
+        break;
+    case Field::TextSet:
+        if (const auto texts = textsOfJson(jsonOfVariant(value)))
+            return texts->isEmpty() ? FieldValue() : containerValue(QJsonArray::fromStringList(*texts));
+        break;
+    case Field::Map:
+        if (const QJsonValue json = jsonOfVariant(value); json.isObject())
+            return json.toObject().isEmpty() ? FieldValue() : containerValue(json);
+        break;
+    case Field::Json:
+        if (const QJsonValue json = jsonOfVariant(value); json.isArray() || json.isObject() || json.isNull())
+            return json.isNull() ? FieldValue() : containerValue(json);
+        break;
+    }
+    return {};
+}
+
+} // namespace
+
+bool Field::accepts(const FieldValue &value) const
+{
+    switch (type) {
+    case Text: return std::holds_alternative<QString>(value);
+    case Boolean: return std::holds_alternative<bool>(value);
+    case Integer: return integerOfValue(value).has_value();
+    case Real: return realOfValue(value).has_value();
+    case Decimal: return fitsScale(value, scale);
+    case Date: return dateOfValue(value).isValid();
+    case DateTime: return std::holds_alternative<OffsetDateTime>(value);
+    case TextSet: return textsOfJson(jsonOfValue(value)).has_value();
+    case Map: return jsonOfValue(value).isObject();
+    case Json: return std::holds_alternative<JsonText>(value);
+    }
+    return false;
+}
+
+Result<void> Field::check(const FieldValue &value) const
+{
+    if (std::holds_alternative<std::monostate>(value))
+        return isRequired ? Error{ErrorKind::InvalidArgument, u"the %1 is required"_s.arg(name)}
+                          : Result<void>();
+    if (!accepts(value))
+        return typeError(*this);
+    if (type == TextSet)
+        for (const QStringList texts = toVariant(value).toStringList(); const QString &text : texts)
+            TRY(checkText(text, maximumCodePoints, name));
+    return type == Text ? checkText(std::get<QString>(value), maximumCodePoints, name) : Result<void>();
+}
+
+Result<FieldValue> Field::fromVariant(const QVariant &value) const
+{
+    if (value.isNull())
+        return FieldValue();
+    const std::optional<FieldValue> converted = convertVariant(type, value);
+    if (!converted || !(std::holds_alternative<std::monostate>(*converted) || accepts(*converted)))
+        return typeError(*this);
+    return *converted;
+}
+
+QVariant Field::toVariant(const FieldValue &value) const
+{
+    if (!accepts(value))
+        return {};
+    switch (type) {
+    case Text: return std::get<QString>(value);
+    case Boolean: return std::get<bool>(value);
+    case Integer: return integerOfValue(value).value_or(0);
+    case Real:
+    case Decimal: return realOfValue(value).value_or(0);
+    case Date: return dateOfValue(value);
+    case DateTime: return std::get<OffsetDateTime>(value).wallClock();
+    case TextSet: return textsOfJson(jsonOfValue(value)).value_or(QStringList());
+    case Map: return jsonOfValue(value).toObject().toVariantMap();
+    case Json: return jsonOfValue(value);
+    }
+    return {};
+}
+
+QDebug operator<<(QDebug debug, const Field &field)
+{
+    const QDebugStateSaver saver(debug);
+    return debug.nospace() << "Field(" << field.name << ", type " << int(field.type) << ')';
+}
+
+} // namespace daybook

@@ -1,0 +1,28 @@
+#include "sync/record/record.h"
+
+#include <QDebug>
+
+namespace daybook {
+
+QVariant Record::value(const QString &name) const
+{
+    const Field *field = collection.field(name);
+    return field ? field->toVariant(fields.value(name)) : QVariant();
+}
+
+QVariantMap Record::values() const { return collection.toValues(fields); }
+
+QVariantMap Record::serverValues() const
+{
+    return server && !server->deleted ? collection.toValues(server->fields) : QVariantMap();
+}
+
+QDebug operator<<(QDebug debug, const Record &record)
+{
+    const QDebugStateSaver saver(debug);
+    return debug.nospace() << "Record(" << record.collection.name << ", " << record.id << ", "
+                           << record.fields << (record.deleted ? ", deleted" : "") << ", sync state "
+                           << int(record.sync.state) << ')';
+}
+
+} // namespace daybook
