@@ -19,6 +19,8 @@ target_link_libraries(daybook_profile
   PRIVATE daybook_protocol)
 
 add_subdirectory(cli)
+add_subdirectory(examples/minimal EXCLUDE_FROM_ALL)
+target_link_libraries(daybook_minimal PUBLIC daybook_options)
 add_subdirectory(examples/todo EXCLUDE_FROM_ALL)
 if(DAYBOOK_SERVER)
   add_subdirectory(server)

@@ -109,8 +109,8 @@ daybook_test_group(app WIDGETS
 
 daybook_test_group(library WIDGETS
   SOURCES ${PROJECT_SOURCE_DIR}/app/examples/todo/todowindow.cpp
-  LINK daybook_client daybook_server_process
-  PROGRAMS daybook-server daybook-todo)
+  LINK daybook_client daybook_minimal daybook_server_process
+  PROGRAMS daybook-minimal daybook-server daybook-todo)
 if(NOT DAYBOOK_SANITIZE) # A separate project could not link the instrumented libraries.
   add_test(NAME library_install COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/library/install ${CMAKE_BINARY_DIR})
   set_tests_properties(library_install PROPERTIES ENVIRONMENT "CXX=${CMAKE_CXX_COMPILER};CXXFLAGS=" PROCESSORS 2)

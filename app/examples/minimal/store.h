@@ -1,0 +1,87 @@
+#pragma once
+
+#include <QObject>
+#include <QSqlDatabase>
+#include <QSqlRecord>
+#include <QUrl>
+
+#include <optional>
+
+namespace minimal {
+
+/// The signed-in account. The token is valid only for this account at this server.
+struct Session
+{
+    QUrl server;
+    QString accountId; ///< empty before the first sign-in
+    QString username;
+    QString accessToken; ///< empty after the server has rejected it
+};
+
+enum class SyncState { Pending, Sending, Synced, Rejected };
+
+struct Entry
+{
+    QString text;
+    SyncState state = SyncState::Pending;
+    QString error; ///< why the last attempt failed
+};
+
+/// A stored request to create one entry on the server. Every attempt sends the same id and the same body.
+struct Operation
+{
+    QString id; ///< the idempotency key
+    QString accountId;
+    QString entryId;
+    QByteArray body;
+    int attemptCount = 0;
+};
+
+/// One connection to the local database, which holds the session, the entries and their operations.
+///
+/// Use a store only in the thread that opened it. After a database error, a function emits failed(), changes
+/// nothing, and returns false or an empty value.
+class Store final : public QObject
+{
+    Q_OBJECT
+
+public:
+    using QObject::QObject;
+    ~Store() override;
+
+    bool open(const QString &path);
+
+    Session session();
+    /// Replaces the session. The entries and operations of the previous account are kept.
+    void setSession(const Session &session);
+    /// Removes \p accessToken from the session, unless a sign-in has already replaced it.
+    void discardToken(const QString &accessToken);
+
+    /// Returns the entries of an account, newest first.
+    QList<Entry> entries(const QString &accountId);
+    /// Saves an entry and its operation in one transaction. Returns true after both are on disk.
+    bool addEntry(const QString &accountId, const QString &text);
+
+    /// Reserves the next ready operation of an account for one attempt. If no result is recorded, for example
+    /// because the process is killed, the lease expires and the operation is ready again.
+    std::optional<Operation> leaseNext(const QString &accountId);
+    void recordAcknowledged(const Operation &operation);
+    /// Makes \p operation ready again after a backoff, which doubles from one second to one minute.
+    void recordRetry(const Operation &operation, const QString &error);
+    /// Stops sending \p operation. Its entry is kept.
+    void recordRejected(const Operation &operation, const QString &error);
+
+Q_SIGNALS:
+    /// Emitted after this connection has committed a change.
+    void changed();
+    void failed(const QString &message);
+
+private:
+    std::optional<QList<QSqlRecord>> exec(const char *sql, const QVariantList &values = {});
+    void write(const char *sql, const QVariantList &values);
+    bool check(bool isSuccess);
+
+    QSqlDatabase m_database;
+};
+
+} // namespace minimal

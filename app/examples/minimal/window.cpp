@@ -1,0 +1,153 @@
+#include "window.h"
+
+#include "http.h"
+#include "worker.h"
+
+#include <QFormLayout>
+#include <QHeaderView>
+#include <QJsonObject>
+
+namespace minimal {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QTableWidgetItem *createBadge(SyncState state)
+{
+    static const QMap<SyncState, std::pair<QString, QColor>> badges{
+        {SyncState::Pending, {u"Pending"_s, QColor(0x8a5a00)}},
+        {SyncState::Sending, {u"Sending"_s, QColor(0x1c5fb0)}},
+        {SyncState::Synced, {u"Synced"_s, QColor(0x1e7534)}},
+        {SyncState::Rejected, {u"Rejected"_s, QColor(0xb3261e)}}};
+    const auto [text, color] = badges[state];
+    auto *badge = new QTableWidgetItem(text);
+    badge->setBackground(color);
+    badge->setForeground(Qt::white);
+    badge->setTextAlignment(Qt::AlignCenter);
+    return badge;
+}
+
+} // namespace
+
+Window::Window(const QString &databasePath, const QUrl &server) : m_server(server)
+{
+    setupUi();
+    connect(&m_store, &Store::changed, this, &Window::reload);
+    connect(&m_store, &Store::failed, this, &Window::showStoreError);
+    if (!m_store.open(databasePath)) {
+        setEnabled(false);
+        return;
+    }
+    reload();
+    startWorker(databasePath);
+}
+
+Window::~Window()
+{
+    // This aborts a request in flight. Its operation is sent again after the next start.
+    m_workerThread.quit();
+    m_workerThread.wait();
+}
+
+void Window::setupUi()
+{
+    m_password->setEchoMode(QLineEdit::Password);
+    m_signInButton->setText(u"&Sign In"_s);
+    m_input->setPlaceholderText(u"Type a note and press Enter"_s);
+    m_list->setColumnCount(3);
+    m_list->setHorizontalHeaderLabels({u"Entry"_s, u"State"_s, u"Last Error"_s});
+    m_list->setEditTriggers(QAbstractItemView::NoEditTriggers);
+    m_list->horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
+    m_list->horizontalHeader()->setSectionResizeMode(1, QHeaderView::Fixed);
+    m_list->verticalHeader()->hide();
+    m_status->setTextFormat(Qt::PlainText);
+    m_error->setTextFormat(Qt::PlainText);
+    m_error->setWordWrap(true);
+
+    auto *layout = new QFormLayout(this);
+    layout->addRow(u"&Username:"_s, m_username);
+    layout->addRow(u"&Password:"_s, m_password);
+    layout->addRow(QString(), m_signInButton);
+    layout->addRow(m_status);
+    layout->addRow(u"&New entry:"_s, m_input);
+    layout->addRow(m_list);
+    layout->addRow(m_error);
+    resize(640, 480);
+
+    connect(m_password, &QLineEdit::returnPressed, m_signInButton, &QPushButton::click);
+    connect(m_signInButton, &QPushButton::clicked, this, &Window::signIn);
+    connect(m_input, &QLineEdit::returnPressed, this, &Window::addEntry);
+}
+
+/// The window and the worker share only the database file. All signals between them are queued.
+void Window::startWorker(const QString &databasePath)
+{
+    auto *worker = new Worker;
+    worker->moveToThread(&m_workerThread);
+    connect(&m_workerThread, &QThread::started, worker, [=] { worker->start(databasePath); });
+    connect(&m_workerThread, &QThread::finished, worker, &QObject::deleteLater);
+    connect(&m_store, &Store::changed, worker, &Worker::sendNext);
+    connect(worker, &Worker::storeChanged, this, &Window::reload);
+    connect(worker, &Worker::storeFailed, this, &Window::showStoreError);
+    m_workerThread.start();
+}
+
+void Window::signIn()
+{
+    m_error->clear();
+    m_signInButton->setEnabled(false);
+    const QJsonObject credentials{{u"username"_s, m_username->text()}, {u"password"_s, m_password->text()}};
+    QNetworkReply *reply =
+        m_network.post(jsonRequest(m_server, u"/v1/sessions"_s), QJsonDocument(credentials).toJson());
+    connect(reply, &QNetworkReply::finished, this, [this, reply] {
+        reply->deleteLater();
+        m_signInButton->setEnabled(true);
+        const QJsonDocument body = responseBody(*reply);
+        const QJsonValue account = body[u"account"];
+        const Session session{m_server, account[u"accountId"].toString(), account[u"username"].toString(),
+                              body[u"accessToken"].toString()};
+        if (session.accountId.isEmpty() || session.accessToken.isEmpty()) {
+            m_error->setText(u"Cannot sign in: "_s + errorText(*reply, body));
+            return;
+        }
+        m_password->clear();
+        m_store.setSession(session);
+    });
+}
+
+void Window::addEntry()
+{
+    m_error->clear();
+    // Clear the input only after the commit. If the write fails, the user still has the text.
+    if (!m_input->text().isEmpty() && m_store.addEntry(m_accountId, m_input->text()))
+        m_input->clear();
+}
+
+void Window::reload()
+{
+    const Session session = m_store.session();
+    m_accountId = session.accountId;
+    m_input->setEnabled(!m_accountId.isEmpty());
+    if (m_accountId.isEmpty())
+        m_status->setText(u"Sign in to add entries."_s);
+    else if (session.accessToken.isEmpty())
+        m_status->setText(u"The session of %1 has expired. Sign in again to sync."_s.arg(session.username));
+    else
+        m_status->setText(u"Signed in as %1."_s.arg(session.username));
+
+    const QList<Entry> entries = m_store.entries(m_accountId);
+    m_list->setRowCount(int(entries.size()));
+    for (int row = 0; row < entries.size(); ++row) {
+        m_list->setItem(row, 0, new QTableWidgetItem(entries[row].text));
+        m_list->setItem(row, 1, createBadge(entries[row].state));
+        m_list->setItem(row, 2, new QTableWidgetItem(entries[row].error));
+    }
+}
+
+void Window::showStoreError(const QString &message)
+{
+    m_error->setText(u"Cannot access the database: "_s + message);
+}
+
+} // namespace minimal

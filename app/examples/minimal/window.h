@@ -1,0 +1,49 @@
+#pragma once
+
+#include "store.h"
+
+#include <QLabel>
+#include <QLineEdit>
+#include <QNetworkAccessManager>
+#include <QPushButton>
+#include <QTableWidget>
+#include <QThread>
+
+namespace minimal {
+
+/// Shows the entries of the signed-in account with their sync states, and owns the worker thread.
+///
+/// The window shows only the content of the local database, so it works the same online and offline.
+class Window final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    /// The user signs in at \p server.
+    Window(const QString &databasePath, const QUrl &server);
+    ~Window() override;
+
+private:
+    void setupUi();
+    void startWorker(const QString &databasePath);
+    void signIn();
+    void addEntry();
+    void reload();
+    void showStoreError(const QString &message);
+
+    QLineEdit *m_username = new QLineEdit;
+    QLineEdit *m_password = new QLineEdit;
+    QPushButton *m_signInButton = new QPushButton;
+    QLabel *m_status = new QLabel;
+    QLineEdit *m_input = new QLineEdit;
+    QTableWidget *m_list = new QTableWidget;
+    QLabel *m_error = new QLabel;
+
+    QUrl m_server;
+    QString m_accountId; ///< the account whose entries are shown
+    Store m_store;
+    QThread m_workerThread;
+    QNetworkAccessManager m_network;
+};
+
+} // namespace minimal

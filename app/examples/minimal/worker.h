@@ -1,0 +1,37 @@
+#pragma once
+
+#include "store.h"
+
+#include <QNetworkAccessManager>
+#include <QTimer>
+
+namespace minimal {
+
+/// Sends the operations of the signed-in account, one at a time. Runs in its own thread.
+///
+/// The queue is in the database, not in this object, so the worker can be destroyed at any time.
+class Worker final : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// Opens the worker's own database connection and starts sending. Call it in the worker's thread.
+    void start(const QString &databasePath);
+    /// Sends the next ready operation, unless a request is in flight.
+    void sendNext();
+
+Q_SIGNALS:
+    void storeChanged();
+    void storeFailed(const QString &message);
+
+private:
+    void handleReply(QNetworkReply &reply, const Operation &operation, const QString &accessToken);
+
+    // These members have a parent, so that moveToThread() moves them with the worker.
+    Store m_store{this};
+    QTimer m_timer{this};
+    QNetworkAccessManager m_network{this};
+    bool m_isSending = false;
+};
+
+} // namespace minimal

@@ -1,0 +1,292 @@
+#include "app/examples/minimal/http.h"
+#include "app/examples/minimal/window.h"
+#include "tests/support/serverprocess.h"
+#include "tests/support/sqlitefile.h"
+#include "tests/support/testing.h"
+
+#include <QJsonArray>
+#include <QJsonObject>
+#include <QRegularExpression>
+#include <QSignalSpy>
+#include <QTcpSocket>
+#include <QTemporaryDir>
+
+namespace daybook::tst_minimalexample {
+
+using namespace Qt::StringLiterals;
+
+const QString password = u"correct horse"_s;
+
+/// Relays HTTP to a server, and applies a fault to the operations. Sign-in requests always pass.
+class FaultyProxy
+{
+public:
+    enum class Fault { None, Intercept, LoseResponse, WithholdResponse };
+
+    explicit FaultyProxy(const QUrl &server)
+    {
+        listenOnReservedPort(m_listener);
+        QObject::connect(&m_listener, &QTcpServer::newConnection,
+                         [this, server] { relay(m_listener.nextPendingConnection(), server); });
+    }
+
+    QUrl url() const { return QUrl(u"http://127.0.0.1:%1"_s.arg(m_listener.serverPort())); }
+
+    Fault fault = Fault::None;
+    QByteArray interceptResponse; ///< sent instead of forwarding the request
+    QStringList keys;             ///< the idempotency key of each attempt
+    int undeliveredResponseCount = 0;
+
+private:
+    void relay(QTcpSocket *client, const QUrl &url)
+    {
+        auto *server = new QTcpSocket(client);
+        server->connectToHost(url.host(), quint16(url.port()));
+        const auto activeFault = std::make_shared<Fault>();
+        QObject::connect(client, &QTcpSocket::readyRead, server, [this, client, server, activeFault] {
+            static const QRegularExpression keyHeader(u"(?i)Idempotency-Key: (\\S+)"_s);
+            const QByteArray bytes = client->readAll();
+            if (bytes.startsWith("POST ")) {
+                const QString key = keyHeader.match(QString::fromLatin1(bytes)).captured(1);
+                *activeFault = key.isEmpty() ? Fault::None : fault;
+                if (!key.isEmpty())
+                    keys += key;
+                if (*activeFault == Fault::Intercept)
+                    client->write(interceptResponse);
+            }
+            if (*activeFault == Fault::Intercept)
+                client->disconnectFromHost();
+            else
+                server->write(bytes);
+        });
+        QObject::connect(server, &QTcpSocket::readyRead, client, [this, client, server, activeFault] {
+            const QByteArray bytes = server->readAll();
+            if (*activeFault == Fault::None)
+                client->write(bytes);
+            else
+                ++undeliveredResponseCount;
+            if (*activeFault == Fault::LoseResponse)
+                client->disconnectFromHost();
+        });
+        QObject::connect(server, &QTcpSocket::disconnected, client, &QTcpSocket::disconnectFromHost);
+    }
+
+    QTcpServer m_listener;
+};
+
+class TestMinimalExample : public QObject
+{
+    Q_OBJECT
+
+    using Fault = FaultyProxy::Fault;
+
+    QString databasePath() const { return m_folder.filePath(m_username + u".sqlite"_s); }
+    void openWindow() { m_window = std::make_unique<minimal::Window>(databasePath(), m_proxy->url()); }
+    QLineEdit *input() const { return m_window->findChildren<QLineEdit *>().at(2); }
+
+    bool showsText(const QString &text) const
+    {
+        return std::ranges::any_of(m_window->findChildren<QLabel *>(),
+                                   [&](const QLabel *label) { return label->text().contains(text); });
+    }
+
+    /// Returns the rows in a form such as `Milk (Synced)`, or `Milk (Pending!)` if there is an error text.
+    QString rows() const
+    {
+        const auto *list = m_window->findChild<QTableWidget *>();
+        QStringList rows;
+        for (int row = 0; row < list->rowCount(); ++row)
+            rows += u"%1 (%2%3)"_s.arg(list->item(row, 0)->text().left(5), list->item(row, 1)->text(),
+                                       list->item(row, 2)->text().isEmpty() ? u""_s : u"!"_s);
+        return rows.join(u", ");
+    }
+
+    void submit(QLineEdit *edit, const QString &text) const
+    {
+        edit->setText(text);
+        QTest::keyClick(edit, Qt::Key_Return);
+    }
+
+    void signIn(const QString &username, const QString &secret = password) const
+    {
+        const auto fields = m_window->findChildren<QLineEdit *>();
+        fields.at(0)->setText(username);
+        submit(fields.at(1), secret);
+    }
+
+    /// Returns the texts that the server has stored for \p username, oldest first.
+    QString serverTexts(const QString &username) const
+    {
+        QNetworkAccessManager network;
+        const auto bodyOf = [](QNetworkReply *reply) {
+            QSignalSpy(reply, &QNetworkReply::finished).wait(testTimeoutMs);
+            return minimal::responseBody(*reply);
+        };
+        const QJsonDocument credentials(QJsonObject{{u"username"_s, username}, {u"password"_s, password}});
+        const QJsonDocument session = bodyOf(
+            network.post(minimal::jsonRequest(m_server.url(), u"/v1/sessions"_s), credentials.toJson()));
+        QNetworkRequest request = minimal::jsonRequest(m_server.url(), u"/v1/changes?collections=notes"_s);
+        request.setRawHeader("Authorization", "Bearer " + session[u"accessToken"].toString().toUtf8());
+        QStringList texts;
+        for (const QJsonValue change : bodyOf(network.get(request))[u"changes"].toArray())
+            texts += change[u"fields"][u"text"].toString();
+        return texts.join(u", ");
+    }
+
+    QTemporaryDir m_folder;
+    ServerProcess m_server{m_folder.filePath(u"server.sqlite"_s)};
+    int m_userCount = 0;
+    QString m_username;
+    std::unique_ptr<FaultyProxy> m_proxy;
+    std::unique_ptr<minimal::Window> m_window;
+
+private Q_SLOTS:
+    void initTestCase() { QVERIFY(m_server.start()); }
+
+    /// Each test starts with a new user, who is signed in on a new database.
+    void init()
+    {
+        m_username = u"user%1"_s.arg(++m_userCount);
+        QVERIFY(m_server.addAccount(m_username, password));
+        m_proxy = std::make_unique<FaultyProxy>(m_server.url());
+        openWindow();
+        QVERIFY(!input()->isEnabled());
+        signIn(m_username);
+        WAIT_VERIFY(input()->isEnabled());
+    }
+
+    void cleanup() { m_window.reset(); }
+
+    void lostResponseCreatesNoDuplicate()
+    {
+        m_proxy->fault = Fault::LoseResponse;
+        submit(input(), u"Milk"_s);
+        QCOMPARE(input()->text(), u"");
+        WAIT_VERIFY(rows().endsWith(u"!)"));
+        QCOMPARE(serverTexts(m_username), u"Milk");
+
+        m_proxy->fault = Fault::None;
+        WAIT_COMPARE(rows(), u"Milk (Synced)");
+        QCOMPARE(serverTexts(m_username), u"Milk");
+        QVERIFY(m_proxy->keys.size() > 1);
+        QCOMPARE(m_proxy->keys.count(m_proxy->keys.first()), m_proxy->keys.size());
+    }
+
+    void killDuringRequestLosesNothing()
+    {
+        m_window.reset();
+        {
+            minimal::Store store;
+            QVERIFY(store.open(databasePath()));
+            QVERIFY(store.addEntry(store.session().accountId, u"Milk"_s));
+        }
+        m_proxy->fault = Fault::WithholdResponse;
+        ChildProcess program;
+        program.start(QFileInfo(QStringLiteral(DAYBOOK_SERVER_PROGRAM)).dir().filePath(u"daybook-minimal"_s),
+                      {databasePath()});
+        WAIT_VERIFY(m_proxy->undeliveredResponseCount > 0);
+        program.kill();
+        QVERIFY(program.waitForFinished());
+
+        m_proxy->fault = Fault::None;
+        openWindow();
+        WAIT_COMPARE(rows(), u"Milk (Synced)");
+        QCOMPARE(serverTexts(m_username), u"Milk");
+        QVERIFY(m_proxy->keys.size() > 1);
+        QCOMPARE(m_proxy->keys.count(m_proxy->keys.first()), m_proxy->keys.size());
+    }
+
+    void pendingEntryStaysInItsAccount()
+    {
+        const QString otherUser = u"other"_s;
+        QVERIFY(m_server.addAccount(otherUser, password));
+        m_proxy->fault = Fault::Intercept;
+        submit(input(), u"Milk"_s);
+        WAIT_VERIFY(rows().endsWith(u"!)"));
+        signIn(otherUser);
+        WAIT_VERIFY(showsText(u"Signed in as other"_s));
+        QCOMPARE(rows(), u"");
+
+        // End the backoff, so that the first user's operation is the oldest ready operation.
+        QCOMPARE(modifySqliteFile(databasePath(), u"UPDATE operations SET ready_at = 0"_s), 1);
+        m_proxy->fault = Fault::None;
+        submit(input(), u"Tea"_s);
+        WAIT_COMPARE(rows(), u"Tea (Synced)");
+
+        signIn(m_username);
+        WAIT_COMPARE(rows(), u"Milk (Synced)");
+        QCOMPARE(serverTexts(m_username), u"Milk");
+        QCOMPARE(serverTexts(otherUser), u"Tea");
+    }
+
+    void expiredTokenKeepsOperation()
+    {
+        QVERIFY(modifySqliteFile(m_folder.filePath(u"server.sqlite"_s),
+                                 u"UPDATE token_pairs SET access_expires_at = 0"_s) > 0);
+        submit(input(), u"Milk"_s);
+        WAIT_VERIFY(showsText(u"Sign in again"_s));
+        WAIT_COMPARE(rows(), u"Milk (Pending)");
+        signIn(m_username, u"wrong password"_s);
+        WAIT_VERIFY(showsText(u"Cannot sign in"_s));
+
+        signIn(m_username);
+        WAIT_COMPARE(rows(), u"Milk (Synced)");
+        QCOMPARE(serverTexts(m_username), u"Milk");
+    }
+
+    void rejectedEntryIsKeptAndDoesNotBlockQueue()
+    {
+        submit(input(), QString(17'000, u'x')); // The server accepts 16 KiB.
+        submit(input(), u"Milk"_s);
+        WAIT_COMPARE(rows(), u"Milk (Synced), xxxxx (Rejected!)");
+
+        QCOMPARE(modifySqliteFile(databasePath(), u"UPDATE operations SET ready_at = 0"_s), 1);
+        m_proxy->keys.clear();
+        submit(input(), u"Tea"_s);
+        WAIT_COMPARE(rows(), u"Tea (Synced), Milk (Synced), xxxxx (Rejected!)");
+        QCOMPARE(m_proxy->keys.count(m_proxy->keys.first()), m_proxy->keys.size());
+        QCOMPARE(serverTexts(m_username), u"Milk, Tea");
+    }
+
+    void retriesInconclusiveResponse_data()
+    {
+        QTest::addColumn<QByteArray>("response");
+        QTest::newRow("captive portal") << "200 OK\r\n\r\n<html>"_ba;
+        QTest::newRow("proxy error") << "403 Forbidden\r\n\r\n{\"retryable\":false}"_ba;
+        QTest::newRow("truncated success") << "201 Created\r\nDaybook-Protocol: 1\r\n\r\n{\"id\":"_ba;
+        QTest::newRow("rate limit") << "429 Busy\r\nDaybook-Protocol: 1\r\n\r\n{\"retryable\":true}"_ba;
+    }
+
+    void retriesInconclusiveResponse()
+    {
+        QFETCH(QByteArray, response);
+        m_proxy->fault = Fault::Intercept;
+        m_proxy->interceptResponse = "HTTP/1.1 " + response;
+        submit(input(), u"Milk"_s);
+        WAIT_VERIFY(rows().endsWith(u"!)"));
+        m_proxy->fault = Fault::None;
+        WAIT_COMPARE(rows(), u"Milk (Synced)");
+        QCOMPARE(serverTexts(m_username), u"Milk");
+    }
+
+    void failedWriteKeepsInput()
+    {
+        // The entry is inserted, but its operation is not.
+        QVERIFY(modifySqliteFile(databasePath(), u"CREATE TRIGGER fault BEFORE INSERT ON operations "
+                                                 "BEGIN SELECT RAISE(ABORT, 'disk is full'); END"_s) >= 0);
+        submit(input(), u"Milk"_s);
+        QCOMPARE(input()->text(), u"Milk");
+        QVERIFY(showsText(u"disk is full"_s));
+
+        QVERIFY(modifySqliteFile(databasePath(), u"DROP TRIGGER fault"_s) >= 0);
+        QTest::keyClick(input(), Qt::Key_Return);
+        WAIT_COMPARE(rows(), u"Milk (Synced)");
+        QCOMPARE(serverTexts(m_username), u"Milk");
+    }
+};
+
+DAYBOOK_TEST(TestMinimalExample)
+
+} // namespace daybook::tst_minimalexample
+
+#include "tst_minimalexample.moc"
