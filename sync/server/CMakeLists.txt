@@ -43,7 +43,6 @@ add_library(daybook_server_core STATIC
   storage/database.cpp storage/database.h
   storage/fairqueue.h
   storage/integritycheck.cpp storage/integritycheck.h
-  storage/legacytables.cpp storage/legacytables.h
   storage/migrations.cpp storage/migrations.h
   storage/postgresdatabase.cpp storage/postgresdatabase.h
   storage/postgresnotifier.cpp storage/postgresnotifier.h

@@ -147,8 +147,7 @@ Result<std::unique_ptr<Service>> Service::open(const ServiceOptions &options, co
     if (!initCrypto())
         return Error{ErrorKind::Internal, QStringLiteral("Cannot initialize libsodium.")};
     TRY(options.schema.check());
-    TRY_ASSIGN(auto executor, TransactionExecutor::open(options.databaseLocation, options.schema,
-                                                        options.databaseTimeLimit));
+    TRY_ASSIGN(auto executor, TransactionExecutor::open(options.databaseLocation, options.databaseTimeLimit));
     return std::unique_ptr<Service>(
         new Service(std::make_unique<Private>(options, clock, std::move(executor))));
 }

@@ -29,7 +29,7 @@ constexpr int measuredChanges = 200;
 /// adjacent. Writes to the database directly, because hashing thousands of passwords would take minutes.
 Result<QList<QByteArray>> createSessions(const QString &database, int deviceCount)
 {
-    TRY_ASSIGN(const auto executor, server::TransactionExecutor::open(database, daybookSchema()));
+    TRY_ASSIGN(const auto executor, server::TransactionExecutor::open(database));
     QList<QByteArray> headers;
     const auto create = [&](server::Transaction &transaction) {
         server::SessionRepository sessions(transaction, SystemClock().now(),

@@ -8,6 +8,8 @@
 
 #include <QCryptographicHash>
 #include <QDir>
+#include <QRegularExpression>
+#include <QScopeGuard>
 
 namespace daybook::tst_version1 {
 
@@ -113,15 +115,15 @@ private Q_SLOTS:
     {
         m_folder.emplace();
         m_clockOffset = m_manifest["time"_L1].toInteger() + 300 - QDateTime::currentSecsSinceEpoch();
-        QString database = m_folder->filePath(u"server.sqlite"_s);
+        m_database = m_folder->filePath(u"server.sqlite"_s);
         if (m_postgresql) {
-            database = m_postgresql->createDatabase();
-            m_postgresql->run(u"psql"_s, {u"--set=ON_ERROR_STOP=1"_s, database},
+            m_database = m_postgresql->createDatabase();
+            m_postgresql->run(u"psql"_s, {u"--set=ON_ERROR_STOP=1"_s, m_database},
                               fileContents(fixture(u"server.sql"_s)));
         } else {
-            QVERIFY(QFile::copy(fixture(u"server.sqlite"_s), database));
+            QVERIFY(QFile::copy(fixture(u"server.sqlite"_s), m_database));
         }
-        m_server.emplace(database, QStringList(u"--registration=open"_s));
+        m_server.emplace(m_database, QStringList(u"--registration=open"_s));
         m_server->setEnvironmentVariable(u"LD_PRELOAD"_s, QStringLiteral(DAYBOOK_FAKETIME));
         m_server->setEnvironmentVariable(u"FAKETIME"_s, QString::asprintf("%+lld", m_clockOffset));
         m_server->setEnvironmentVariable(u"FAKETIME_DONT_FAKE_MONOTONIC"_s, u"1"_s);
@@ -222,6 +224,15 @@ private Q_SLOTS:
         }
     }
 
+    void upgradedServerSchemaEqualsNewSchema()
+    {
+        const QString database =
+            m_postgresql ? m_postgresql->createDatabase() : m_folder->filePath(u"new.sqlite"_s);
+        QVERIFY(ServerProcess(database).addAccount(u"ana"_s, u"a long password"_s));
+        QVERIFY(serverSchema(database).join(u' ').contains("idempotency_records"_L1));
+        QCOMPARE(serverSchema(m_database), serverSchema(database));
+    }
+
     void serverAnswersRecordedRequests()
     {
         const QJsonArray exchanges = jsonFixture(u"exchanges.json"_s).array();
@@ -254,6 +265,25 @@ private:
         return QJsonDocument::fromJson(fileContents(fixture(name)));
     }
     QString id(const char *note) const { return stringField(m_manifest["ids"_L1], note); }
+
+    /// Returns the definitions of all tables and indexes in the server database \p location.
+    QStringList serverSchema(const QString &location) const
+    {
+        if (m_postgresql) {
+            const QByteArray dump = m_postgresql->run(u"pg_dump"_s, {u"--schema-only"_s, location});
+            // The psql commands in a dump have random arguments.
+            return QString::fromUtf8(dump).split(u'\n').filter(QRegularExpression(uR"(^[^\\])"_s));
+        }
+        const auto removeConnection = qScopeGuard([&location] { QSqlDatabase::removeDatabase(location); });
+        QSqlDatabase database = QSqlDatabase::addDatabase(u"QSQLITE"_s, location);
+        database.setDatabaseName(location);
+        QStringList definitions;
+        if (!database.open())
+            return definitions;
+        for (QSqlQuery query(u"SELECT sql FROM sqlite_schema ORDER BY name"_s, database); query.next();)
+            definitions += query.value(0).toString();
+        return definitions;
+    }
 
     Installation newDevice(const QString &name) const
     {
@@ -316,6 +346,7 @@ private:
     const QJsonObject m_manifest = jsonFixture(u"manifest.json"_s).object();
     qint64 m_clockOffset = 0; ///< in seconds
     std::optional<QTemporaryDir> m_folder;
+    QString m_database; ///< of the server
     std::optional<ServerProcess> m_server;
 };
 

@@ -7,8 +7,6 @@
 #include <QRegularExpression>
 #include <QTemporaryDir>
 
-#include <sqlite3.h>
-
 namespace daybook::tst_backupdurability {
 
 using namespace Qt::StringLiterals;
@@ -77,7 +75,7 @@ private Q_SLOTS:
         const QByteArray contents = fileContents(snapshot.filePath());
 
         QVERIFY(QFile::remove(m_serverDatabase) && createOlderServerDatabase());
-        QVERIFY(modifySqliteFile(m_serverDatabase, u"DELETE FROM entries"_s) > 0);
+        QVERIFY(modifySqliteFile(m_serverDatabase, u"DELETE FROM records"_s) > 0);
         QCOMPARE(traceServer({u"restored"_s}), 0);
         QCOMPARE(snapshots().size(), 2);
         QCOMPARE(fileContents(snapshots().at(1).filePath()), contents);
@@ -115,13 +113,7 @@ private:
 
     bool createOlderServerDatabase() const
     {
-        const QByteArray dump = fileContents(QFINDTESTDATA("../sync/server/storage/version4/sqlite.sql"));
-        sqlite3 *database = nullptr;
-        const bool isCreated =
-            sqlite3_open(qUtf8Printable(m_serverDatabase), &database) == SQLITE_OK &&
-            sqlite3_exec(database, dump.constData(), nullptr, nullptr, nullptr) == SQLITE_OK;
-        sqlite3_close(database);
-        return isCreated;
+        return QFile::copy(QFINDTESTDATA("../compatibility/sqlite/server.sqlite"), m_serverDatabase);
     }
 
     int traceCli(const QStringList &arguments, QStringList straceOptions = {}) const

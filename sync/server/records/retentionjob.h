@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sync/core/clock.h"
+#include "sync/record/collection.h"
 #include "sync/server/auth/authenticator.h"
 #include "sync/server/storage/transactionexecutor.h"
 

@@ -1,14 +1,12 @@
 #include "sync/server/storage/migrations.h"
 
 #include "sync/core/filesync.h"
-#include "sync/server/storage/legacytables.h"
 #include "sync/server/storage/postgresdatabase.h"
 
 #include <QCryptographicHash>
 #include <QFileInfo>
 #include <QTemporaryFile>
 
-#include <algorithm>
 #include <array>
 #include <cstdio>
 #include <span>
@@ -17,14 +15,20 @@
 namespace daybook::server {
 namespace {
 
+// The schema of Daybook 1.0. Do not change it; add a migration instead.
+//
 // Record and idempotency keys start with actor_id, so every lookup is scoped to an account. Tokens are looked
 // up globally because they identify the account. Times are milliseconds since the Unix epoch.
-constexpr const char *v1Initial[] = {
+constexpr const char *v7Release1[] = {
     // The epoch changes on a restore, which expires all change feed cursors.
     "CREATE TABLE meta (name TEXT PRIMARY KEY, value TEXT NOT NULL) STRICT",
     "INSERT INTO meta VALUES ('epoch', lower(hex(randomblob(16))))",
 
     // last_change is the account's latest change number, which orders the change feed.
+    // lowest_version is the lowest version that a write may assign. A restore raises it, so that a version
+    // that was lost with the newer data is never reused.
+    // password_changed_by is the session that last changed the password. Only that session can be retrying
+    // the change.
     "CREATE TABLE accounts ("
     " actor_id INTEGER PRIMARY KEY,"
     " account_id TEXT NOT NULL UNIQUE,"
@@ -33,15 +37,27 @@ constexpr const char *v1Initial[] = {
     " display_name TEXT NOT NULL,"
     " password_hash TEXT NOT NULL,"
     " last_change INTEGER NOT NULL DEFAULT 0,"
-    " created_at INTEGER NOT NULL) STRICT",
+    " created_at INTEGER NOT NULL,"
+    " lowest_version INTEGER NOT NULL DEFAULT 1,"
+    " disabled INTEGER NOT NULL DEFAULT 0,"
+    " password_changed_by INTEGER NOT NULL DEFAULT 0) STRICT",
 
-    // A session is a chain of token pairs. Each refresh adds a pair.
+    // A session is a chain of token pairs. Each refresh adds a pair. An API token is a session whose scope is
+    // not 'device'. public_id is needed because SQLite reuses session_id. last_used_at is 0 for an unused API
+    // token. family_hash is the hash of the secret that all refresh tokens of the session share.
     "CREATE TABLE sessions ("
     " session_id INTEGER PRIMARY KEY,"
     " actor_id INTEGER NOT NULL REFERENCES accounts,"
-    " device_name TEXT NOT NULL,"
-    " created_at INTEGER NOT NULL) STRICT",
+    " name TEXT NOT NULL,"
+    " created_at INTEGER NOT NULL,"
+    " scope TEXT NOT NULL DEFAULT 'device',"
+    " time_zone TEXT NOT NULL DEFAULT '',"
+    " public_id TEXT NOT NULL DEFAULT '',"
+    " last_used_at INTEGER NOT NULL DEFAULT 0,"
+    " family_hash BLOB) STRICT",
     "CREATE INDEX sessions_by_actor ON sessions (actor_id)",
+    "CREATE UNIQUE INDEX sessions_by_public_id ON sessions (public_id)",
+    "CREATE INDEX sessions_by_family ON sessions (family_hash)",
     "CREATE TABLE token_pairs ("
     " session_id INTEGER NOT NULL REFERENCES sessions ON DELETE CASCADE,"
     " number INTEGER NOT NULL,"
@@ -49,11 +65,8 @@ constexpr const char *v1Initial[] = {
     " refresh_hash BLOB NOT NULL UNIQUE,"
     " access_expires_at INTEGER NOT NULL,"
     " first_used_at INTEGER,"
-    " voided INTEGER NOT NULL DEFAULT 0,"
     " PRIMARY KEY (session_id, number)) STRICT",
-};
 
-constexpr const char *v2Outbox[] = {
     // A webhook covers one account, or all accounts if actor_id is NULL. Until free_at, it is leased or
     // backing off. lease is a fencing token that changes together with free_at.
     "CREATE TABLE webhooks ("
@@ -72,7 +85,7 @@ constexpr const char *v2Outbox[] = {
     " event_number INTEGER PRIMARY KEY,"
     " webhook_id INTEGER NOT NULL,"
     " actor_id INTEGER NOT NULL,"
-    " client_entry_id TEXT NOT NULL,"
+    " record_id TEXT NOT NULL,"
     " operation_id TEXT NOT NULL,"
     " event_id TEXT NOT NULL,"
     " payload BLOB NOT NULL,"
@@ -80,25 +93,12 @@ constexpr const char *v2Outbox[] = {
     " due_at INTEGER NOT NULL DEFAULT 0,"
     " attempts INTEGER NOT NULL DEFAULT 0) STRICT",
     "CREATE INDEX outbox_by_due ON outbox (webhook_id, due_at DESC, event_number, created_at)",
-    "CREATE INDEX outbox_tried ON outbox (actor_id, client_entry_id) WHERE attempts > 0",
-};
-
-constexpr const char *v3LowestVersion[] = {
-    // The lowest version that a write may assign. A restore raises it, so that a version that was lost with
-    // the newer data is never reused.
-    "ALTER TABLE accounts ADD COLUMN lowest_version INTEGER NOT NULL DEFAULT 1",
-};
-
-constexpr const char *v4AccountRemoval[] = {
+    "CREATE INDEX outbox_tried ON outbox (actor_id, record_id) WHERE attempts > 0",
     "CREATE INDEX outbox_by_account ON outbox (actor_id)",
-    // Replaced pairs are now deleted instead of flagged.
-    "DELETE FROM token_pairs WHERE voided = 1",
-    "ALTER TABLE token_pairs DROP COLUMN voided",
-};
 
-// Both large tables append their rows, so the randomly ordered idempotency keys affect only a small index.
-// See storedids.h for the format of the IDs.
-constexpr const char *v5Records[] = {
+    // records and idempotency_records append their rows, so the randomly ordered idempotency keys affect only
+    // a small index. See storedids.h for the format of the IDs.
+    //
     // fields is the result of encodeFields(). server_id is empty unless the collection has a FlatEndpoint.
     "CREATE TABLE records ("
     " actor_id INTEGER NOT NULL REFERENCES accounts,"
@@ -114,6 +114,8 @@ constexpr const char *v5Records[] = {
     " fields TEXT NOT NULL,"
     " PRIMARY KEY (actor_id, record_id),"
     " UNIQUE (actor_id, change_number)) STRICT",
+    // Omits the flat collection, which has most of the records and is never read as a whole.
+    "CREATE INDEX records_by_collection ON records (actor_id, collection) WHERE length(server_id) = 0",
 
     // The collections that count toward the limit of an account.
     "CREATE TABLE collections ("
@@ -140,40 +142,12 @@ constexpr const char *v5Records[] = {
     " response_body BLOB,"
     " UNIQUE (actor_id, operation_id)) STRICT",
 
-    "ALTER TABLE outbox RENAME COLUMN client_entry_id TO record_id",
-};
-
-constexpr const char *v6History[] = {
     // One row for each transaction that has changed the account's records; see AccountHistory.
     "CREATE TABLE history ("
     " actor_id INTEGER NOT NULL REFERENCES accounts,"
     " change_number INTEGER NOT NULL,"
     " tag INTEGER NOT NULL,"
     " PRIMARY KEY (actor_id, change_number)) STRICT, WITHOUT ROWID",
-};
-
-constexpr const char *v7Credentials[] = {
-    "ALTER TABLE accounts ADD COLUMN disabled INTEGER NOT NULL DEFAULT 0",
-    // The session that last changed the password. Only that session can be retrying the change.
-    "ALTER TABLE accounts ADD COLUMN password_changed_by INTEGER NOT NULL DEFAULT 0",
-
-    // An API token is a session whose scope is not 'device'. public_id is needed because SQLite reuses
-    // session_id. last_used_at is 0 for an unused API token.
-    "ALTER TABLE sessions RENAME COLUMN device_name TO name",
-    "ALTER TABLE sessions ADD COLUMN scope TEXT NOT NULL DEFAULT 'device'",
-    "ALTER TABLE sessions ADD COLUMN time_zone TEXT NOT NULL DEFAULT ''",
-    "ALTER TABLE sessions ADD COLUMN public_id TEXT NOT NULL DEFAULT ''",
-    "ALTER TABLE sessions ADD COLUMN last_used_at INTEGER NOT NULL DEFAULT 0",
-    "UPDATE sessions SET public_id = substr(lower(hex(randomblob(16))), 1, 16)",
-    ("UPDATE sessions SET last_used_at = coalesce((SELECT max(first_used_at) FROM token_pairs"
-     " WHERE token_pairs.session_id = sessions.session_id), created_at)"),
-    "CREATE UNIQUE INDEX sessions_by_public_id ON sessions (public_id)",
-    // The hash of the secret that all refresh tokens of the session share.
-    "ALTER TABLE sessions ADD COLUMN family_hash BLOB",
-    "CREATE INDEX sessions_by_family ON sessions (family_hash)",
-
-    // Omits the flat collection, which has most of the records and is never read as a whole.
-    "CREATE INDEX records_by_collection ON records (actor_id, collection) WHERE length(server_id) = 0",
 };
 
 // Upgrades the schema of Daybook 1.0.
@@ -184,20 +158,22 @@ constexpr const char *v8Release2[] = {
     "ALTER TABLE sessions ADD COLUMN device_name TEXT NOT NULL DEFAULT ''",
 };
 
-/// Earlier versions have the tables that legacytables.h converts. A new database never gets them.
-constexpr int firstRecordsVersion = 5;
-
-using Migration = std::span<const char *const>;
-/// The migration at index n upgrades version n to n + 1.
-const std::array migrations = {Migration(v1Initial),        Migration(v2Outbox),  Migration(v3LowestVersion),
-                               Migration(v4AccountRemoval), Migration(v5Records), Migration(v6History),
-                               Migration(v7Credentials),    Migration(v8Release2)};
-
-bool applyMigration(Database &database, Migration migration)
+struct Migration
 {
-    return std::all_of(migration.begin(), migration.end(), [&database](const char *statement) {
-        return database.executeSchemaStatement(statement);
-    });
+    int version; ///< the result; the migration applies to databases with a lower version
+    std::span<const char *const> statements;
+};
+
+constexpr std::array migrations = {Migration{7, v7Release1}, Migration{8, v8Release2}};
+constexpr int latestVersion = migrations.back().version;
+
+bool applyMigrations(Database &database, int from)
+{
+    for (const Migration &migration : migrations)
+        for (const char *statement : migration.statements)
+            if (from < migration.version && !database.executeSchemaStatement(statement))
+                return false;
+    return true;
 }
 
 /// Returns the SHA-256 hash of the file at \p path, or an empty array if the file is unreadable.
@@ -235,59 +211,61 @@ bool writeSnapshot(const QString &location, const QString &path)
            syncFolder(QFileInfo(path).absolutePath());
 }
 
-Error schemaTooNewError()
+/// Fails unless \p version is supported, or is 0 for an empty database.
+Result<void> checkSchemaVersion(int version)
 {
-    return {ErrorKind::StoreTooNew,
-            QStringLiteral("The database was created by a newer version of daybook-server.")};
+    if (version > latestVersion)
+        return Error{ErrorKind::StoreTooNew,
+                     QStringLiteral("The database was created by a newer version of daybook-server.")};
+    if (version > 0 && version < migrations.front().version)
+        return Error{ErrorKind::StoreUnavailable,
+                     QStringLiteral("The database is from a version before 1.0. To upgrade it, open it with "
+                                    "daybook-server 1.0 first.")};
+    return {};
+}
+
+/// Works like migrate(), but leaves the transaction open after a failure.
+Result<void> runMigration(Database &database, const QString &location)
+{
+    const Error failure{ErrorKind::StoreUnavailable,
+                        QStringLiteral("Cannot upgrade the database schema. The database is unchanged.")};
+    const std::optional<int> version = database.beginMigration();
+    if (!version)
+        return failure;
+    TRY(checkSchemaVersion(*version));
+    if (*version == latestVersion)
+        return database.run("COMMIT") ? Result<void>() : failure;
+    // The write lock is held, so the snapshot contains exactly the state that is migrated.
+    const QString path = location + QStringLiteral(".before-schema-%1").arg(latestVersion);
+    if (*version > 0 && !isPostgres(location) && !writeSnapshot(location, path))
+        return Error{
+            ErrorKind::StoreUnavailable,
+            QStringLiteral("Cannot write the snapshot %1 before upgrading the schema. Check the free disk "
+                           "space and the permissions of the folder. The database is unchanged.")
+                .arg(path)};
+    return applyMigrations(database, *version) && database.endMigration(latestVersion) ? Result<void>()
+                                                                                       : failure;
 }
 
 } // namespace
 
-Result<void> migrate(Database &database, const QString &location, const Schema &schema)
+Result<void> migrate(Database &database, const QString &location)
 {
-    constexpr int latestVersion = static_cast<int>(migrations.size());
-    const std::optional<int> version = database.beginMigration();
-    // The write lock is held, so the snapshot contains exactly the state that is migrated.
-    if (version > 0 && version < latestVersion && !isPostgres(location)) {
-        const QString path = location + QStringLiteral(".before-schema-%1").arg(latestVersion);
-        if (!writeSnapshot(location, path)) {
-            database.run("ROLLBACK");
-            return Error{ErrorKind::StoreUnavailable,
-                         QStringLiteral(
-                             "Cannot write the snapshot %1 before upgrading the schema. Check the free disk "
-                             "space and the permissions of the folder. The database is unchanged.")
-                             .arg(path)};
-        }
-    }
-    const bool isTooNew = version > latestVersion;
-    const bool hasLegacyTables = version > 0 && version < firstRecordsVersion;
-    bool succeeded = version && !isTooNew && (!hasLegacyTables || renameLegacyTables(database));
-    for (int next = version.value_or(0); succeeded && next < latestVersion; ++next) {
-        succeeded = applyMigration(database, migrations[static_cast<std::size_t>(next)]);
-        if (succeeded && hasLegacyTables && next + 1 == firstRecordsVersion)
-            succeeded = convertLegacyTables(database, schema);
-    }
-    if (succeeded &&
-        (version == latestVersion ? database.run("COMMIT") : database.endMigration(latestVersion)))
-        return {};
-    database.run("ROLLBACK");
-    if (isTooNew)
-        return schemaTooNewError();
-    return Error{ErrorKind::StoreUnavailable,
-                 QStringLiteral("Cannot upgrade the database schema. The database is unchanged.")};
+    const Result<void> result = runMigration(database, location);
+    if (!result)
+        database.run("ROLLBACK");
+    return result;
 }
 
 Result<std::unique_ptr<Database>> openReadOnly(const QString &location, RequiredSchema required)
 {
     TRY_ASSIGN(auto database, Database::open(location, Database::OpenMode::ReadOnly));
-    constexpr int latestVersion = static_cast<int>(migrations.size());
     const std::optional<int> version = database->schemaVersion();
     if (!version)
         return Error{ErrorKind::StoreUnavailable, QStringLiteral("Cannot read the schema version.")};
     if (*version <= 0)
         return Error{ErrorKind::NotFound, QStringLiteral("This is not a daybook-server database.")};
-    if (*version > latestVersion)
-        return schemaTooNewError();
+    TRY(checkSchemaVersion(*version));
     if (*version < latestVersion && required == RequiredSchema::Current)
         return Error{ErrorKind::StoreUnavailable,
                      QStringLiteral("The database has schema version %1 instead of %2. Run \"serve\" on it, "

@@ -123,11 +123,11 @@ TransactionExecutor::Outcome TransactionExecutor::toOutcome(std::optional<Failur
     return Outcome::Unavailable;
 }
 
-Result<std::unique_ptr<TransactionExecutor>>
-TransactionExecutor::open(const QString &location, const Schema &schema, TimeLimit timeLimit)
+Result<std::unique_ptr<TransactionExecutor>> TransactionExecutor::open(const QString &location,
+                                                                       TimeLimit timeLimit)
 {
     TRY_ASSIGN(auto database, Database::open(location));
-    TRY(migrate(*database, location, schema));
+    TRY(migrate(*database, location));
     return std::unique_ptr<TransactionExecutor>(
         new TransactionExecutor(location, database->hasConcurrentWriters(), timeLimit));
 }

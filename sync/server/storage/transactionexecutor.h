@@ -1,7 +1,6 @@
 #pragma once
 
 #include "sync/core/result.h"
-#include "sync/record/collection.h"
 #include "sync/server/storage/fairqueue.h"
 #include "sync/server/storage/transaction.h"
 
@@ -46,8 +45,8 @@ public:
 
     /// Opens and migrates the database at \p location (see Database::open() and migrate()), and starts the
     /// threads. \p timeLimit applies to the tasks, but not to the migration.
-    static Result<std::unique_ptr<TransactionExecutor>>
-    open(const QString &location, const Schema &schema = {}, TimeLimit timeLimit = TimeLimit::PerStatement);
+    static Result<std::unique_ptr<TransactionExecutor>> open(const QString &location,
+                                                             TimeLimit timeLimit = TimeLimit::PerStatement);
     ~TransactionExecutor();
     Q_DISABLE_COPY_MOVE(TransactionExecutor)
 

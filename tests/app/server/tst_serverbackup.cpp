@@ -135,33 +135,49 @@ private Q_SLOTS:
     void upgradesOlderSchemaOnlyWhenRestoring()
     {
         const QString older = m_folder->filePath(u"older.sqlite"_s);
-        QVERIFY(createVersion4Database(older));
+        QVERIFY(copyVersion1Database(older));
         QVERIFY(QFile::remove(m_backup));
         QCOMPARE(ServerProcess(older).run({u"backup"_s, m_backup}), 0);
         QCOMPARE(m_server->run({u"restore"_s, m_backup}), 0);
         QCOMPARE(m_server->run({u"check"_s}), 0);
         QCOMPARE(query(m_database, countAccounts), query(older, countAccounts));
-        QCOMPARE(query(m_backup, "PRAGMA user_version"), "4");
+        QCOMPARE(query(m_backup, "PRAGMA user_version"), "7");
     }
 
     void snapshotPrecedesUpgrade()
     {
         m_database = m_folder->filePath(u"older.sqlite"_s);
-        QVERIFY(createVersion4Database(m_database));
+        QVERIFY(copyVersion1Database(m_database));
         const QString snapshot = m_database + ".before-schema-8"_L1;
         QCOMPARE(runQuietly({u"account"_s, u"list"_s}), 1); // An older server may be running.
         QVERIFY(QDir().mkdir(snapshot));                    // The snapshot cannot replace a folder.
         QCOMPARE(runQuietly({u"restored"_s}), 1);
         QVERIFY2(m_errorOutput.contains(snapshot.toUtf8()), m_errorOutput);
-        QCOMPARE(query(m_database, "PRAGMA user_version"), "4");
+        QCOMPARE(query(m_database, "PRAGMA user_version"), "7");
 
         QVERIFY(QDir().rmdir(snapshot));
         QCOMPARE(runQuietly({u"restored"_s}), 0);
         QCOMPARE(filesIn(*m_folder).keys().filter(u"before"_s), QStringList{QFileInfo(snapshot).fileName()});
         QVERIFY(isPrivate(snapshot));
-        QCOMPARE(query(snapshot, "PRAGMA user_version"), "4");
-        QCOMPARE(query(snapshot, "SELECT count(*) FROM entries"),
+        QCOMPARE(query(snapshot, "PRAGMA user_version"), "7");
+        QCOMPARE(query(snapshot, "SELECT count(*) FROM records"),
                  query(m_database, "SELECT count(*) FROM records"));
+    }
+
+    void refusesDatabaseFromBeforeVersion1()
+    {
+        for (const QString &path : {m_database, m_backup})
+            QVERIFY(Database::open(path).value()->run("PRAGMA user_version = 6"));
+        const QByteArray before = fileContents(m_database) + fileContents(m_backup);
+        for (const QStringList &command : {QStringList{u"serve"_s},
+                                           {u"restored"_s},
+                                           {u"account"_s, u"list"_s},
+                                           {u"backup"_s, m_folder->filePath(u"second"_s)},
+                                           {u"restore"_s, m_backup}}) {
+            QCOMPARE(runQuietly(command), 1);
+            QVERIFY2(m_errorOutput.contains("open it with daybook-server 1.0 first"), m_errorOutput);
+            QVERIFY(fileContents(m_database) + fileContents(m_backup) == before);
+        }
     }
 
     void refersToPostgresqlTools()
@@ -176,14 +192,9 @@ private Q_SLOTS:
 private:
     static constexpr auto countAccounts = "SELECT count(*) FROM accounts";
 
-    static bool createVersion4Database(const QString &path)
+    static bool copyVersion1Database(const QString &path)
     {
-        const QString dump =
-            QString::fromUtf8(fileContents(QFINDTESTDATA("../../sync/server/storage/version4/sqlite.sql")));
-        const auto database = Database::open(path).value();
-        return std::ranges::all_of(dump.split(";\n"_L1, Qt::SkipEmptyParts), [&](const QString &statement) {
-            return database->run(qUtf8Printable(statement));
-        });
+        return QFile::copy(QFINDTESTDATA("../../compatibility/sqlite/server.sqlite"), path);
     }
 
     /// Returns the first value that \p sql selects from the database \p path.
