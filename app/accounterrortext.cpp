@@ -58,9 +58,6 @@ FormError toFormError(const AccountError &error)
     case AccountError::Reason::AccountDisabled:
         return {AccountErrorText::tr("The server administrator has disabled this account. Ask the "
                                      "administrator to enable it. The entries on this device are kept.")};
-    case AccountError::Reason::ServerTooOld:
-        return {AccountErrorText::tr("This server cannot manage devices and API tokens. Ask the server "
-                                     "administrator to update it to version 1.0 or later.")};
     case AccountError::Reason::NoConnection:
         if (error.code == clientcode::notReachable)
             return {AccountErrorText::tr("The server cannot be reached. Check the address and your "

@@ -71,10 +71,6 @@ std::optional<Options> parseOptions()
     parser.addOption({QStringLiteral("screenshot"),
                       QStringLiteral("Save the window at the end of the scenario to FILE."),
                       QStringLiteral("FILE")});
-    QCommandLineOption tourOption(QStringLiteral("guided-tour"), {},
-                                  QStringLiteral("FILE")); // From version 0.1
-    tourOption.setFlags(QCommandLineOption::HiddenFromHelp);
-    parser.addOption(tourOption);
     parser.addOption({QStringLiteral("report"),
                       QStringLiteral("Write a PDF report to standard output and exit. Used by daybook-cli."),
                       QStringLiteral("JSON")});
@@ -90,9 +86,7 @@ std::optional<Options> parseOptions()
     if (parser.isSet(QStringLiteral("version")))
         parser.showVersion();
     Options options{parser.value(QStringLiteral("data")), {}, parser.value(QStringLiteral("report"))};
-    if (parser.isSet(tourOption)) {
-        options.scenario = {QStringLiteral("lost-response"), parser.value(tourOption)};
-    } else if (parser.isSet(QStringLiteral("scenario"))) {
+    if (parser.isSet(QStringLiteral("scenario"))) {
         options.scenario = {parser.value(QStringLiteral("scenario")),
                             parser.value(QStringLiteral("screenshot")),
                             parser.isSet(QStringLiteral("watch"))};
@@ -111,7 +105,7 @@ void hideUnwatchedScenario(int argc, char **argv)
             return QByteArray(argument).split('=').first() == name;
         });
     };
-    if ((!hasOption("--scenario") && !hasOption("--guided-tour")) || hasOption("--watch"))
+    if (!hasOption("--scenario") || hasOption("--watch"))
         return;
     qputenv("QT_QPA_PLATFORM", "offscreen");
     qunsetenv("QT_QPA_PLATFORMTHEME"); // The GTK theme requires a display.

@@ -18,15 +18,7 @@ Preferences::Preferences(const ProfilePaths &paths) : m_settings(paths.settingsP
 {
 }
 
-QString Preferences::language() const
-{
-    const QString stored = m_settings.value(languageKey).toString();
-    // Version 0.1 stored an index into this list instead of a locale name.
-    const QStringList legacyLanguages{QString(), QStringLiteral("en"), QStringLiteral("ko")};
-    bool isIndex = false;
-    const int index = stored.toInt(&isIndex);
-    return isIndex ? legacyLanguages.value(index) : stored;
-}
+QString Preferences::language() const { return m_settings.value(languageKey).toString(); }
 
 void Preferences::setLanguage(const QString &language) { m_settings.setValue(languageKey, language); }
 

@@ -66,7 +66,6 @@ add_library(daybook_entrystore STATIC
   store/entrystore.cpp store/entrystore.h
   store/importedrowindex.cpp store/importedrowindex.h
   store/importwriter.cpp store/importwriter.h
-  store/legacyschema.cpp store/legacyschema.h
   store/readingquery.cpp store/readingquery.h
   store/readingscanner.cpp store/readingscanner.h)
 target_link_libraries(daybook_entrystore PUBLIC daybook_tracker daybook_store PRIVATE daybook_protocol)

@@ -119,9 +119,6 @@ Error toCommandError(const AccountError &error)
                               : u"There were too many attempts. Try again later."_s);
     case AccountError::Reason::SessionEnded: return sessionEndedError();
     case AccountError::Reason::AccountDisabled: return accountDisabledError();
-    case AccountError::Reason::ServerTooOld:
-        return withDetail(u"This command requires Daybook server 1.0 or later. Ask the server administrator "
-                          "to update the server."_s);
     case AccountError::Reason::NoConnection:
     case AccountError::Reason::Other: break;
     }

@@ -310,8 +310,8 @@ const QList<CommandSpec> commands = {
      "restored",
      "Prepare a database that another tool has restored",
      {},
-     "Upgrades the schema, and makes all clients download their entries again. Daybook 0.1\n"
-     "detects a restore only in this way. \"restore\" includes this command.\n\n"
+     "Upgrades the schema, and makes all clients download their entries again.\n"
+     "\"restore\" includes this command.\n\n"
      "Example:\n  daybook-server restored"},
 };
 

@@ -1,7 +1,6 @@
 #include "models/store/daybookschema.h"
 
 #include "models/entry/entry.h"
-#include "models/store/legacyschema.h"
 #include "models/tracker/accountsettings.h"
 #include "models/tracker/tracker.h"
 
@@ -9,8 +8,7 @@ namespace daybook {
 
 const Schema &daybookSchema()
 {
-    static const Schema schema{.collections = {entryCollection(), trackerCollection(), settingCollection()},
-                               .upgradeLegacy = upgradeLegacySchema};
+    static const Schema schema{{entryCollection(), trackerCollection(), settingCollection()}};
     return schema;
 }
 

@@ -10,6 +10,7 @@
 
 namespace daybook {
 
+class Connection;
 class AccountTransfer;
 class SyncService;
 

@@ -96,7 +96,7 @@ CurrentRecord readCurrentRecord(ObjectReader &members, const Collection &collect
 {
     if (members.has("deleted"_L1) && members.boolean("deleted"_L1))
         return {.version = members.integer("version"_L1, 1), .deleted = true, .collection = collection};
-    // Responses stored by earlier server versions lack the timestamps.
+    // A server that was upgraded from version 0.1 can replay stored responses without the timestamps.
     const auto [serverId, id, version, fields, createdAt, updatedAt] =
         readResource(members, collection, true);
     return {serverId, id, version, false, fields, createdAt, updatedAt, collection};

@@ -8,9 +8,6 @@
 
 namespace daybook {
 
-class Connection;
-class Transaction;
-
 /// The maximum number of collections in a Schema, and in one account on the server.
 constexpr int maximumCollections = 32;
 /// The maximum number of fields in a record.
@@ -81,9 +78,6 @@ struct Collection
 struct Schema
 {
     QList<Collection> collections;
-    /// Upgrades a database that is older than this library from schema \p version - 1 to \p version. Only
-    /// Daybook itself has such databases.
-    Result<void> (*upgradeLegacy)(Connection &, Transaction &, int version) = nullptr;
 
     /// Returns the collection \p name, or null if there is none.
     const Collection *find(const QString &name) const;

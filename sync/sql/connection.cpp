@@ -100,6 +100,24 @@ QString readOnlyMarker(const QString &path) { return QStringLiteral("<read-only 
 
 } // namespace
 
+Result<void> checkSchemaVersion(const QString &path, qint64 version, int maximumVersion)
+{
+    if (version > maximumVersion)
+        return Error{
+            ErrorKind::StoreTooNew,
+            QStringLiteral("%1 has schema version %2, but this version of Daybook supports only up to %3")
+                .arg(path, QString::number(version), QString::number(maximumVersion))};
+    if (version <= 0)
+        return invalidDatabaseError(path, QStringLiteral("the schema version is damaged"));
+    if (version < oldestSchemaVersion)
+        return Error{
+            ErrorKind::StoreUnavailable,
+            QStringLiteral("the file %1 is from a version before 1.0; open it with version 1.0 first")
+                .arg(path),
+            storecode::tooOld};
+    return {};
+}
+
 Connection::Connection(const QString &path, Access access)
     : m_path(path),
       m_access(access),
@@ -220,13 +238,7 @@ Result<std::unique_ptr<Connection>> Connection::openExisting(const QString &path
     if (applicationId != storeApplicationId)
         return invalidDatabaseError(path, QStringLiteral("the file is not a Daybook database"));
     TRY_ASSIGN(const int version, connection->userVersion());
-    if (version > maximumVersion)
-        return Error{
-            ErrorKind::StoreTooNew,
-            QStringLiteral("%1 has schema version %2, but this version of Daybook supports only up to %3")
-                .arg(path)
-                .arg(version)
-                .arg(maximumVersion)};
+    TRY(checkSchemaVersion(path, version, maximumVersion));
 
     restrictPermissions(path);
     TRY(connection->configure());

@@ -16,6 +16,12 @@ namespace daybook {
 
 /// The `PRAGMA application_id` of a client database: "Dayb" in ASCII.
 constexpr int storeApplicationId = 0x44617962;
+/// The oldest supported Connection::userVersion(), which is that of version 1.0.
+constexpr int oldestSchemaVersion = 11;
+
+/// Checks the schema \p version of the database at \p path. Fails with StoreTooNew if it exceeds
+/// \p maximumVersion, and with storecode::tooOld if it precedes oldestSchemaVersion.
+Result<void> checkSchemaVersion(const QString &path, qint64 version, int maximumVersion);
 
 /// Owns an SQLite connection to a Daybook database.
 ///
@@ -30,8 +36,8 @@ public:
     /// Opens the file \p path without migrating it; see openDatabase(). If the file does not exist, creates
     /// it and its folder, and calls \p initialize before any other process can open the file.
     ///
-    /// Fails with StoreTooNew if userVersion() exceeds \p maximumVersion, or with StoreCorrupt if the file is
-    /// empty or not a Daybook database. The file is not modified in these cases.
+    /// Fails like checkSchemaVersion(), or with StoreCorrupt if the file is empty or of another kind. The
+    /// file is not modified in these cases.
     ///
     /// If the disk has no space for the WAL index, opens the file only for reading; see checkWritable().
     static Result<std::unique_ptr<Connection>> openOrCreate(const QString &path, int maximumVersion,

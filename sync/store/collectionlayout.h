@@ -10,6 +10,9 @@
 
 namespace daybook {
 
+class Connection;
+class Transaction;
+
 /// Returns the layouts in the attached \p database, oldest table first.
 Result<QList<Collection>> readLayouts(Connection &connection,
                                       const QString &database = QStringLiteral("main"));

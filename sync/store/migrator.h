@@ -9,20 +9,13 @@
 
 namespace daybook {
 
+class Connection;
+
 /// The `PRAGMA user_version` of a database that matches schema.sql.
 constexpr int latestSchemaVersion = 11;
-/// Earlier versions have other tables, which Schema::upgradeLegacy converts to those of schema.sql.
-constexpr int firstCollectionsVersion = 9;
 
-/// Creates the tables of schema.sql with their initial rows, and the tables of \p collections. Creates no
-/// indexes, because filling a table is faster without them.
-Result<void> createTables(Connection &connection, Transaction &, const QList<Collection> &collections);
-/// Creates the indexes of the tables from createTables().
-Result<void> createIndexes(Connection &connection, Transaction &, const QList<Collection> &collections);
-
-/// Creates schema \p version in the empty database of \p connection. Versions from firstCollectionsVersion on
-/// get the current tables; earlier versions require Schema::upgradeLegacy.
-Result<void> createDatabase(Connection &connection, const Schema &schema, int version = latestSchemaVersion);
+/// Creates the tables of schema.sql and of \p schema in the empty database of \p connection.
+Result<void> createDatabase(Connection &connection, const Schema &schema);
 
 /// Migrates the database to latestSchemaVersion and adapts its collections to \p schema, in one transaction.
 ///

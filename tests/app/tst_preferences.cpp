@@ -32,25 +32,6 @@ private Q_SLOTS:
         QVERIFY(preferences.isWorkingOffline());
         QVERIFY(!preferences.windowState().isEmpty());
     }
-
-    void readsLegacyLanguageIndex_data()
-    {
-        QTest::addColumn<int>("index");
-        QTest::addColumn<QString>("language");
-        QTest::newRow("system") << 0 << QString();
-        QTest::newRow("English") << 1 << QStringLiteral("en");
-        QTest::newRow("Korean") << 2 << QStringLiteral("ko");
-        QTest::newRow("out of range") << 3 << QString();
-    }
-
-    void readsLegacyLanguageIndex()
-    {
-        QFETCH(int, index);
-        const QTemporaryDir folder;
-        QSettings(folder.filePath(QStringLiteral("settings.ini")), QSettings::IniFormat)
-            .setValue(QStringLiteral("window/language"), index);
-        QTEST(Preferences(ProfilePaths(folder.path())).language(), "language");
-    }
 };
 
 DAYBOOK_TEST(TestPreferences)

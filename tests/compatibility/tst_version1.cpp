@@ -224,6 +224,23 @@ private Q_SLOTS:
         }
     }
 
+    void refusesDataFromBeforeVersion1()
+    {
+        const Installation old = oldDevice(u"client"_s);
+        const QString database = old.dataFolder() + "/daybook.sqlite"_L1;
+        const QString snapshot = m_folder->filePath(u"snapshot.daybook"_s);
+        QVERIFY(QFile::copy(fixture(u"../sqlite/snapshot.daybook"_s), snapshot));
+        for (const QString &path : {database, snapshot})
+            QVERIFY(modifySqliteFile(path, u"PRAGMA user_version = 10"_s) >= 0);
+        const QByteArray before = fileContents(database) + fileContents(snapshot);
+        for (const ProcessResult &result : {old.runCli({u"list"_s}), old.runCli({u"rescue"_s}),
+                                            newDevice(u"new"_s).runCli({u"restore"_s, snapshot})}) {
+            QVERIFY(result.exitCode != 0);
+            QVERIFY2(result.description().contains("it with version 1.0 first"), result.description());
+        }
+        QVERIFY(fileContents(database) + fileContents(snapshot) == before);
+    }
+
     void upgradedServerSchemaEqualsNewSchema()
     {
         const QString database =

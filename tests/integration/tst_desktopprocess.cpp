@@ -13,7 +13,6 @@ class TestDesktopProcess : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void scenarioLeavesProfileUntouched_data();
     void scenarioLeavesProfileUntouched();
     void syncsEntriesAddedByCli();
     void recordsStartupTrigger();
@@ -31,13 +30,6 @@ constexpr int timeoutMs = 30'000;
 
 } // namespace
 
-void TestDesktopProcess::scenarioLeavesProfileUntouched_data()
-{
-    QTest::addColumn<QStringList>("options");
-    QTest::newRow("scenario") << QStringLiteral("--scenario lost-response --screenshot").split(u' ');
-    QTest::newRow("option of version 0.1") << QStringList{QStringLiteral("--guided-tour")};
-}
-
 void TestDesktopProcess::scenarioLeavesProfileUntouched()
 {
     const SystemFixture fixture;
@@ -50,9 +42,9 @@ void TestDesktopProcess::scenarioLeavesProfileUntouched()
     QVERIFY(QDir().mkpath(fixture.path(QStringLiteral("temporary"))));
     const QString id = fixture.addEntry(QStringLiteral("1"));
     const QJsonObject session = client.storedSession();
-    QFETCH(const QStringList, options);
 
-    const auto app = client.startApp(options + QStringList{screenshot});
+    const auto app =
+        client.startApp(QStringLiteral("--scenario lost-response --screenshot").split(u' ') << screenshot);
     QVERIFY(app->waitForFinished(timeoutMs));
     const QByteArray output = app->readAllStandardOutput();
     QVERIFY2(app->exitStatus() == QProcess::NormalExit && app->exitCode() == 0, output);

@@ -78,7 +78,8 @@ DatabaseErrorDialog::DatabaseErrorDialog(const Error &error, const QString &fold
     const DatabaseErrorText explanation = databaseErrorText(error, QDir::toNativeSeparators(folder));
     setIcon(QMessageBox::Warning);
     setText(explanation.summary);
-    setInformativeText(error.code == storecode::ioError ? errorText(error) : explanation.advice);
+    const bool hasOwnAdvice = error.code == storecode::ioError || error.code == storecode::tooOld;
+    setInformativeText(hasOwnAdvice ? errorText(error) : explanation.advice);
     disableRichText(*this);
     if (error.kind == ErrorKind::StoreCorrupt)
         m_recoverButton = addButton(tr("Recover Entries"), QMessageBox::AcceptRole);

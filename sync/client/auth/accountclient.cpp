@@ -123,11 +123,8 @@ private:
         if (isServerSuccess(reply) && request.handleSuccess(reply.body))
             return;
 
-        const bool isNotFound = error.code == problemInfo(ProblemCode::NotFound).name;
-        if (isNotFound && request.method == "DELETE")
+        if (request.method == "DELETE" && error.code == problemInfo(ProblemCode::NotFound).name)
             error.kind = ErrorKind::NotFound;
-        else if (isNotFound || error.code == problemInfo(ProblemCode::MethodNotAllowed).name)
-            error.reason = AccountError::Reason::ServerTooOld;
         Q_EMIT m_client.failed(error);
     }
 

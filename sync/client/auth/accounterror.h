@@ -17,7 +17,6 @@ struct AccountError : Error
         RateLimited,     ///< too many attempts; see retryAfter
         SessionEnded,    ///< the user must sign in again
         AccountDisabled, ///< the server's operator has disabled the account
-        ServerTooOld,    ///< the request requires server version 1.0
         NoConnection,    ///< no valid response; the server may have executed the request
     };
 

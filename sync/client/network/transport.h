@@ -89,7 +89,7 @@ public:
                                                               Handler handler) = 0;
     /// Calls send() and discards the response if its Daybook-Account header differs from that of \p request,
     /// which can happen behind a shared cache. \p handler then receives Completion::NoReply without headers
-    /// or body. Accepts a response without the header, because older servers do not send it.
+    /// or body. Accepts a response without the header, such as an authentication failure.
     [[nodiscard]] std::unique_ptr<TransportCall> sendForAccount(const TransportRequest &request,
                                                                 Handler handler);
     /// Returns true if several operations may be sent in one batch request.

@@ -50,7 +50,7 @@ bool canContinueAfter(const Error &error)
 {
     return error.kind != ErrorKind::DiskFull && error.kind != ErrorKind::StoreBusy &&
            error.kind != ErrorKind::StoreReadOnly && error.kind != ErrorKind::StoreTooNew &&
-           error.code != storecode::ioError;
+           error.code != storecode::ioError && error.code != storecode::tooOld;
 }
 
 /// Returns \p result, or success if its error is caused by the damaged source.
@@ -202,18 +202,15 @@ LostRowCount countLostRows(Connection &connection, const RecoveryTable &table, b
 }
 
 /// The attempts have no row ids and cannot be scavenged, so they are copied per operation.
-Result<void> copyAttemptsSeparately(Connection &connection, const RecoveryTable &attempts)
+Result<void> copyAttemptsSeparately(Connection &connection)
 {
-    // The first column refers to the operation: by its id before version 9, and by its seq since then.
-    const bool isKeyedBySeq = attempts.types.first() == QMetaType::fromType<qint64>();
-    const QString copy = u"INSERT OR IGNORE INTO main.operation_attempts SELECT * FROM "
-                         "damaged.operation_attempts WHERE %1 = "
-                         "(SELECT %2 FROM main.offline_operations WHERE seq = ?)"_s.arg(
-                             attempts.columns.first(), isKeyedBySeq ? "seq"_L1 : "operation_id"_L1);
     TRY_ASSIGN(const auto operations,
                selectAll(connection, u"SELECT seq FROM main.offline_operations"_s, readNumber));
     for (const qint64 operation : operations)
-        TRY(ignoreDamage(execute(connection, copy, operation)));
+        TRY(ignoreDamage(execute(connection,
+                                 u"INSERT OR IGNORE INTO main.operation_attempts "
+                                 "SELECT * FROM damaged.operation_attempts WHERE operation_seq = ?"_s,
+                                 operation)));
     return {};
 }
 
@@ -236,7 +233,7 @@ Result<LostRowCount> copyRows(Connection &connection, const Schema &schema, BTre
     TRY(scavengeRows(connection, recordTables, scanner));
     for (const RecoveryTable &table : std::as_const(otherTables))
         if (table.name == "operation_attempts"_L1 && !table.isComplete)
-            TRY(copyAttemptsSeparately(connection, table));
+            TRY(copyAttemptsSeparately(connection));
     // Rebuild lost accounts from the unique index. The next sign-in restores their names.
     TRY(ignoreDamage(execute(
         connection, u"INSERT OR IGNORE INTO main.accounts "
@@ -285,9 +282,8 @@ Schema storedSchema(Connection &connection, Schema schema)
     return schema;
 }
 
-/// Attaches the damaged file with an exclusive lock that lasts until the connection closes, and returns its
-/// schema version.
-Result<int> attachDamagedDatabase(Connection &connection, const QString &damaged)
+/// Attaches the damaged file with an exclusive lock that lasts until the connection closes.
+Result<void> attachDamagedDatabase(Connection &connection, const QString &damaged)
 {
     if (QFileInfo(damaged).size() < databasePageSize) // SQLite would initialize the file and discard its WAL.
         return corruptRowError(QStringLiteral("%1 is truncated").arg(damaged));
@@ -300,14 +296,12 @@ Result<int> attachDamagedDatabase(Connection &connection, const QString &damaged
         return corruptRowError(QStringLiteral("%1 is not a Daybook database").arg(damaged));
     TRY_ASSIGN(const auto version,
                selectOne(connection, QStringLiteral("PRAGMA damaged.user_version"), readNumber));
-    if (version > latestSchemaVersion)
-        return Error{ErrorKind::StoreTooNew,
-                     QStringLiteral("%1 was written by a newer version of Daybook").arg(damaged)};
+    TRY(checkSchemaVersion(damaged, version, latestSchemaVersion));
     // Checkpoint the WAL, so that the kept file is self-contained.
     for (const auto &statement : {QStringLiteral("PRAGMA damaged.journal_mode = DELETE"),
                                   QStringLiteral("SELECT count(*) FROM damaged.sqlite_schema")})
         TRY(selectFirst(connection, statement, readText));
-    return static_cast<int>(version);
+    return {};
 }
 
 /// A new database that contains the readable rows, and the number of lost records.
@@ -317,31 +311,22 @@ struct RecoveredDatabase
     std::unique_ptr<BTreeScanner> scanner; ///< must outlive the connection that holds the file lock
     std::unique_ptr<Connection> connection;
     LostRowCount lost;
-    bool isEmpty = true; ///< true if it has no records and no operations
 };
 
-/// Creates a database at \p path with the schema version of the file \p damaged, and copies all readable rows
-/// into it.
+/// Creates a database at \p path, and copies all readable rows of the file \p damaged into it.
 Result<RecoveredDatabase> copyReadable(const QString &path, const QString &damaged, const Schema &schema,
                                        bool isSchemaIntact)
 {
     RecoveredDatabase recovered{path, {}, {}, {}};
     TRY_ASSIGN(recovered.connection, createEmptyDatabase(path));
     Connection &connection = *recovered.connection;
-    TRY_ASSIGN(const auto version, attachDamagedDatabase(connection, damaged));
+    TRY(attachDamagedDatabase(connection, damaged));
     for (const auto &setting : {u"PRAGMA main.synchronous = NORMAL"_s, u"PRAGMA foreign_keys = OFF"_s})
         TRY(execute(connection, setting));
     const Schema stored = storedSchema(connection, schema);
-    TRY(createDatabase(connection, stored, version));
+    TRY(createDatabase(connection, stored));
     recovered.scanner = std::make_unique<BTreeScanner>(damaged);
     TRY_ASSIGN(recovered.lost, copyRows(connection, stored, *recovered.scanner, isSchemaIntact));
-    QStringList tables = {u"offline_operations"_s};
-    for (const Collection &collection : stored.collections)
-        tables += collection.name;
-    recovered.isEmpty = std::ranges::none_of(tables, [&](const QString &table) {
-        const auto row = selectFirst(connection, u"SELECT 1 FROM main.\"%1\""_s.arg(table), readNumber);
-        return row && *row;
-    });
     TRY(connection.ioStatus()); // The steps above take a failed query for damage.
     return recovered;
 }
@@ -371,15 +356,14 @@ Result<void> copyPages(const QString &from, const QString &to,
     return {};
 }
 
-/// Copies \p damaged to \p copy and overwrites the header and schema pages with those of a new database of
-/// schema \p version. SQLite cannot read any table without these pages.
-Result<void> copyWithRebuiltSchema(const QString &damaged, const QString &copy, const Schema &schema,
-                                   int version)
+/// Copies \p damaged to \p copy and overwrites the header and schema pages with those of a new database.
+/// SQLite cannot read any table without these pages.
+Result<void> copyWithRebuiltSchema(const QString &damaged, const QString &copy, const Schema &schema)
 {
     const QString newPath = copy + QLatin1StringView(".new");
     { // Closing the connection would also move the pages into the file, but ignores errors.
         TRY_ASSIGN(const auto connection, createEmptyDatabase(newPath));
-        TRY(createDatabase(*connection, schema, version));
+        TRY(createDatabase(*connection, schema));
         TRY(selectFirst(*connection, u"PRAGMA wal_checkpoint"_s, readText));
     }
     for (const auto *suffix : {"", "-wal"}) {
@@ -403,20 +387,11 @@ Result<RecoveredDatabase> copyBestEffort(const QTemporaryDir &directory, const Q
     auto copied = copyReadable(directory.filePath(u"direct"_s), damaged, schema, true);
     if (copied || !canContinueAfter(copied.error()))
         return copied;
-    // The schema version may be lost as well. No record or operation fits the tables of another version.
-    for (const int version : {latestSchemaVersion, firstCollectionsVersion - 1}) {
-        const QString copyPath = directory.filePath(u"copy%1"_s.arg(version));
-        TRY(copyWithRebuiltSchema(damaged, copyPath, schema, version));
-        auto rebuilt = copyReadable(directory.filePath(u"rebuilt%1"_s.arg(version)), copyPath, schema, false);
-        if (!rebuilt && !canContinueAfter(rebuilt.error()))
-            return rebuilt;
-        if (rebuilt && (!copied || !rebuilt->isEmpty))
-            copied = std::move(rebuilt);
-        if (schema.upgradeLegacy == nullptr || (copied && !copied->isEmpty))
-            break;
-    }
-    if (copied)
-        return copied;
+    const QString copyPath = directory.filePath(u"copy"_s);
+    TRY(copyWithRebuiltSchema(damaged, copyPath, schema));
+    auto rebuilt = copyReadable(directory.filePath(u"rebuilt"_s), copyPath, schema, false);
+    if (rebuilt || !canContinueAfter(rebuilt.error()))
+        return rebuilt;
     const QString emptyPath = directory.filePath(u"empty"_s);
     TRY_ASSIGN(auto empty, createEmptyDatabase(emptyPath));
     TRY(createDatabase(*empty, schema));

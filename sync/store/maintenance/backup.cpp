@@ -44,6 +44,10 @@ Error invalidBackupError(const QString &path, const QString &problem)
 /// Converts an error from the copy of the backup at \p path, so that it does not blame the user's database.
 Error toBackupError(const Error &error, const QString &path)
 {
+    if (error.code == storecode::tooOld)
+        return backupError(
+            storecode::tooOld,
+            u"The file %1 is from a version before 1.0. Open it with version 1.0 first"_s.arg(path));
     switch (error.kind) {
     case ErrorKind::StoreTooNew:
         return backupError(

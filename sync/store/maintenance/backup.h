@@ -13,6 +13,8 @@
 
 namespace daybook {
 
+class Connection;
+
 /// Returns a text that changes when a record of \p account is added, edited or deleted. The text is empty
 /// if the account has neither records nor revisions.
 Result<QString> changeStamp(Connection &connection, const Schema &schema, AccountId account);

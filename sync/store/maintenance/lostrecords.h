@@ -11,6 +11,8 @@
 
 namespace daybook {
 
+class Connection;
+
 /// The lost records whose last state is in one snapshot.
 struct LostRecords
 {

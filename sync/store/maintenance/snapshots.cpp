@@ -1,6 +1,7 @@
 #include "sync/store/maintenance/snapshots.h"
 
 #include "sync/core/filesync.h"
+#include "sync/core/storecode.h"
 #include "sync/sql/connection.h"
 #include "sync/sql/sqlerror.h"
 #include "sync/sql/statement.h"
@@ -168,7 +169,8 @@ Result<void> eraseFromSnapshots(const DatabaseHandle &database,
     for (const Snapshot &snapshot : listSnapshots(database.path)) {
         auto erased = eraseFrom(snapshot);
         // A readable snapshot may have the last copy of another account's records.
-        if (!erased && erased.error().kind == ErrorKind::StoreCorrupt)
+        if (!erased &&
+            (erased.error().kind == ErrorKind::StoreCorrupt || erased.error().code == storecode::tooOld))
             erased = removeSnapshot(snapshot);
         if (!erased)
             result = erased;

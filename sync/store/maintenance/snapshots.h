@@ -17,6 +17,8 @@ class QTemporaryDir;
 
 namespace daybook {
 
+class Connection;
+
 /// Returns the folder with the snapshots of the database at \p databasePath. The folder may not exist.
 QString snapshotFolder(const QString &databasePath);
 /// Returns the snapshots of the database, newest first. Reads only the file names.
@@ -42,7 +44,8 @@ Result<void> createMigrationSnapshot(Connection &connection, const QString &data
 ///
 /// Waits for a snapshot that is being written, and removes temporary files. Then migrates each snapshot to
 /// \p schema, calls \p erase with a connection to it, and compacts it. Accounts have the same ids as in the
-/// database, unless the database was recreated. A damaged snapshot is deleted.
+/// database, unless the database was recreated. A snapshot that is damaged, or that version 1.0
+/// took before it upgraded an older database, cannot be edited and is deleted.
 ///
 /// Fails if a file that may contain the data remains.
 Result<void> eraseFromSnapshots(const DatabaseHandle &database,

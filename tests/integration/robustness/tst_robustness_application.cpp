@@ -38,6 +38,7 @@ private Q_SLOTS:
     void r26_offersRecoveryOnReadError();
     void explainsUnusableDatabase_data();
     void explainsUnusableDatabase();
+    void explainsDatabaseFromBeforeVersion1();
     void quitNeverHangs_data();
     void quitNeverHangs();
 
@@ -278,6 +279,15 @@ void TestRobustnessApplication::explainsUnusableDatabase()
     QCOMPARE(QFileInfo(path).lastModified(), before);
     QVERIFY(QFile::setPermissions(paths().path(), traversable | QFile::WriteOwner));
     QVERIFY(QFile::setPermissions(path, readable | QFile::WriteOwner));
+}
+
+void TestRobustnessApplication::explainsDatabaseFromBeforeVersion1()
+{
+    const QString path = paths().databasePath();
+    QVERIFY(openDatabase(path, daybookSchema()).value()->setUserVersion(8));
+    const MessageBoxResponder messageBoxes({QMessageBox::RejectRole});
+    QVERIFY(!handleDatabaseError(openDatabase(path, daybookSchema()).error(), paths()));
+    QVERIFY(messageBoxes.texts().first().contains(QLatin1String("open it with Daybook 1.0 first")));
 }
 
 void TestRobustnessApplication::quitNeverHangs_data()

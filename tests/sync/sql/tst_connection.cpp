@@ -133,6 +133,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("pragma");
         QTest::addColumn<ErrorKind>("kind");
         QTest::newRow("newer schema") << QStringLiteral("user_version = 99") << ErrorKind::StoreTooNew;
+        QTest::newRow("damaged version") << QStringLiteral("user_version = 0") << ErrorKind::StoreCorrupt;
         QTest::newRow("foreign") << QStringLiteral("application_id = 7") << ErrorKind::StoreCorrupt;
     }
     void rejectsForeignOrNewerDatabase()

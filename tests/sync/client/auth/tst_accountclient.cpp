@@ -144,8 +144,6 @@ private Q_SLOTS:
         row("token of another account", {problemReply(403, "ACCOUNT_MISMATCH")}, Reason::SessionEnded);
         row("disabled", {disabled}, Reason::AccountDisabled);
         row("disabled at refresh", {expired, disabled}, Reason::AccountDisabled);
-        row("unknown path", {problemReply(404, "NOT_FOUND")}, Reason::ServerTooOld);
-        row("unknown method", {problemReply(405, "METHOD_NOT_ALLOWED")}, Reason::ServerTooOld);
         row("404 of a proxy", {foreignReply(404, {})}, Reason::NoConnection);
         row("401 of a proxy", {foreignReply(401, {})}, Reason::NoConnection);
         row("no response", {TransportReply()}, Reason::NoConnection);

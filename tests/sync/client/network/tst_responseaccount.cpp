@@ -34,7 +34,7 @@ private Q_SLOTS:
         QTest::addColumn<QByteArrayList>("accounts");
         QTest::addColumn<bool>("accepted");
         QTest::newRow("same account") << QByteArrayList{"acc"} << true;
-        QTest::newRow("older server") << QByteArrayList() << true;
+        QTest::newRow("no header") << QByteArrayList() << true;
         QTest::newRow("other account") << QByteArrayList{"other"} << false;
         QTest::newRow("both accounts") << (QByteArrayList() << "acc"
                                                             << "other")

@@ -20,9 +20,7 @@ class TestAccountRemoval : public QObject
 private Q_SLOTS:
     void init()
     {
-        Schema schema = entryAndTaskSchema();
-        schema.upgradeLegacy = daybookSchema().upgradeLegacy;
-        m_fixture = std::make_unique<StoreFixture>(schema);
+        m_fixture = std::make_unique<StoreFixture>(entryAndTaskSchema());
         m_accounts = std::make_unique<AccountRepository>(*m_fixture->connection);
     }
 
@@ -45,7 +43,10 @@ private Q_SLOTS:
         }
         takeSnapshot();
         const QString newest = listSnapshots(m_fixture->path).first().path;
-        takeLegacySnapshot();
+        // Version 1.0 leaves such a snapshot when it upgrades a database of 0.1.
+        takeSnapshot();
+        unwrap(unwrap(openDatabaseCopy(listSnapshots(m_fixture->path).first().path, m_fixture->schema))
+                   ->setUserVersion(8));
         takeSnapshot();
         QVERIFY(overwriteFile(listSnapshots(m_fixture->path).first().path, "damaged secret"));
         for (const QString &path : {newest + ".part-abcdef"_L1, m_fixture->path + ".new-abcdef"_L1,
@@ -56,7 +57,7 @@ private Q_SLOTS:
         unwrap(finishPendingRemovals(m_fixture->handle()));
         QCOMPARE(filesContaining(m_fixture->folder.path(), "secret"), QStringList());
         QCOMPARE(liveEntryCount(*otherStore), 40);
-        QCOMPARE(listSnapshots(m_fixture->path).size(), 3);
+        QCOMPARE(listSnapshots(m_fixture->path).size(), 2);
         const auto snapshot = unwrap(openDatabaseCopy(newest, m_fixture->schema));
         QCOMPARE(unwrap(selectOne(*snapshot, u"SELECT count(*) FROM entries"_s, readNumber)), 40);
         QVERIFY(unwrap(m_accounts->pendingRemovals()).isEmpty());
@@ -139,23 +140,6 @@ private:
     {
         m_snapshotTime += std::chrono::days(1);
         unwrap(createDailySnapshot(m_fixture->handle(), m_snapshotTime));
-    }
-
-    /// Writes a snapshot with schema version 8, which has a full-text index.
-    void takeLegacySnapshot() const
-    {
-        const QTemporaryDir folder;
-        const auto legacy = unwrap(
-            Connection::openOrCreate(folder.filePath(u"legacy.sqlite"_s), 8, [this](Connection &created) {
-                return createDatabase(created, m_fixture->schema, 8);
-            }));
-        unwrap(execute(
-            *legacy, u"INSERT INTO accounts (account_id, server_origin, server_account_id, username, "
-                     "display_name, signed_in) VALUES (2, 'https://previous.example', 'a-1', '', '', 1)"_s));
-        unwrap(execute(*legacy, u"INSERT INTO entries (account_id, local_id, value, recorded_at, "
-                                "recorded_offset, category, note, deleted, sync_state, sync_error) "
-                                "VALUES (2, randomblob(16), 1, 0, 0, '', 'secret legacy', 0, 0, '')"_s));
-        unwrap(createMigrationSnapshot(*legacy, m_fixture->path, m_snapshotTime));
     }
 
     std::unique_ptr<StoreFixture> m_fixture;
