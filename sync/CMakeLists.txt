@@ -85,6 +85,9 @@ add_library(daybook_store STATIC
   store/databasehandle.h
   store/localownership.cpp store/localownership.h
   store/migrator.cpp store/migrator.h
+  store/recordinventory.cpp store/recordinventory.h
+  store/rotatingfolder.cpp store/rotatingfolder.h
+  store/snapshotfolder.cpp store/snapshotfolder.h
   store/recordlistmodel.cpp store/recordlistmodel.h
   store/collectiontable.cpp store/collectiontable.h
   store/recordstore.cpp store/recordstore.h
@@ -105,8 +108,6 @@ add_library(daybook_store STATIC
   store/maintenance/accountremoval.cpp store/maintenance/accountremoval.h
   store/maintenance/backup.cpp store/maintenance/backup.h
   store/maintenance/lostrecords.cpp store/maintenance/lostrecords.h
-  store/maintenance/recordinventory.cpp store/maintenance/recordinventory.h
-  store/maintenance/rotatingfolder.cpp store/maintenance/rotatingfolder.h
   store/maintenance/secureerase.cpp store/maintenance/secureerase.h
   store/maintenance/snapshots.cpp store/maintenance/snapshots.h
   store/mutations/changeapplier.cpp store/mutations/changeapplier.h

@@ -4,7 +4,7 @@
 #include "sync/core/filesync.h"
 #include "sync/store/database.h"
 #include "sync/store/maintenance/backup.h"
-#include "sync/store/maintenance/rotatingfolder.h"
+#include "sync/store/rotatingfolder.h"
 
 #include <QCryptographicHash>
 #include <QDir>

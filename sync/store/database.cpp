@@ -3,8 +3,8 @@
 #include "sync/core/logging.h"
 #include "sync/record/recoveryreport.h"
 #include "sync/store/collectiontable.h"
-#include "sync/store/maintenance/snapshots.h"
 #include "sync/store/migrator.h"
+#include "sync/store/snapshotfolder.h"
 
 namespace daybook {
 

@@ -12,9 +12,9 @@
 #include "sync/store/integrity/queuerepair.h"
 #include "sync/store/localownership.h"
 #include "sync/store/maintenance/lostrecords.h"
-#include "sync/store/maintenance/recordinventory.h"
 #include "sync/store/maintenance/snapshots.h"
 #include "sync/store/migrator.h"
+#include "sync/store/recordinventory.h"
 
 #include <QDateTime>
 #include <QDir>

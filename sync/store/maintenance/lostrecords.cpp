@@ -3,8 +3,8 @@
 #include "sync/core/logging.h"
 #include "sync/sql/statement.h"
 #include "sync/store/database.h"
-#include "sync/store/maintenance/recordinventory.h"
 #include "sync/store/maintenance/snapshots.h"
+#include "sync/store/recordinventory.h"
 
 #include <QFileInfo>
 #include <QLockFile>
@@ -62,7 +62,7 @@ Result<QList<LostRecords>> findLostRecords(const DatabaseHandle &database, const
     QList<LostRecords> lost;
     if (!offer)
         return lost;
-    TRY_ASSIGN(const auto lock, lockSnapshots(database.path, std::chrono::minutes(1)));
+    TRY_ASSIGN(const auto lock, lockSnapshots(database.path));
     TRY_ASSIGN(RecordInventory later, RecordInventory::ofDatabase(*connection));
     bool isComplete =
         backupFolder.isEmpty() || QFileInfo::exists(backupFolder); // The drive may be unplugged.

@@ -1,6 +1,6 @@
-#include "sync/store/maintenance/rotatingfolder.h"
+#include "sync/store/rotatingfolder.h"
 
-#include "sync/store/maintenance/recordinventory.h"
+#include "sync/store/recordinventory.h"
 
 #include <QDir>
 #include <QRegularExpression>

@@ -1,11 +1,11 @@
-#include "sync/store/maintenance/recordinventory.h"
+#include "sync/store/recordinventory.h"
 
 #include "sync/protocol/fieldcodec.h"
+#include "sync/record/recorddetails.h"
 #include "sync/sql/sqlerror.h"
 #include "sync/sql/statement.h"
 #include "sync/store/collectionlayout.h"
 #include "sync/store/collectiontable.h"
-#include "sync/store/revisionlog.h"
 
 #include <QFileInfo>
 #include <QUrl>
