@@ -1,25 +1,25 @@
 add_executable(daybook-cli
   ../platform/compacthelpformatter.h
   accountcommands.cpp
-  arguments.cpp arguments.h
   authcommands.cpp
   awaiter.h
   backupcommands.cpp
+  commandline.cpp commandline.h
   commands.cpp commands.h
   console.cpp console.h
-  csvoptions.h
   diagnosticcommands.cpp
   entrycommands.cpp
   filecommands.cpp
   formatting.cpp formatting.h
   importcommand.cpp
   main.cpp
-  pdfexport.cpp
   queuecommands.cpp
   sampledata.cpp sampledata.h
+  sharedoptions.cpp sharedoptions.h
   statscommand.cpp
   synccommands.cpp
-  trackercommands.cpp
-  trackeroptions.h)
+  trackercommands.cpp)
+# CLI11 is slow to compile. Do not compile it again when a command changes.
+set_source_files_properties(commandline.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 target_link_libraries(daybook-cli PRIVATE daybook_profile CLI11::CLI11)
 daybook_use_pch(core daybook-cli)

@@ -108,8 +108,6 @@ void printWithAffectedTokens(Console &console, const BlockingAccountClient &clie
     console.printResult(json, text);
 }
 
-} // namespace
-
 Result<ExitCode> runPassword(const CommandContext &context)
 {
     TRY_ASSIGN(const auto client, BlockingAccountClient::open(context));
@@ -138,6 +136,17 @@ Result<ExitCode> runPassword(const CommandContext &context)
     return ExitCode::Success;
 }
 
+void addPasswordCommand(Command parent)
+{
+    parent
+        .addCommand("password", "Change the password", {"< passwords.txt"},
+                    "On a terminal, the command prompts for the passwords. Otherwise, it reads the\n"
+                    "current and the new password from standard input, one per line. All other\n"
+                    "devices are signed out, and read-only API tokens from other devices are revoked.\n"
+                    "Add-only tokens stay valid.")
+        .setHandler(runPassword);
+}
+
 Result<ExitCode> runDeviceList(const CommandContext &context)
 {
     TRY_ASSIGN(const auto client, BlockingAccountClient::open(context));
@@ -146,11 +155,10 @@ Result<ExitCode> runDeviceList(const CommandContext &context)
     return ExitCode::Success;
 }
 
-Result<ExitCode> runDeviceSignOut(const CommandContext &context)
+Result<ExitCode> runDeviceSignOut(const CommandContext &context, const QString &id)
 {
     TRY_ASSIGN(const auto client, BlockingAccountClient::open(context));
     TRY_ASSIGN(const auto devices, client.devices());
-    const QString &id = context.arguments.credential;
     const auto device = std::ranges::find(devices, id, &Credential::id);
     if (device == devices.end())
         return Error{ErrorKind::NotFound,
@@ -167,13 +175,29 @@ Result<ExitCode> runDeviceSignOut(const CommandContext &context)
     return ExitCode::Success;
 }
 
-Result<ExitCode> runTokenCreate(const CommandContext &context)
+void addDeviceSignOutCommand(Command parent)
+{
+    const Command command =
+        parent.addCommand("sign-out", "Sign out another device", {"5d1c0e7a9b3f2468"},
+                          "The device stops syncing, but keeps its entries. The read-only API tokens that\n"
+                          "it may have created are revoked. Add-only tokens stay valid.");
+    QString &id = command.setHandler(runDeviceSignOut);
+    command.addOption("ID", "", "An id from 'device list'", id, parseNonEmpty).required();
+}
+
+struct TokenArguments
+{
+    QString name;
+    AccessScope scope = AccessScope::AddOnly;
+};
+
+Result<ExitCode> runTokenCreate(const CommandContext &context, const TokenArguments &arguments)
 {
     TRY_ASSIGN(const auto client, BlockingAccountClient::open(context));
-    const AccessScope scope = context.arguments.tokenScope;
+    const AccessScope scope = arguments.scope;
     TRY_ASSIGN(const NewApiToken token,
                client.call<NewApiToken>(&AccountClient::apiTokenCreated, &AccountClient::createApiToken,
-                                        context.arguments.credential, scope));
+                                        arguments.name, scope));
     QJsonObject json = toJson(token.credential);
     json[u"token"_s] = token.secret;
     context.console.printResult(json, toSingleLine(token.secret) + u'\n');
@@ -188,6 +212,22 @@ Result<ExitCode> runTokenCreate(const CommandContext &context)
     return ExitCode::Success;
 }
 
+void addTokenCreateCommand(Command parent)
+{
+    const Command command =
+        parent.addCommand("create", "Create an API token and print it",
+                          {"Scale --scope add", "Dashboard --scope read > token.txt"},
+                          "The token is shown only once, and is valid until you revoke it. With the scope\n"
+                          "'add', it can only add readings. With 'read', it can only read records.");
+    TokenArguments &arguments = command.setHandler(runTokenCreate);
+    command.addOption("NAME", "", "A unique name, up to 64 characters", arguments.name, parseNonEmpty)
+        .required();
+    command
+        .addChoiceOption("--scope", "SCOPE", "Scope", arguments.scope,
+                         Choices<AccessScope>{{"add", AccessScope::AddOnly}, {"read", AccessScope::ReadOnly}})
+        .required();
+}
+
 Result<ExitCode> runTokenList(const CommandContext &context)
 {
     TRY_ASSIGN(const auto client, BlockingAccountClient::open(context));
@@ -199,11 +239,10 @@ Result<ExitCode> runTokenList(const CommandContext &context)
     return ExitCode::Success;
 }
 
-Result<ExitCode> runTokenRevoke(const CommandContext &context)
+Result<ExitCode> runTokenRevoke(const CommandContext &context, const QString &nameOrId)
 {
     TRY_ASSIGN(const auto client, BlockingAccountClient::open(context));
     TRY_ASSIGN(const auto tokens, client.apiTokens());
-    const QString &nameOrId = context.arguments.credential;
     auto token = std::ranges::find(tokens, nameOrId, &Credential::id);
     if (token == tokens.end())
         token = std::ranges::find(tokens, nameOrId.trimmed(), &Credential::name);
@@ -215,6 +254,33 @@ Result<ExitCode> runTokenRevoke(const CommandContext &context)
     context.console.printResult(toJson(*token),
                                 u"Revoked the API token '%1'.\n"_s.arg(toSingleLine(token->name)));
     return ExitCode::Success;
+}
+
+void addTokenRevokeCommand(Command parent)
+{
+    const Command command = parent.addCommand("revoke", "Revoke an API token", {"Scale"});
+    QString &nameOrId = command.setHandler(runTokenRevoke);
+    command.addOption("TOKEN", "", "The name or id of the token", nameOrId, parseNonEmpty).required();
+}
+
+} // namespace
+
+void addAccountCommands(Command parent)
+{
+    addPasswordCommand(parent);
+
+    const Command device =
+        parent.addCommand("device", "List devices and sign them out", {"list", "sign-out 5d1c0e7a9b3f2468"});
+    device.addCommand("list", "List the signed-in devices and their last activity", {"--json"})
+        .setHandler(runDeviceList);
+    addDeviceSignOutCommand(device);
+
+    const Command token = parent.addCommand(
+        "token", "Create, list and revoke API tokens", {"create Scale --scope add", "list", "revoke Scale"},
+        "An API token lets a script or sensor use the account without its password.");
+    addTokenCreateCommand(token);
+    token.addCommand("list", "List the API tokens and their last use", {"--json"}).setHandler(runTokenList);
+    addTokenRevokeCommand(token);
 }
 
 } // namespace daybook

@@ -1,6 +1,7 @@
 #include "app/cli/awaiter.h"
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
+#include "app/cli/sharedoptions.h"
 #include "app/io/exporter.h"
 #include "app/platform/passwordprompt.h"
 #include "app/profile/accountregistry.h"
@@ -23,7 +24,35 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+constexpr const char *serverHelp =
+    R"(Daybook has no central service. Use the address from your server administrator,
+or set up a server as described in daybook-server(8).)";
+
+constexpr const char *signInExample = "--server https://daybook.example.org --username ana";
+
 enum class AuthMode { SignUp, SignIn };
+
+/// The arguments of `sign-up`, `sign-in` and `set-server`.
+struct SignInArguments
+{
+    AccountSelector account;
+    QString displayName;
+    QByteArray trustedFingerprint; ///< SHA-256 of the server certificate
+    bool keepSessionInFile = false;
+    bool allowPlainHttp = false;
+};
+
+struct SignOutArguments
+{
+    AccountSelector account;
+    bool syncFirst = false;
+    int timeoutSeconds = defaultSyncTimeoutSeconds;
+    QString exportPath;
+    bool discard = false;
+    bool skipConfirmation = false;
+    bool removeData = false;
+    bool forceRemoval = false;
+};
 
 /// Completes a missing server or username in \p login from the most recent sign-in that matches it.
 ///
@@ -59,7 +88,8 @@ Result<void> checkLogin(const AccountSelector &login, bool allowPlainHttp)
 }
 
 /// Requests a session from the server. Retries if the server presents the certificate that `--trust` names.
-Result<AuthClient::SignInResult> requestSession(const CommandContext &context, AuthMode mode,
+Result<AuthClient::SignInResult> requestSession(const CommandContext &context,
+                                                const SignInArguments &arguments, AuthMode mode,
                                                 const AccountSelector &login, const QString &password)
 {
     Awaiter<Result<AuthClient::SignInResult>> awaiter;
@@ -69,7 +99,7 @@ Result<AuthClient::SignInResult> requestSession(const CommandContext &context, A
     const auto signIn = [&] { client.signIn(login.serverOrigin, login.username, password); };
     const auto start = [&] {
         if (mode == AuthMode::SignUp)
-            client.signUp(login.serverOrigin, login.username, password, context.arguments.displayName);
+            client.signUp(login.serverOrigin, login.username, password, arguments.displayName);
         else
             signIn();
     };
@@ -80,8 +110,7 @@ Result<AuthClient::SignInResult> requestSession(const CommandContext &context, A
     QObject::connect(&client, &AuthClient::failed, &client, [&](const AccountError &failure) {
         Error error = toCommandError(failure);
         if (const auto certificate = std::exchange(untrustedCertificate, std::nullopt)) {
-            if (certificate->fingerprint == context.arguments.trustedFingerprint &&
-                certificates.trust(*certificate))
+            if (certificate->fingerprint == arguments.trustedFingerprint && certificates.trust(*certificate))
                 return start();
             error.detail += u". The password was not sent. If the server administrator confirms this "
                             "fingerprint, add --trust %1 to the command."_s.arg(
@@ -142,7 +171,8 @@ void warnIfNotRevoked(Console &console, const Account &account, const SignOutJob
 }
 
 /// Stores \p session and makes its account current. Fails if the account is known only at another address.
-Result<Account> startSession(const CommandContext &context, const AuthClient::SignInResult &session)
+Result<Account> startSession(const CommandContext &context, const SignInArguments &arguments,
+                             const AuthClient::SignInResult &session)
 {
     TRY_ASSIGN(const auto previous, accountAtOtherAddress(context.paths, session.account));
     TRY_ASSIGN(const bool isKnown, isKnownAccount(context.paths, session.account));
@@ -155,12 +185,12 @@ Result<Account> startSession(const CommandContext &context, const AuthClient::Si
                 toSingleLine(previous->username), previous->serverOrigin,
                 toSingleLine(serverChangeCommandLine(context.paths, session.account)))};
     }
-    TRY(storeSession(context.credentialScope(session.account), session.tokens));
+    TRY(storeSession(context.credentialScope(session.account, arguments.keepSessionInFile), session.tokens));
     return setCurrentAccount(context.paths, session.account);
 }
 
 /// Moves the \p expected account to the address of \p session, and replaces its tokens.
-Result<Account> startSessionAtNewAddress(const CommandContext &context,
+Result<Account> startSessionAtNewAddress(const CommandContext &context, const SignInArguments &arguments,
                                          const AuthClient::SignInResult &session, const Account &expected)
 {
     if (session.account.serverAccountId != expected.serverAccountId) {
@@ -174,10 +204,10 @@ Result<Account> startSessionAtNewAddress(const CommandContext &context,
     }
     TRY_ASSIGN(const auto previous, accountAtOtherAddress(context.paths, session.account));
     if (!previous)
-        return startSession(context, session);
+        return startSession(context, arguments, session);
 
     CredentialStore previousCredentials(context.credentialScope(*previous));
-    CredentialScope scope = context.credentialScope(session.account);
+    CredentialScope scope = context.credentialScope(session.account, arguments.keepSessionInFile);
     scope.isFileAllowed = scope.isFileAllowed || previousCredentials.usesFile();
     TRY(storeSession(scope, session.tokens));
     // The previous tokens are not revoked, because someone else may now control the previous address.
@@ -199,19 +229,20 @@ Result<Account> startSessionAtNewAddress(const CommandContext &context,
 
 /// Obtains and stores a session, makes its account current, and ends the sessions of previous accounts. If
 /// \p movedAccount is set, the session must belong to that account, whose address is then changed.
-Result<ExitCode> authenticate(const CommandContext &context, AuthMode mode, const AccountSelector &login,
-                              const std::optional<Account> &movedAccount = {})
+Result<ExitCode> authenticate(const CommandContext &context, const SignInArguments &arguments, AuthMode mode,
+                              const AccountSelector &login, const std::optional<Account> &movedAccount = {})
 {
     Console &console = context.console;
-    TRY(checkLogin(login, context.arguments.allowPlainHttp));
+    TRY(checkLogin(login, arguments.allowPlainHttp));
     const QString prompt = escapeControlCharacters(
         u"Password for %1 at %2: "_s.arg(toSingleLine(login.username), login.serverOrigin));
     const auto password = mode == AuthMode::SignUp ? readConfirmedPassword(prompt) : readPassword(prompt);
     if (!password)
         return console.printError(password.error(), ExitCode::SignInRequired);
-    TRY_ASSIGN(const auto session, requestSession(context, mode, login, *password));
-    TRY_ASSIGN(const Account account, movedAccount ? startSessionAtNewAddress(context, session, *movedAccount)
-                                                   : startSession(context, session));
+    TRY_ASSIGN(const auto session, requestSession(context, arguments, mode, login, *password));
+    TRY_ASSIGN(const Account account,
+               movedAccount ? startSessionAtNewAddress(context, arguments, session, *movedAccount)
+                            : startSession(context, arguments, session));
     context.notifyDataChanged();
 
     // The user is now signed in, so the remaining steps must not fail the command.
@@ -270,9 +301,10 @@ Result<void> confirmDiscard(const CommandContext &context, const Account &accoun
 
 /// Signs \p account out and prints the result. If \p shouldDiscard is true, also discards its unsynced
 /// changes, after exporting them if `--export` was given.
-Result<ExitCode> signOutAccount(const CommandContext &context, const Account &account, bool shouldDiscard)
+Result<ExitCode> signOutAccount(const CommandContext &context, const SignOutArguments &arguments,
+                                const Account &account, bool shouldDiscard)
 {
-    const QString &exportPath = context.arguments.path;
+    const QString &exportPath = arguments.exportPath;
     QList<Record> unsynced;
     if (shouldDiscard) {
         TRY_ASSIGN(unsynced, exportUnsynced(context.paths, account.id, exportPath, ExistingFile::Fail));
@@ -310,7 +342,8 @@ Result<ExitCode> signOutAccount(const CommandContext &context, const Account &ac
 
 /// Syncs, and returns Success if the server then has all records of \p account. Otherwise prints why the data
 /// is not removed.
-ExitCode checkServerHasAllData(const CommandContext &context, const Account &account)
+ExitCode checkServerHasAllData(const CommandContext &context, const SignOutArguments &arguments,
+                               const Account &account)
 {
     Console &console = context.console;
     const auto refuse = [&console](Error error, const QString &advice, std::optional<ExitCode> code = {}) {
@@ -323,8 +356,8 @@ ExitCode checkServerHasAllData(const CommandContext &context, const Account &acc
                                                "signed out"_s.arg(toSingleLine(account.username))},
                       u"Sign in first, or export the entries."_s);
     // A failed sync needs no handling, because the comparison decides whether the removal is safe.
-    if (!context.arguments.syncFirst)
-        std::ignore = syncBeforeSignOut(context);
+    if (!arguments.syncFirst)
+        std::ignore = syncWithoutSummary(context, arguments.timeoutSeconds);
     const auto comparison = compareWithServer(
         context.paths.database(account.id), context.credentialScope(account),
         TrustedCertificates(context.paths.certificatesPath()), {[&console](const Progress::Value &value) {
@@ -355,10 +388,11 @@ ExitCode checkServerHasAllData(const CommandContext &context, const Account &acc
 }
 
 /// Signs \p account out if necessary, erases it from the data folder, and prints the result.
-Result<ExitCode> removeAccountData(const CommandContext &context, const Account &account)
+Result<ExitCode> removeAccountData(const CommandContext &context, const SignOutArguments &arguments,
+                                   const Account &account)
 {
-    const bool isForced = context.arguments.forceRemoval;
-    if (const auto code = isForced ? ExitCode::Success : checkServerHasAllData(context, account);
+    const bool isForced = arguments.forceRemoval;
+    if (const auto code = isForced ? ExitCode::Success : checkServerHasAllData(context, arguments, account);
         code != ExitCode::Success)
         return code;
     TRY(scheduleRemoval(context.paths, account.id, isForced));
@@ -391,29 +425,71 @@ Result<ExitCode> removeAccountData(const CommandContext &context, const Account 
     return ExitCode::Success;
 }
 
-} // namespace
+Result<QByteArray> parseFingerprint(const QString &text) { return QByteArray::fromHex(text.toLatin1()); }
 
-Result<ExitCode> runSignUp(const CommandContext &context)
+void addConnectionOptions(Command command, SignInArguments &arguments)
 {
-    return authenticate(context, AuthMode::SignUp, context.arguments.account);
+    command.addFlag("--keep-session-in-file", "Use a private file if there is no keychain",
+                    arguments.keepSessionInFile);
+    command.addOption("--trust", "FINGERPRINT", "Trust the certificate with this SHA-256 hash",
+                      arguments.trustedFingerprint, parseFingerprint);
+    command.addFlag("--allow-plain-http", "Allow unencrypted HTTP to another computer",
+                    arguments.allowPlainHttp);
 }
 
-Result<ExitCode> runSignIn(const CommandContext &context)
+void addSessionOptions(Command command, SignInArguments &arguments, bool isAccountRequired)
 {
-    TRY_ASSIGN(const auto login, withPreviousSignIn(context.paths, context.arguments.account));
-    return authenticate(context, AuthMode::SignIn, login);
+    command
+        .addOption("--server", "URL", "The server address", arguments.account.serverOrigin, parseServerOrigin)
+        .required(isAccountRequired);
+    command.addOption("--username", "NAME", "The username", arguments.account.username, parseNonEmpty)
+        .required(isAccountRequired);
+    addConnectionOptions(command, arguments);
 }
 
-Result<ExitCode> runSignOut(const CommandContext &context)
+Result<ExitCode> runSignUp(const CommandContext &context, const SignInArguments &arguments)
 {
-    const Arguments &arguments = context.arguments;
-    if (arguments.path == "-"_L1) // Output to a pipe could be lost after the changes are discarded.
+    return authenticate(context, arguments, AuthMode::SignUp, arguments.account);
+}
+
+void addSignUpCommand(Command parent)
+{
+    const Command command =
+        parent.addCommand("sign-up", "Create an account and sign in", {signInExample},
+                          "The password is read from standard input. On a terminal, you type it twice.\n" +
+                              std::string(serverHelp));
+    SignInArguments &arguments = command.setHandler(runSignUp);
+    addSessionOptions(command, arguments, true);
+    command.addOption("--display-name", "TEXT", "The name to display for the account", arguments.displayName);
+}
+
+Result<ExitCode> runSignIn(const CommandContext &context, const SignInArguments &arguments)
+{
+    TRY_ASSIGN(const auto login, withPreviousSignIn(context.paths, arguments.account));
+    return authenticate(context, arguments, AuthMode::SignIn, login);
+}
+
+void addSignInCommand(Command parent)
+{
+    const Command command =
+        parent.addCommand("sign-in", "Sign in to an account", {signInExample, "< password.txt"},
+                          "The password is read from standard input. The server and username default to\n"
+                          "those of the previous sign-in. If you have forgotten the password, ask the\n"
+                          "server administrator to reset it.\n" +
+                              std::string(serverHelp));
+    SignInArguments &arguments = command.setHandler(runSignIn);
+    addSessionOptions(command, arguments, false);
+}
+
+Result<ExitCode> runSignOut(const CommandContext &context, const SignOutArguments &arguments)
+{
+    if (arguments.exportPath == "-"_L1) // Output to a pipe could be lost after the changes are discarded.
         return Error{ErrorKind::InvalidArgument,
                      u"The --export option requires a file, not standard output."_s};
     TRY_ASSIGN(const Account account, selectAccount(context.paths, arguments.account));
     if (account.isLocalOnly())
         return notSignedInError();
-    const bool shouldDiscard = arguments.discard || !arguments.path.isEmpty();
+    const bool shouldDiscard = arguments.discard || !arguments.exportPath.isEmpty();
     if (!account.signedIn && ((!shouldDiscard && !arguments.removeData) || arguments.syncFirst))
         return Error{
             ErrorKind::InvalidArgument,
@@ -421,41 +497,81 @@ Result<ExitCode> runSignOut(const CommandContext &context)
             u"FILE or --discard. "
             "To remove all of its data, including entries that only this computer has, use --remove-data --force."_s
                 .arg(account.username)};
-    if (shouldDiscard && arguments.path.isEmpty() && !arguments.skipConfirmation)
+    if (shouldDiscard && arguments.exportPath.isEmpty() && !arguments.skipConfirmation)
         TRY(confirmDiscard(context, account));
     if (arguments.syncFirst) {
-        if (const auto code = syncBeforeSignOut(context); !code || *code != ExitCode::Success) {
+        if (const auto code = syncWithoutSummary(context, arguments.timeoutSeconds);
+            !code || *code != ExitCode::Success) {
             context.console.printWarning(
                 u"Not all changes are synced, so %1 stays signed in."_s.arg(account.username));
             return code;
         }
     }
-    return arguments.removeData ? removeAccountData(context, account)
-                                : signOutAccount(context, account, shouldDiscard);
+    return arguments.removeData ? removeAccountData(context, arguments, account)
+                                : signOutAccount(context, arguments, account, shouldDiscard);
 }
 
-Result<ExitCode> runSetServer(const CommandContext &context)
+void addSignOutCommand(Command parent)
 {
-    const AccountSelector &login = context.arguments.account;
+    const Command command =
+        parent.addCommand("sign-out", "Sign out", {"--sync-first", "--export unsynced.csv", "--remove-data"},
+                          "By default, all entries and unsynced changes stay on this computer, where anyone\n"
+                          "who uses the same operating system account can read them. --remove-data first\n"
+                          "syncs and checks that the server has all entries.");
+    SignOutArguments &arguments = command.setHandler(runSignOut);
+    command.addFlag("--sync-first", "Sign out only if all changes can be synced", arguments.syncFirst);
+    addTimeoutOption(command, arguments.timeoutSeconds);
+    const Option exportPath =
+        command.addOption("--export", "FILE", "Export unsynced changes, then discard them",
+                          arguments.exportPath, parseNonEmpty);
+    const Option discard = command.addFlag("--discard", "Discard unsynced changes", arguments.discard);
+    command.addFlag("--yes", "Do not ask for confirmation", arguments.skipConfirmation);
+    const Option removeData = command.addFlag("--remove-data", "Remove the account's data from this computer",
+                                              arguments.removeData);
+    removeData.excludes(exportPath).excludes(discard);
+    command.addFlag("--force", "Remove it even if entries may be lost", arguments.forceRemoval)
+        .needs(removeData);
+    addAccountSelection(command, arguments.account);
+}
+
+Result<ExitCode> runSetServer(const CommandContext &context, const SignInArguments &arguments)
+{
+    const AccountSelector &login = arguments.account;
     const AccountSelector selector{login.username, {}, login.accountId};
     TRY_ASSIGN(const auto accounts, serverAccounts(context.paths));
     for (const Account &account : accounts) {
         if (selector.matches(account))
-            return authenticate(context, AuthMode::SignIn, {account.username, login.serverOrigin, {}},
-                                account);
+            return authenticate(context, arguments, AuthMode::SignIn,
+                                {account.username, login.serverOrigin, {}}, account);
     }
     return Error{ErrorKind::Credentials,
                  u"No matching account has been used with this data folder. Run 'daybook-cli sign-in'."_s};
 }
 
-Result<ExitCode> runAdopt(const CommandContext &context)
+void addSetServerCommand(Command parent)
+{
+    const Command command = parent.addCommand(
+        "set-server", "Change the address of the account's server", {"https://example.org/daybook"},
+        "Signs in at the new address, which must have the same account. Entries and\n"
+        "unsynced changes are kept. The password is read from standard input.");
+    SignInArguments &arguments = command.setHandler(runSetServer);
+    command.addOption("URL", "", "The new address", arguments.account.serverOrigin, parseServerOrigin)
+        .required();
+    command.addOption("--username", "NAME", "Select an account by username", arguments.account.username,
+                      parseNonEmpty);
+    command.addOption("--account-id", "ID", "Select an account by the id from 'status'",
+                      arguments.account.accountId, parseNonEmpty);
+    addConnectionOptions(command, arguments);
+}
+
+Result<ExitCode> runAdopt(const CommandContext &context, const AccountSelector &selector)
 {
     TRY_ASSIGN(const Account account, currentAccount(context.paths));
     if (account.isLocalOnly())
         return notSignedInError();
     std::optional<AccountId> onlySource;
-    if (!context.arguments.account.isEmpty()) {
-        TRY_ASSIGN(const Account source, selectAccount(context.paths, context.arguments.account));
+    if (!selector.isEmpty()) {
+        TRY_ASSIGN(const Account source, selectAccount(context.paths, selector));
         TRY(markReplaced(context.paths, source.id, account.id));
         onlySource = source.id;
     }
@@ -476,6 +592,28 @@ Result<ExitCode> runAdopt(const CommandContext &context)
                 "the command again.\n"_s.arg(formatEntryCount(postponed));
     context.console.printResult({{u"adopted"_s, count}, {u"postponed"_s, postponed}}, text);
     return ExitCode::Success;
+}
+
+void addAdoptCommand(Command parent)
+{
+    const Command command =
+        parent.addCommand("adopt", "Move local entries into the current account",
+                          {"--json", "--server https://old.example.org"},
+                          "The options select a signed-out account with the same username as the source.\n"
+                          "Use them if that account was lost and the current account replaces it.");
+    AccountSelector &selector = command.setHandler(runAdopt);
+    addAccountSelection(command, selector);
+}
+
+} // namespace
+
+void addAuthCommands(Command parent)
+{
+    addSignUpCommand(parent);
+    addSignInCommand(parent);
+    addSignOutCommand(parent);
+    addSetServerCommand(parent);
+    addAdoptCommand(parent);
 }
 
 } // namespace daybook

@@ -69,24 +69,8 @@ Result<ExitCode> restoreLostFromSnapshots(const CommandContext &context)
     return ExitCode::Success;
 }
 
-} // namespace
-
-void updateDailySnapshot(const CommandContext &context)
+Result<ExitCode> runBackup(const CommandContext &context, const QString &path)
 {
-    const QString path = context.paths.databasePath();
-    const Instant now = context.clock.now();
-    if (!isDailySnapshotDue(path, now))
-        return;
-    const Result<void> result = QFileInfo(path).size() > maxForegroundSnapshotSize
-                                    ? startBackgroundSnapshot(context.paths)
-                                    : createDailySnapshot(context.paths.database(), now);
-    if (!result)
-        context.console.printWarning(u"Cannot write the daily snapshot: %1"_s.arg(result.error().detail));
-}
-
-Result<ExitCode> runBackup(const CommandContext &context)
-{
-    const QString &path = context.arguments.path;
     if (path == "-"_L1)
         return Error{ErrorKind::InvalidArgument,
                      u"A backup cannot be written to standard output. Specify a file name."_s};
@@ -110,20 +94,27 @@ Result<ExitCode> runBackup(const CommandContext &context)
     return ExitCode::Success;
 }
 
-Result<ExitCode> runRestore(const CommandContext &context)
+void addBackupCommand(Command parent)
 {
-    const Arguments &arguments = context.arguments;
+    const Command command =
+        parent.addCommand("backup", "Back up the current account to a file", {"2026-05-01.daybook"});
+    QString &path = command.setHandler(runBackup);
+    command.addOption("FILE", "", "A new file", path, parseNonEmpty).required();
+}
+
+Result<ExitCode> runRestore(const CommandContext &context, const RestoreRequest &request)
+{
     TRY_ASSIGN(const Account account, currentAccount(context.paths));
     const auto report = restoreBackup(
-        context.paths.database(account.id), {arguments.path, arguments.dryRun, arguments.allowOtherAccount},
-        backupProgressPrinter(context.console, arguments.dryRun ? u"Reading"_s : u"Restoring"_s));
-    if (!arguments.dryRun) // A failed restore may have written some entries.
+        context.paths.database(account.id), request,
+        backupProgressPrinter(context.console, request.isPreview ? u"Reading"_s : u"Restoring"_s));
+    if (!request.isPreview) // A failed restore may have written some entries.
         context.notifyDataChanged();
     if (!report) {
         Error error = report.error();
         if (error.code == backupcode::otherAccount)
             error.detail += ". Sign in to that account, or use --from-other-account to copy its entries"_L1;
-        else if (error.kind != ErrorKind::InvalidArgument && !arguments.dryRun)
+        else if (error.kind != ErrorKind::InvalidArgument && !request.isPreview)
             error.detail += ". Run the command again to restore the remaining entries"_L1;
         return error;
     }
@@ -139,7 +130,7 @@ Result<ExitCode> runRestore(const CommandContext &context)
     if (report->ofOtherAccount > 0)
         text +=
             u"Skipped %1 that another account now owns.\n"_s.arg(formatRecordCount(report->ofOtherAccount));
-    if (arguments.dryRun)
+    if (request.isPreview)
         text += u"This was a dry run. Nothing was restored.\n"_s;
     context.console.printResult({{u"username"_s, report->source.username},
                                  {u"server"_s, report->source.serverOrigin},
@@ -153,12 +144,32 @@ Result<ExitCode> runRestore(const CommandContext &context)
     return report->skipped > 0 ? ExitCode::NeedsAttention : ExitCode::Success;
 }
 
-Result<ExitCode> runSnapshots(const CommandContext &context)
+void addRestoreCommand(Command parent)
+{
+    const Command command =
+        parent.addCommand("restore", "Restore entries from a backup or snapshot",
+                          {"2026-05-01.daybook --dry-run", "2026-05-01.daybook"},
+                          "Adds missing entries and resets changed entries. No entry is deleted, and\n"
+                          "'daybook-cli history' lists the overwritten values.");
+    RestoreRequest &request = command.setHandler(runRestore, CommandKind::ChangesEntries);
+    request.isPreview = false;
+    command.addOption("FILE", "", "A backup or snapshot", request.path, parseNonEmpty).required();
+    command.addFlag("--dry-run", "Report the result without restoring", request.isPreview);
+    command.addFlag("--from-other-account", "Accept a backup of another account", request.allowsOtherAccount);
+}
+
+struct SnapshotsArguments
+{
+    bool updateSnapshots = false;
+    bool restoreLost = false;
+};
+
+Result<ExitCode> runSnapshots(const CommandContext &context, const SnapshotsArguments &arguments)
 {
     const QString path = context.paths.databasePath();
-    if (context.arguments.updateSnapshots)
+    if (arguments.updateSnapshots)
         TRY(createDailySnapshot(context.paths.database(), context.clock.now()));
-    if (context.arguments.restoreLost)
+    if (arguments.restoreLost)
         return restoreLostFromSnapshots(context);
     QJsonArray snapshots;
     QString text;
@@ -172,6 +183,37 @@ Result<ExitCode> runSnapshots(const CommandContext &context)
     context.console.printResult({{u"snapshots"_s, snapshots}},
                                 text.isEmpty() ? u"There are no snapshots yet.\n"_s : text);
     return ExitCode::Success;
+}
+
+void addSnapshotsCommand(Command parent)
+{
+    const Command command = parent.addCommand("snapshots", "List the automatic snapshots", {"--json"});
+    SnapshotsArguments &arguments = command.setHandler(runSnapshots);
+    command.addFlag("--update", "First write today's snapshot if it is missing", arguments.updateSnapshots);
+    command.addFlag("--restore-lost", "Restore the records that rescue could not recover",
+                    arguments.restoreLost);
+}
+
+} // namespace
+
+void updateDailySnapshot(const CommandContext &context)
+{
+    const QString path = context.paths.databasePath();
+    const Instant now = context.clock.now();
+    if (!isDailySnapshotDue(path, now))
+        return;
+    const Result<void> result = QFileInfo(path).size() > maxForegroundSnapshotSize
+                                    ? startBackgroundSnapshot(context.paths)
+                                    : createDailySnapshot(context.paths.database(), now);
+    if (!result)
+        context.console.printWarning(u"Cannot write the daily snapshot: %1"_s.arg(result.error().detail));
+}
+
+void addBackupCommands(Command parent)
+{
+    addBackupCommand(parent);
+    addRestoreCommand(parent);
+    addSnapshotsCommand(parent);
 }
 
 } // namespace daybook

@@ -38,9 +38,9 @@ Result<std::unique_ptr<EntryStore>> CommandContext::openStore(AccountId account)
     return EntryStore::open(paths.database(account));
 }
 
-CredentialScope CommandContext::credentialScope(const Account &account) const
+CredentialScope CommandContext::credentialScope(const Account &account, bool isFileAllowed) const
 {
-    return {paths.path(), account.serverOrigin, account.serverAccountId, arguments.keepSessionInFile};
+    return {paths.path(), account.serverOrigin, account.serverAccountId, isFileAllowed};
 }
 
 void CommandContext::notifyDataChanged() const { notifyInstance(paths, InstanceMessage::DataChanged); }
@@ -72,14 +72,6 @@ Result<Tracker> findTracker(const TrackerList &trackers, const QString &name)
     return Error{ErrorKind::NotFound,
                  QStringLiteral("No tracker is named '%1'. Run 'daybook-cli tracker list' to see the names.")
                      .arg(name)};
-}
-
-Result<void> checkDateRange(const EntryFilter &filter)
-{
-    if (filter.to.isValid() && filter.from > filter.to)
-        return Error{ErrorKind::InvalidArgument,
-                     QStringLiteral("The --from date is after the --to date. Swap the dates.")};
-    return {};
 }
 
 Error notSignedInError()

@@ -1,5 +1,6 @@
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
+#include "app/cli/sharedoptions.h"
 #include "app/profile/accountregistry.h"
 #include "app/profile/automaticbackup.h"
 #include "app/profile/supportreport.h"
@@ -58,17 +59,26 @@ Result<ServerComparison> compareCurrentAccount(const CommandContext &context)
                              }});
 }
 
+struct VerifyArguments
+{
+    bool remote = false;
+    bool repair = false;
+    int timeoutSeconds = defaultSyncTimeoutSeconds;
+};
+
 /// Runs the remote part of `verify`, and appends its results to \p json and \p text.
-Result<ExitCode> verifyRemote(const CommandContext &context, QJsonObject &json, QString &text)
+Result<ExitCode> verifyRemote(const CommandContext &context, const VerifyArguments &arguments,
+                              QJsonObject &json, QString &text)
 {
     TRY_ASSIGN(ServerComparison comparison, compareCurrentAccount(context));
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     ExitCode syncCode = ExitCode::Success;
-    if (context.arguments.repair && !comparison.differences.isEmpty()) {
+    if (arguments.repair && !comparison.differences.isEmpty()) {
         json[u"beforeRepair"_s] = toJson(comparison);
         text += toText(comparison, trackers) + u"After the repair:\n"_s;
-        TRY_ASSIGN(syncCode, repairAndSync(context));
+        TRY(store->requestRepair());
+        TRY_ASSIGN(syncCode, syncWithoutSummary(context, arguments.timeoutSeconds));
         TRY_ASSIGN(comparison, compareCurrentAccount(context));
     }
     json[u"remote"_s] = toJson(comparison);
@@ -82,9 +92,7 @@ Result<ExitCode> verifyRemote(const CommandContext &context, QJsonObject &json, 
     return ExitCode::CorruptDatabase;
 }
 
-} // namespace
-
-Result<ExitCode> runVerify(const CommandContext &context)
+Result<ExitCode> runVerify(const CommandContext &context, const VerifyArguments &arguments)
 {
     TRY_ASSIGN(const IntegrityReport report, checkDatabase(context));
     QJsonArray violations;
@@ -98,11 +106,22 @@ Result<ExitCode> runVerify(const CommandContext &context)
                      {u"findings"_s, violations}};
     QString text = describeIntegrity(report);
     ExitCode code = report.isClean() ? ExitCode::Success : ExitCode::CorruptDatabase;
-    if (context.arguments.remote && report.isClean()) { // A repair must not upload corrupt records.
-        TRY_ASSIGN(code, verifyRemote(context, json, text));
+    if (arguments.remote && report.isClean()) { // A repair must not upload corrupt records.
+        TRY_ASSIGN(code, verifyRemote(context, arguments, json, text));
     }
     context.console.printResult(json, text);
     return code;
+}
+
+void addVerifyCommand(Command parent)
+{
+    const Command command = parent.addCommand("verify", "Check the database, or compare it with the server",
+                                              {"--json", "--remote", "--remote --repair"});
+    VerifyArguments &arguments = command.setHandler(runVerify, CommandKind::ExpectsDamagedDatabase);
+    const Option remote =
+        command.addFlag("--remote", "Also compare synced entries with the server", arguments.remote);
+    command.addFlag("--repair", "Repair the differences and compare again", arguments.repair).needs(remote);
+    addTimeoutOption(command, arguments.timeoutSeconds);
 }
 
 Result<ExitCode> runRescue(const CommandContext &context)
@@ -165,6 +184,21 @@ Result<ExitCode> runReport(const CommandContext &context)
                                                    std::nullopt, context.clock.now()));
     context.console.printResult({{u"report"_s, report}}, report);
     return ExitCode::Success;
+}
+
+} // namespace
+
+void addDiagnosticCommands(Command parent)
+{
+    addVerifyCommand(parent);
+    parent
+        .addCommand("rescue", "Recover the data in a corrupt database", {"--data ~/daybook-copy"},
+                    "Close Daybook first. The previous file is kept in the data folder.")
+        .setHandler(runRescue, CommandKind::ExpectsDamagedDatabase);
+    parent.addCommand("metrics", "Print queue metrics in the Prometheus format", {"> daybook.prom"})
+        .setHandler(runMetrics);
+    parent.addCommand("report", "Print a support report without personal data", {"> report.txt"})
+        .setHandler(runReport);
 }
 
 } // namespace daybook

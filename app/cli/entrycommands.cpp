@@ -1,6 +1,11 @@
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
+#include "app/cli/sharedoptions.h"
 #include "app/profile/accountregistry.h"
+#include "models/entry/fieldtext.h"
+#include "models/io/datetimeparser.h"
+#include "models/io/timeresolver.h"
+#include "models/tracker/valuetext.h"
 
 #include <QJsonArray>
 #include <QRegularExpression>
@@ -15,6 +20,107 @@ constexpr int defaultListLimit = 50;
 constexpr int listPageSize = 1000;
 constexpr int meterPageSize = 64;
 constexpr auto keepBothHint = "Only entries can be kept twice. Use --keep with mine or theirs."_L1;
+
+constexpr const char *timeHelp =
+    R"(TIME is a date (2026-05-01), a local time ("2026-05-01 09:00"), or an RFC 3339
+time with an offset (2026-05-01T09:00:00+09:00).)";
+
+constexpr const char *valueHelp =
+    R"(VALUE is a number with up to 3 decimals, or a duration such as 7:30. Separate the
+values of several fields with slashes or spaces, as in 120/80/64.
+)";
+
+/// The arguments of `add` and `edit`.
+struct EntryArguments
+{
+    QString entryId;
+    std::optional<QString> tracker; ///< a name for TrackerList::resolve()
+    QStringList values;             ///< by field position; empty text keeps a value, and "-" removes it
+    QStringList oldMeterReadings;   ///< has the same form as `values`
+    bool allowsLowerReading = false;
+    std::optional<OffsetDateTime> recordedAt;
+    bool isDateOnly = false; ///< `recordedAt` was given without a time, and is midnight
+    std::optional<QString> note;
+    QMap<QString, FieldValue> additionalFields; ///< by field name; an absent value clears the field
+};
+
+/// Splits \p text into the values of consecutive fields. Checks only their syntax, because the tracker is not
+/// known yet.
+Result<QStringList> parseValueList(const QString &text)
+{
+    const QStringList values = splitValues(text);
+    for (const QString &value : values) {
+        if (value != "-"_L1 && (!value.isEmpty() || values.size() == 1))
+            TRY(parseValueArgument({.key = {}, .isDuration = value.contains(u':')}, value));
+    }
+    return values;
+}
+
+Result<OffsetDateTime> parseTime(const QString &text)
+{
+    if (const auto time = OffsetDateTime::fromRfc3339(text.toStdString()))
+        return time;
+    // ParsedDateTime also accepts ambiguous forms such as 03/04/05, so restrict it to ISO 8601.
+    static const QRegularExpression isoPattern(
+        uR"(^\d{4}-\d\d-\d\d([ T]\d\d:\d\d(:\d\d)?(Z|[+-]\d\d:\d\d)?)?$)"_s);
+    const auto parsed = isoPattern.match(text).hasMatch()
+                            ? ParsedDateTime::parse(QString(text).replace(u' ', u'T'))
+                            : std::nullopt;
+    if (!parsed)
+        return expectedError(u"2026-05-01, '2026-05-01 09:00' or an RFC 3339 time"_s, text);
+    const QDate date = parsed->date(DateOrder::YearFirst);
+    const QTime time = parsed->timeOfDay ? QTime::fromMSecsSinceStartOfDay(int(parsed->timeOfDay->count()))
+                                         : date.startOfDay().time();
+    if (date.isValid() && time.isValid()) {
+        const Instant clockTime = clockTimeOf(date, Milliseconds(time.msecsSinceStartOfDay()));
+        const QList<OffsetDateTime> times =
+            parsed->utcOffset ? QList<OffsetDateTime>{{clockTime - *parsed->utcOffset, *parsed->utcOffset}}
+                              : TimeResolver().resolve(clockTime);
+        // The conversion checks the range of years.
+        if (!times.isEmpty() && OffsetDateTime::fromRfc3339(times.first().toRfc3339().toStdString()))
+            return times.first();
+    }
+    return Error{ErrorKind::InvalidArgument,
+                 u"'%1' does not exist in the calendar or the local time zone"_s.arg(text)};
+}
+
+Option addEntryId(Command command, QString &entryId)
+{
+    return command.addOption("ENTRY-ID", "", "An id, or 4 or more characters of its end or start", entryId);
+}
+
+/// Makes \p command pass its only argument, the id of an entry, to \p handler.
+void setEntryHandler(Command command, Result<ExitCode> (*handler)(const CommandContext &, const QString &),
+                     CommandKind kind = CommandKind::Ordinary)
+{
+    addEntryId(command, command.setHandler(handler, kind)).required();
+}
+
+void addFieldOptions(Command command, EntryArguments &arguments)
+{
+    command.addOption("--at", "TIME", "The time of the entry", arguments.recordedAt,
+                      [&arguments](const QString &text) {
+                          arguments.isDateOnly = !text.contains(u':');
+                          return parseTime(text);
+                      });
+    addTrackerOption(command, "The tracker, up to 64 characters", arguments.tracker);
+    command.addOption("--note", "TEXT", "The note, up to 2000 characters", arguments.note);
+    for (const Field &field : additionalEntryFields()) {
+        const bool isText = field.type == Field::Text;
+        const QString limit = isText ? u"%1 characters"_s.arg(field.maximumCodePoints) : u"3 decimals"_s;
+        command.addHandledOption("--" + field.name.toStdString(), isText ? "TEXT" : "VALUE",
+                                 u"The %1, up to %2"_s.arg(field.name, limit).toStdString(),
+                                 [&arguments, field](const QString &text) -> Result<void> {
+                                     TRY_ASSIGN(arguments.additionalFields[field.name],
+                                                parseFieldValue(field, text));
+                                     return {};
+                                 });
+    }
+    command.addOption("--old-meter", "VALUE", "The last reading of a replaced meter",
+                      arguments.oldMeterReadings, parseValueList);
+    command.addFlag("--allow-lower", "Accept a meter reading below the previous one",
+                    arguments.allowsLowerReading);
+}
 
 /// Returns the records of all trackers and settings.
 Result<QList<Record>> otherRecords(const EntryStore &store)
@@ -82,12 +188,12 @@ Result<ExitCode> reportChange(const CommandContext &context, const EntryStore &s
     return ExitCode::Success;
 }
 
-/// Applies \p mutate to the entry, tracker or setting that the command line names.
-Result<ExitCode> mutateRecord(const CommandContext &context,
+/// Applies \p mutate to the entry, tracker or setting with the full or abbreviated \p entryId.
+Result<ExitCode> mutateRecord(const CommandContext &context, const QString &entryId,
                               const std::function<Result<void>(EntryStore &, const RecordId &)> &mutate)
 {
     TRY_ASSIGN(const auto store, context.openStore());
-    TRY_ASSIGN(const auto id, resolveEntryId(*store, context.arguments.entryId));
+    TRY_ASSIGN(const auto id, resolveEntryId(*store, entryId));
     TRY(mutate(*store, id));
     return reportChange(context, *store, id);
 }
@@ -130,7 +236,7 @@ OffsetDateTime startOfAccountDay(const OffsetDateTime &midnight, int dayStartHou
 
 /// Returns \p entry, which belongs to \p tracker, with the values that the command line sets.
 Result<Fields> withFieldOptions(const EntryStore &store, const Tracker &tracker, EntryFields entry,
-                                const Arguments &arguments)
+                                const EntryArguments &arguments)
 {
     if (!arguments.oldMeterReadings.isEmpty() && tracker.kind != TrackerKind::Meter)
         return Error{ErrorKind::InvalidArgument,
@@ -247,13 +353,13 @@ void warnIfSignedOut(const CommandContext &context, const Account &account)
                                      "To sync it, run 'daybook-cli sign-in' and then 'daybook-cli adopt'."_s);
 }
 
-Result<ExitCode> retryAllRejected(const CommandContext &context)
+Result<ExitCode> retryAllRejected(const CommandContext &context, const std::optional<QString> &cause)
 {
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const auto groups, store->failureGroups());
     qint64 total = 0;
     for (const FailureGroup &group : groups) {
-        if (const auto &cause = context.arguments.filter.errorCode; cause && *cause != group.errorCode)
+        if (cause && *cause != group.errorCode)
             continue;
         TRY_ASSIGN(const qint64 count, store->retryRejectedChanges(group.errorCode));
         total += count;
@@ -264,35 +370,32 @@ Result<ExitCode> retryAllRejected(const CommandContext &context)
     return ExitCode::Success;
 }
 
-Result<ExitCode> discardAllRejected(const CommandContext &context)
+Result<ExitCode> discardAllRejected(const CommandContext &context, const QString &cause)
 {
     TRY_ASSIGN(const auto store, context.openStore());
-    TRY_ASSIGN(const qint64 count, store->discardRejectedChanges(*context.arguments.filter.errorCode));
+    TRY_ASSIGN(const qint64 count, store->discardRejectedChanges(cause));
     context.notifyDataChanged();
     context.console.printResult({{u"discarded"_s, count}},
                                 u"Discarded %1.\n"_s.arg(formatChangeCount(count)));
     return ExitCode::Success;
 }
 
-Result<ExitCode> resolveAllConflicts(const CommandContext &context)
+Result<ExitCode> resolveAllConflicts(const CommandContext &context, KeptVersion kept)
 {
     TRY_ASSIGN(const auto store, context.openStore());
-    const auto resolved = store->resolveAllConflicts(context.arguments.keptVersion);
+    const auto resolved = store->resolveAllConflicts(kept);
     context.notifyDataChanged(); // Earlier batches are saved even after an error.
     TRY(resolved);
     TRY_ASSIGN(const RecordCounts counts, store->recordCounts());
     QString text = u"resolved: %1, remaining: %2\n"_s.arg(*resolved).arg(counts.conflicts);
-    if (counts.conflicts > 0 && context.arguments.keptVersion == KeptVersion::Both)
+    if (counts.conflicts > 0 && kept == KeptVersion::Both)
         text += QString(keepBothHint) + u'\n';
     context.console.printResult({{u"resolved"_s, *resolved}, {u"remaining"_s, counts.conflicts}}, text);
     return counts.conflicts > 0 ? ExitCode::NeedsAttention : ExitCode::Success;
 }
 
-} // namespace
-
-Result<ExitCode> runAdd(const CommandContext &context)
+Result<ExitCode> runAdd(const CommandContext &context, const EntryArguments &arguments)
 {
-    const Arguments &arguments = context.arguments;
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     const Tracker tracker =
@@ -313,10 +416,22 @@ Result<ExitCode> runAdd(const CommandContext &context)
     return reportChange(context, *store, id);
 }
 
-Result<ExitCode> runEdit(const CommandContext &context)
+void addAddCommand(Command parent)
 {
-    const Arguments &arguments = context.arguments;
-    return mutateRecord(context, [&arguments](EntryStore &store, const RecordId &id) -> Result<void> {
+    const Command command =
+        parent.addCommand("add", "Add an entry",
+                          {"72.4 --tracker Weight", "120/80/64 --tracker \"Blood Pressure\"",
+                           "-12.5 --note Lunch --at \"2026-05-01 12:30\""},
+                          valueHelp + std::string(timeHelp) + " The default is now.");
+    EntryArguments &arguments = command.setHandler(runAdd, CommandKind::ChangesEntries);
+    command.addOption("VALUE", "", "Required unless the tracker has a default value", arguments.values,
+                      parseValueList);
+    addFieldOptions(command, arguments);
+}
+
+Result<ExitCode> runEdit(const CommandContext &context, const EntryArguments &arguments)
+{
+    const auto edit = [&arguments](EntryStore &store, const RecordId &id) -> Result<void> {
         TRY(checkIsEntry(store, id));
         TRY_ASSIGN(const Entry entry, store.entry(id));
         TRY_ASSIGN(const TrackerList trackers, store.trackers());
@@ -335,12 +450,24 @@ Result<ExitCode> runEdit(const CommandContext &context)
             TRY(checkMeterReading(store, tracker, edited, id));
         const auto baseVersion = entry.server ? std::optional(entry.server->version) : std::nullopt;
         return store.update({id, entry.fields, baseVersion, fields});
-    });
+    };
+    return mutateRecord(context, arguments.entryId, edit);
 }
 
-Result<ExitCode> runDelete(const CommandContext &context)
+void addEditCommand(Command parent)
 {
-    return mutateRecord(context, [](EntryStore &store, const RecordId &id) -> Result<void> {
+    const Command command = parent.addCommand(
+        "edit", "Change an entry", {"3f2a --value 72.1 --note \"After a run\"", "3f2a --value //66"},
+        std::string(valueHelp) + "An omitted value is kept, and - removes a value.\n" + timeHelp);
+    EntryArguments &arguments = command.setHandler(runEdit, CommandKind::ChangesEntries);
+    addEntryId(command, arguments.entryId).required();
+    command.addOption("--value", "VALUE", "The values", arguments.values, parseValueList);
+    addFieldOptions(command, arguments);
+}
+
+Result<ExitCode> runDelete(const CommandContext &context, const QString &entryId)
+{
+    return mutateRecord(context, entryId, [](EntryStore &store, const RecordId &id) -> Result<void> {
         TRY(checkIsEntry(store, id));
         return store.remove({id});
     });
@@ -363,46 +490,78 @@ Result<ExitCode> runDeleted(const CommandContext &context)
     return ExitCode::Success;
 }
 
-Result<ExitCode> runUndelete(const CommandContext &context)
+Result<ExitCode> runUndelete(const CommandContext &context, const QString &entryId)
 {
-    return mutateRecord(context, &EntryStore::undoDeletion);
+    return mutateRecord(context, entryId, &EntryStore::undoDeletion);
 }
 
-Result<ExitCode> runResend(const CommandContext &context)
+Result<ExitCode> runResend(const CommandContext &context, const QString &entryId)
 {
-    return mutateRecord(context, &EntryStore::sendAsNew);
+    return mutateRecord(context, entryId, &EntryStore::sendAsNew);
 }
 
-Result<ExitCode> runDiscard(const CommandContext &context)
+/// The arguments of `discard`, `retry` and `resolve`.
+struct ResolutionArguments
 {
-    if (context.arguments.all)
-        return discardAllRejected(context);
-    if (context.arguments.entryId.isEmpty())
+    QString entryId;
+    bool all = false;
+    std::optional<QString> cause;
+    KeptVersion keptVersion = KeptVersion::Remote;
+};
+
+Result<ExitCode> runDiscard(const CommandContext &context, const ResolutionArguments &arguments)
+{
+    if (arguments.all)
+        return discardAllRejected(context, *arguments.cause);
+    if (arguments.entryId.isEmpty())
         return Error{ErrorKind::InvalidArgument, u"Specify an ENTRY-ID, or --all and --cause."_s};
-    return mutateRecord(context, &EntryStore::discardChange);
+    return mutateRecord(context, arguments.entryId, &EntryStore::discardChange);
 }
 
-Result<ExitCode> runRetry(const CommandContext &context)
+void addDiscardCommand(Command parent)
 {
-    if (context.arguments.all)
-        return retryAllRejected(context);
-    if (context.arguments.entryId.isEmpty())
+    const Command command = parent.addCommand("discard", "Discard the unsynced changes of an entry",
+                                              {"3f2a", "--all --cause LOST_BY_SERVER"});
+    ResolutionArguments &arguments = command.setHandler(runDiscard);
+    const Option entryId = addEntryId(command, arguments.entryId);
+    const Option all = command.addFlag("--all", "Discard all rejected changes with one cause", arguments.all)
+                           .excludes(entryId);
+    all.needs(
+        command.addOption("--cause", "CODE", "The error code", arguments.cause, parseNonEmpty).needs(all));
+}
+
+Result<ExitCode> runRetry(const CommandContext &context, const ResolutionArguments &arguments)
+{
+    if (arguments.all)
+        return retryAllRejected(context, arguments.cause);
+    if (arguments.entryId.isEmpty())
         return Error{ErrorKind::InvalidArgument, u"Specify an ENTRY-ID or --all."_s};
-    return mutateRecord(context, [](EntryStore &store, const RecordId &id) {
+    return mutateRecord(context, arguments.entryId, [](EntryStore &store, const RecordId &id) {
         const auto record = store.record(id);
         const bool isAlreadyPending = record && record->sync.state == SyncState::Pending;
         return isAlreadyPending ? Result<void>() : store.retryChange(id);
     });
 }
 
-Result<ExitCode> runResolve(const CommandContext &context)
+void addRetryCommand(Command parent)
 {
-    if (context.arguments.all)
-        return resolveAllConflicts(context);
-    if (context.arguments.entryId.isEmpty())
+    const Command command =
+        parent.addCommand("retry", "Queue a rejected change again", {"3f2a", "--all --cause FORBIDDEN"});
+    ResolutionArguments &arguments = command.setHandler(runRetry);
+    const Option entryId = addEntryId(command, arguments.entryId);
+    const Option all =
+        command.addFlag("--all", "Retry all rejected changes", arguments.all).excludes(entryId);
+    command.addOption("--cause", "CODE", "Only changes with this error code", arguments.cause).needs(all);
+}
+
+Result<ExitCode> runResolve(const CommandContext &context, const ResolutionArguments &arguments)
+{
+    if (arguments.all)
+        return resolveAllConflicts(context, arguments.keptVersion);
+    if (arguments.entryId.isEmpty())
         return Error{ErrorKind::InvalidArgument, u"Specify an ENTRY-ID or --all."_s};
-    const KeptVersion kept = context.arguments.keptVersion;
-    return mutateRecord(context, [kept](EntryStore &store, const RecordId &id) -> Result<void> {
+    const KeptVersion kept = arguments.keptVersion;
+    const auto resolve = [kept](EntryStore &store, const RecordId &id) -> Result<void> {
         TRY_ASSIGN(const RecordDetails details, store.details(id));
         const auto conflict = findConflict(details);
         if (!conflict)
@@ -411,12 +570,56 @@ Result<ExitCode> runResolve(const CommandContext &context)
         if (!resolution)
             return Error{ErrorKind::InvalidArgument, keepBothHint};
         return store.resolveConflict(*resolution);
-    });
+    };
+    return mutateRecord(context, arguments.entryId, resolve);
 }
 
-Result<ExitCode> runList(const CommandContext &context)
+void addResolveCommand(Command parent)
 {
-    const Arguments &arguments = context.arguments;
+    const Command command = parent.addCommand(
+        "resolve", "Resolve one conflict or all conflicts", {"3f2a --keep theirs", "--all --keep mine"},
+        "'mine' is the local version and 'theirs' is the server version. 'both' keeps\n"
+        "them as separate entries. Run 'daybook-cli show' to compare them.");
+    ResolutionArguments &arguments = command.setHandler(runResolve);
+    const Option entryId = addEntryId(command, arguments.entryId);
+    command.addFlag("--all", "Resolve all conflicts", arguments.all).excludes(entryId);
+    command
+        .addChoiceOption("--keep", "VERSION", "The version to keep", arguments.keptVersion,
+                         Choices<KeptVersion>{{"mine", KeptVersion::Local},
+                                              {"theirs", KeptVersion::Remote},
+                                              {"both", KeptVersion::Both}})
+        .required();
+}
+
+QStringList sortFieldNames()
+{
+    QStringList names;
+    for (const Field &field : entryCollection().fields) {
+        if (field.type != Field::Json)
+            names += field.name == EntryOrder::timeField ? u"time"_s : field.name;
+    }
+    return names << EntryOrder::syncStateField;
+}
+
+Result<EntryOrder> parseOrder(const QString &text)
+{
+    if (!sortFieldNames().contains(text))
+        return expectedError(u"one of "_s + sortFieldNames().join(", "_L1), text);
+    return text == "time"_L1 ? EntryOrder() : EntryOrder{text, Qt::AscendingOrder};
+}
+
+struct ListArguments
+{
+    std::optional<QString> tracker; ///< a name for TrackerList::resolve()
+    EntryFilter filter;
+    EntryOrder order;
+    bool reverse = false;
+    std::optional<int> limit;
+    bool all = false;
+};
+
+Result<ExitCode> runList(const CommandContext &context, const ListArguments &arguments)
+{
     Console &console = context.console;
     TRY_ASSIGN(const auto store, context.openStore());
     const int limit =
@@ -466,10 +669,37 @@ Result<ExitCode> runList(const CommandContext &context)
     return ExitCode::Success;
 }
 
-Result<ExitCode> runShow(const CommandContext &context)
+void addListCommand(Command parent)
+{
+    const Command command =
+        parent.addCommand("list", "List entries, newest first",
+                          {"--tracker Weight --limit 10", "--show unsynced", "--all --json",
+                           "--from 2026-05-01 --to 2026-05-31 --sort value --reverse"},
+                          "DATE has the form 2026-05-01 and refers to the UTC offset of each entry.\n"
+                          "Sorting by any field other than time lists the lowest value first.");
+    ListArguments &arguments = command.setHandler(runList);
+    using enum EntryFilter::Sync;
+    EntryFilter &filter = arguments.filter;
+    command.addChoiceOption(
+        "--show", "FILTER", "Sync state", filter.sync,
+        Choices<EntryFilter::Sync>{
+            {"all", All}, {"unsynced", NotSynced}, {"attention", NeedsAttention}, {"conflicts", Conflicts}});
+    command.addOption("--cause", "CODE", "Only entries with this error code", filter.errorCode);
+    addTrackerOption(command, "Only entries of this tracker", arguments.tracker);
+    command.addOption("--search", "WORDS", "Only entries whose text contains every word", filter.search);
+    addRangeOptions(command, filter);
+    command.addOption("--sort", "FIELD", "Sort by " + sortFieldNames().join(", "_L1).toStdString(),
+                      arguments.order, parseOrder);
+    command.addFlag("--reverse", "Reverse the sort order", arguments.reverse);
+    const Option limit = command.addOption("--limit", "N", "List at most N entries (default: 50)",
+                                           arguments.limit, parsePositive);
+    command.addFlag("--all", "List all matching entries", arguments.all).excludes(limit);
+}
+
+Result<ExitCode> runShow(const CommandContext &context, const QString &entryId)
 {
     TRY_ASSIGN(const auto store, context.openStore());
-    TRY_ASSIGN(const auto id, resolveEntryId(*store, context.arguments.entryId));
+    TRY_ASSIGN(const auto id, resolveEntryId(*store, entryId));
     const auto details = store->details(id);
     TRY_ASSIGN(const auto operations, store->operations(id));
     // The operations of a deleted entry remain until they are purged.
@@ -504,10 +734,10 @@ Result<ExitCode> runShow(const CommandContext &context)
     return ExitCode::Success;
 }
 
-Result<ExitCode> runHistory(const CommandContext &context)
+Result<ExitCode> runHistory(const CommandContext &context, const QString &entryId)
 {
     TRY_ASSIGN(const auto store, context.openStore());
-    TRY_ASSIGN(const auto id, resolveEntryId(*store, context.arguments.entryId));
+    TRY_ASSIGN(const auto id, resolveEntryId(*store, entryId));
     TRY_ASSIGN(const auto revisions, store->revisions(id));
     QString text;
     if (revisions.isEmpty()) {
@@ -522,6 +752,34 @@ Result<ExitCode> runHistory(const CommandContext &context)
     }
     context.console.printResult({{u"clientEntryId"_s, id.toString()}, {u"revisions"_s, revisionArray}}, text);
     return ExitCode::Success;
+}
+
+} // namespace
+
+void addEntryCommands(Command parent)
+{
+    addAddCommand(parent);
+    addEditCommand(parent);
+    setEntryHandler(parent.addCommand("delete", "Delete an entry", {"3f2a"}), runDelete,
+                    CommandKind::ChangesEntries);
+    parent.addCommand("deleted", "List recently deleted entries", {"--json"}).setHandler(runDeleted);
+    setEntryHandler(parent.addCommand("undelete", "Restore a recently deleted entry", {"3f2a"}), runUndelete);
+    addListCommand(parent);
+    setEntryHandler(parent.addCommand("show", "Show an entry, its conflict and its sync attempts", {"3f2a"}),
+                    runShow);
+    setEntryHandler(parent.addCommand("history", "List the earlier revisions of an entry", {"3f2a"}),
+                    runHistory);
+}
+
+void addResolutionCommands(Command parent)
+{
+    addRetryCommand(parent);
+    setEntryHandler(
+        parent.addCommand("resend", "Queue the local state of an entry as a new change", {"3f2a"},
+                          "In a conflict, this chooses the local version and overwrites the server version."),
+        runResend);
+    addDiscardCommand(parent);
+    addResolveCommand(parent);
 }
 
 } // namespace daybook

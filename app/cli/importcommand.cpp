@@ -1,12 +1,15 @@
 #include "app/cli/commands.h"
-#include "app/cli/csvoptions.h"
 #include "app/cli/formatting.h"
+#include "app/cli/sharedoptions.h"
 #include "app/io/importer.h"
 #include "app/profile/accountregistry.h"
+#include "models/io/textencoding.h"
+#include "models/io/timeresolver.h"
 #include "sync/core/text.h"
 
 #include <QFile>
 #include <QJsonArray>
+#include <QRegularExpression>
 
 #include <cstdio>
 
@@ -18,6 +21,13 @@ namespace {
 
 /// More rows of one reason are only counted, because a repeated import skips every row.
 constexpr qsizetype maxPrintedSkippedRows = 10;
+
+// The names of the CSV format settings. The command both accepts and prints them.
+const Choices<QChar> separatorChoices = {{"comma", u','}, {"semicolon", u';'}, {"tab", u'\t'}, {"bar", u'|'}};
+const Choices<QChar> decimalPointChoices = {{"point", u'.'}, {"comma", u','}};
+const Choices<DateOrder> dateOrderChoices = {{"day-first", DateOrder::DayFirst},
+                                             {"month-first", DateOrder::MonthFirst},
+                                             {"year-first", DateOrder::YearFirst}};
 
 template<typename T>
 QLatin1StringView choiceName(const Choices<T> &choices, const std::optional<T> &selected)
@@ -246,28 +256,76 @@ Error askQuestion(Console &console, const ImportReport &report)
             u"IMPORT_QUESTION"_s};
 }
 
-Result<ImportRequest> makeImportRequest(const Arguments &arguments)
+QString columnRoleNames()
 {
-    ImportRequest request = arguments.importRequest;
-    if (arguments.path != "-"_L1)
-        request.path = arguments.path;
-    else if (QFile input; input.open(stdin, QIODevice::ReadOnly))
-        request.pastedText = input.readAll();
-    else
+    QStringList names;
+    for (const ColumnRole role : allColumnRoles())
+        names += columnRoleName(role);
+    return names.join(", "_L1);
+}
+
+/// Applies an assignment such as `value=2` to \p options. `value=3.2` is column 2 of table 3, and 0 means no
+/// column.
+Result<void> assignColumn(const QString &text, ImportOptions &options)
+{
+    static const QRegularExpression pattern(uR"(^([^=]*)=(?:([1-9]\d{0,3})\.)?(\d{1,4})$)"_s);
+    const QRegularExpressionMatch match = pattern.match(text);
+    if (!match.hasMatch())
+        return expectedError(u"a role and a column number, such as value=2"_s, text);
+    const auto role = columnRoleFromName(match.captured(1));
+    if (!role)
+        return expectedError(u"one of "_s + columnRoleNames(), match.captured(1));
+    const ColumnIndex index{std::max(match.captured(2).toInt(), 1) - 1, match.captured(3).toInt() - 1};
+    if (!isRepeatableRole(*role))
+        options.roles.removeIf(
+            [&](const auto &other) { return other.key().table == index.table && *other == *role; });
+    if (index.column >= 0)
+        options.roles[index] = *role;
+    options.undetectedRoles += *role;
+    return {};
+}
+
+/// Splits \p text of the form `SERIES=VALUE`.
+Result<std::pair<QString, QString>> parseSeriesChoice(const QString &text)
+{
+    const qsizetype equals = text.lastIndexOf(u'=');
+    if (equals < 1 || equals + 1 == text.size())
+        return expectedError(u"the name of a series, '=' and a value"_s, text);
+    return std::pair(text.first(equals), text.sliced(equals + 1));
+}
+
+Result<QByteArray> parseEncoding(const QString &text)
+{
+    if (isSupportedEncoding(text.toLatin1()))
+        return text.toLatin1().toLower();
+    return expectedError(u"an encoding such as utf-8, windows-1250 or shift_jis"_s, text);
+}
+
+Result<QString> parseImportZone(const QString &text)
+{
+    if (parseTimeZoneName(text).isValid())
+        return text;
+    return expectedError(u"a time zone such as UTC, +09:00 or Europe/Berlin"_s, text);
+}
+
+/// Replaces the path "-" in \p request with the contents of standard input.
+Result<ImportRequest> withStandardInput(ImportRequest request)
+{
+    if (request.path != "-"_L1)
+        return request;
+    QFile input;
+    if (!input.open(stdin, QIODevice::ReadOnly))
         return Error{ErrorKind::InvalidArgument, u"Cannot read standard input."_s};
-    request.options.tracker = arguments.tracker.value_or(QString());
-    request.skipDuplicates = !arguments.addDuplicates;
-    request.writeEntries = !arguments.dryRun;
+    request.path.clear();
+    request.pastedText = input.readAll();
     return request;
 }
 
-} // namespace
-
-Result<ExitCode> runImport(const CommandContext &context)
+Result<ExitCode> runImport(const CommandContext &context, const ImportRequest &arguments)
 {
     Console &console = context.console;
     TRY_ASSIGN(const Account account, currentAccount(context.paths));
-    TRY_ASSIGN(const ImportRequest request, makeImportRequest(context.arguments));
+    TRY_ASSIGN(const ImportRequest request, withStandardInput(arguments));
     const ImportReport report =
         importFile(context.paths, account.id, request, {[&console](const Progress::Value &value) {
                        console.showProgress((value.count > 0 ? u"Importing: %1%"_s : u"Reading: %1%"_s)
@@ -289,6 +347,66 @@ Result<ExitCode> runImport(const CommandContext &context)
     if (report.error)
         return *report.error;
     return report.invalid > 0 ? ExitCode::NeedsAttention : ExitCode::Success;
+}
+
+} // namespace
+
+void addImportCommand(Command parent)
+{
+    const Command command =
+        parent.addCommand("import", "Import entries from a CSV or JSON file",
+                          {"scale.csv --dry-run", "bank.csv --dates day-first --column value=4",
+                           "scale.csv --map Weight=Scale"},
+                          "The format of a CSV file is detected, and the options override it. They are\n"
+                          "saved for the next file with the same header.\n"
+                          "ROLE is time, time-of-day, zone, value, debit, credit, direction, balance, unit,\n"
+                          "tracker, label, note or ignore. N is a column, TABLE.COLUMN, or 0 for none.");
+    ImportRequest &request = command.setHandler(runImport, CommandKind::ChangesEntries);
+    request.writeEntries = true;
+    ImportOptions &options = request.options;
+    command.addOption("FILE", "", "The file, or - for standard input", request.path, parseNonEmpty)
+        .required();
+    command.addFlag("--dry-run", "Report the result without importing", request.writeEntries, false);
+    command.addFlag("--add-known", "Also add existing and deleted entries", request.skipDuplicates, false);
+    command.addFlag("--restore-deleted", "Also add entries that you have deleted", request.restoresDeleted);
+    command.addFlag("--undo", "Delete the file's entries, unless edited", request.undoesImport);
+    command.addFlag("--detect", "Ignore and replace the saved options", request.usesSavedOptions, false);
+    addTrackerOption(command, "Assign all entries to this tracker", options.tracker);
+    command.addHandledOption("--map", "SERIES=NAME", "Assign one series to a tracker",
+                             [&options](const QString &text) -> Result<void> {
+                                 TRY_ASSIGN(const auto choice, parseSeriesChoice(text));
+                                 options.trackers[choice.first] = choice.second;
+                                 return {};
+                             });
+    command.addHandledOption("--kind", "SERIES=KIND", "Set the kind of a new tracker",
+                             [&options](const QString &text) -> Result<void> {
+                                 TRY_ASSIGN(const auto choice, parseSeriesChoice(text));
+                                 const auto kind = trackerKindFromName(choice.second);
+                                 if (!kind)
+                                     return expectedError(u"measurement, amount or meter"_s, choice.second);
+                                 options.kinds[choice.first] = *kind;
+                                 return {};
+                             });
+    command.addFlag("--invert", "Reverse the sign of all values", options.invertsSigns);
+    command.addFlag("--keep-signs", "Keep the sign of all values", options.invertsSigns, false);
+    CsvFormat &format = options.format;
+    command.addOption("--encoding", "NAME", "Encoding, such as utf-8 or windows-1250", format.encoding,
+                      parseEncoding);
+    command.addChoiceOption("--separator", "NAME", "Field separator", format.separator, separatorChoices);
+    command.addChoiceOption("--decimal", "NAME", "Decimal separator", format.decimalPoint,
+                            decimalPointChoices);
+    command.addChoiceOption("--dates", "ORDER", "Order", format.dateOrder, dateOrderChoices);
+    command.addOption("--zone", "ZONE", "Time zone of times without an offset", format.timeZone,
+                      parseImportZone);
+    command.addHandledOption("--column", "ROLE=N", "Give column N a role; can be repeated",
+                             [&options](const QString &text) { return assignColumn(text, options); });
+    for (const auto &[name, sign] : {std::pair("outgoing", -1), {"incoming", 1}})
+        command.addHandledOption("--" + std::string(name), "TEXT",
+                                 "A direction that means " + std::string(name) + " money",
+                                 [&options, sign = sign](const QString &text) -> Result<void> {
+                                     options.directions[text] = sign;
+                                     return {};
+                                 });
 }
 
 } // namespace daybook

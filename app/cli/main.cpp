@@ -12,18 +12,36 @@ using namespace daybook;
 
 namespace {
 
+void addAllCommands(Command program)
+{
+    program.beginSection("Entry commands");
+    addEntryCommands(program);
+    program.beginSection("Tracker commands");
+    addTrackerCommands(program);
+    addStatsCommand(program);
+    addSetupCommands(program);
+    program.beginSection("Sync commands");
+    addSyncCommands(program);
+    addQueueCommands(program);
+    addResolutionCommands(program);
+    program.beginSection("Account commands");
+    addAuthCommands(program);
+    addAccountCommands(program);
+    program.beginSection("File commands");
+    addImportCommand(program);
+    addExportCommand(program);
+    addBackupCommands(program);
+    program.beginSection("Diagnostic commands");
+    addDiagnosticCommands(program);
+}
+
 /// Purges expired data and writes the daily snapshot after a command that changes entries, because the CLI
 /// has no idle time in which to do so. A failure is only a warning, since the command itself has completed.
 void runMaintenance(const CommandContext &context, ExitCode code)
 {
-    const CommandHandler handler = context.arguments.handler;
-    const bool changesEntries =
-        handler == runAdd || handler == runEdit || handler == runDelete || handler == runSync ||
-        handler == runTrackerMerge || handler == runTrackerDelete ||
-        ((handler == runImport || handler == runRestore) && !context.arguments.dryRun);
     const bool hasCommandCompleted =
         code == ExitCode::Success || code == ExitCode::ChangesPending || code == ExitCode::NeedsAttention;
-    if (!changesEntries || !hasCommandCompleted)
+    if (!hasCommandCompleted)
         return;
     if (const auto purged = purgeExpiredData(context.paths.database(), {}); !purged)
         context.console.printWarning(
@@ -31,33 +49,34 @@ void runMaintenance(const CommandContext &context, ExitCode code)
     updateDailySnapshot(context);
 }
 
-/// Completes an interrupted `sign-out --remove-data`, unless the command expects a damaged database.
+/// Completes an interrupted `sign-out --remove-data`.
 void resumeRemovalsBeforeCommand(const CommandContext &context)
 {
-    if (context.arguments.handler == runVerify || context.arguments.handler == runRescue)
-        return;
     if (const auto resumed = resumeRemovals(context.paths); !resumed)
         context.console.printWarning(incompleteRemovalError(resumed.error()).detail);
 }
 
 Result<ExitCode> runCommandLine(int argc, char **argv, Console &console)
 {
-    TRY_ASSIGN(const Arguments arguments, parseArguments(QCoreApplication::arguments().mid(1), console));
+    TRY_ASSIGN(const Invocation invocation,
+               parseCommandLine(addAllCommands, QCoreApplication::arguments().mid(1), console));
     for (int i = 1; i < argc; ++i) {
         if (!isDecodableArgument(argv[i]))
             return Error{ErrorKind::InvalidArgument,
                          QStringLiteral("Argument %1 is not valid UTF-8.").arg(i)};
     }
-    if (arguments.handler == nullptr)
+    if (!invocation.run)
         return ExitCode::Success;
 
-    const ProfilePaths paths(arguments.dataFolder);
+    const ProfilePaths paths(invocation.dataFolder);
     SystemClock clock;
     SystemRandom random;
-    const CommandContext context{arguments, paths, console, clock, random};
-    resumeRemovalsBeforeCommand(context);
-    TRY_ASSIGN(const ExitCode code, arguments.handler(context));
-    runMaintenance(context, code);
+    const CommandContext context{paths, console, clock, random};
+    if (invocation.kind != CommandKind::ExpectsDamagedDatabase)
+        resumeRemovalsBeforeCommand(context);
+    TRY_ASSIGN(const ExitCode code, invocation.run(context));
+    if (invocation.kind == CommandKind::ChangesEntries)
+        runMaintenance(context, code);
     return code;
 }
 

@@ -155,11 +155,16 @@ private:
     Known m_known; ///< the unfinished operations at the previous poll
 };
 
-} // namespace
-
-Result<ExitCode> runQueue(const CommandContext &context)
+struct QueueArguments
 {
-    const Arguments &arguments = context.arguments;
+    std::optional<OperationState> operationState;
+    bool listsFinished = false;
+    std::optional<int> limit;
+    bool all = false;
+};
+
+Result<ExitCode> runQueue(const CommandContext &context, const QueueArguments &arguments)
+{
     TRY_ASSIGN(const auto connection, openDatabase(context.paths.databasePath(), daybookSchema()));
     TRY_ASSIGN(const auto snapshot, ReadTransaction::begin(*connection));
     TRY_ASSIGN(const Account account, AccountRepository(*connection).current());
@@ -188,11 +193,29 @@ Result<ExitCode> runQueue(const CommandContext &context)
     return ExitCode::Success;
 }
 
-Result<ExitCode> runWatch(const CommandContext &context)
+void addQueueCommand(Command parent)
+{
+    const Command command = parent.addCommand("queue", "List the unfinished operations in queue order",
+                                              {"--json", "--state retry_waiting --all", "--finished"});
+    QueueArguments &arguments = command.setHandler(runQueue);
+    Choices<OperationState> states;
+    for (const OperationState state : allOperationStates) {
+        if (isUnfinished(state))
+            states.push_back({name(state).data(), state});
+    }
+    const Option state =
+        command.addChoiceOption("--state", "STATE", "State", arguments.operationState, states);
+    command.addFlag("--finished", "List finished operations, newest first", arguments.listsFinished)
+        .excludes(state);
+    const Option limit = command.addOption("--limit", "N", "List at most N operations (default: 50)",
+                                           arguments.limit, parsePositive);
+    command.addFlag("--all", "List all matching operations", arguments.all).excludes(limit);
+}
+
+Result<ExitCode> runWatch(const CommandContext &context, const std::optional<int> &seconds)
 {
     TRY_ASSIGN(const auto connection, openDatabase(context.paths.databasePath(), daybookSchema()));
     QueueWatcher watcher(context, *connection);
-    const std::optional<int> seconds = context.arguments.watchSeconds;
     const QDeadlineTimer deadline =
         seconds ? QDeadlineTimer(std::chrono::seconds(*seconds)) : QDeadlineTimer::Forever;
     for (;;) {
@@ -202,6 +225,24 @@ Result<ExitCode> runWatch(const CommandContext &context)
             return ExitCode::Success;
         QThread::msleep(watchIntervalMs);
     }
+}
+
+void addWatchCommand(Command parent)
+{
+    const Command command = parent.addCommand(
+        "watch", "Print the state changes of operations as they happen", {"--json", "--timeout 60"},
+        "Reports changes by other processes, and does not sync. With --json, each line is\n"
+        "one object. Press Ctrl+C to stop.");
+    std::optional<int> &seconds = command.setHandler(runWatch);
+    command.addOption("--timeout", "SECONDS", "Stop after this time", seconds, parsePositive);
+}
+
+} // namespace
+
+void addQueueCommands(Command parent)
+{
+    addQueueCommand(parent);
+    addWatchCommand(parent);
 }
 
 } // namespace daybook

@@ -1,4 +1,5 @@
 #include "app/cli/commands.h"
+#include "app/cli/sharedoptions.h"
 #include "models/statistics/figuretext.h"
 #include "models/store/readingquery.h"
 #include "sync/core/text.h"
@@ -181,15 +182,19 @@ QString statisticsText(const TrackerStatistics &statistics, const QList<Bucket> 
     return sections.join(u'\n');
 }
 
-} // namespace
-
-Result<ExitCode> runStats(const CommandContext &context)
+struct StatsArguments
 {
-    const Arguments &arguments = context.arguments;
+    QString tracker;
+    EntryFilter filter; ///< only the dates
+    std::optional<PeriodUnit> bucketUnit;
+};
+
+Result<ExitCode> runStats(const CommandContext &context, const StatsArguments &arguments)
+{
     TRY(checkDateRange(arguments.filter));
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
-    TRY_ASSIGN(const Tracker tracker, findTracker(trackers, arguments.tracker.value_or(QString())));
+    TRY_ASSIGN(const Tracker tracker, findTracker(trackers, arguments.tracker));
     TRY_ASSIGN(const auto connection, openDatabase(context.paths.databasePath(), daybookSchema()));
     const StatisticsRequest request{
         tracker.key, {{arguments.filter.from, arguments.filter.to}}, arguments.bucketUnit};
@@ -206,6 +211,23 @@ Result<ExitCode> runStats(const CommandContext &context)
         statisticsJson(statistics, isSplit ? statistics.buckets : QList{statistics.overall}),
         statisticsText(statistics, isSplit ? statistics.buckets : QList<Bucket>()));
     return ExitCode::Success;
+}
+
+} // namespace
+
+void addStatsCommand(Command parent)
+{
+    const Command command =
+        parent.addCommand("stats", "Print the statistics of a tracker",
+                          {"Weight", "Electricity --from 2026-01-01 --to 2026-03-31 --by month --json"});
+    StatsArguments &arguments = command.setHandler(runStats);
+    command.addOption("NAME", "", "The name of the tracker", arguments.tracker).required();
+    addRangeOptions(command, arguments.filter);
+    command.addChoiceOption("--by", "PERIOD", "One row per period", arguments.bucketUnit,
+                            Choices<PeriodUnit>{{"day", PeriodUnit::Day},
+                                                {"week", PeriodUnit::Week},
+                                                {"month", PeriodUnit::Month},
+                                                {"year", PeriodUnit::Year}});
 }
 
 } // namespace daybook

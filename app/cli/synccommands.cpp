@@ -1,6 +1,7 @@
 #include "app/cli/awaiter.h"
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
+#include "app/cli/sharedoptions.h"
 #include "app/profile/accountregistry.h"
 #include "models/store/daybookschema.h"
 #include "sync/client/syncservice.h"
@@ -18,6 +19,37 @@ namespace daybook {
 using namespace Qt::StringLiterals;
 
 namespace {
+
+constexpr const char *faultHelp = R"(Faults:
+  lose-request   The request does not reach the server
+  lose-reply     The server applies the request, but the response is lost
+  cut-reply      The connection closes in the middle of the response
+  endless-reply  The response does not end within the 30 s timeout
+  latency=MS     The response is delayed by MS milliseconds
+  status=CODE[,retry-after=S]
+                 The client receives this HTTP status. For 412, the server
+                 rejects an invalid version, once per record. 404, 410, 425,
+                 502, 504, and 503 without retry-after, simulate a gateway
+                 error and are retried.
+  html           A captive portal page replaces the response
+  duplicate      The server receives the request twice at once
+  late           The request seems lost, and arrives after its retry
+  offline        No connection can be established (default: on=all)
+  mix            Each request gets a random fault
+
+Fault modifiers:
+  ,on=TARGET     Affect push (default; includes batches), batch, pull,
+                 receipts, refresh or all
+  ,record=ID     Affect only requests that contain this record
+  ,times=N       Affect at most N requests
+  ,percent=P     Affect each request with this probability
+  ,seed=N        Seed the random choices of mix and percent)";
+
+struct SyncArguments
+{
+    int timeoutSeconds = defaultSyncTimeoutSeconds;
+    QList<Fault> faults = {};
+};
 
 /// The service status and the queue contents after a sync has ended.
 struct SyncRun
@@ -39,7 +71,7 @@ Result<qint64> countLostDeletions(const EntryStore &store)
 }
 
 /// Syncs the current account, ignoring any backoff, until the service is idle or the timeout expires.
-Result<SyncRun> syncOnce(const CommandContext &context)
+Result<SyncRun> syncOnce(const CommandContext &context, const SyncArguments &arguments)
 {
     TRY_ASSIGN(const Account account, currentAccount(context.paths));
     if (account.isLocalOnly() || !account.signedIn)
@@ -52,7 +84,7 @@ Result<SyncRun> syncOnce(const CommandContext &context)
     bool needsRetry = false; // A late request reaches the server only after its retry.
     QEventLoop loop;
     FaultInjector faultInjector(context.clock);
-    faultInjector.setFaults(context.arguments.faults);
+    faultInjector.setFaults(arguments.faults);
     SyncService service(
         {context.paths.database(account.id),
          [scope = context.credentialScope(account)] { return std::make_unique<CredentialStore>(scope); },
@@ -90,13 +122,13 @@ Result<SyncRun> syncOnce(const CommandContext &context)
             stop();
     });
     QObject::connect(&service, &SyncService::stopped, &loop, &QEventLoop::quit);
-    QTimer::singleShot(std::chrono::seconds(context.arguments.timeoutSeconds), &loop, stop);
+    QTimer::singleShot(std::chrono::seconds(arguments.timeoutSeconds), &loop, stop);
     showProgress({});
     service.syncNow(); // Queue this first, or the service could report idle during a backoff.
     service.start();
     loop.exec();
 
-    if (!context.arguments.faults.isEmpty() && run.faultHits.isEmpty())
+    if (!arguments.faults.isEmpty() && run.faultHits.isEmpty())
         context.console.printWarning(
             u"No request was affected by a fault. Check the options on= and record=."_s);
     context.notifyDataChanged();
@@ -225,11 +257,9 @@ QString describeQueue(const QueueSummary &queue)
     return text;
 }
 
-} // namespace
-
-Result<ExitCode> runSync(const CommandContext &context)
+Result<ExitCode> runSync(const CommandContext &context, const SyncArguments &arguments)
 {
-    TRY_ASSIGN(const SyncRun run, syncOnce(context));
+    TRY_ASSIGN(const SyncRun run, syncOnce(context, arguments));
     const ServiceStatus &status = run.status;
     QJsonObject json = toJson(run.queue);
     json[u"sent"_s] = status.totalSent;
@@ -262,18 +292,13 @@ Result<ExitCode> runSync(const CommandContext &context)
                  status.lastErrorCode};
 }
 
-Result<ExitCode> syncBeforeSignOut(const CommandContext &context)
+void addSyncCommand(Command parent)
 {
-    TRY_ASSIGN(const SyncRun run, syncOnce(context));
-    return checkQueue(context.console, run);
-}
-
-Result<ExitCode> repairAndSync(const CommandContext &context)
-{
-    TRY_ASSIGN(const auto store, context.openStore());
-    TRY(store->requestRepair());
-    TRY_ASSIGN(const SyncRun run, syncOnce(context));
-    return checkQueue(context.console, run);
+    const Command command = parent.addCommand("sync", "Send pending changes and fetch new ones",
+                                              {"--timeout 300", "--fault lose-reply,times=1"}, faultHelp);
+    SyncArguments &arguments = command.setHandler(runSync, CommandKind::ChangesEntries);
+    addTimeoutOption(command, arguments.timeoutSeconds);
+    command.addListOption("--fault", "FAULT", "Simulate a network fault", arguments.faults, Fault::fromText);
 }
 
 Result<ExitCode> runStatus(const CommandContext &context)
@@ -320,6 +345,20 @@ Result<ExitCode> runStatus(const CommandContext &context)
                                  {u"localEntries"_s, profile.localEntryCount}},
                                 text);
     return ExitCode::Success;
+}
+
+} // namespace
+
+Result<ExitCode> syncWithoutSummary(const CommandContext &context, int timeoutSeconds)
+{
+    TRY_ASSIGN(const SyncRun run, syncOnce(context, {timeoutSeconds}));
+    return checkQueue(context.console, run);
+}
+
+void addSyncCommands(Command parent)
+{
+    addSyncCommand(parent);
+    parent.addCommand("status", "Show the account and its queue", {"--json"}).setHandler(runStatus);
 }
 
 } // namespace daybook

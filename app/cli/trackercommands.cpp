@@ -1,14 +1,164 @@
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
 #include "app/cli/sampledata.h"
+#include "app/cli/sharedoptions.h"
 #include "models/store/importwriter.h"
+#include "models/tracker/trackertemplates.h"
 #include "sync/core/text.h"
+
+#include <QRegularExpression>
 
 namespace daybook {
 
 using namespace Qt::StringLiterals;
 
 namespace {
+
+constexpr const char *definitionHelp =
+    R"(FIELD is NAME[:UNIT[:FORMAT]]. FORMAT is auto, duration, or 0 to 3 decimals.
+RANGE is [NAME=]MIN..MAX. Either limit can be empty, and NAME defaults to the
+first field. TIME is 07:30, or 07:30,mon,thu for certain days. An empty RANGE,
+VALUE or TIME removes the setting.)";
+
+/// The arguments of `tracker add` and `tracker edit`. An empty member leaves the tracker unchanged.
+///
+/// Values are kept as text, because their syntax depends on the format of their field.
+struct TrackerOptions
+{
+    struct Format
+    {
+        std::optional<int> decimals = {};
+        bool isDuration = false;
+    };
+
+    /// Adds a field, or changes the field with the same name.
+    struct Field
+    {
+        QString name;
+        std::optional<QString> unit = {};
+        std::optional<Format> format = {};
+    };
+
+    struct Target
+    {
+        QString field;   ///< empty for the primary field
+        QString minimum; ///< empty if there is no such limit
+        QString maximum;
+    };
+
+    QString name;
+    std::optional<Tracker> templateDefinition;
+    std::optional<TrackerKind> kind;
+    QList<Field> fields;
+    QList<std::pair<QString, QString>> renamedFields; ///< the current and the new name
+    QStringList removedFields;
+    QList<Target> targets;
+    std::optional<PeriodUnit> targetPeriod;
+    std::optional<QString> defaultValue;             ///< empty text removes the default value
+    std::optional<std::optional<Reminder>> reminder; ///< an empty inner value removes the reminder
+    std::optional<QString> color;
+};
+
+Result<Tracker> parseTemplate(const QString &text)
+{
+    QStringList ids;
+    for (const TrackerTemplate &candidate : trackerTemplates()) {
+        if (candidate.id == text)
+            return candidate.tracker;
+        ids += candidate.id;
+    }
+    return expectedError(u"one of "_s + ids.join(", "_L1), text);
+}
+
+Result<TrackerOptions::Field> parseField(const QString &text)
+{
+    static const Choices<TrackerOptions::Format> formats = {
+        {"auto", {}}, {"duration", {.isDuration = true}}, {"0", {0}}, {"1", {1}}, {"2", {2}}, {"3", {3}}};
+    const QStringList parts = text.split(u':');
+    TrackerOptions::Field field{parts[0].trimmed()};
+    if (field.name.isEmpty() || parts.size() > 3)
+        return expectedError(u"NAME[:UNIT[:FORMAT]], such as Weight:kg:1"_s, text);
+    if (parts.size() > 1)
+        field.unit = parts[1].trimmed();
+    if (parts.size() > 2) {
+        TRY_ASSIGN(field.format, parseChoice(formats, parts[2]));
+    }
+    return field;
+}
+
+Result<std::pair<QString, QString>> parseRenaming(const QString &text)
+{
+    if (const QString newName = text.section(u'=', 1).trimmed(); !newName.isEmpty())
+        return std::pair(text.section(u'=', 0, 0), newName);
+    return expectedError(u"the current and the new name, such as Value=Weight"_s, text);
+}
+
+Result<TrackerOptions::Target> parseTarget(const QString &text)
+{
+    const QString range = text.section(u'=', -1);
+    const QStringList limits = range.split(".."_L1);
+    if (!range.isEmpty() && limits.size() != 2)
+        return expectedError(u"a range such as 60..80, ..80 or Pulse=60.."_s, text);
+    return TrackerOptions::Target{text.section(u'=', 0, -2), limits.value(0), limits.value(1)};
+}
+
+/// Accepts the English name of a day, or its first three or more letters.
+Result<Qt::DayOfWeek> parseWeekday(const QString &text)
+{
+    for (int day = Qt::Monday; day <= Qt::Sunday; ++day) {
+        if (text.size() >= 3 && weekdayName(day).startsWith(text, Qt::CaseInsensitive))
+            return Qt::DayOfWeek(day);
+    }
+    return expectedError(u"a day such as monday or mon"_s, text);
+}
+
+Result<std::optional<Reminder>> parseReminder(const QString &text)
+{
+    if (text.isEmpty())
+        return std::optional<Reminder>();
+    QStringList parts = text.split(u',');
+    Reminder reminder{QTime::fromString(parts.takeFirst(), u"H:mm")};
+    if (!reminder.time.isValid())
+        return expectedError(u"a time such as 07:30 or 07:30,mon,thu"_s, text);
+    if (!parts.isEmpty())
+        reminder.weekdays = 0;
+    for (const QString &part : std::as_const(parts)) {
+        TRY_ASSIGN(const Qt::DayOfWeek day, parseWeekday(part));
+        reminder.weekdays |= 1 << (day - Qt::Monday);
+    }
+    return std::optional(reminder);
+}
+
+Result<QString> parseColor(const QString &text)
+{
+    static const QRegularExpression colorPattern(u"^#[0-9a-fA-F]{6}$"_s);
+    if (colorPattern.match(text).hasMatch())
+        return text.toLower();
+    return expectedError(u"a color such as #2a78d6"_s, text);
+}
+
+void addTrackerName(Command command, QString &name)
+{
+    command.addOption("NAME", "", "The name of the tracker", name).required();
+}
+
+void addDefinitionOptions(Command command, TrackerOptions &options)
+{
+    command.addChoiceOption("--kind", "KIND", "Kind", options.kind,
+                            Choices<TrackerKind>{{"measurement", TrackerKind::Measurement},
+                                                 {"amount", TrackerKind::Amount},
+                                                 {"meter", TrackerKind::Meter}});
+    command.addListOption("--field", "FIELD", "Add or change a field", options.fields, parseField);
+    command.addListOption("--target", "RANGE", "Set the target of a field", options.targets, parseTarget);
+    command.addChoiceOption("--per", "PERIOD", "The period of a total's target", options.targetPeriod,
+                            Choices<PeriodUnit>{{"day", PeriodUnit::Day},
+                                                {"week", PeriodUnit::Week},
+                                                {"month", PeriodUnit::Month}});
+    command.addOption("--default", "VALUE", "The value for 'add' without a value", options.defaultValue);
+    command.addOption("--reminder", "TIME", "Remind in the desktop application", options.reminder,
+                      parseReminder);
+    command.addOption("--color", "COLOR", "The color, such as '#2a78d6'", options.color, parseColor);
+}
 
 Error invalidDefinition(const QString &detail) { return {ErrorKind::InvalidArgument, detail}; }
 
@@ -104,21 +254,21 @@ Result<ExitCode> reportTracker(const CommandContext &context, const EntryStore &
     return ExitCode::Success;
 }
 
-/// Saves the result of \p change for the tracker that the command line names.
-Result<ExitCode> changeTracker(const CommandContext &context,
+/// Saves the result of \p change for the tracker \p name.
+Result<ExitCode> changeTracker(const CommandContext &context, const QString &name,
                                const std::function<Result<Tracker>(Tracker)> &change)
 {
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
-    TRY_ASSIGN(const Tracker tracker, findTracker(trackers, *context.arguments.tracker));
+    TRY_ASSIGN(const Tracker tracker, findTracker(trackers, name));
     TRY_ASSIGN(const Tracker changed, change(tracker));
     TRY(store->saveTracker(changed));
     return reportTracker(context, *store, tracker.key);
 }
 
-Result<ExitCode> setArchived(const CommandContext &context, bool isArchived)
+Result<ExitCode> setArchived(const CommandContext &context, const QString &name, bool isArchived)
 {
-    return changeTracker(context, [isArchived](Tracker tracker) {
+    return changeTracker(context, name, [isArchived](Tracker tracker) {
         tracker.isArchived = isArchived;
         return tracker;
     });
@@ -152,12 +302,9 @@ ExitCode reportSampleData(Console &console, qint64 trackerCount, qint64 entryCou
     return ExitCode::Success;
 }
 
-} // namespace
-
-Result<ExitCode> runTrackerAdd(const CommandContext &context)
+Result<ExitCode> runTrackerAdd(const CommandContext &context, const TrackerOptions &options)
 {
-    const TrackerOptions &options = context.arguments.trackerOptions;
-    const QString name = context.arguments.tracker->trimmed();
+    const QString name = options.name.trimmed();
     if (name.isEmpty())
         return invalidDefinition(u"The name is required. Run 'daybook-cli tracker add --help' for usage."_s);
     TRY_ASSIGN(const auto store, context.openStore());
@@ -177,6 +324,21 @@ Result<ExitCode> runTrackerAdd(const CommandContext &context)
     return reportTracker(context, *store, tracker.key);
 }
 
+void addTrackerAddCommand(Command parent)
+{
+    const Command command = parent.addCommand(
+        "add", "Add a tracker",
+        {"Weight --template weight --target ..72", "Fuel --kind amount --field Cost:EUR:2 --field Volume:l"},
+        definitionHelp);
+    TrackerOptions &options = command.setHandler(runTrackerAdd);
+    addTrackerName(command, options.name);
+    command.addOption("--template", "ID",
+                      "weight, blood-pressure, glucose-mmol, glucose-mg,\n"
+                      "expenses, electricity, gas, water, sleep or habit",
+                      options.templateDefinition, parseTemplate);
+    addDefinitionOptions(command, options);
+}
+
 Result<ExitCode> runTrackerList(const CommandContext &context)
 {
     TRY_ASSIGN(const auto store, context.openStore());
@@ -191,31 +353,76 @@ Result<ExitCode> runTrackerList(const CommandContext &context)
     return ExitCode::Success;
 }
 
-Result<ExitCode> runTrackerEdit(const CommandContext &context)
+Result<ExitCode> runTrackerEdit(const CommandContext &context, const TrackerOptions &options)
 {
-    return changeTracker(context, [&context](Tracker tracker) {
-        return withTrackerOptions(std::move(tracker), context.arguments.trackerOptions);
+    return changeTracker(context, options.name, [&options](Tracker tracker) {
+        return withTrackerOptions(std::move(tracker), options);
     });
 }
 
-Result<ExitCode> runTrackerRename(const CommandContext &context)
+void addTrackerEditCommand(Command parent)
 {
-    return changeTracker(context, [&context](Tracker tracker) {
-        tracker.name = context.arguments.otherTracker.trimmed();
+    const Command command = parent.addCommand(
+        "edit", "Change a tracker",
+        {"Expenses --target ..800 --per month", "Weight --rename-field Value=Weight --field Weight:kg:1"},
+        definitionHelp);
+    TrackerOptions &options = command.setHandler(runTrackerEdit);
+    addTrackerName(command, options.name);
+    addDefinitionOptions(command, options);
+    command.addListOption("--rename-field", "OLD=NEW", "Rename a field", options.renamedFields,
+                          parseRenaming);
+    command.addListOption("--remove-field", "NAME", "Hide a field and keep its values", options.removedFields,
+                          parseText);
+}
+
+struct TrackerNames
+{
+    QString name;
+    QString otherName; ///< the new name, or the target of a merge
+};
+
+Result<ExitCode> runTrackerRename(const CommandContext &context, const TrackerNames &arguments)
+{
+    return changeTracker(context, arguments.name, [&arguments](Tracker tracker) {
+        tracker.name = arguments.otherName.trimmed();
         return tracker;
     });
 }
 
-Result<ExitCode> runTrackerArchive(const CommandContext &context) { return setArchived(context, true); }
+void addTrackerRenameCommand(Command parent)
+{
+    const Command command = parent.addCommand("rename", "Rename a tracker", {"\"Weight (kg)\" Weight"});
+    TrackerNames &arguments = command.setHandler(runTrackerRename);
+    addTrackerName(command, arguments.name);
+    command.addOption("NEW-NAME", "", "The new name", arguments.otherName, parseNonEmpty).required();
+}
 
-Result<ExitCode> runTrackerUnarchive(const CommandContext &context) { return setArchived(context, false); }
+Result<ExitCode> runTrackerArchive(const CommandContext &context, const QString &name)
+{
+    return setArchived(context, name, true);
+}
 
-Result<ExitCode> runTrackerMerge(const CommandContext &context)
+Result<ExitCode> runTrackerUnarchive(const CommandContext &context, const QString &name)
+{
+    return setArchived(context, name, false);
+}
+
+void addTrackerArchiveCommands(Command parent)
+{
+    const Command archive =
+        parent.addCommand("archive", "Archive a tracker and keep its entries", {"Weight"});
+    addTrackerName(archive, archive.setHandler(runTrackerArchive));
+    const Command unarchive =
+        parent.addCommand("unarchive", "Make an archived tracker active again", {"Weight"});
+    addTrackerName(unarchive, unarchive.setHandler(runTrackerUnarchive));
+}
+
+Result<ExitCode> runTrackerMerge(const CommandContext &context, const TrackerNames &arguments)
 {
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
-    TRY_ASSIGN(const Tracker source, findTracker(trackers, *context.arguments.tracker));
-    TRY_ASSIGN(const Tracker target, findTracker(trackers, context.arguments.otherTracker));
+    TRY_ASSIGN(const Tracker source, findTracker(trackers, arguments.name));
+    TRY_ASSIGN(const Tracker target, findTracker(trackers, arguments.otherName));
     TRY_ASSIGN(const qint64 count, countEntries(*store, source));
     const auto merged = store->mergeTracker(source, target);
     context.notifyDataChanged(); // A failed merge may have moved some entries.
@@ -227,13 +434,29 @@ Result<ExitCode> runTrackerMerge(const CommandContext &context)
     return ExitCode::Success;
 }
 
-Result<ExitCode> runTrackerDelete(const CommandContext &context)
+void addTrackerMergeCommand(Command parent)
+{
+    const Command command =
+        parent.addCommand("merge", "Move all entries to another tracker", {"Wieght Weight"},
+                          "Both trackers must have the same kind and units.");
+    TrackerNames &arguments = command.setHandler(runTrackerMerge, CommandKind::ChangesEntries);
+    addTrackerName(command, arguments.name);
+    command.addOption("TARGET", "", "The tracker that remains", arguments.otherName).required();
+}
+
+struct TrackerDeleteArguments
+{
+    QString name;
+    bool skipConfirmation = false;
+};
+
+Result<ExitCode> runTrackerDelete(const CommandContext &context, const TrackerDeleteArguments &arguments)
 {
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
-    TRY_ASSIGN(const Tracker tracker, findTracker(trackers, *context.arguments.tracker));
+    TRY_ASSIGN(const Tracker tracker, findTracker(trackers, arguments.name));
     TRY_ASSIGN(const qint64 count, countEntries(*store, tracker));
-    if (count > 0 && !context.arguments.skipConfirmation)
+    if (count > 0 && !arguments.skipConfirmation)
         return Error{
             ErrorKind::InvalidArgument,
             u"Deleting '%1' also deletes %2. Add --yes to confirm, or archive the tracker instead."_s.arg(
@@ -247,9 +470,47 @@ Result<ExitCode> runTrackerDelete(const CommandContext &context)
     return ExitCode::Success;
 }
 
-Result<ExitCode> runSettings(const CommandContext &context)
+void addTrackerDeleteCommand(Command parent)
 {
-    const Arguments &arguments = context.arguments;
+    const Command command = parent.addCommand("delete", "Delete a tracker and its entries", {"Weight --yes"});
+    TrackerDeleteArguments &arguments = command.setHandler(runTrackerDelete, CommandKind::ChangesEntries);
+    addTrackerName(command, arguments.name);
+    command.addFlag("--yes", "Required if the tracker has entries", arguments.skipConfirmation);
+}
+
+Result<std::optional<Qt::DayOfWeek>> parseWeekStart(const QString &text)
+{
+    if (text == "system"_L1)
+        return std::optional<Qt::DayOfWeek>();
+    TRY_ASSIGN(const Qt::DayOfWeek day, parseWeekday(text));
+    return std::optional(day);
+}
+
+Result<int> parseHour(const QString &text)
+{
+    if (const QTime time = QTime::fromString(text, u"H"); time.isValid())
+        return time.hour();
+    return expectedError(u"an hour from 0 to 23"_s, text);
+}
+
+Result<QByteArray> parseTimeZone(const QString &text)
+{
+    if (text == "system"_L1)
+        return QByteArray();
+    if (QTimeZone::isTimeZoneIdAvailable(text.toUtf8()))
+        return text.toUtf8();
+    return expectedError(u"system, or a time zone such as Europe/Berlin"_s, text);
+}
+
+struct SettingsArguments
+{
+    std::optional<std::optional<Qt::DayOfWeek>> weekStart; ///< an empty inner value selects the system's day
+    std::optional<int> dayStartHour;
+    std::optional<QByteArray> timeZone;
+};
+
+Result<ExitCode> runSettings(const CommandContext &context, const SettingsArguments &arguments)
+{
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const AccountSettings stored, store->settings());
     const AccountSettings settings{arguments.weekStart.value_or(stored.weekStart),
@@ -261,6 +522,21 @@ Result<ExitCode> runSettings(const CommandContext &context)
     }
     context.console.printResult(toJson(settings), toText(settings));
     return ExitCode::Success;
+}
+
+void addSettingsCommand(Command parent)
+{
+    const Command command =
+        parent.addCommand("settings", "Show or change the settings of the account",
+                          {"--json", "--week-start monday --day-start 4 --time-zone Europe/Berlin"},
+                          "The settings are synced to all devices of the account.");
+    SettingsArguments &arguments = command.setHandler(runSettings);
+    command.addOption("--week-start", "DAY", "The first day of a week, or system", arguments.weekStart,
+                      parseWeekStart);
+    command.addOption("--day-start", "HOUR", "Earlier entries count for the previous day",
+                      arguments.dayStartHour, parseHour);
+    command.addOption("--time-zone", "ZONE", "The zone for meters and for today, or system",
+                      arguments.timeZone, parseTimeZone);
 }
 
 Result<ExitCode> runSampleData(const CommandContext &context)
@@ -292,6 +568,30 @@ Result<ExitCode> runSampleData(const CommandContext &context)
     TRY(store->apply(MutationKind::Import, definitions));
     context.notifyDataChanged();
     return reportSampleData(context.console, definitions.size(), usedCount == 0 ? sample.entries.size() : 0);
+}
+
+} // namespace
+
+void addTrackerCommands(Command parent)
+{
+    const Command tracker = parent.addCommand("tracker", "Add, list and change trackers",
+                                              {"add Weight --template weight", "list", "edit --help"});
+    addTrackerAddCommand(tracker);
+    tracker.addCommand("list", "List the trackers and their fields", {"--json"}).setHandler(runTrackerList);
+    addTrackerEditCommand(tracker);
+    addTrackerRenameCommand(tracker);
+    addTrackerMergeCommand(tracker);
+    addTrackerArchiveCommands(tracker);
+    addTrackerDeleteCommand(tracker);
+}
+
+void addSetupCommands(Command parent)
+{
+    addSettingsCommand(parent);
+    parent
+        .addCommand("sample-data", "Add a year of sample data to an empty account",
+                    {"--data ~/daybook-sample"}, "Running the command again has no effect.")
+        .setHandler(runSampleData);
 }
 
 } // namespace daybook

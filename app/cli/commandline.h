@@ -1,0 +1,174 @@
+#pragma once
+
+#include "app/cli/console.h"
+
+#include <QStringList>
+
+#include <functional>
+#include <memory>
+#include <string>
+#include <vector>
+
+// CLI11 is slow to compile, so only commandline.cpp includes it.
+namespace CLI {
+class App;
+class Option;
+} // namespace CLI
+
+namespace daybook {
+
+struct CommandContext;
+
+/// Determines the housekeeping before and after a command.
+enum class CommandKind {
+    Ordinary,
+    ChangesEntries, ///< unless `--dry-run` is given
+    ExpectsDamagedDatabase,
+};
+
+/// The command that a valid command line selects.
+struct Invocation
+{
+    /// Runs the command with its arguments. Null if the help or the version was requested.
+    std::function<Result<ExitCode>(const CommandContext &)> run;
+    CommandKind kind = CommandKind::Ordinary;
+    QString dataFolder; ///< empty for the default folder
+};
+
+/// Maps the words that an option accepts to their values.
+template<typename T>
+using Choices = std::vector<std::pair<const char *, T>>;
+
+/// Returns the error for a \p text that does not meet the \p expectation.
+Error expectedError(const QString &expectation, const QString &text);
+
+Result<QString> parseText(const QString &text);
+/// Rejects an empty value, such as an unset shell variable, which would be treated like a missing option.
+Result<QString> parseNonEmpty(const QString &text);
+Result<int> parsePositive(const QString &text);
+
+/// Returns the names in \p choices as "a, b or c".
+template<typename T>
+QString joinChoices(const Choices<T> &choices)
+{
+    QStringList names;
+    for (const auto &[name, value] : choices)
+        names += QLatin1StringView(name);
+    const QString last = names.takeLast();
+    return QStringLiteral("%1 or %2").arg(names.join(u", "), last);
+}
+
+template<typename T>
+Result<T> parseChoice(const Choices<T> &choices, const QString &text)
+{
+    for (const auto &[name, value] : choices) {
+        if (text == QLatin1StringView(name))
+            return value;
+    }
+    return expectedError(joinChoices(choices), text);
+}
+
+/// Refers to an option or a positional argument of a Command.
+class Option
+{
+public:
+    explicit Option(CLI::Option *option) : m_option(option) {}
+
+    Option required(bool isRequired = true) const;
+    Option needs(Option other) const;
+    Option excludes(Option other) const;
+
+private:
+    CLI::Option *m_option;
+};
+
+/// Declares the help, the options and the handler of one command. Copies refer to the same command.
+///
+/// An option whose name has no leading dashes is a positional argument. The target of an option must be part
+/// of the arguments that setHandler() returns.
+class Command
+{
+public:
+    Command(CLI::App *app, Invocation *invocation) : m_app(app), m_invocation(invocation) {}
+
+    /// Sets the help section of the subcommands that are added next.
+    void beginSection(const char *title) const;
+    /// Adds a subcommand. Each of the \p examples is the text that follows its name.
+    Command addCommand(const char *name, const char *description,
+                       std::initializer_list<const char *> examples, const std::string &details = {}) const;
+
+    /// Sets the function that runs the command. The caller of \p handler prints a returned error and derives
+    /// the exit status from it. A command without a handler requires a subcommand.
+    void setHandler(const std::function<Result<ExitCode>(const CommandContext &)> &handler,
+                    CommandKind kind = CommandKind::Ordinary) const;
+
+    /// Sets a \p handler that has arguments.
+    /// \returns the arguments that the handler will receive.
+    template<typename Arguments>
+    Arguments &setHandler(Result<ExitCode> (*handler)(const CommandContext &, const Arguments &),
+                          CommandKind kind = CommandKind::Ordinary) const
+    {
+        const auto arguments = std::make_shared<Arguments>();
+        setHandler([=](const CommandContext &context) { return handler(context, *arguments); }, kind);
+        return *arguments;
+    }
+
+    /// Adds an option without a value, which sets \p target to \p value.
+    template<typename Target>
+    Option addFlag(const char *name, const char *help, Target &target, bool value = true) const
+    {
+        return addHandledFlag(name, help, [&target, value] { target = value; });
+    }
+
+    /// Adds an option that calls \p apply for each occurrence.
+    Option addHandledOption(const std::string &name, const char *valueName, const std::string &help,
+                            const std::function<Result<void>(const QString &)> &apply) const;
+
+    /// Adds an option whose parsed value is stored in \p target. The last occurrence wins.
+    template<typename Target, typename Parser = decltype(&parseText)>
+    Option addOption(const char *name, const char *valueName, const std::string &help, Target &target,
+                     Parser parse = &parseText) const
+    {
+        return addHandledOption(name, valueName, help, [&target, parse](const QString &text) -> Result<void> {
+            TRY_ASSIGN(target, parse(text));
+            return {};
+        });
+    }
+
+    /// Adds an option that can be repeated. Each parsed value is appended to \p target.
+    template<typename T, typename Parser>
+    void addListOption(const char *name, const char *valueName, const std::string &help, QList<T> &target,
+                       Parser parse) const
+    {
+        addHandledOption(name, valueName, help + "; can be repeated",
+                         [&target, parse](const QString &text) -> Result<void> {
+                             TRY_ASSIGN(const T value, parse(text));
+                             target.append(value);
+                             return {};
+                         });
+    }
+
+    template<typename Target, typename T>
+    Option addChoiceOption(const char *name, const char *valueName, const std::string &help, Target &target,
+                           const Choices<T> &choices) const
+    {
+        return addOption(name, valueName, help + ": " + joinChoices(choices).toStdString(), target,
+                         [choices](const QString &text) { return parseChoice(choices, text); });
+    }
+
+private:
+    Option addHandledFlag(const char *name, const char *help, const std::function<void()> &apply) const;
+
+    CLI::App *m_app;
+    Invocation *m_invocation;
+};
+
+/// Parses \p words, which exclude the program name, for the commands that \p addCommands declares. Fails with
+/// InvalidArgument.
+///
+/// Prints the help or the version if requested. If `--json` is present, switches \p console to JSON even if
+/// parsing fails.
+Result<Invocation> parseCommandLine(void (*addCommands)(Command program), const QStringList &words,
+                                    Console &console);
+
+} // namespace daybook

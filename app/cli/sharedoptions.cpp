@@ -1,0 +1,73 @@
+#include "app/cli/sharedoptions.h"
+
+#include "models/tracker/valuetext.h"
+#include "sync/core/serveraddress.h"
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+Result<QDate> parseDate(const QString &text)
+{
+    if (const QDate date = QDate::fromString(text, u"yyyy-MM-dd"); date.isValid())
+        return date;
+    return expectedError(u"a date such as 2026-05-01"_s, text);
+}
+
+} // namespace
+
+Result<Decimal> parseValueArgument(const TrackerField &field, const QString &text)
+{
+    if (text.contains(u','))
+        return expectedError(u"a number without commas, such as 1250.5"_s, text);
+    if (const auto value = parseValue(field, text, QLocale::c()))
+        return value;
+    if (field.isDuration)
+        return expectedError(u"a duration such as 7:30"_s, text);
+    // Decimal's own message writes the limit with commas.
+    return Error{
+        ErrorKind::InvalidArgument,
+        u"the value must be a number up to 999999999999.999 with at most 3 decimal places, not '%1'"_s.arg(
+            text)};
+}
+
+Result<QString> parseServerOrigin(const QString &text)
+{
+    if (const QString address = canonicalServerAddress(text); !address.isEmpty())
+        return address;
+    return Error{ErrorKind::InvalidArgument,
+                 u"expected a URL such as https://example.org:8640 or https://example.org/daybook"_s};
+}
+
+void addRangeOptions(Command command, EntryFilter &filter)
+{
+    command.addOption("--from", "DATE", "Only entries on or after this date", filter.from, parseDate);
+    command.addOption("--to", "DATE", "Only entries on or before this date", filter.to, parseDate);
+}
+
+Result<void> checkDateRange(const EntryFilter &filter)
+{
+    if (filter.to.isValid() && filter.from > filter.to)
+        return Error{ErrorKind::InvalidArgument,
+                     QStringLiteral("The --from date is after the --to date. Swap the dates.")};
+    return {};
+}
+
+void addTimeoutOption(Command command, int &seconds)
+{
+    command.addOption("--timeout", "SECONDS", "Stop syncing after this time (default: 60)", seconds,
+                      parsePositive);
+}
+
+void addAccountSelection(Command command, AccountSelector &account)
+{
+    command.addOption("--username", "NAME", "Select an account by username", account.username, parseNonEmpty);
+    command.addOption("--server", "URL", "Select an account by server", account.serverOrigin,
+                      parseServerOrigin);
+    command.addOption("--account-id", "ID", "Select an account by the id from 'status'", account.accountId,
+                      parseNonEmpty);
+}
+
+} // namespace daybook

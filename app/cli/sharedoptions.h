@@ -1,0 +1,37 @@
+#pragma once
+
+#include "app/cli/commandline.h"
+#include "app/profile/accountselector.h"
+#include "models/entry/entrysource.h"
+#include "models/tracker/tracker.h"
+
+// Options and value parsers that commands in several files use.
+
+namespace daybook {
+
+constexpr int defaultSyncTimeoutSeconds = 60;
+
+/// Parses a value of \p field. Fails with InvalidArgument.
+///
+/// Ignores the locale and rejects commas, so that a script has the same effect on every system.
+Result<Decimal> parseValueArgument(const TrackerField &field, const QString &text);
+Result<QString> parseServerOrigin(const QString &text);
+
+/// Adds `--tracker` and its former name, `--category`.
+template<typename Target>
+void addTrackerOption(Command command, const char *help, Target &name)
+{
+    const Option tracker = command.addOption("--tracker", "NAME", help, name);
+    command.addOption("--category", "NAME", "The same as --tracker", name).excludes(tracker);
+}
+
+/// Adds `--from` and `--to`.
+void addRangeOptions(Command command, EntryFilter &filter);
+/// Fails with InvalidArgument if `--from` is after `--to`.
+Result<void> checkDateRange(const EntryFilter &filter);
+/// Adds `--timeout` to a command that syncs.
+void addTimeoutOption(Command command, int &seconds);
+/// Adds `--username`, `--server` and `--account-id`.
+void addAccountSelection(Command command, AccountSelector &account);
+
+} // namespace daybook
