@@ -1,7 +1,7 @@
 #include "app/application.h"
 
 #include "models/store/daybookschema.h"
-#include "sync/store/database.h"
+#include "sync/store/opendatabase.h"
 #include "ui/diagnostics/databaseerrordialog.h"
 #include "ui/presentation/errortext.h"
 

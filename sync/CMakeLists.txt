@@ -81,7 +81,7 @@ add_library(daybook_store STATIC
   store/accountrepository.cpp store/accountrepository.h
   store/accounttransfer.cpp store/accounttransfer.h
   store/collectionlayout.cpp store/collectionlayout.h
-  store/database.cpp store/database.h
+  store/opendatabase.cpp store/opendatabase.h
   store/databasehandle.h
   store/localownership.cpp store/localownership.h
   store/migrator.cpp store/migrator.h

@@ -7,11 +7,11 @@
 #include "models/store/daybookschema.h"
 #include "sync/client/servercomparison.h"
 #include "sync/store/accountrepository.h"
-#include "sync/store/database.h"
 #include "sync/store/integrity/integritycheck.h"
 #include "sync/store/integrity/recovery.h"
 #include "sync/store/maintenance/lostrecords.h"
 #include "sync/store/maintenance/snapshots.h"
+#include "sync/store/opendatabase.h"
 
 #include <QJsonArray>
 

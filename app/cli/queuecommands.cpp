@@ -6,7 +6,7 @@
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/accountrepository.h"
-#include "sync/store/database.h"
+#include "sync/store/opendatabase.h"
 
 #include <QDeadlineTimer>
 #include <QThread>

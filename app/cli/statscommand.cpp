@@ -3,7 +3,7 @@
 #include "models/statistics/figuretext.h"
 #include "models/store/readingquery.h"
 #include "sync/core/text.h"
-#include "sync/store/database.h"
+#include "sync/store/opendatabase.h"
 
 #include <QJsonArray>
 

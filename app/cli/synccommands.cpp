@@ -9,7 +9,7 @@
 #include "sync/protocol/problem.h"
 #include "sync/queue/backoffstate.h"
 #include "sync/store/accountrepository.h"
-#include "sync/store/database.h"
+#include "sync/store/opendatabase.h"
 
 #include <QJsonArray>
 #include <QTimer>

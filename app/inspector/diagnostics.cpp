@@ -5,8 +5,8 @@
 #include "models/store/daybookschema.h"
 #include "models/store/entrystore.h"
 #include "sync/queue/queuemetrics.h"
-#include "sync/store/database.h"
 #include "sync/store/integrity/integritycheck.h"
+#include "sync/store/opendatabase.h"
 
 #include <QDir>
 #include <QLocale>

@@ -6,7 +6,7 @@
 #include "sync/queue/operationqueue.h"
 #include "sync/queue/queuelisting.h"
 #include "sync/sql/transaction.h"
-#include "sync/store/database.h"
+#include "sync/store/opendatabase.h"
 #include "ui/inspector/faultsview.h"
 #include "ui/inspector/queueview.h"
 #include "ui/inspector/syncinspector.h"

@@ -5,7 +5,7 @@
 #include "models/store/readingquery.h"
 #include "sync/sql/connection.h"
 #include "sync/sql/transaction.h"
-#include "sync/store/database.h"
+#include "sync/store/opendatabase.h"
 
 namespace daybook {
 

@@ -1,7 +1,7 @@
 #include "app/jobs/statisticsloader.h"
 
 #include "models/store/daybookschema.h"
-#include "sync/store/database.h"
+#include "sync/store/opendatabase.h"
 
 #include <QElapsedTimer>
 

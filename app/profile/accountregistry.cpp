@@ -10,10 +10,10 @@
 #include "sync/sql/transaction.h"
 #include "sync/store/accountrepository.h"
 #include "sync/store/accounttransfer.h"
-#include "sync/store/database.h"
 #include "sync/store/maintenance/accountremoval.h"
 #include "sync/store/maintenance/secureerase.h"
 #include "sync/store/maintenance/snapshots.h"
+#include "sync/store/opendatabase.h"
 #include "sync/testhooks/failpoint.h"
 
 #include <QFileInfo>

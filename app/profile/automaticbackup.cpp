@@ -2,8 +2,8 @@
 
 #include "models/store/daybookschema.h"
 #include "sync/core/filesync.h"
-#include "sync/store/database.h"
 #include "sync/store/maintenance/backup.h"
+#include "sync/store/opendatabase.h"
 #include "sync/store/rotatingfolder.h"
 
 #include <QCryptographicHash>

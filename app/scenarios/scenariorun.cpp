@@ -5,8 +5,8 @@
 #include "sync/client/network/networktransport.h"
 #include "sync/client/network/requestbuilder.h"
 #include "sync/client/servercomparison.h"
-#include "sync/store/database.h"
 #include "sync/store/integrity/integritycheck.h"
+#include "sync/store/opendatabase.h"
 #include "ui/inspector/syncinspector.h"
 
 #include <QDeadlineTimer>

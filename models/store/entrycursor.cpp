@@ -2,7 +2,7 @@
 
 #include "models/store/daybookschema.h"
 #include "models/store/entryquery.h"
-#include "sync/store/database.h"
+#include "sync/store/opendatabase.h"
 
 namespace daybook {
 

@@ -2,7 +2,7 @@
 
 #include "models/store/entryquery.h"
 #include "sync/sql/statement.h"
-#include "sync/store/database.h"
+#include "sync/store/opendatabase.h"
 #include "sync/store/storecontext.h"
 
 using namespace Qt::StringLiterals;

@@ -5,7 +5,7 @@
 #include "sync/sql/transaction.h"
 #include "sync/store/accountrepository.h"
 #include "sync/store/accounttransfer.h"
-#include "sync/store/database.h"
+#include "sync/store/opendatabase.h"
 
 #include <QFileInfo>
 

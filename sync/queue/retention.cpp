@@ -3,8 +3,8 @@
 #include "sync/queue/statesql.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
-#include "sync/store/database.h"
 #include "sync/store/history/daysofuse.h"
+#include "sync/store/opendatabase.h"
 #include "sync/testhooks/failpoint.h"
 
 #include <QThread>

@@ -3,8 +3,8 @@
 #include "sync/sql/connection.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/accountrepository.h"
-#include "sync/store/database.h"
 #include "sync/store/mutations/coalescing.h"
+#include "sync/store/opendatabase.h"
 #include "sync/testhooks/failpoint.h"
 
 #include <span>

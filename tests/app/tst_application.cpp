@@ -2,8 +2,8 @@
 
 #include "models/store/daybookschema.h"
 #include "sync/sql/transaction.h"
-#include "sync/store/database.h"
 #include "sync/store/integrity/integritycheck.h"
+#include "sync/store/opendatabase.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/app/windowdriver.h"
 #include "tests/support/abortedattempts.h"

@@ -1,8 +1,8 @@
 #include "app/application.h"
 
 #include "models/store/daybookschema.h"
-#include "sync/store/database.h"
 #include "sync/store/integrity/integritycheck.h"
+#include "sync/store/opendatabase.h"
 #include "sync/store/syncstore.h"
 #include "tests/app/prefixproxy.h"
 #include "tests/app/windowdriver.h"

@@ -6,7 +6,7 @@
 #include "sync/core/clock.h"
 #include "sync/core/random.h"
 #include "sync/store/accountrepository.h"
-#include "sync/store/database.h"
+#include "sync/store/opendatabase.h"
 #include "tests/bench/report.h"
 #include "tests/bench/samples.h"
 #include "tests/bench/storesetup.h"

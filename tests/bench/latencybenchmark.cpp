@@ -3,7 +3,7 @@
 #include "models/store/entrystore.h"
 #include "sync/queue/retention.h"
 #include "sync/sql/transaction.h"
-#include "sync/store/database.h"
+#include "sync/store/opendatabase.h"
 #include "sync/store/syncstore.h"
 #include "tests/bench/benchmarks.h"
 #include "tests/bench/samples.h"

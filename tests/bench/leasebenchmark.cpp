@@ -2,7 +2,7 @@
 #include "models/store/entrystore.h"
 #include "sync/core/clock.h"
 #include "sync/core/random.h"
-#include "sync/store/database.h"
+#include "sync/store/opendatabase.h"
 #include "sync/store/syncstore.h"
 #include "tests/bench/benchmarks.h"
 #include "tests/bench/samples.h"

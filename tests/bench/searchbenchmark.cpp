@@ -1,7 +1,7 @@
 #include "models/store/daybookschema.h"
 #include "models/store/entryquery.h"
 #include "sync/sql/statement.h"
-#include "sync/store/database.h"
+#include "sync/store/opendatabase.h"
 #include "tests/bench/benchmarks.h"
 #include "tests/bench/storesetup.h"
 

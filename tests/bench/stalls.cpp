@@ -12,7 +12,7 @@
 #include "sync/core/clock.h"
 #include "sync/core/random.h"
 #include "sync/store/accountrepository.h"
-#include "sync/store/database.h"
+#include "sync/store/opendatabase.h"
 #include "tests/bench/eventloopmonitor.h"
 #include "tests/bench/syncrunner.h"
 #include "ui/inspector/inspectortable.h"

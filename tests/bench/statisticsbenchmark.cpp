@@ -2,7 +2,7 @@
 #include "models/store/entrystore.h"
 #include "models/store/readingquery.h"
 #include "sync/sql/statement.h"
-#include "sync/store/database.h"
+#include "sync/store/opendatabase.h"
 #include "tests/bench/benchmarks.h"
 #include "tests/bench/storesetup.h"
 

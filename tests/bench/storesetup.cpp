@@ -7,7 +7,7 @@
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/accountrepository.h"
-#include "sync/store/database.h"
+#include "sync/store/opendatabase.h"
 #include "sync/store/recordtable.h"
 #include "tests/bench/report.h"
 #include "tests/bench/samples.h"

@@ -5,7 +5,7 @@
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/accountrepository.h"
-#include "sync/store/database.h"
+#include "sync/store/opendatabase.h"
 #include "tests/bench/report.h"
 #include "tests/bench/storesetup.h"
 #include "tests/support/memorytokenstore.h"

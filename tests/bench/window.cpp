@@ -9,7 +9,7 @@
 #include "sync/core/clock.h"
 #include "sync/core/random.h"
 #include "sync/store/accountrepository.h"
-#include "sync/store/database.h"
+#include "sync/store/opendatabase.h"
 #include "ui/mainwindow/mainwindow.h"
 #include "ui/presentation/theme.h"
 

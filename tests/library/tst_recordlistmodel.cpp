@@ -1,5 +1,5 @@
 #include "sync/store/accountrepository.h"
-#include "sync/store/database.h"
+#include "sync/store/opendatabase.h"
 #include "sync/store/recordlistmodel.h"
 #include "sync/store/recordstore.h"
 #include "tests/support/fakeclock.h"

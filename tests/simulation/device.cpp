@@ -4,7 +4,7 @@
 #include "sync/sql/transaction.h"
 #include "sync/store/accountrepository.h"
 #include "sync/store/collectiontable.h"
-#include "sync/store/database.h"
+#include "sync/store/opendatabase.h"
 #include "tests/support/storefixture.h"
 
 #include <QFile>

@@ -3,8 +3,8 @@
 #include "sync/queue/payload.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
-#include "sync/store/database.h"
 #include "sync/store/mutations/coalescing.h"
+#include "sync/store/opendatabase.h"
 #include "sync/store/storecontext.h"
 
 namespace daybook {

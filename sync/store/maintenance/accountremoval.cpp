@@ -3,11 +3,11 @@
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/accountrepository.h"
-#include "sync/store/database.h"
 #include "sync/store/integrity/recovery.h"
 #include "sync/store/localownership.h"
 #include "sync/store/maintenance/secureerase.h"
 #include "sync/store/maintenance/snapshots.h"
+#include "sync/store/opendatabase.h"
 
 #include <QFile>
 

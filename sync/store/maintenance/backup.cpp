@@ -7,10 +7,10 @@
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/accountrepository.h"
-#include "sync/store/database.h"
 #include "sync/store/localownership.h"
 #include "sync/store/maintenance/snapshots.h"
 #include "sync/store/mutations/mutationwriter.h"
+#include "sync/store/opendatabase.h"
 
 #include <QElapsedTimer>
 #include <QFileInfo>

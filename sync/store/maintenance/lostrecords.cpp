@@ -2,8 +2,8 @@
 
 #include "sync/core/logging.h"
 #include "sync/sql/statement.h"
-#include "sync/store/database.h"
 #include "sync/store/maintenance/snapshots.h"
+#include "sync/store/opendatabase.h"
 #include "sync/store/recordinventory.h"
 
 #include <QFileInfo>

@@ -4,8 +4,8 @@
 #include "sync/sql/connection.h"
 #include "sync/sql/statement.h"
 #include "sync/store/collectiontable.h"
-#include "sync/store/database.h"
 #include "sync/store/migrator.h"
+#include "sync/store/opendatabase.h"
 
 #include <QFileInfo>
 #include <QLockFile>

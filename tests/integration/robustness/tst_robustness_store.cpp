@@ -1,6 +1,6 @@
 #include "models/store/daybookschema.h"
-#include "sync/store/database.h"
 #include "sync/store/integrity/recovery.h"
+#include "sync/store/opendatabase.h"
 #include "tests/support/files.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/storefixture.h"

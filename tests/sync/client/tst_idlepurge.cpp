@@ -2,7 +2,7 @@
 #include "sync/client/idlepurge.h"
 
 #include "sync/queue/retention.h"
-#include "sync/store/database.h"
+#include "sync/store/opendatabase.h"
 #include "tests/support/syncfixture.h"
 #include "tests/support/testing.h"
 

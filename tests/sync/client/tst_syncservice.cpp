@@ -4,7 +4,7 @@
 #include "sync/client/inspection/faultinjector.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/accountrepository.h"
-#include "sync/store/database.h"
+#include "sync/store/opendatabase.h"
 #include "tests/support/memorytokenstore.h"
 #include "tests/support/scriptedserver.h"
 #include "tests/support/testing.h"

@@ -1,5 +1,5 @@
 #include "models/store/daybookschema.h"
-#include "sync/store/database.h"
+#include "sync/store/opendatabase.h"
 #include "tests/support/storefixture.h"
 #include "tests/support/testing.h"
 

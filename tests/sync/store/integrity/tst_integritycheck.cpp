@@ -1,6 +1,6 @@
 #include "sync/sql/statement.h"
-#include "sync/store/database.h"
 #include "sync/store/integrity/integritycheck.h"
+#include "sync/store/opendatabase.h"
 #include "tests/support/testcollections.h"
 #include "tests/support/testing.h"
 #include "tests/sync/storebuilder.h"

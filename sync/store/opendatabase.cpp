@@ -1,4 +1,4 @@
-#include "sync/store/database.h"
+#include "sync/store/opendatabase.h"
 
 #include "sync/core/logging.h"
 #include "sync/record/recoveryreport.h"
