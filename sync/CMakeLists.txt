@@ -160,7 +160,6 @@ add_library(daybook_client STATIC
   client/retry/backoffstore.cpp client/retry/backoffstore.h
   client/retry/eventlooptimer.cpp client/retry/eventlooptimer.h
   client/retry/httpdate.cpp client/retry/httpdate.h
-  client/retry/outagedetector.cpp client/retry/outagedetector.h
   client/retry/responseclassifier.cpp client/retry/responseclassifier.h
   client/retry/retryafter.cpp client/retry/retryafter.h
   client/retry/retrypolicy.cpp client/retry/retrypolicy.h

@@ -20,6 +20,11 @@ bool isDisabledAccountCode(const QString &code)
 
 } // namespace
 
+bool SyncStateMachine::isPushFailing() const
+{
+    return m_failingRecords.size() >= maxConsecutiveRecordFailures;
+}
+
 bool SyncStateMachine::handleEvent(SyncEvent event)
 {
     const SyncPhase previous = std::exchange(m_phase, nextPhase(m_phase, event));
@@ -51,24 +56,32 @@ std::optional<Instant> SyncStateMachine::nextRunAt(Instant now) const
     }
 }
 
-void SyncStateMachine::handleResponse(const ClassifiedResponse &response, Instant now)
+void SyncStateMachine::handleResponse(const ClassifiedResponse &response, Instant now, bool isInBatch)
 {
+    const bool isPush = !response.recordId.isNull();
     switch (response.kind) {
     case ClassifiedResponse::Kind::Acknowledged:
     case ClassifiedResponse::Kind::AlreadyDeleted:
     case ClassifiedResponse::Kind::Conflict:
     case ClassifiedResponse::Kind::Rejected:
+    case ClassifiedResponse::Kind::ServerTooOld:
+        if (isPush)
+            m_failingRecords.clear();
+        return handleSuccess();
     case ClassifiedResponse::Kind::HistoryDiverged:
     case ClassifiedResponse::Kind::BatchRejected:
-    case ClassifiedResponse::Kind::ServerTooOld:
     case ClassifiedResponse::Kind::InProgress: return handleSuccess();
     case ClassifiedResponse::Kind::ServerError:
     case ClassifiedResponse::Kind::Unknown: return handleRecordFailure(response.recordId, now);
+    case ClassifiedResponse::Kind::Unexpected:
+        // After an unexpected response to a batch, its operations are retried singly and counted then.
+        if (isPush && !isInBatch)
+            m_failingRecords.insert(response.recordId);
+        return handleUnreachable(now);
     case ClassifiedResponse::Kind::NotReachable:
     // Only the first unfinished operation of a record is sent, so it has no dependency that could fail. Back
     // off to avoid a busy loop.
-    case ClassifiedResponse::Kind::DependencyFailed:
-    case ClassifiedResponse::Kind::Unexpected: return handleUnreachable(now);
+    case ClassifiedResponse::Kind::DependencyFailed: return handleUnreachable(now);
     case ClassifiedResponse::Kind::Throttled:
         return handleThrottled(response.backoff, response.outcome.errorCode, now);
     case ClassifiedResponse::Kind::SessionExpired: handleEvent(SyncEvent::SessionExpired); return;
@@ -80,7 +93,6 @@ void SyncStateMachine::handleResponse(const ClassifiedResponse &response, Instan
 
 void SyncStateMachine::handleSuccess()
 {
-    m_failingRecords.clear();
     handleEvent(SyncEvent::Responded);
     if (m_phase == SyncPhase::Throttled)
         return;
@@ -88,17 +100,18 @@ void SyncStateMachine::handleSuccess()
     m_isAccountDisabled = false;
 }
 
+/// Records a failed attempt for \p record. Starts the account's backoff if the attempt was a probe after a
+/// backoff, or if isPushFailing() is true.
 void SyncStateMachine::handleRecordFailure(const RecordId &record, Instant now)
 {
     m_failingRecords.insert(record);
     const bool isRetryProbe = m_phase == SyncPhase::Probing && m_backoffState.probeStep > 0;
-    if (isRetryProbe || m_failingRecords.size() >= maxConsecutiveRecordFailures)
+    if (isRetryProbe || isPushFailing())
         handleUnreachable(now);
 }
 
 void SyncStateMachine::handleUnreachable(Instant now)
 {
-    m_failingRecords.clear();
     if (!handleEvent(SyncEvent::Unreachable))
         return;
     m_isAccountDisabled = false;

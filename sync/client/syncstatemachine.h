@@ -18,10 +18,13 @@ public:
     explicit SyncStateMachine(Random &random) : m_random(random) {}
 
     SyncPhase phase() const { return m_phase; }
-    /// Returns the state that BackoffStore persists.
+    /// Returns the state that SyncWorker persists.
     const BackoffState &backoffState() const { return m_backoffState; }
     /// Returns true if the server has reported that the account is disabled. Stays true during a probe.
     bool isAccountDisabled() const { return m_isAccountDisabled; }
+    /// Returns true if so many different records have failed in a row that their content is an unlikely
+    /// cause. See "Failure isolation" in resources/docs/architecture.md.
+    bool isPushFailing() const;
     /// Returns the end of the backoff. Meaningful only in the phases Unreachable, Throttled and StoreFailed.
     Instant backoffEndsAt() const { return m_backoff.endsAt(); }
     /// Returns when the worker should run next in a phase that allows no requests, or no value if user action
@@ -33,13 +36,11 @@ public:
 
     /// Applies the state that an earlier run or another process has stored. Drops an expired throttle.
     void restoreBackoff(const BackoffState &stored, Instant now);
-    /// Applies the account-wide effect of \p response.
-    void handleResponse(const ClassifiedResponse &response, Instant now);
+    /// Applies the account-wide effect of \p response to a pull or an operation. \p isInBatch is true if the
+    /// request carried other operations.
+    void handleResponse(const ClassifiedResponse &response, Instant now, bool isInBatch = false);
     /// Records that the server is working. Resets the backoff unless the account is throttled.
     void handleSuccess();
-    /// Records a failed attempt for \p record. Calls handleUnreachable() if the attempt was a probe after a
-    /// backoff, or if five different records have failed in a row.
-    void handleRecordFailure(const RecordId &record, Instant now);
     /// Starts the backoff before the next probe. Concurrent failures increase the backoff only once.
     void handleUnreachable(Instant now);
     /// Ends and resets the backoff of the Unreachable phase, so that the next probe is due immediately.
@@ -54,6 +55,7 @@ public:
     void handleTimeout(Instant now);
 
 private:
+    void handleRecordFailure(const RecordId &record, Instant now);
     void clearThrottle();
 
     Random &m_random;
@@ -61,7 +63,9 @@ private:
     BackoffPeriod m_backoff;
     BackoffState m_backoffState;
     bool m_isAccountDisabled = false;
-    QSet<RecordId> m_failingRecords; ///< records that failed since the last success
+    /// The records that have failed since the server last completed an operation. Neither a pull nor a
+    /// backoff clears the set, because pulls can succeed while all writes fail.
+    QSet<RecordId> m_failingRecords;
 };
 
 } // namespace daybook

@@ -12,6 +12,14 @@ namespace {
 /// The delay if an operation is ready but could not be leased, because another process won the race.
 constexpr Milliseconds leaseRaceDelay = std::chrono::seconds(1);
 
+/// Returns true if an attempt failed in a way that either its record or an outage can explain. For example, a
+/// firewall rule may match one note.
+bool mayBeCausedByRecord(const ClassifiedResponse &response)
+{
+    using enum ClassifiedResponse::Kind;
+    return response.kind == ServerError || response.kind == Unknown || response.kind == Unexpected;
+}
+
 } // namespace
 
 /// The store, the tokens and the requests all belong to the store's account, so an operation cannot be sent
@@ -67,7 +75,7 @@ void SyncWorker::syncNow()
     m_trigger = AttemptTrigger::Manual;
     m_isIdleSignalPending = true;
     m_puller.restart();
-    m_outageDetector = {};
+    m_isPullFailing = false;
     if (m_connectionMonitor.status(m_stateMachine.phase()).isKeychainLocked)
         m_stateMachine.handleEvent(SyncEvent::SignedIn); // Reads the keychain again.
     m_stateMachine.handleSyncRequest();
@@ -197,9 +205,9 @@ void SyncWorker::handlePushOutcome(const RequestOutcome &outcome)
     }
     // A pull request contains no record, so its result shows whether the server or a record caused the
     // failure.
-    const bool isAmbiguous = m_outageDetector.recordPush(outcome.responses);
+    const bool isAmbiguous = std::ranges::any_of(outcome.responses, mayBeCausedByRecord);
     if (isAmbiguous && m_stateMachine.phase() == SyncPhase::Unreachable &&
-        (!m_outageDetector.isPullFailing() || m_puller.isOverdue())) {
+        (!m_isPullFailing || m_puller.isOverdue())) {
         m_pullsDuringBackoff = true;
         if (!m_puller.isFetching())
             m_puller.restart();
@@ -219,7 +227,7 @@ void SyncWorker::processResponse(const ClassifiedResponse &response, const Reque
     }
     if (response.kind == ClassifiedResponse::Kind::Conflict)
         m_puller.scheduleNow();
-    m_stateMachine.handleResponse(response, now());
+    m_stateMachine.handleResponse(response, now(), outcome.responses.size() > 1);
 }
 
 /// Pushes take priority unless the pull is overdue. During a probe, the pull waits for the push to finish.
@@ -236,11 +244,13 @@ void SyncWorker::handlePullOutcome(const RequestOutcome &outcome)
     if (outcome.changed)
         m_totalReceived += outcome.changed->size();
     ClassifiedResponse response = outcome.responses.first();
-    const bool isServerUp = m_outageDetector.recordPull(response);
+    const bool isServerUp = response.kind == ClassifiedResponse::Kind::Acknowledged ||
+                            response.kind == ClassifiedResponse::Kind::Rejected;
+    m_isPullFailing = !isServerUp && response.kind != ClassifiedResponse::Kind::SessionExpired;
     if (m_pullsDuringBackoff && isServerUp) {
         m_tokenProvider.markAccepted(outcome.accessToken);
         // If pushes fail for many records, a successful pull changes neither the backoff nor the status.
-        if (!m_outageDetector.isPushFailing()) {
+        if (!m_stateMachine.isPushFailing()) {
             m_connectionMonitor.recordOutcome(outcome, now(), ConnectionMonitor::Direction::Pull);
             m_stateMachine.endUnreachableBackoff();
         }

@@ -8,7 +8,6 @@
 #include "sync/client/pusher.h"
 #include "sync/client/retry/abstracttimer.h"
 #include "sync/client/retry/backoffstore.h"
-#include "sync/client/retry/outagedetector.h"
 #include "sync/core/ids.h"
 #include "sync/core/result.h"
 #include "sync/record/attempt.h"
@@ -101,7 +100,7 @@ private:
     Pusher m_pusher;
     Puller m_puller;
     IdlePurge m_purge{m_store, m_dependencies.clock};
-    OutageDetector m_outageDetector;
+    bool m_isPullFailing = false;      ///< the latest pull request indicated an outage
     bool m_pullsDuringBackoff = false; ///< the phase is Unreachable, but only pushes are known to fail
 
     AttemptTrigger m_trigger = AttemptTrigger::Start; ///< recorded for the next leases

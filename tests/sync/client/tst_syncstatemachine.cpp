@@ -4,6 +4,16 @@
 namespace daybook::tst_syncstatemachine {
 
 using namespace std::chrono_literals;
+using Kind = ClassifiedResponse::Kind;
+
+/// Returns the response to an operation on \p record, or to a pull if \p record is null.
+ClassifiedResponse response(Kind kind, const RecordId &record = {})
+{
+    ClassifiedResponse result;
+    result.kind = kind;
+    result.recordId = record;
+    return result;
+}
 
 class TestSyncStateMachine : public QObject
 {
@@ -49,16 +59,31 @@ private Q_SLOTS:
         machine.handleEvent(SyncEvent::Leased);
         const RecordId same = newId();
         for (int i = 0; i < 20; ++i)
-            machine.handleRecordFailure(same, m_now);
+            machine.handleResponse(response(Kind::ServerError, same), m_now);
         for (int i = 0; i < 3; ++i)
-            machine.handleRecordFailure(newId(), m_now);
+            machine.handleResponse(response(Kind::ServerError, newId()), m_now);
         QCOMPARE(machine.phase(), SyncPhase::Sending);
-        machine.handleSuccess();
+        machine.handleResponse(response(Kind::Acknowledged, newId()), m_now);
         for (int i = 0; i < 4; ++i)
-            machine.handleRecordFailure(newId(), m_now);
+            machine.handleResponse(response(Kind::ServerError, newId()), m_now);
         QCOMPARE(machine.phase(), SyncPhase::Sending);
-        machine.handleRecordFailure(newId(), m_now);
+        machine.handleResponse(response(Kind::ServerError, newId()), m_now);
         QCOMPARE(machine.phase(), SyncPhase::Unreachable);
+    }
+
+    void onlyCompletedOperationEndsWriteOutage()
+    {
+        SyncStateMachine machine(m_random);
+        for (int i = 0; i < 5; ++i) {
+            QVERIFY(!machine.isPushFailing());
+            machine.handleResponse(response(Kind::Unexpected), m_now);
+            machine.handleResponse(response(Kind::Unexpected, newId()), m_now, /*isInBatch=*/true);
+            machine.handleResponse(response(i % 2 ? Kind::Unexpected : Kind::Unknown, newId()), m_now);
+            machine.handleResponse(response(Kind::Acknowledged), m_now);
+        }
+        QVERIFY(machine.isPushFailing());
+        machine.handleResponse(response(Kind::Rejected, newId()), m_now);
+        QVERIFY(!machine.isPushFailing());
     }
 
     void failedProbeResumesBackoff()
@@ -66,7 +91,7 @@ private Q_SLOTS:
         SyncStateMachine machine(m_random);
         machine.handleUnreachable(m_now);
         machine.handleEvent(SyncEvent::BackoffElapsed);
-        machine.handleRecordFailure(newId(), m_now);
+        machine.handleResponse(response(Kind::ServerError, newId()), m_now);
         QCOMPARE(machine.phase(), SyncPhase::Unreachable);
         QCOMPARE(machine.backoffState().probeStep, 2);
     }
