@@ -157,7 +157,6 @@ add_library(daybook_client STATIC
   client/network/trustedcertificates.cpp client/network/trustedcertificates.h
   client/retry/abstracttimer.h
   client/retry/adaptivelimit.cpp client/retry/adaptivelimit.h
-  client/retry/backoffstore.cpp client/retry/backoffstore.h
   client/retry/eventlooptimer.cpp client/retry/eventlooptimer.h
   client/retry/httpdate.cpp client/retry/httpdate.h
   client/retry/responseclassifier.cpp client/retry/responseclassifier.h

@@ -16,7 +16,6 @@ add_library(daybook_ui STATIC
   chart/chartrenderer.cpp chart/chartrenderer.h
   chart/chartview.cpp chart/chartview.h
   chart/labelbreakdown.cpp chart/labelbreakdown.h
-  chart/legendbutton.cpp chart/legendbutton.h
   chart/trackerchart.cpp chart/trackerchart.h
   conflict/conflictdialog.cpp conflict/conflictdialog.h conflict/conflictdialog.ui
   conflict/conflictgrid.cpp conflict/conflictgrid.h
@@ -79,10 +78,8 @@ add_library(daybook_ui STATIC
   mainwindow/statusbarbuttons.cpp mainwindow/statusbarbuttons.h
   mainwindow/syncstatusbar.cpp mainwindow/syncstatusbar.h
   mainwindow/trayicon.cpp mainwindow/trayicon.h
-  overview/figuretile.cpp overview/figuretile.h
   overview/figuretiles.cpp overview/figuretiles.h
   overview/overviewpage.cpp overview/overviewpage.h
-  overview/templatebutton.cpp overview/templatebutton.h
   overview/tilelayout.cpp overview/tilelayout.h
   overview/trackercard.cpp overview/trackercard.h
   overview/welcomepage.cpp overview/welcomepage.h

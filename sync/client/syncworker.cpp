@@ -30,7 +30,6 @@ SyncWorker::SyncWorker(Dependencies dependencies)
       m_tokenProvider(m_store.account(), *m_dependencies.authTransport, *m_dependencies.tokenStore,
                       std::move(m_dependencies.authTimer), m_dependencies.clock),
       m_stateMachine(m_dependencies.random),
-      m_backoffStore(m_store, m_stateMachine, m_dependencies.clock),
       m_pusher(m_store, *m_dependencies.pushTransport, m_stateMachine, m_dependencies.clock,
                m_dependencies.random, [this](const RequestOutcome &outcome) { handlePushOutcome(outcome); }),
       m_puller(
@@ -44,7 +43,7 @@ SyncWorker::~SyncWorker() { stop(); }
 
 void SyncWorker::start()
 {
-    checkStoreResult(m_backoffStore.load());
+    checkStoreResult(loadBackoff());
     wake(AttemptTrigger::Start);
 }
 
@@ -79,7 +78,10 @@ void SyncWorker::syncNow()
     if (m_connectionMonitor.status(m_stateMachine.phase()).isKeychainLocked)
         m_stateMachine.handleEvent(SyncEvent::SignedIn); // Reads the keychain again.
     m_stateMachine.handleSyncRequest();
-    emitChanges(m_backoffStore.clear());
+    const auto changed = m_store.clearBackoff();
+    if (changed)
+        m_storedBackoff = {};
+    emitChanges(changed);
     run();
 }
 
@@ -130,7 +132,7 @@ void SyncWorker::handleTimeout()
 /// function.
 void SyncWorker::run()
 {
-    checkStoreResult(m_backoffStore.save());
+    checkStoreResult(saveBackoff());
     if (m_accessToken.isEmpty() && maxRequestsInFlight(m_stateMachine.phase()) > 0)
         m_stateMachine.handleEvent(SyncEvent::SessionExpired);
     if (m_stateMachine.phase() == SyncPhase::RefreshingSession)
@@ -168,7 +170,7 @@ void SyncWorker::push()
         m_isIdleSignalPending = true;
         m_stateMachine.handleEvent(SyncEvent::Leased);
     } else if (m_pusher.isIdle()) {
-        checkStoreResult(m_backoffStore.load());
+        checkStoreResult(loadBackoff());
         m_stateMachine.handleEvent(SyncEvent::Drained);
         checkStoreResult(updateRepairStatus());
     }
@@ -323,6 +325,36 @@ void SyncWorker::abortAll()
         emitChanges(changed);
     else // The leases will expire.
         qCWarning(lcSync) << "cannot release leases:" << changed.error().detail;
+}
+
+/// Loads the backoff that an earlier run or another process has stored into the state machine.
+Result<void> SyncWorker::loadBackoff()
+{
+    TRY_ASSIGN(m_storedBackoff, m_store.backoffState());
+    m_stateMachine.restoreBackoff(m_storedBackoff, now());
+    return {};
+}
+
+/// Stores the state machine's backoff. If another process was throttled concurrently, the later end time
+/// wins.
+Result<void> SyncWorker::saveBackoff()
+{
+    const BackoffState backoff = m_stateMachine.backoffState();
+    const bool isNewThrottle = backoff.throttle && backoff.throttle != m_storedBackoff.throttle;
+    while (backoff != m_storedBackoff) {
+        TRY_ASSIGN(const auto saved, m_store.setBackoffState(m_storedBackoff, backoff));
+        if (saved) {
+            m_storedBackoff = backoff;
+            return {};
+        }
+        TRY_ASSIGN(const auto stored, m_store.backoffState());
+        m_storedBackoff = stored;
+        if (!isNewThrottle || (stored.throttle && stored.throttle->endsAt() >= backoff.throttle->endsAt())) {
+            m_stateMachine.restoreBackoff(stored, now());
+            return {};
+        }
+    }
+    return {};
 }
 
 /// Starts the timer for the next run and publishes the status. If the queue is not empty, the timer always

@@ -7,7 +7,7 @@
 #include "sync/client/puller.h"
 #include "sync/client/pusher.h"
 #include "sync/client/retry/abstracttimer.h"
-#include "sync/client/retry/backoffstore.h"
+#include "sync/client/syncstatemachine.h"
 #include "sync/core/ids.h"
 #include "sync/core/result.h"
 #include "sync/record/attempt.h"
@@ -77,6 +77,9 @@ private:
     void handleTokenResult(const TokenResult &result);
     void abortAll();
 
+    Result<void> loadBackoff();
+    Result<void> saveBackoff();
+
     void scheduleNextRun();
     /// Returns true if the worker may send but has no request in flight, which means that no operation is
     /// ready.
@@ -96,7 +99,7 @@ private:
     SyncStore &m_store;
     TokenProvider m_tokenProvider;
     SyncStateMachine m_stateMachine;
-    BackoffStore m_backoffStore;
+    BackoffState m_storedBackoff; ///< the state that was last read from the store or written to it
     Pusher m_pusher;
     Puller m_puller;
     IdlePurge m_purge{m_store, m_dependencies.clock};

@@ -2,16 +2,82 @@
 
 #include "ui/chart/chartview.h"
 #include "ui/chart/labelbreakdown.h"
-#include "ui/chart/legendbutton.h"
+#include "ui/presentation/theme.h"
 #include "ui/widgets/elidedlabel.h"
 #include "ui/widgets/flowlayout.h"
 
 #include <QBoxLayout>
+#include <QCheckBox>
 #include <QEvent>
+#include <QPainter>
 
 namespace daybook {
 
 using namespace Qt::StringLiterals;
+
+/// A check box in the legend of a chart. Its indicator is a dot that is filled while the field is shown.
+class LegendButton final : public QCheckBox
+{
+public:
+    explicit LegendButton(QWidget *parent = nullptr);
+
+    /// Sets the \p name of the field, which is displayed literally, and its \p color.
+    void setField(const QString &name, const QColor &color);
+    QSize sizeHint() const override;
+    QSize minimumSizeHint() const override;
+
+protected:
+    void paintEvent(QPaintEvent *event) override;
+    bool hitButton(const QPoint &position) const override { return rect().contains(position); }
+
+private:
+    QString m_name;
+    QColor m_color;
+};
+
+LegendButton::LegendButton(QWidget *parent) : QCheckBox(parent)
+{
+    setAttribute(Qt::WA_Hover);
+    setFocusPolicy(Qt::TabFocus);
+}
+
+void LegendButton::setField(const QString &name, const QColor &color)
+{
+    m_name = name;
+    m_color = color;
+    setText(QString(name).replace(u'&', u"&&"_s));
+    update();
+}
+
+QSize LegendButton::sizeHint() const
+{
+    const int lineHeight = fontMetrics().height();
+    return {fontMetrics().horizontalAdvance(m_name) + lineHeight * 2, lineHeight + 6};
+}
+
+QSize LegendButton::minimumSizeHint() const
+{
+    return sizeHint().boundedTo({fontMetrics().height() * 6, QWIDGETSIZE_MAX});
+}
+
+void LegendButton::paintEvent(QPaintEvent *)
+{
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(hasFocus() ? QPen(accentColor(palette())) : QPen(Qt::NoPen));
+    painter.setBrush(underMouse() ? palette().alternateBase() : QBrush());
+    painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 5, 5);
+
+    const int lineHeight = fontMetrics().height();
+    const QColor textColor = palette().color(isChecked() ? QPalette::Text : QPalette::PlaceholderText);
+    painter.setPen(isChecked() ? m_color : textColor);
+    painter.setBrush(isChecked() ? QBrush(m_color) : QBrush());
+    painter.drawEllipse(QPointF(lineHeight * 0.65, height() / 2.0), lineHeight / 4.0, lineHeight / 4.0);
+    const QRect textRect = rect().adjusted(lineHeight * 13 / 10, 0, 0, 0);
+    painter.setPen(textColor);
+    painter.drawText(textRect, Qt::AlignVCenter,
+                     fontMetrics().elidedText(m_name, Qt::ElideRight, textRect.width()));
+}
 
 TrackerChart::TrackerChart(QWidget *parent)
     : QWidget(parent),
@@ -71,6 +137,7 @@ void TrackerChart::updateLegend()
     }
     for (qsizetype field = m_legendButtons.size(); field < buttonCount; ++field) {
         auto *button = new LegendButton(this);
+        button->setToolTip(tr("Show or hide this field in the chart"));
         m_legend->addWidget(button);
         setTabOrder(field == 0 ? static_cast<QWidget *>(m_view) : m_legendButtons.last(), button);
         m_legendButtons.append(button);

@@ -6,10 +6,10 @@
 #include "ui/chart/chartrenderer.h"
 #include "ui/chart/chartview.h"
 #include "ui/chart/labelbreakdown.h"
-#include "ui/chart/legendbutton.h"
 #include "ui/entries/searchfield.h"
 
 #include <QAccessible>
+#include <QCheckBox>
 #include <QSignalSpy>
 
 namespace daybook::tst_trackerchart {
@@ -137,7 +137,7 @@ private Q_SLOTS:
         const ChartData &shown = childNamed<ChartView>(chart, "chartView")->chartData();
         chart.setStatistics(statistics(pressure, entries({120'000})));
         QCOMPARE(shown.fields(), (QList<qsizetype>{0, 1}));
-        const auto buttons = chart.findChildren<LegendButton *>();
+        const auto buttons = chart.findChildren<QCheckBox *>();
         QCOMPARE(buttons.size(), 3);
         buttons[0]->click();
         buttons[2]->click();
