@@ -13,9 +13,6 @@ namespace daybook {
 namespace {
 
 constexpr int maxLabelSuggestions = 50;
-constexpr int maxPrecedingEntries = 10;
-/// The filter selects whole days, so precedingEntries() must also read the later entries of the last day.
-constexpr int maxEntriesPerLookup = 100;
 
 } // namespace
 
@@ -280,18 +277,11 @@ QStringList EntryController::labels(const QString &key) const
     return found ? *found : QStringList();
 }
 
-QList<Entry> EntryController::precedingEntries(const QString &key, const OffsetDateTime &time) const
+AdjacentEntries EntryController::adjacentEntries(const Tracker &tracker, const OffsetDateTime &time,
+                                                 const RecordId &excludedId) const
 {
-    const EntryFilter filter{.category = key, .to = entryDay(time, 0)};
-    QList<Entry> entries;
-    for (const int limit : {maxPrecedingEntries, maxEntriesPerLookup}) {
-        const auto found = m_session ? store().entries(filter, {}, limit) : QList<Entry>();
-        entries = found ? *found : QList<Entry>();
-        if (entries.removeIf(
-                [&time](const Entry &entry) { return entry.fields.recordedAt.instant > time.instant; }) == 0)
-            break;
-    }
-    return entries.mid(0, maxPrecedingEntries);
+    const auto found = m_session ? store().adjacentEntries(tracker, time, excludedId) : AdjacentEntries();
+    return found ? *found : AdjacentEntries();
 }
 
 void EntryController::startImport(const ImportRequest &request)

@@ -47,7 +47,8 @@ public:
     void applyEdit(qsizetype entryCount, const BulkEditJob::Edit &edit, ResultHandler onFinished = {});
 
     QStringList labels(const QString &key) const override;
-    QList<Entry> precedingEntries(const QString &key, const OffsetDateTime &time) const override;
+    AdjacentEntries adjacentEntries(const Tracker &tracker, const OffsetDateTime &time,
+                                    const RecordId &excludedId) const override;
 
 Q_SIGNALS:
     /// Emitted when a bulk edit starts or finishes.

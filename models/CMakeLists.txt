@@ -25,6 +25,7 @@ add_library(daybook_tracker STATIC
   tracker/tracker.cpp tracker/tracker.h
   tracker/trackerlist.cpp tracker/trackerlist.h
   tracker/trackertemplates.cpp tracker/trackertemplates.h
+  tracker/unusualvalue.cpp tracker/unusualvalue.h
   tracker/valuetext.cpp tracker/valuetext.h)
 target_link_libraries(daybook_tracker PUBLIC daybook_entry PRIVATE daybook_protocol Boost::headers)
 # Boost.Multiprecision is slow to compile, so changes to other files should not rebuild it.

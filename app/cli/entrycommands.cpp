@@ -18,7 +18,6 @@ namespace {
 
 constexpr int defaultListLimit = 50;
 constexpr int listPageSize = 1000;
-constexpr int meterPageSize = 64;
 constexpr auto keepBothHint = "Only entries can be kept twice. Use --keep with mine or theirs."_L1;
 
 constexpr const char *timeHelp =
@@ -255,69 +254,26 @@ Result<Fields> withFieldOptions(const EntryStore &store, const Tracker &tracker,
     return result;
 }
 
-/// Returns the nearest entries of the meter \p tracker on one side of \p time, nearest first. They precede
-/// \p time if \p direction is descending, and follow it otherwise. The entry \p id is omitted.
-Result<QList<Entry>> adjacentReadings(const EntryStore &store, const Tracker &tracker,
-                                      const OffsetDateTime &time, const RecordId &id, Qt::SortOrder direction)
-{
-    const bool isBefore = direction == Qt::DescendingOrder;
-    // The filter compares dates, which depend on the UTC offset of each entry.
-    EntryFilter filter{.category = tracker.key};
-    (isBefore ? filter.to : filter.from) = entryDay(time, 0).addDays(isBefore ? 2 : -2);
-    for (int limit = meterPageSize;; limit *= 2) {
-        TRY_ASSIGN(auto readings, store.entries(filter, {.direction = direction}, limit));
-        const bool isComplete = readings.size() < limit;
-        readings.removeIf([&](const Entry &other) {
-            return other.id == id || (other.fields.recordedAt.instant <= time.instant) != isBefore;
-        });
-        if (isComplete || !readings.isEmpty())
-            return readings;
-    }
-}
-
-/// Fails if \p tracker is a meter and a value of \p entry is below the previous reading or above the next
-/// reading. Only the user knows whether the cause is a typing error, a replacement, or a meter that runs
-/// backward. \p id is null for a new entry.
+/// Fails if \p entry has a meter reading that is below the previous reading or above the next reading. Other
+/// unusual values are accepted, because a script cannot confirm them. \p id is null for a new entry.
 Result<void> checkMeterReading(const EntryStore &store, const Tracker &tracker, const EntryFields &entry,
                                const RecordId &id)
 {
     if (tracker.kind != TrackerKind::Meter)
         return {};
-    TRY_ASSIGN(const auto earlier,
-               adjacentReadings(store, tracker, entry.recordedAt, id, Qt::DescendingOrder));
-    TRY_ASSIGN(const auto later, adjacentReadings(store, tracker, entry.recordedAt, id, Qt::AscendingOrder));
-    const auto rejection = [](const QString &problem) {
-        return Error{ErrorKind::InvalidArgument, problem + " If the value is correct, add --allow-lower."_L1};
-    };
-    for (const TrackerField &field : tracker.visibleFields()) {
-        const auto reading = [&](const EntryFields &fields) { return tracker.valueOf(fields, field.key); };
-        // In a replacement, the old meter continues the series.
-        const auto continuation = [&](const EntryFields &fields) {
-            const auto oldMeter = tracker.valueOf(fields, field.replacedMeterKey());
-            return oldMeter ? oldMeter : reading(fields);
-        };
-        const auto nearest = [](const QList<Entry> &entries, const auto &valueOf) -> std::optional<Decimal> {
-            for (const Entry &other : entries) {
-                if (const auto value = valueOf(other.fields))
-                    return value;
-            }
-            return std::nullopt;
-        };
-        if (const auto value = continuation(entry), previous = nearest(earlier, reading);
-            value && previous && *value < *previous) {
-            const QString problem =
-                entry.values.contains(field.replacedMeterKey())
-                    ? u"The last reading of the old meter, %1, is below the previous reading, %2."_s
-                    : u"%1 is below the previous reading, %2. If the meter was replaced, pass its last "
-                      "reading with --old-meter."_s;
-            return rejection(problem.arg(value->toString(), previous->toString()));
-        }
-        if (const auto value = reading(entry), next = nearest(later, continuation);
-            value && next && *value > *next)
-            return rejection(u"%1 is above the next reading, %2. Check the value and the time."_s.arg(
-                value->toString(), next->toString()));
-    }
-    return {};
+    TRY_ASSIGN(const auto adjacent, store.adjacentEntries(tracker, entry.recordedAt, id));
+    const auto unusual = findUnusualValue(tracker, entry, adjacent);
+    if (!unusual || unusual->reason == UnusualValue::Reason::FarFromPreviousValues)
+        return {};
+    QString problem =
+        u"%1 is below the previous reading, %2. If the meter was replaced, pass its last reading with --old-meter."_s;
+    if (unusual->reason == UnusualValue::Reason::AboveNextReading)
+        problem = u"%1 is above the next reading, %2. Check the value and the time."_s;
+    else if (unusual->isOldMeter)
+        problem = u"The last reading of the old meter, %1, is below the previous reading, %2."_s;
+    return Error{ErrorKind::InvalidArgument,
+                 problem.arg(unusual->value.toString(), unusual->adjacentValue.toString()) +
+                     " If the value is correct, add --allow-lower."_L1};
 }
 
 /// Returns the trackers and settings that `list` shows in addition to the entries that match \p filter.

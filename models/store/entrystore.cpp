@@ -172,6 +172,33 @@ Result<QStringList> EntryStore::labels(const QString &key, int limit) const
     return EntryQuery(*context().connection, account().id).labels(key, limit);
 }
 
+Result<AdjacentEntries> EntryStore::adjacentEntries(const Tracker &tracker, const OffsetDateTime &time,
+                                                    const RecordId &excludedId) const
+{
+    constexpr int pageSize = 64;
+    const auto nearest = [&](Qt::SortOrder direction) -> Result<QList<Entry>> {
+        const bool isEarlier = direction == Qt::DescendingOrder;
+        // The filter compares dates, which depend on the UTC offset of each entry.
+        EntryFilter filter{.category = tracker.key};
+        (isEarlier ? filter.to : filter.from) = entryDay(time, 0).addDays(isEarlier ? 2 : -2);
+        for (int limit = pageSize;; limit *= 2) {
+            TRY_ASSIGN(auto found, entries(filter, {.direction = direction}, limit));
+            const bool isComplete = found.size() < limit;
+            found.removeIf([&](const Entry &other) {
+                return other.id == excludedId ||
+                       (other.fields.recordedAt.instant <= time.instant) != isEarlier;
+            });
+            if (isComplete || found.size() >= pageSize / 2)
+                return found;
+        }
+    };
+    TRY_ASSIGN(const auto earlier, nearest(Qt::DescendingOrder));
+    if (tracker.kind != TrackerKind::Meter)
+        return AdjacentEntries{earlier, {}};
+    TRY_ASSIGN(const auto later, nearest(Qt::AscendingOrder));
+    return AdjacentEntries{earlier, later};
+}
+
 Result<AccountSettings> EntryStore::settings() const
 {
     TRY_ASSIGN(const auto stored, records(settingCollection().name));

@@ -5,6 +5,7 @@
 #include "models/store/daybookschema.h"
 #include "models/tracker/calendar.h"
 #include "models/tracker/trackerlist.h"
+#include "models/tracker/unusualvalue.h"
 #include "sync/store/databasehandle.h"
 #include "sync/store/recordstore.h"
 
@@ -52,6 +53,10 @@ public:
     Result<void> setLabel(const QList<RecordId> &ids, const QString &label);
     /// Returns up to \p limit labels of the newest entries of the tracker \p key, most frequent first.
     Result<QStringList> labels(const QString &key, int limit) const;
+    /// Returns the entries of \p tracker that findUnusualValue() needs for an entry at \p time. Omits the
+    /// entry \p excludedId, which may be null.
+    Result<AdjacentEntries> adjacentEntries(const Tracker &tracker, const OffsetDateTime &time,
+                                            const RecordId &excludedId) const;
 
     Result<AccountSettings> settings() const;
     /// Writes a record for each member in which \p settings differs from the stored settings.

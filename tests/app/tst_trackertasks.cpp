@@ -5,10 +5,12 @@
 #include "tests/support/files.h"
 #include "tests/support/serverprocess.h"
 #include "ui/conflict/conflictdialog.h"
+#include "ui/editor/entryform.h"
 #include "ui/help/aboutdialog.h"
 #include "ui/help/userguidewindow.h"
 #include "ui/report/reportdialog.h"
 #include "ui/sidebar/sidebar.h"
+#include "ui/widgets/inlinemessage.h"
 
 #include <QListWidget>
 #include <QTemporaryDir>
@@ -254,6 +256,21 @@ private Q_SLOTS:
         m_home->trigger("goToMonthAction");
         m_home->chooseFromMenu([](const QAction *item) { return item->data() == twoYearsAgo(1, 1).date(); });
         WAIT_COMPARE(m_home->figures({u"total"_s}), u"310 kWh"_s);
+    }
+
+    void asksAboutMeterReadingAboveNextReading()
+    {
+        m_home->createTracker(u"electricity"_s);
+        m_home->addEntry(u"100"_s, twoYearsAgo(5, 1));
+        m_home->addEntry(u"200"_s, twoYearsAgo(5, 20));
+
+        m_home->type(u"250"_s);
+        m_home->submitAt(twoYearsAgo(5, 10));
+        QVERIFY(
+            m_home->window().findChild<EntryForm *>()->findChild<InlineMessage *>()->text().contains(u"200"));
+        QCOMPARE(m_home->store().entryIds().value().size(), 2);
+        m_home->press(Qt::Key_Return); // Submitting the same input again confirms it.
+        QCOMPARE(m_home->store().entryIds().value().size(), 3);
     }
 
     void weightSleepAndHabitShowProgress()

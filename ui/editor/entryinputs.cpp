@@ -418,25 +418,28 @@ bool EntryInputs::readValues(EntryFields &entry)
     return true;
 }
 
-/// Compares the new values of \p entry with the preceding entries. Returns false after asking a question.
+/// Compares the new values of \p entry with the adjacent entries. Returns false after asking a question.
 bool EntryInputs::confirmValues(const EntryFields &entry)
 {
     const bool isUnchanged =
         m_entry && entry.value == m_entry->fields.value && entry.values == m_entry->fields.values;
     if (!m_lookup || isUnchanged || texts() == m_questionedTexts)
         return true;
-    QList<Entry> preceding = m_lookup->precedingEntries(m_tracker.key, entry.recordedAt);
-    preceding.removeIf([this](const Entry &other) { return m_entry && other.id == m_entry->id; });
-    const auto question = findUnusualValue(m_tracker, entry, preceding, locale());
-    if (!question)
+    const auto unusual = findUnusualValue(
+        m_tracker, entry,
+        m_lookup->adjacentEntries(m_tracker, entry.recordedAt, m_entry ? m_entry->id : RecordId()));
+    if (!unusual)
         return true;
 
+    const bool mayBeReplacement =
+        unusual->reason == UnusualValue::Reason::BelowPreviousReading && !unusual->isOldMeter;
+    const QString key = unusual->isOldMeter ? unusual->field.replacedMeterKey() : unusual->field.key;
     const QList<BoundInput> inputs = boundInputs();
-    const auto bound = std::ranges::find(inputs, question->fieldKey,
-                                         [](const BoundInput &input) { return input.field.key; });
+    const auto bound =
+        std::ranges::find(inputs, key, [](const BoundInput &input) { return input.field.key; });
     ValueEdit *edit = bound->input.edit;
     const QString saveText = tr("Save Anyway");
-    if (!question->mayBeReplacement) // Submitting the same input again confirms it.
+    if (!mayBeReplacement) // Submitting the same input again confirms it.
         m_questionedTexts = texts();
     m_handleChoice = [this, edit, saveText, questioned = texts()](const QString &choice) {
         edit->setFocus();
@@ -450,11 +453,11 @@ bool EntryInputs::confirmValues(const EntryFields &entry)
         m_oldMeterInputs[positionOf(edit)].edit->setFocus();
     };
     QStringList choices{saveText};
-    if (question->mayBeReplacement)
+    if (mayBeReplacement)
         choices.prepend(tr("Yes, It Was Replaced"));
-    m_message->showQuestion(question->text, choices, edit);
+    m_message->showQuestion(confirmationQuestion(*unusual, locale()), choices, edit);
     // Enter must mean "yes", so focus the first button if the question is about a replacement.
-    (question->mayBeReplacement ? edit->nextInFocusChain() : edit)->setFocus();
+    (mayBeReplacement ? edit->nextInFocusChain() : edit)->setFocus();
     return false;
 }
 

@@ -1,13 +1,13 @@
 #pragma once
 
-#include "models/entry/entry.h"
+#include "models/tracker/unusualvalue.h"
 
 namespace daybook {
 
-/// The interface through which the entry editors obtain suggestions and earlier values.
+/// The interface through which the entry editors obtain suggestions and adjacent entries.
 ///
-/// The functions are called on the GUI thread. They return an empty list on failure, because an entry can be
-/// saved without their results.
+/// The functions are called on the GUI thread. They return an empty result on failure, because an entry can
+/// be saved without their results.
 class EntryLookup
 {
 public:
@@ -15,8 +15,9 @@ public:
 
     /// Returns the labels to suggest for the tracker \p key, most frequent first.
     virtual QStringList labels(const QString &key) const = 0;
-    /// Returns the last few entries of the tracker \p key that are not later than \p time, newest first.
-    virtual QList<Entry> precedingEntries(const QString &key, const OffsetDateTime &time) const = 0;
+    /// Returns the entries of \p tracker around \p time, except for \p excludedId, which may be null.
+    virtual AdjacentEntries adjacentEntries(const Tracker &tracker, const OffsetDateTime &time,
+                                            const RecordId &excludedId) const = 0;
 };
 
 } // namespace daybook

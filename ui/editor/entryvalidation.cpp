@@ -88,28 +88,6 @@ FieldError invalidValueError(const TrackerField &field, const QString &text, con
     return {u"value"_s, invalidNumberText(text.trimmed(), locale)};
 }
 
-/// Returns true if \p value is probably a typing error. \p preceding is not empty and starts with the newest
-/// value. Amounts vary too much to be judged.
-bool isImplausible(TrackerKind kind, Decimal value, const QList<Decimal> &preceding)
-{
-    // A misplaced decimal point changes a value by a factor of 10, so half of that leaves room for real
-    // changes.
-    constexpr qint64 factor = 5;
-    if (kind == TrackerKind::Amount)
-        return false;
-    const qint64 current = value.thousandths();
-    if (kind == TrackerKind::Meter) { // The readings of a new meter multiply quickly.
-        const qint64 previous = preceding.first().thousandths();
-        return previous >= 1'000'000 && current >= previous * factor;
-    }
-    const qint64 lowest = std::ranges::min(preceding).thousandths();
-    const qint64 highest = std::ranges::max(preceding).thousandths();
-    // Ratios mean nothing near zero, or on a rating scale up to 10.
-    if (lowest <= 0 || std::max(current, highest) <= 10'000)
-        return false;
-    return current >= highest * factor || current * factor <= lowest;
-}
-
 } // namespace
 
 FieldError ambiguousValueError(const QString &text, const QStringList &meanings)
@@ -151,39 +129,26 @@ validateTexts(const EntryFields &entry, const QMap<QString, QString> &texts, con
     return EntryFields::from(fields);
 }
 
-std::optional<ValueQuestion> findUnusualValue(const Tracker &tracker, const EntryFields &entry,
-                                              const QList<Entry> &preceding, const QLocale &locale)
+QString confirmationQuestion(const UnusualValue &unusual, const QLocale &locale)
 {
-    if (tracker.key.isEmpty()) // Entries without a tracker are unrelated to each other.
-        return {};
-    const bool isMeter = tracker.kind == TrackerKind::Meter;
-    for (const TrackerField &field : tracker.visibleFields()) {
-        QList<Decimal> history;
-        for (const Entry &other : preceding) {
-            if (const auto value = tracker.valueOf(other.fields, field.key))
-                history += *value;
-        }
-        // In a replacement, the old meter continues the series.
-        const bool isReplacement = isMeter && entry.values.contains(field.replacedMeterKey());
-        const QString key = isReplacement ? field.replacedMeterKey() : field.key;
-        const auto value = tracker.valueOf(entry, key);
-        if (!value || history.isEmpty())
-            continue;
-        const bool hasFallen = isMeter && *value < history.first();
-        if (!hasFallen && !isImplausible(tracker.kind, *value, history))
-            continue;
-        QString text = EntryValidation::tr("%1 is far from the previous value, %2. Is it correct?");
-        if (hasFallen)
-            text = isReplacement
-                       ? EntryValidation::tr("%1 is below the previous reading, %2. Is it correct?")
-                       : EntryValidation::tr("%1 is below the previous reading, %2. Was the meter replaced?");
-        const auto format = [&](Decimal number) {
-            return withUnit(formatValue(field, number, locale), field.unit, locale);
-        };
-        return ValueQuestion{key, text.arg(format(*value), format(history.first())),
-                             hasFallen && !isReplacement};
+    QString text;
+    switch (unusual.reason) {
+    case UnusualValue::Reason::BelowPreviousReading:
+        text = unusual.isOldMeter
+                   ? EntryValidation::tr("%1 is below the previous reading, %2. Is it correct?")
+                   : EntryValidation::tr("%1 is below the previous reading, %2. Was the meter replaced?");
+        break;
+    case UnusualValue::Reason::AboveNextReading:
+        text = EntryValidation::tr("%1 is above the next reading, %2. Is it correct?");
+        break;
+    case UnusualValue::Reason::FarFromPreviousValues:
+        text = EntryValidation::tr("%1 is far from the previous value, %2. Is it correct?");
+        break;
     }
-    return {};
+    const auto format = [&](Decimal number) {
+        return withUnit(formatValue(unusual.field, number, locale), unusual.field.unit, locale);
+    };
+    return text.arg(format(unusual.value), format(unusual.adjacentValue));
 }
 
 } // namespace daybook

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/tracker/tracker.h"
+#include "models/tracker/unusualvalue.h"
 
 #include <variant>
 
@@ -28,17 +28,7 @@ std::variant<Decimal, FieldError> validateValue(const TrackerField &field, const
 std::variant<EntryFields, FieldError>
 validateTexts(const EntryFields &entry, const QMap<QString, QString> &texts, const QLocale &locale);
 
-/// Asks the user to confirm an unusual value.
-struct ValueQuestion
-{
-    QString fieldKey; ///< Can be a TrackerField::replacedMeterKey().
-    QString text;
-    bool mayBeReplacement = false; ///< A meter reading has fallen.
-};
-
-/// Returns a question about the first value of \p entry that is probably a typing error, or that is below the
-/// previous reading of a meter. \p preceding holds the previous entries of \p tracker, newest first.
-std::optional<ValueQuestion> findUnusualValue(const Tracker &tracker, const EntryFields &entry,
-                                              const QList<Entry> &preceding, const QLocale &locale);
+/// Returns the question that asks the user to confirm \p unusual.
+QString confirmationQuestion(const UnusualValue &unusual, const QLocale &locale);
 
 } // namespace daybook

@@ -1,7 +1,6 @@
 #include "ui/overview/overviewpage.h"
 
 #include "ui/editor/entrylookup.h"
-#include "ui/editor/entryvalidation.h"
 #include "ui/overview/tilelayout.h"
 #include "ui/overview/trackercard.h"
 #include "ui/overview/welcomepage.h"
@@ -205,9 +204,9 @@ void OverviewPage::addEntry(TrackerCard *card, EntryFields fields)
 {
     fields.recordedAt = withLocalOffset(m_clock.now());
     const QString values = card->text();
-    const QList<Entry> preceding =
-        m_lookup ? m_lookup->precedingEntries(fields.category, fields.recordedAt) : QList<Entry>();
-    if (!values.isEmpty() && findUnusualValue(card->tracker(), fields, preceding, locale())) {
+    const Tracker &tracker = card->tracker();
+    if (m_lookup && !values.isEmpty() &&
+        findUnusualValue(tracker, fields, m_lookup->adjacentEntries(tracker, fields.recordedAt, {}))) {
         card->clear();
         Q_EMIT entryFormRequested(fields.category, values);
         return;

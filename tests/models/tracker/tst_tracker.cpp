@@ -1,5 +1,6 @@
 #include "models/tracker/trackerlist.h"
 #include "models/tracker/trackertemplates.h"
+#include "models/tracker/unusualvalue.h"
 #include "models/tracker/valuetext.h"
 #include "sync/record/merge.h"
 #include "tests/support/testing.h"
@@ -199,6 +200,39 @@ private Q_SLOTS:
         QFETCH(QDate, day);
         const Calendar calendar({.dayStartHour = hour, .timeZone = zone});
         QTEST(OffsetDateTime{calendar.startOf(day)}.toRfc3339(), "start");
+    }
+
+    void findsMeterReadingOutOfOrder_data()
+    {
+        QTest::addColumn<int>("day");
+        QTest::addColumn<int>("night");
+        QTest::addColumn<int>("expectedAdjacentValue"); // 0 if the entry is accepted
+        QTest::newRow("equal to the adjacent readings") << 1000 << 200 << 0;
+        QTest::newRow("below the previous reading") << 999 << 150 << 1000;
+        QTest::newRow("above the next reading") << 1500 << 250 << 200;
+        QTest::newRow("above the replaced meter") << 9001 << 150 << 9000;
+        QTest::newRow("takes precedence over a far value") << 8000 << 99 << 100;
+    }
+
+    void findsMeterReadingOutOfOrder()
+    {
+        QFETCH(int, day);
+        QFETCH(int, night);
+        const auto number = [](qint64 value) { return *Decimal::fromThousandths(value * 1000); };
+        const auto entry = [&](int dayReading, int nightReading) {
+            Entry result;
+            result.fields.value = number(dayReading);
+            result.fields.values.insert(u"night"_s, number(nightReading));
+            return result;
+        };
+        Tracker meter = fromTemplate(u"electricity"_s);
+        meter.fields = {{.key = u"day"_s}, {.key = u"night"_s}};
+        Entry replacement = entry(3, 200);
+        replacement.fields.values.insert(meter.fields[0].replacedMeterKey(), number(9000));
+
+        const auto unusual =
+            findUnusualValue(meter, entry(day, night).fields, {{entry(1000, 100)}, {replacement}});
+        QTEST(unusual ? int(unusual->adjacentValue.thousandths() / 1000) : 0, "expectedAdjacentValue");
     }
 
     void shiftsCalendarPeriods()

@@ -30,12 +30,12 @@ using namespace testtrackers;
 struct FixedLookup final : EntryLookup
 {
     QStringList labels(const QString &key) const override { return {key + u" label"_s}; }
-    QList<Entry> precedingEntries(const QString &, const OffsetDateTime &) const override
+    AdjacentEntries adjacentEntries(const Tracker &, const OffsetDateTime &, const RecordId &) const override
     {
         QList<Entry> entries;
         for (const QByteArray &value : values)
             entries.emplaceBack().fields.value = number(value);
-        return entries;
+        return {entries, {}};
     }
 
     QByteArrayList values;

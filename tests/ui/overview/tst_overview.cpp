@@ -61,7 +61,10 @@ class FixedLookup final : public EntryLookup
 {
 public:
     QStringList labels(const QString &) const override { return {}; }
-    QList<Entry> precedingEntries(const QString &, const OffsetDateTime &) const override { return entries; }
+    AdjacentEntries adjacentEntries(const Tracker &, const OffsetDateTime &, const RecordId &) const override
+    {
+        return {entries, {}};
+    }
 
     QList<Entry> entries;
 };
