@@ -50,6 +50,8 @@ inline constexpr QLatin1StringView cancelRequested{
     "GIVEN_UP"}; ///< canceled by the user; the server has not confirmed that yet
 inline constexpr QLatin1StringView lostByServer{
     "LOST_BY_SERVER"}; ///< a deletion that a server rollback has undone, or a conflict that it has caused
+inline constexpr QLatin1StringView outdated{
+    "OUTDATED"}; ///< the record has no unsent change, but its newer server state is an InvalidRecord
 inline constexpr QLatin1StringView serverTooOld{
     "SERVER_TOO_OLD"}; ///< the server does not support the collection or the schema version yet
 } // namespace clientcode

@@ -30,11 +30,21 @@ Result<void> executeSchemaSql(Connection &connection, SchemaPart part)
     return {};
 }
 
+/// Upgrades the schema of version 1.0.
+Result<void> upgradeToRelease2(Connection &connection, Transaction &)
+{
+    TRY(execute(connection, u"ALTER TABLE invalid_records ADD fields TEXT"_s));
+    // The feed delivers the fields of the existing rows.
+    return execute(connection, u"UPDATE accounts SET change_cursor = '' "
+                               "WHERE account_id IN (SELECT account_id FROM invalid_records)"_s);
+}
+
 using SchemaMigration = Result<void> (*)(Connection &, Transaction &);
 
 /// The migration at index n upgrades version oldestSchemaVersion + n to the next version. recoverDatabase()
 /// runs none of them, because it copies the rows of a damaged file into the current tables by column name.
-constexpr std::array<SchemaMigration, latestSchemaVersion - oldestSchemaVersion> schemaMigrations = {};
+constexpr auto schemaMigrations = std::to_array<SchemaMigration>({upgradeToRelease2});
+static_assert(schemaMigrations.size() == latestSchemaVersion - oldestSchemaVersion);
 
 Result<void> upgradeDatabase(Connection &connection, Transaction &transaction, int from)
 {

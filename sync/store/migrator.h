@@ -12,7 +12,7 @@ namespace daybook {
 class Connection;
 
 /// The `PRAGMA user_version` of a database that matches schema.sql.
-constexpr int latestSchemaVersion = 11;
+constexpr int latestSchemaVersion = 12;
 
 /// Creates the tables of schema.sql and of \p schema in the empty database of \p connection.
 Result<void> createDatabase(Connection &connection, const Schema &schema);

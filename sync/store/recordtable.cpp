@@ -23,6 +23,11 @@ constexpr QLatin1StringView
 constexpr QLatin1StringView
     repairSerialSql("(SELECT repair_serial FROM accounts WHERE accounts.account_id = ?)");
 
+/// Selects the version of the invalid change of the row `record`, or NULL if there is none.
+constexpr QLatin1StringView
+    invalidVersionSql("(SELECT version FROM invalid_records "
+                      "WHERE account_id = record.account_id AND local_id = record.local_id)");
+
 /// Returns the value of the column `server_fields`, which is NULL if the server state equals \p local.
 QVariant serverFieldsColumn(const std::optional<ServerState> &server, const Fields &local)
 {
@@ -177,8 +182,8 @@ Result<void> RecordTable::update(const RecordId &id, const QString &assignments,
     for (const CollectionTable &target : std::as_const(m_tables)) {
         TRY_ASSIGN(const bool isUpdated,
                    updateOne(m_connection,
-                             u"UPDATE %1 SET %2 WHERE account_id = ? AND local_id = ?"_s.arg(target.name(),
-                                                                                             assignments),
+                             u"UPDATE %1 AS record SET %2 WHERE account_id = ? AND local_id = ?"_s.arg(
+                                 target.name(), assignments),
                              values));
         if (isUpdated)
             break;
@@ -234,14 +239,14 @@ Result<QSet<RecordId>> RecordTable::markSynced(Transaction &, const QList<Acknow
                             u"= ?, server_serial = ?, "
                             "server_fields = NULL, server_deleted = 0, sync_state = 0, sync_error = '', "
                             "next_attempt_at = NULL "
-                            "WHERE account_id = ? AND local_id = ? AND deleted = 0 "
+                            "WHERE account_id = ? AND local_id = ? AND deleted = 0 AND %2 IS NULL "
                             "AND (version IS NULL OR (version < ? AND server_serial < ?)) "
                             // The acknowledged attempt must match every unfinished operation of the record.
                             "AND (SELECT min(operation_id = ? AND attempt_count = ? AND state " SQL_IS_SENDING
                             " AND discard_wanted = 0) "
                             "FROM offline_operations WHERE account_id = record.account_id AND "
                             "local_entity_id = record.local_id "
-                            "AND state " SQL_IS_UNFINISHED ")"_s.arg(target.name());
+                            "AND state " SQL_IS_UNFINISHED ")"_s.arg(target.name(), invalidVersionSql);
         for (const auto &[lease, outcome, server] : acknowledgments) {
             const Operation &operation = lease.operation;
             if (operation.collection.name != target.collection().name)
@@ -263,6 +268,10 @@ Result<void> RecordTable::clearServerState(Transaction &, const RecordId &id)
 
 Result<void> RecordTable::setStatus(Transaction &, const RecordId &id, const SyncStatus &status)
 {
+    if (status.state == SyncState::Synced)
+        return update(
+            id, u"sync_state = 0, sync_error = iif(version < %1, '%2', ''), next_attempt_at = NULL"_s.arg(
+                    invalidVersionSql, clientcode::outdated));
     return update(id, u"sync_state = ?, sync_error = ?, next_attempt_at = ?"_s,
                   {toColumn(status.state), toColumn(status.errorCode), toColumn(status.nextAttemptAt)});
 }

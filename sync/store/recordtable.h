@@ -68,6 +68,7 @@ public:
                                       qint64 unverifiedSerial);
     /// Records that the record does not exist on the server.
     Result<void> clearServerState(Transaction &, const RecordId &id);
+    /// A synced record gets the error clientcode::outdated if a newer version of it is an InvalidRecord.
     Result<void> setStatus(Transaction &, const RecordId &id, const SyncStatus &status);
     /// Marks the records of \p operations as being sent. Keeps the error code of the previous attempt.
     Result<void> setSending(Transaction &, const QList<Operation> &operations);

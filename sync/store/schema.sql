@@ -135,6 +135,7 @@ CREATE TABLE invalid_records (
     collection TEXT NOT NULL,
     version INTEGER NOT NULL,
     detail TEXT NOT NULL,
+    fields TEXT, -- as JSON, if the descriptor rejected them; a later descriptor may accept them
     PRIMARY KEY (account_id, local_id)
 ) STRICT, WITHOUT ROWID;
 

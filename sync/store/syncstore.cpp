@@ -1,5 +1,6 @@
 #include "sync/store/syncstore.h"
 
+#include "sync/core/logging.h"
 #include "sync/protocol/messages.h"
 #include "sync/protocol/problem.h"
 #include "sync/queue/operationleases.h"
@@ -90,6 +91,9 @@ Result<std::unique_ptr<SyncStore>> SyncStore::open(const DatabaseHandle &databas
 {
     TRY_ASSIGN(auto context, StoreContext::open(database));
     TRY(context->connection->checkWritable());
+    // The queue can be sent regardless. The next start checks again.
+    if (const auto rechecked = ChangeApplier(*context).recheckInvalidRecords(); !rechecked)
+        qCWarning(lcStore) << "cannot recheck invalid records:" << rechecked.error().detail;
     TRY_ASSIGN(const auto installId, AccountRepository(*context->connection).installId());
     return std::unique_ptr<SyncStore>(new SyncStore(std::make_unique<Private>(
         std::move(context), installId + QLatin1Char('/') + leaseOwner, std::move(isOwnerDead))));

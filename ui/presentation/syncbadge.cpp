@@ -155,7 +155,7 @@ QString badgeLabel(SyncState state) { return badgeLabel({state, {}, {}}, {}); }
 
 QStringList allBadgeLabels()
 {
-    QStringList labels{SyncBadge::tr("Retry in %1 s").arg(59)};
+    QStringList labels{SyncBadge::tr("Retry in %1 s").arg(59), SyncBadge::tr("Outdated")};
     for (const BadgeRow &row : badgeRows)
         labels << SyncBadge::tr(row.label);
     return labels;
@@ -163,6 +163,8 @@ QStringList allBadgeLabels()
 
 QString badgeLabel(const SyncStatus &status, Instant now, const SyncBlocker &blocker)
 {
+    if (status.errorCode == clientcode::outdated)
+        return SyncBadge::tr("Outdated");
     const BadgeRow &row = badgeRow(status.state);
     if (!*row.label)
         return {};
@@ -182,6 +184,9 @@ BadgeText badgeText(const SyncStatus &status, Instant now, const SyncBlocker &bl
         return {SyncBadge::tr(badgeRow(status.state).description),
                 SyncBadge::tr("Install the latest version of Daybook.")};
 
+    if (status.errorCode == clientcode::outdated)
+        return {SyncBadge::tr("The server has a newer version of the entry, which this device cannot read."),
+                SyncBadge::tr("Install the latest version of Daybook.")};
     if (status.errorCode == clientcode::lostByServer && status.state == SyncState::NeedsAttention)
         return {SyncBadge::tr(
                     "The entry was deleted, but the server has it again after a restore from a backup."),

@@ -114,7 +114,7 @@ UNION SELECT account_id, local_id FROM record_history WHERE NOT json_valid(field
      R"(SELECT account_id, local_id FROM records e JOIN accounts a USING (account_id)
 WHERE a.server_origin <> ''
 AND (deleted <> 0 OR version IS NULL OR server_deleted <> 0 OR server_fields IS NOT NULL
-     OR sync_error <> '' OR next_attempt_at IS NOT NULL)
+     OR sync_error NOT IN ('', 'OUTDATED') OR next_attempt_at IS NOT NULL)
 AND NOT EXISTS (
     SELECT 1 FROM offline_operations o
     WHERE o.account_id = e.account_id AND o.local_entity_id = e.local_id AND o.state <= 5))"},

@@ -1,6 +1,7 @@
 #include "sync/store/mutations/changeapplier.h"
 
 #include "sync/core/logging.h"
+#include "sync/protocol/fieldcodec.h"
 #include "sync/sql/connection.h"
 #include "sync/sql/sqlerror.h"
 #include "sync/sql/statement.h"
@@ -88,11 +89,19 @@ Result<PullResult> ChangeApplier::apply(Transaction &transaction, const PullPosi
     TRY_ASSIGN(context.hasInvalidRecords, hasInvalidRecords());
     PullResult result{{}, true, isLast};
     for (const RemoteRecord &remote : page) {
-        if (context.hasInvalidRecords)
-            TRY(execute(*m_context.connection,
-                        QStringLiteral("DELETE FROM invalid_records WHERE account_id = ? AND local_id = ?"),
-                        m_context.account.id, remote.id));
-        TRY_ASSIGN(const bool isChanged, applyRecord(transaction, remote, context));
+        bool wasInvalid = false;
+        if (context.hasInvalidRecords) {
+            TRY_ASSIGN(
+                wasInvalid,
+                updateOne(*m_context.connection,
+                          QStringLiteral("DELETE FROM invalid_records WHERE account_id = ? AND local_id = ?"),
+                          m_context.account.id, remote.id));
+        }
+        TRY_ASSIGN(bool isChanged, applyRecord(transaction, remote, context));
+        if (wasInvalid || !remote.error.isEmpty()) {
+            TRY_ASSIGN(const bool isRefreshed, refreshSyncedStatus(transaction, remote.id));
+            isChanged |= isRefreshed;
+        }
         failpoint(Failpoint::PullHalfDone);
         if (isChanged)
             result.changed.append(remote.id);
@@ -223,10 +232,52 @@ Result<void> ChangeApplier::setAside(Transaction &, const RemoteRecord &remote, 
 {
     qCWarning(lcStore) << "ignoring the invalid record" << remote.id.toString()
                        << "from the server:" << reason;
+    const QVariant rejectedFields = remote.collection.check(remote.server.fields)
+                                        ? QVariant()
+                                        : QString::fromUtf8(encodeFields(remote.server.fields));
     return execute(*m_context.connection,
                    QStringLiteral("INSERT OR REPLACE INTO invalid_records (account_id, local_id, collection, "
-                                  "version, detail) VALUES (?, ?, ?, ?, ?)"),
-                   m_context.account.id, remote.id, remote.collection.name, remote.server.version, reason);
+                                  "version, detail, fields) VALUES (?, ?, ?, ?, ?, ?)"),
+                   m_context.account.id, remote.id, remote.collection.name, remote.server.version, reason,
+                   rejectedFields);
+}
+
+/// Sets or clears clientcode::outdated. Returns false if the record \p id is missing or not synced.
+Result<bool> ChangeApplier::refreshSyncedStatus(Transaction &transaction, const RecordId &id)
+{
+    TRY_ASSIGN(const auto record, m_context.records.find(id));
+    if (!record || record->sync.state != SyncState::Synced)
+        return false;
+    TRY(m_context.records.setStatus(transaction, id, record->sync));
+    return true;
+}
+
+Result<void> ChangeApplier::recheckInvalidRecords()
+{
+    Connection &connection = *m_context.connection;
+    const auto isAccepted = [this](const Statement &row) -> Result<bool> {
+        const Collection *collection = m_context.schema.find(row.text(0));
+        if (!collection)
+            return false;
+        const auto fields = decodeFields(*collection, row.bytes(1));
+        return fields && collection->check(*fields);
+    };
+    TRY_ASSIGN(const auto accepted, selectAll(connection,
+                                              QStringLiteral("SELECT collection, fields FROM invalid_records "
+                                                             "WHERE account_id = ? AND fields NOTNULL"),
+                                              isAccepted, m_context.account.id));
+    if (!accepted.contains(true))
+        return {};
+    return runInTransaction(connection, [&](Transaction &) -> Result<void> {
+        // Without the fields, a restart continues to read the feed instead of starting again. The feed
+        // delivers the fields of the records that are still invalid.
+        TRY(execute(connection,
+                    QStringLiteral("UPDATE invalid_records SET fields = NULL WHERE account_id = ?"),
+                    m_context.account.id));
+        return execute(connection,
+                       QStringLiteral("UPDATE accounts SET change_cursor = '' WHERE account_id = ?"),
+                       m_context.account.id);
+    });
 }
 
 Result<QList<InvalidRecord>> ChangeApplier::invalidRecords() const

@@ -24,6 +24,9 @@ public:
     Result<PullResult> apply(Transaction &transaction, const PullPosition &position,
                              const QList<RemoteRecord> &page, const QString &cursor, bool isLast);
     Result<QList<InvalidRecord>> invalidRecords() const;
+    /// Makes the next pull read the feed from the start if the schema now accepts an invalid record. An
+    /// update of the application can change Collection::validate, which the stored layouts do not show.
+    Result<void> recheckInvalidRecords();
 
     /// Restarts the scan for missing records. Call this if the transaction of apply() was rolled back.
     void resetScan() { m_scanRepairSerial = 0; }
@@ -47,6 +50,7 @@ private:
     Result<void> checkCanceledCreate(Transaction &transaction, const Record &record);
     Result<void> updateLocalState(Transaction &transaction, const Record &previous);
     Result<void> setAside(Transaction &transaction, const RemoteRecord &remote, const QString &reason);
+    Result<bool> refreshSyncedStatus(Transaction &transaction, const RecordId &id);
     Result<bool> repairMissingRecords(Transaction &transaction, qint64 repairSerial, ChangedRecords &changed);
 
     StoreContext &m_context;

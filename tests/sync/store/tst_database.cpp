@@ -119,7 +119,8 @@ private Q_SLOTS:
                            u"INSERT INTO accounts (account_id, server_origin, server_account_id, username, "
                            "display_name, signed_in, change_cursor) "
                            "VALUES (2, 'o', 'a', '', '', 1, 'first'), (3, 'o', 'b', '', '', 0, 'second')"_s));
-            unwrap(execute(*connection, u"INSERT INTO invalid_records VALUES (2, x'01', 'tasks', 1, '')"_s));
+            unwrap(execute(*connection,
+                           u"INSERT INTO invalid_records VALUES (2, x'01', 'tasks', 1, '', NULL)"_s));
         }
         const auto cursors = [this](const Collection &descriptor) {
             return unwrap(selectAll(*open(descriptor),
@@ -128,6 +129,14 @@ private Q_SLOTS:
         Collection tasks = taskCollection();
         QCOMPARE(cursors(tasks), QStringList({u"first"_s, u"second"_s}));
         tasks.fields.first().maximumCodePoints += 1;
+        QCOMPARE(cursors(tasks), QStringList({QString(), u"second"_s}));
+
+        // Version 1.0 did not store the fields, so only the feed can show whether they are valid now.
+        for (const auto connection = open(tasks);
+             const QString &sql :
+             {u"UPDATE accounts SET change_cursor = 'first' WHERE account_id = 2"_s,
+              u"ALTER TABLE invalid_records DROP fields"_s, u"PRAGMA user_version = 11"_s})
+            unwrap(execute(*connection, sql));
         QCOMPARE(cursors(tasks), QStringList({QString(), u"second"_s}));
     }
 

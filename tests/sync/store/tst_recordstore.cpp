@@ -226,12 +226,50 @@ private Q_SLOTS:
         const RecordId other = RecordId::random(fixture().random);
         const PullResult result = pull({invalidTask(id, 2), remoteTask(other, 1, sample())});
         QVERIFY(result.isUpToDate);
-        QCOMPARE(result.changed, ChangedRecords{other});
+        QCOMPARE(result.changed, ChangedRecords({id, other}));
         QCOMPARE(record(id).server, makeServerState(1, sample()));
+        QCOMPARE(record(id).sync.errorCode, clientcode::outdated);
         QCOMPARE(unwrap(store().invalidRecords()),
                  QList<InvalidRecord>({{u"tasks"_s, id, 2, u"no title"_s}}));
 
         QCOMPARE(pull({{taskCollection(), id, later}}).changed, ChangedRecords{id});
+        QVERIFY(unwrap(store().invalidRecords()).isEmpty());
+    }
+
+    void recordStaysOutdatedAfterLateAcknowledgment()
+    {
+        const RecordId id = addTask();
+        const Lease lease = fixture().lease();
+        pull({invalidTask(id, 2)});
+        fixture().acknowledge(lease, makeServerState(1, sample()));
+        QCOMPARE(record(id).sync.errorCode, clientcode::outdated);
+    }
+
+    /// The two versions of the application differ only in Collection::validate.
+    void invalidRecordsArriveAfterUpdate()
+    {
+        const Fields fields = withField(fullTaskFields(u"newer"_s), "done");
+        const RecordId stale = addSyncedTask(sample());
+        const RecordId missing = RecordId::random(fixture().random);
+        QList<RemoteRecord> feed = {remoteTask(stale, 2, fields), remoteTask(missing, 1, fields)};
+        for (RemoteRecord &remote : feed)
+            remote.error = taskCollection().check(fields).error().detail;
+        pull(feed);
+        const auto cursorAfterRestart = [this] {
+            fixture().syncStore = fixture().openSyncStore("one");
+            return unwrap(fixture().syncStore->pullPosition()).cursor;
+        };
+        QCOMPARE(cursorAfterRestart(), u"next"_s);
+
+        fixture().schema.collections.last().validate = nullptr;
+        QCOMPARE(cursorAfterRestart(), QString());
+        pull({remoteTask(stale, 2, fields)});
+        QCOMPARE(cursorAfterRestart(), u"next"_s);
+        pull({remoteTask(missing, 1, fields)});
+        for (const RecordId &id : {stale, missing}) {
+            QCOMPARE(record(id).fields, fields);
+            QCOMPARE(record(id).sync, SyncStatus({SyncState::Synced, {}, {}}));
+        }
         QVERIFY(unwrap(store().invalidRecords()).isEmpty());
     }
 
