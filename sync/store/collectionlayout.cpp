@@ -1,5 +1,6 @@
 #include "sync/store/collectionlayout.h"
 
+#include "sync/protocol/endpoints.h"
 #include "sync/protocol/fieldcodec.h"
 #include "sync/sql/sqlerror.h"
 #include "sync/sql/statement.h"
@@ -50,16 +51,23 @@ Result<Collection> readLayout(const Statement &row)
     return layout;
 }
 
-/// Returns the stored layouts after checking that \p schema has all of their collections.
+/// Returns the stored layouts after checking that \p schema has all of their collections, and that its other
+/// collections can be created.
 Result<Schema> readKnownLayouts(Connection &connection, const Schema &schema)
 {
-    TRY_ASSIGN(const auto layouts, readLayouts(connection));
-    for (const Collection &layout : layouts)
+    Schema stored;
+    TRY_ASSIGN(stored.collections, readLayouts(connection));
+    for (const Collection &layout : std::as_const(stored.collections))
         if (schema.find(layout.name) == nullptr)
-            return Error{ErrorKind::StoreTooNew,
-                         u"the database contains the unknown collection %1; update the application"_s.arg(
-                             layout.name)};
-    return Schema{layouts};
+            return Error{
+                ErrorKind::StoreTooNew,
+                u"the database contains the unknown collection %1; update the application. To retire a "
+                "collection, keep it in the schema without fields, so that its unsent changes are still sent"_s
+                    .arg(layout.name)};
+    for (const Collection &descriptor : schema.collections)
+        if (stored.find(descriptor.name) == nullptr)
+            TRY(checkNewCollection(descriptor));
+    return stored;
 }
 
 /// Returns true if \p collection has a field with the name, type and scale of \p field, and thus the same
@@ -179,6 +187,15 @@ Result<void> adaptTable(Connection &connection, Transaction &transaction, const 
 }
 
 } // namespace
+
+Result<void> checkNewCollection(const Collection &descriptor)
+{
+    if (descriptor.flatEndpoint || descriptor.name != reservedCollectionName)
+        return {};
+    return Error{ErrorKind::InvalidArgument,
+                 u"collection \"%1\": the sync protocol reserves this name, so the server would reject the "
+                 "records; choose another name"_s.arg(descriptor.name)};
+}
 
 Result<QList<Collection>> readLayouts(Connection &connection, const QString &database)
 {

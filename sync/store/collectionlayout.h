@@ -13,6 +13,10 @@ namespace daybook {
 class Connection;
 class Transaction;
 
+/// Fails with InvalidArgument if the server cannot sync a collection with the name of \p descriptor. Existing
+/// tables are exempt, so that their records stay accessible.
+Result<void> checkNewCollection(const Collection &descriptor);
+
 /// Returns the layouts in the attached \p database, oldest table first.
 Result<QList<Collection>> readLayouts(Connection &connection,
                                       const QString &database = QStringLiteral("main"));
@@ -20,7 +24,7 @@ Result<QList<Collection>> readLayouts(Connection &connection,
 Result<void> storeLayout(Connection &connection, Transaction &, const Collection &layout);
 
 /// Returns true if adaptLayouts() has nothing to change. Fails with StoreTooNew if the database has a
-/// collection that \p schema lacks.
+/// collection that \p schema lacks, and like checkNewCollection().
 Result<bool> hasCurrentLayouts(Connection &connection, const Schema &schema);
 
 /// Creates the missing tables of \p schema, and adapts the columns and indexes of the other tables.

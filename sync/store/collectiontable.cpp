@@ -30,6 +30,18 @@ constexpr int stateColumnCount = 9;
 
 QString quotedIdentifier(const QString &name) { return u'"' + name + u'"'; }
 
+/// Returns true if every table has the column \p name.
+bool isCommonColumn(const QString &name)
+{
+    static const QStringList names = [] {
+        QStringList list{u"rowid"_s};
+        for (const QString &definition : QString(commonColumnDefinitions).split(", "_L1))
+            list.append(definition.section(u' ', 0, 0));
+        return list;
+    }();
+    return names.contains(name);
+}
+
 Result<Fields> readJsonFields(const Collection &collection, const Statement &row, int column)
 {
     auto fields = decodeFields(collection, row.text(column).toUtf8());
@@ -89,7 +101,9 @@ CollectionTable::CollectionTable(const Collection &collection)
 QList<CollectionTable::Column> CollectionTable::columnsOf(const Field &field)
 {
     static const QRegularExpression wordStart(u"(?<=[a-z0-9])([A-Z])"_s);
-    const QString name = QString(field.name).replace(wordStart, uR"(_\1)"_s).toLower();
+    QString name = QString(field.name).replace(wordStart, uR"(_\1)"_s).toLower();
+    if (isCommonColumn(name)) // No field name starts with an underscore.
+        name.prepend(u'_');
     switch (field.type) {
     case Field::Text: return {{name, u"TEXT NOT NULL DEFAULT ''"_s}};
     case Field::Date:
@@ -129,24 +143,26 @@ QVariant CollectionTable::columnValue(const Field &field, const FieldValue &valu
 
 Result<void> CollectionTable::check() const
 {
-    static const QRegularExpression reservedTable(uR"(\A(meta|collections|accounts|offline_operations|)"
-                                                  R"(operation_attempts|record_history|invalid_records|)"
-                                                  R"(server_checkpoints|record_tombstones|)"
-                                                  R"(history_of_record|operations_.*|sqlite_.*)\z)"_s);
-    if (reservedTable.match(m_collection.name).hasMatch())
+    static const QString reservedNames =
+        u"accounts, collections, history_of_record, invalid_records, meta, offline_operations, "
+        u"operation_attempts, "
+        "operations_*, record_history, record_tombstones, server_checkpoints, sqlite_*"_s;
+    static const QRegularExpression reserved(QRegularExpression::anchoredPattern(
+        QString(reservedNames).replace(", "_L1, "|"_L1).replace(u'*', ".*"_L1)));
+    if (reserved.match(m_collection.name).hasMatch())
         return Error{
             ErrorKind::InvalidArgument,
-            u"collection \"%1\": the name is reserved; choose another name"_s.arg(m_collection.name)};
+            u"collection \"%1\": the library uses the names %2 for its own tables; choose another name"_s.arg(
+                m_collection.name, reservedNames)};
 
-    QStringList usedNames{u"rowid"_s};
-    for (const QString &definition : QString(commonColumnDefinitions).split(", "_L1))
-        usedNames.append(definition.section(u' ', 0, 0));
+    QStringList usedNames;
     for (const Field &field : m_collection.fields) {
         for (const Column &column : columnsOf(field)) {
             if (usedNames.contains(column.name))
                 return Error{ErrorKind::InvalidArgument,
-                             u"collection \"%1\", field \"%2\": the column %3 is already in use; rename the "
-                             "field"_s.arg(m_collection.name, field.name, column.name)};
+                             u"collection \"%1\", field \"%2\": another field also has the column %3, "
+                             "because column names are in snake case; rename the field"_s.arg(
+                                 m_collection.name, field.name, column.name)};
             usedNames.append(column.name);
         }
     }

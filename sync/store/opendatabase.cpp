@@ -2,6 +2,7 @@
 
 #include "sync/core/logging.h"
 #include "sync/record/recoveryreport.h"
+#include "sync/store/collectionlayout.h"
 #include "sync/store/collectiontable.h"
 #include "sync/store/migrator.h"
 #include "sync/store/snapshotfolder.h"
@@ -21,9 +22,12 @@ Result<std::unique_ptr<Connection>> openDatabase(const QString &path, const Sche
                 "the database %1 is missing, but has snapshots; put the file back, or run daybook-cli rescue")
                 .arg(path),
             databaseMissingCode};
-    TRY_ASSIGN(auto connection, Connection::openOrCreate(path, latestSchemaVersion, [&](Connection &created) {
-                   return createDatabase(created, schema);
-               }));
+    const auto create = [&schema](Connection &created) -> Result<void> {
+        for (const Collection &collection : schema.collections)
+            TRY(checkNewCollection(collection));
+        return createDatabase(created, schema);
+    };
+    TRY_ASSIGN(auto connection, Connection::openOrCreate(path, latestSchemaVersion, create));
     TRY(migrate(*connection, schema, [&] {
         // The migration is atomic, so a missing snapshot does not justify locking the user out.
         if (const auto created = createMigrationSnapshot(*connection, path, SystemClock().now()); !created)

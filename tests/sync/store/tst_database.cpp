@@ -140,6 +140,45 @@ private Q_SLOTS:
         QCOMPARE(cursors(tasks), QStringList({QString(), u"second"_s}));
     }
 
+    void fieldsCanHaveNamesOfCommonColumns()
+    {
+        const Collection releases{
+            u"releases"_s, {{u"version"_s}, {u"deleted"_s, Field::Boolean}, {u"rowid"_s}}, {{u"version"_s}}};
+        const Fields fields{{u"version"_s, u"2.0"_s}, {u"deleted"_s, true}, {u"rowid"_s, u"x"_s}};
+        StoreFixture fixture({{entryCollection(), releases}});
+        const RecordId id = unwrap(fixture.store->create(releases.name, fields));
+        fixture.acknowledge(fixture.lease(), makeServerState(7, fields));
+        const Record record = unwrap(fixture.store->record(id));
+        QCOMPARE(record.fields, fields);
+        QCOMPARE(record.server, makeServerState(7, fields));
+        QVERIFY(!record.deleted);
+        QCOMPARE(fixture.integrityViolations(), QString());
+    }
+
+    void reservedNameIsRejectedOnlyForNewCollection()
+    {
+        const Collection entries{u"entries"_s, {{u"note"_s}}};
+        open(taskCollection());
+        QVERIFY(!openDatabase(m_path, {{taskCollection(), entries}}));
+        unwrap(openDatabase(m_path, entryAndTaskSchema()));
+        QVERIFY(openDatabase(m_path, {{taskCollection(), entries}}));
+    }
+
+    void retiredCollectionSendsUnsentChanges()
+    {
+        const Fields fields = fullTaskFields(u"unsent"_s);
+        const RecordId id =
+            unwrap(StoreFixture(entryAndTaskSchema(), m_path).store->create(u"tasks"_s, fields));
+        QVERIFY(openDatabase(m_path, {{entryCollection()}}).error().detail.contains("To retire"_L1));
+
+        StoreFixture fixture({{entryCollection(), Collection{u"tasks"_s}}}, m_path);
+        QCOMPARE(fixture.integrityViolations(), QString());
+        const Lease lease = fixture.lease();
+        QVERIFY(lease.operation.payload.contains(encodeFields(fields)));
+        fixture.acknowledge(lease, makeServerState(1, *lease.operation.fields));
+        QCOMPARE(unwrap(fixture.store->record(id)).sync.state, SyncState::Synced);
+    }
+
     void rejectsSchemaWithoutModifyingFile_data()
     {
         QTest::addColumn<Collection>("descriptor");
@@ -148,8 +187,6 @@ private Q_SLOTS:
         QTest::newRow("missing collection") << entryCollection() << ErrorKind::StoreTooNew << u"tasks"_s;
         QTest::newRow("invalid field name")
             << Collection{u"tasks"_s, {{u"due date"_s}}} << ErrorKind::InvalidArgument << u"due date"_s;
-        QTest::newRow("reserved column")
-            << Collection{u"tasks"_s, {{u"syncState"_s}}} << ErrorKind::InvalidArgument << u"syncState"_s;
     }
     void rejectsSchemaWithoutModifyingFile()
     {

@@ -42,9 +42,11 @@ private Q_SLOTS:
             collection.fields.append({field});
             QTest::newRow(qPrintable(field)) << collection << field;
         };
-        for (const QString &field : {u"version"_s, u"localId"_s, u"done_at"_s, u"doneAtOffset"_s, u"Title"_s})
+        for (const QString &field : {u"done_at"_s, u"doneAtOffset"_s, u"Title"_s})
             row(field);
         QTest::newRow("reserved table") << Collection{u"accounts"_s} << u"accounts"_s;
+        QTest::newRow("reserved prefix") << Collection{u"sqlite_notes"_s} << u"sqlite_notes"_s;
+        QTest::newRow("reserved by the protocol") << Collection{u"entries"_s} << u"entries"_s;
     }
     void openNamesConflictingColumn()
     {
