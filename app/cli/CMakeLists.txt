@@ -1,5 +1,6 @@
 add_executable(daybook-cli
   ../platform/compacthelpformatter.h
+  ../platform/manualpage.h
   accountcommands.cpp
   authcommands.cpp
   awaiter.h

@@ -1,6 +1,7 @@
 #include "app/cli/commandline.h"
 
 #include "app/platform/compacthelpformatter.h"
+#include "app/platform/manualpage.h"
 
 #include <QSet>
 
@@ -218,6 +219,12 @@ Result<Invocation> parseCommandLine(void (*addCommands)(Command program), const 
     addCommonOptions(&program, &invocation);
     program.require_subcommand(1);
     program.footer(mainFooter);
+
+    if (ManualPage::isRequested(words)) {
+        TRY_ASSIGN(const QString page, ManualPage::generate(program, words.last()));
+        console.print(page);
+        return Invocation();
+    }
 
     const Tokens tokens = tokenize(program, words);
     console.setJson(tokens.optionNames.contains("--json"_L1));

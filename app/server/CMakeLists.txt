@@ -1,6 +1,6 @@
 # The command line is a library so that tests can link it.
 add_library(daybook_server_options STATIC serveroptions.cpp serveroptions.h readingrequest.cpp readingrequest.h
-  ../platform/compacthelpformatter.h)
+  ../platform/compacthelpformatter.h ../platform/manualpage.h)
 target_link_libraries(daybook_server_options
   PUBLIC daybook_tracker daybook_server_http daybook_server_core
   PRIVATE CLI11::CLI11)

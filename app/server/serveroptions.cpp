@@ -1,6 +1,7 @@
 #include "app/server/serveroptions.h"
 
 #include "app/platform/compacthelpformatter.h"
+#include "app/platform/manualpage.h"
 #include "sync/server/storage/postgresdatabase.h"
 
 #include <QDir>
@@ -542,6 +543,10 @@ Result<ServerOptions> parseServerOptions(const QStringList &arguments, const QPr
     ServerOptions options;
     CLI::App app("The sync server for Daybook.", "daybook-server");
     describeCommandLine(app);
+    if (ManualPage::isRequested(arguments.mid(1))) {
+        TRY_ASSIGN(options.helpText, ManualPage::generate(app, arguments.last()));
+        return options;
+    }
     std::vector<std::string> reversedArguments = toParserInput(app, arguments);
     try {
         app.parse(reversedArguments);

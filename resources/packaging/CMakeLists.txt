@@ -4,17 +4,25 @@ include(GNUInstallDirs)
 # Adds <target>, which compresses <source> to <output> in the build folder.
 function(add_compressed_file target source output)
   add_custom_command(OUTPUT ${output} VERBATIM
-    COMMAND gzip -9nc ${CMAKE_CURRENT_SOURCE_DIR}/${source} > ${output}
+    COMMAND gzip -9nc ${source} > ${output}
     DEPENDS ${source})
   add_custom_target(${target} ALL DEPENDS ${output})
 endfunction()
 
-add_compressed_file(daybook_news ../docs/changelog.md NEWS.gz)
+add_compressed_file(daybook_news ${CMAKE_CURRENT_SOURCE_DIR}/../docs/changelog.md NEWS.gz)
 
 function(install_program program component section)
   install(TARGETS ${program} DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT ${component})
   set(page ${program}.${section}.gz)
-  add_compressed_file(${program}_manual ${program}.${section} ${page})
+  set(source ${CMAKE_CURRENT_SOURCE_DIR}/${program}.${section})
+  if(EXISTS ${source}.in) # The program completes the template; see app/platform/manualpage.h.
+    set(template ${source}.in)
+    set(source ${CMAKE_CURRENT_BINARY_DIR}/${program}.${section})
+    add_custom_command(OUTPUT ${source} VERBATIM
+      COMMAND ${program} --generate-manual ${template} > ${source}
+      DEPENDS ${program} ${template})
+  endif()
+  add_compressed_file(${program}_manual ${source} ${page})
   add_dependencies(${program}_manual daybook_news) # The release preset builds only the listed targets.
   install(FILES ${CMAKE_CURRENT_BINARY_DIR}/${page} DESTINATION ${CMAKE_INSTALL_MANDIR}/man${section} COMPONENT ${component})
   install(FILES copyright ${CMAKE_CURRENT_BINARY_DIR}/NEWS.gz
