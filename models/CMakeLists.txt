@@ -4,7 +4,6 @@ add_library(daybook_entry STATIC
   entry/entryfilter.cpp entry/entryfilter.h
   entry/entryorder.cpp entry/entryorder.h
   entry/entrysource.h
-  entry/textsearch.cpp entry/textsearch.h
   entry/fieldtext.cpp entry/fieldtext.h)
 target_link_libraries(daybook_entry PUBLIC daybook_core PRIVATE daybook_protocol)
 
@@ -78,9 +77,8 @@ add_library(daybook_items STATIC
   items/datewatcher.cpp items/datewatcher.h
   items/entrycolumns.cpp items/entrycolumns.h
   items/entrytablemodel.cpp items/entrytablemodel.h
-  items/rowupdate.cpp items/rowupdate.h
   items/typeddatetime.cpp items/typeddatetime.h)
-target_link_libraries(daybook_items PRIVATE Qt6::Concurrent PUBLIC daybook_tracker)
+target_link_libraries(daybook_items PRIVATE Qt6::Concurrent PUBLIC daybook_tracker daybook_store)
 
 set_target_properties(daybook_entrystore daybook_items PROPERTIES AUTOMOC ON)
 daybook_use_pch(core daybook_entry daybook_tracker daybook_io daybook_entrystore daybook_items)

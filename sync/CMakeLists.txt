@@ -17,6 +17,7 @@ add_library(daybook_core STATIC
   core/servercertificate.h
   core/storecode.h
   core/text.cpp core/text.h
+  core/textsearch.cpp core/textsearch.h
   inspection/fault.cpp inspection/fault.h
   inspection/har.cpp inspection/har.h
   inspection/httpexchange.h
@@ -93,6 +94,7 @@ add_library(daybook_store STATIC
   store/recordstore.cpp store/recordstore.h
   store/recordtable.cpp store/recordtable.h
   store/revisionlog.cpp store/revisionlog.h
+  store/rowupdate.cpp store/rowupdate.h
   store/storecontext.cpp store/storecontext.h
   store/pulltypes.h
   store/syncstore.cpp store/syncstore.h

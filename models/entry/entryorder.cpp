@@ -1,6 +1,6 @@
 #include "models/entry/entryorder.h"
 
-#include "models/entry/textsearch.h"
+#include "sync/core/textsearch.h"
 
 namespace daybook {
 

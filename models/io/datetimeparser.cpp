@@ -1,6 +1,6 @@
 #include "models/io/datetimeparser.h"
 
-#include "models/entry/textsearch.h"
+#include "sync/core/textsearch.h"
 
 #include <QHash>
 #include <QLocale>

@@ -3,7 +3,7 @@
 #include "models/entry/entrysource.h"
 #include "models/items/datewatcher.h"
 #include "models/items/entrycolumns.h"
-#include "models/items/rowupdate.h"
+#include "sync/store/rowupdate.h"
 
 #include <QAbstractTableModel>
 #include <QCache>

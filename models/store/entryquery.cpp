@@ -1,6 +1,6 @@
 #include "models/store/entryquery.h"
 
-#include "models/entry/textsearch.h"
+#include "sync/core/textsearch.h"
 #include "sync/sql/statement.h"
 #include "sync/store/collectiontable.h"
 

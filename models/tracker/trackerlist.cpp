@@ -1,6 +1,6 @@
 #include "models/tracker/trackerlist.h"
 
-#include "models/entry/textsearch.h"
+#include "sync/core/textsearch.h"
 
 #include <QHash>
 #include <QSet>

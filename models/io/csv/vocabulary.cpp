@@ -1,7 +1,7 @@
 #include "models/io/csv/vocabulary.h"
 
-#include "models/entry/textsearch.h"
 #include "models/tracker/tracker.h"
+#include "sync/core/textsearch.h"
 
 #include <QHash>
 #include <QRegularExpression>

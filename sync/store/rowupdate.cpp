@@ -1,4 +1,4 @@
-#include "models/items/rowupdate.h"
+#include "sync/store/rowupdate.h"
 
 #include <QHash>
 

@@ -1,4 +1,4 @@
-#include "models/entry/textsearch.h"
+#include "sync/core/textsearch.h"
 
 #include <algorithm>
 #include <array>
