@@ -1,6 +1,7 @@
 #include "app/reminderscheduler.h"
 
 #include "app/preferences.h"
+#include "models/entry/entryfilter.h"
 
 #include <QLocale>
 
@@ -13,7 +14,7 @@ ReminderScheduler::ReminderScheduler(const Clock &clock, Preferences &preference
 {
 }
 
-void ReminderScheduler::setAccount(AccountId account, const EntrySource *entries)
+void ReminderScheduler::setAccount(AccountId account, const RecordSource *entries)
 {
     m_account = account;
     m_entries = entries;
@@ -68,8 +69,9 @@ bool ReminderScheduler::isDue(const Tracker &tracker, const OffsetDateTime &now)
     if (!m_entries || !tracker.reminder || !tracker.reminder->includes(today) ||
         sinceDayStart(now.wallClock().time()) < sinceDayStart(tracker.reminder->time))
         return false;
-    const auto ids = m_entries->entryIds(
-        {.category = tracker.key, .from = today, .to = today, .dayStartHour = m_dayStartHour}, {}, 1);
+    const EntryFilter filter{
+        .category = tracker.key, .from = today, .to = today, .dayStartHour = m_dayStartHour};
+    const auto ids = m_entries->ids(filter.toQuery().limit(1));
     return ids && ids->isEmpty(); // After a read error, the next check tries again.
 }
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "models/entry/entrysource.h"
 #include "models/tracker/trackerlist.h"
+#include "sync/record/recordsource.h"
 
 #include <QObject>
 
@@ -23,7 +23,7 @@ public:
 
     /// Withdraws the reminder and removes the trackers. \p entries is not owned, and is null if no account is
     /// open.
-    void setAccount(AccountId account, const EntrySource *entries);
+    void setAccount(AccountId account, const RecordSource *entries);
     void setTrackers(const TrackerList &trackers, int dayStartHour);
     /// Shows the reminders that have become due, and withdraws those that are no longer due.
     void check();
@@ -41,7 +41,7 @@ private:
     const Clock &m_clock;
     Preferences &m_preferences;
     AccountId m_account;
-    const EntrySource *m_entries = nullptr;
+    const RecordSource *m_entries = nullptr;
     QList<Tracker> m_trackers; ///< only the trackers with an active reminder
     int m_dayStartHour = 0;
     QStringList m_shownKeys;

@@ -3,7 +3,6 @@ add_library(daybook_entry STATIC
   entry/entry.cpp entry/entry.h
   entry/entryfilter.cpp entry/entryfilter.h
   entry/entryorder.cpp entry/entryorder.h
-  entry/entrysource.h
   entry/fieldtext.cpp entry/fieldtext.h)
 target_link_libraries(daybook_entry PUBLIC daybook_core PRIVATE daybook_protocol)
 
@@ -62,7 +61,6 @@ target_link_libraries(daybook_io PUBLIC daybook_tracker PRIVATE PkgConfig::uchar
 add_library(daybook_entrystore STATIC
   store/daybookschema.cpp store/daybookschema.h
   store/entrycursor.cpp store/entrycursor.h
-  store/entryquery.cpp store/entryquery.h
   store/entrystore.cpp store/entrystore.h
   store/importedrowindex.cpp store/importedrowindex.h
   store/importwriter.cpp store/importwriter.h
@@ -70,7 +68,7 @@ add_library(daybook_entrystore STATIC
   store/readingscanner.cpp store/readingscanner.h)
 target_link_libraries(daybook_entrystore PUBLIC daybook_tracker daybook_store PRIVATE daybook_protocol)
 
-# Item models. They read through the EntrySource interface and do not depend on SQL.
+# Item models. They read through the RecordSource interface.
 add_library(daybook_items STATIC
   items/attemptmodel.cpp items/attemptmodel.h
   items/datetimeformat.cpp items/datetimeformat.h
@@ -78,7 +76,7 @@ add_library(daybook_items STATIC
   items/entrycolumns.cpp items/entrycolumns.h
   items/entrytablemodel.cpp items/entrytablemodel.h
   items/typeddatetime.cpp items/typeddatetime.h)
-target_link_libraries(daybook_items PRIVATE Qt6::Concurrent PUBLIC daybook_tracker daybook_store)
+target_link_libraries(daybook_items PUBLIC daybook_tracker daybook_store)
 
 set_target_properties(daybook_entrystore daybook_items PROPERTIES AUTOMOC ON)
 daybook_use_pch(core daybook_entry daybook_tracker daybook_io daybook_entrystore daybook_items)

@@ -30,9 +30,12 @@ add_library(daybook_core STATIC
   record/fields.cpp record/fields.h
   record/merge.cpp record/merge.h
   record/operation.cpp record/operation.h
+  record/query.cpp record/query.h
+  record/querydata.cpp record/querydata.h
   record/record.cpp record/record.h
   record/recorddetails.h
   record/recorddifference.h
+  record/recordsource.h
   record/recoveryreport.h
   record/servicestatus.h
   record/syncstate.cpp record/syncstate.h
@@ -79,6 +82,7 @@ add_library(daybook_store STATIC
   queue/queuemetrics.cpp queue/queuemetrics.h
   queue/retention.cpp queue/retention.h
   queue/statesql.h
+  store/abstractrecordmodel.cpp store/abstractrecordmodel.h
   store/accountrepository.cpp store/accountrepository.h
   store/accounttransfer.cpp store/accounttransfer.h
   store/collectionlayout.cpp store/collectionlayout.h
@@ -91,6 +95,9 @@ add_library(daybook_store STATIC
   store/snapshotfolder.cpp store/snapshotfolder.h
   store/recordlistmodel.cpp store/recordlistmodel.h
   store/collectiontable.cpp store/collectiontable.h
+  store/queryscan.cpp store/queryscan.h
+  store/recordcursor.cpp store/recordcursor.h
+  store/recordreader.cpp store/recordreader.h
   store/recordstore.cpp store/recordstore.h
   store/recordtable.cpp store/recordtable.h
   store/revisionlog.cpp store/revisionlog.h

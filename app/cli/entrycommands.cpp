@@ -142,7 +142,7 @@ Result<RecordId> resolveEntryId(const EntryStore &store, const QString &text)
             ErrorKind::InvalidArgument,
             u"'%1' is not an entry id. Use at least the last 4 characters of an id from 'list'."_s.arg(text)};
 
-    TRY_ASSIGN(auto ids, store.idsMatching(digits, 2));
+    TRY_ASSIGN(auto ids, store.idsMatching(entryCollection().name, digits, 2));
     TRY_ASSIGN(const auto records, otherRecords(store));
     for (const Record &record : records) {
         const QString hex = record.id.uuid().toString(QUuid::Id128);
@@ -578,9 +578,8 @@ Result<ExitCode> runList(const CommandContext &context, const ListArguments &arg
 {
     Console &console = context.console;
     TRY_ASSIGN(const auto store, context.openStore());
-    const int limit =
-        std::min(arguments.all ? EntrySource::noLimit : arguments.limit.value_or(defaultListLimit),
-                 EntrySource::noLimit - 1);
+    const int limit = std::min(arguments.all ? Query::noLimit : arguments.limit.value_or(defaultListLimit),
+                               Query::noLimit - 1);
     TRY(checkDateRange(arguments.filter));
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     TRY_ASSIGN(const AccountSettings settings, store->settings());
@@ -605,7 +604,7 @@ Result<ExitCode> runList(const CommandContext &context, const ListArguments &arg
     }
     QJsonArray entries;
     for (qsizetype first = 0; first < ids.size(); first += listPageSize) {
-        TRY_ASSIGN(const auto page, store->entriesById(ids.mid(first, listPageSize)));
+        TRY_ASSIGN(const auto page, readEntries(*store, ids.mid(first, listPageSize)));
         QString text;
         for (const Entry &entry : page) {
             const Record record{entryCollection(), entry.id,     entry.fields,

@@ -2,7 +2,7 @@
 
 #include "app/cli/commandline.h"
 #include "app/profile/accountselector.h"
-#include "models/entry/entrysource.h"
+#include "models/entry/entryfilter.h"
 #include "models/tracker/tracker.h"
 
 // Options and value parsers that commands in several files use.

@@ -3,7 +3,6 @@
 #include "models/statistics/figuretext.h"
 #include "models/store/readingquery.h"
 #include "sync/core/text.h"
-#include "sync/store/opendatabase.h"
 
 #include <QJsonArray>
 
@@ -195,11 +194,10 @@ Result<ExitCode> runStats(const CommandContext &context, const StatsArguments &a
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     TRY_ASSIGN(const Tracker tracker, findTracker(trackers, arguments.tracker));
-    TRY_ASSIGN(const auto connection, openDatabase(context.paths.databasePath(), daybookSchema()));
+    TRY_ASSIGN(const auto reader, RecordReader::open(store->handle()));
     const StatisticsRequest request{
         tracker.key, {{arguments.filter.from, arguments.filter.to}}, arguments.bucketUnit};
-    TRY_ASSIGN(const auto statistics,
-               ReadingQuery(*connection, store->account().id).statistics(request, context.clock.now()));
+    TRY_ASSIGN(const auto statistics, ReadingQuery(*reader).statistics(request, context.clock.now()));
 
     for (const Reading &reading : statistics.fallingReadings)
         context.console.printWarning(

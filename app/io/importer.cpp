@@ -149,7 +149,7 @@ private:
             };
         m_context.hasNegativeValues = [this](const QString &category) {
             const auto ids = m_store.entryIds({.category = category}, {}, maxPreviewEntries);
-            const auto entries = m_store.entriesById(ids ? *ids : QList<RecordId>());
+            const auto entries = readEntries(m_store, ids ? *ids : QList<RecordId>());
             return entries && std::ranges::any_of(*entries, [](const Entry &entry) {
                        return entry.fields.value < Decimal();
                    });

@@ -1,11 +1,8 @@
 #include "app/jobs/reportloader.h"
 
-#include "models/store/daybookschema.h"
-#include "models/store/entryquery.h"
+#include "models/entry/entryfilter.h"
 #include "models/store/readingquery.h"
-#include "sync/sql/connection.h"
-#include "sync/sql/transaction.h"
-#include "sync/store/opendatabase.h"
+#include "sync/store/recordreader.h"
 
 namespace daybook {
 
@@ -32,21 +29,19 @@ Period reportPeriodOf(const DateRange &range, const Calendar &calendar)
 }
 
 /// Returns up to \p limit entries of \p statistics, oldest first.
-Result<QList<EntryFields>> readReportEntries(Connection &connection, AccountId account,
-                                             const TrackerStatistics &statistics, int limit,
-                                             const Progress &progress)
+Result<QList<EntryFields>> readReportEntries(const RecordReader &reader, const TrackerStatistics &statistics,
+                                             int limit, const Progress &progress)
 {
     constexpr qsizetype batchSize = 500;
-    const EntryQuery query(connection, account);
     const EntryFilter filter{.category = statistics.tracker.key,
                              .from = statistics.period.range.from,
                              .to = statistics.period.range.to,
                              .dayStartHour = statistics.calendar.dayStartHour()};
-    TRY_ASSIGN(const auto snapshot, ReadTransaction::begin(connection));
-    TRY_ASSIGN(const auto ids, query.entryIds(filter, {.direction = Qt::AscendingOrder}, limit, progress));
+    TRY_ASSIGN(const auto ids,
+               reader.ids(filter.toQuery({.direction = Qt::AscendingOrder}).limit(limit), progress));
     QList<EntryFields> entries;
     for (qsizetype first = 0; first < ids.size() && !progress.isCanceled(); first += batchSize) {
-        TRY_ASSIGN(const auto batch, query.entriesById(ids.mid(first, batchSize)));
+        TRY_ASSIGN(const auto batch, readEntries(reader, ids.mid(first, batchSize)));
         for (const Entry &entry : batch)
             entries += entry.fields;
     }
@@ -60,15 +55,14 @@ Result<std::shared_ptr<const ReportDocument>> loadReport(const DatabaseHandle &d
                                                          const Calendar &calendar, Instant now,
                                                          const Progress &progress)
 {
-    TRY_ASSIGN(const auto connection, openDatabase(database.path, daybookSchema()));
-    const ReadingQuery query(*connection, database.account, progress);
+    TRY_ASSIGN(const auto reader, RecordReader::open(database));
+    const ReadingQuery query(*reader, progress);
     QList<ReportSection> sections;
     int remaining = maxReportEntries;
     for (const QString &key : request.trackerKeys) {
         TRY_ASSIGN(const auto statistics,
                    query.statistics({key, reportPeriodOf(request.range, calendar)}, now));
-        TRY_ASSIGN(const auto entries,
-                   readReportEntries(*connection, database.account, statistics, remaining + 1, progress));
+        TRY_ASSIGN(const auto entries, readReportEntries(*reader, statistics, remaining + 1, progress));
         remaining -= static_cast<int>(entries.size());
         if (remaining < 0)
             return Error{ErrorKind::InvalidArgument,

@@ -1,7 +1,6 @@
 #include "app/jobs/statisticsloader.h"
 
-#include "models/store/daybookschema.h"
-#include "sync/store/opendatabase.h"
+#include "sync/store/recordreader.h"
 
 #include <QElapsedTimer>
 
@@ -91,10 +90,10 @@ void StatisticsLoader::load(Channel &channel, bool isWanted, Read read,
     QElapsedTimer timer;
     timer.start();
     channel.queue.run(
-        [database = m_database, account = *m_account, now = m_clock.now(),
+        [database = m_database.withAccount(*m_account), now = m_clock.now(),
          read = std::move(read)](const Progress &progress) -> Result<Value> {
-            TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
-            return read(ReadingQuery(*connection, account, progress), now);
+            TRY_ASSIGN(const auto reader, RecordReader::open(database));
+            return read(ReadingQuery(*reader, progress), now);
         },
         [this, &channel, loaded, timer](const Result<Value> &result, bool) {
             channel.cooldown.start(std::clamp(Milliseconds(timer.elapsed()) * statisticsCooldownFactor,

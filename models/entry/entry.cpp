@@ -1,6 +1,8 @@
 #include "models/entry/entry.h"
 
+#include "sync/core/textsearch.h"
 #include "sync/protocol/fieldcodec.h"
+#include "sync/record/recordsource.h"
 
 using namespace Qt::StringLiterals;
 
@@ -26,12 +28,7 @@ FieldValue encodeEntryValues(const EntryValues &values)
 
 } // namespace
 
-QString foldCategory(const QString &category)
-{
-    return category.normalized(QString::NormalizationForm_C)
-        .toCaseFolded()
-        .normalized(QString::NormalizationForm_C);
-}
+QString foldCategory(const QString &category) { return foldCase(category); }
 
 QDate entryDay(const OffsetDateTime &recordedAt, int dayStartHour)
 {
@@ -99,6 +96,17 @@ EntryFields::operator Fields() const
 Entry Entry::from(const Record &record)
 {
     return {record.id, EntryFields::from(record.fields), record.deleted, record.server, record.sync};
+}
+
+Record Entry::toRecord() const { return {entryCollection(), id, fields, deleted, server, sync}; }
+
+Result<QList<Entry>> readEntries(const RecordSource &source, const QList<RecordId> &ids)
+{
+    TRY_ASSIGN(const auto records, source.recordsById(entryCollection().name, ids));
+    QList<Entry> entries;
+    for (const Record &record : records)
+        entries += Entry::from(record);
+    return entries;
 }
 
 } // namespace daybook

@@ -8,6 +8,8 @@
 
 namespace daybook {
 
+class RecordSource;
+
 /// Length limits in Unicode code points.
 constexpr int maximumCategoryCodePoints = 64;
 constexpr int maximumNoteCodePoints = 2000;
@@ -57,8 +59,12 @@ struct Entry
     SyncStatus sync;
 
     static Entry from(const Record &record);
+    Record toRecord() const;
 
     bool operator==(const Entry &) const = default;
 };
+
+/// Returns the entries \p ids in the same order, including pending deletions. Skips unknown ids.
+Result<QList<Entry>> readEntries(const RecordSource &source, const QList<RecordId> &ids);
 
 } // namespace daybook

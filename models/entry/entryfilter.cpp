@@ -1,42 +1,35 @@
 #include "models/entry/entryfilter.h"
 
-#include "sync/core/textsearch.h"
+#include <QDateTime>
+
+using namespace Qt::StringLiterals;
 
 namespace daybook {
 
 namespace {
 
-bool matchesSyncFilter(EntryFilter::Sync sync, const Entry &entry)
+QList<SyncState> syncStatesOf(EntryFilter::Sync sync)
 {
-    switch (sync) {
-    case EntryFilter::Sync::All: return !entry.deleted;
-    case EntryFilter::Sync::NotSynced: return isUnsynced(entry.sync.state);
-    case EntryFilter::Sync::NeedsAttention: return entry.sync.state == SyncState::NeedsAttention;
-    case EntryFilter::Sync::Conflicts: return entry.sync.state == SyncState::Conflict;
-    }
-    Q_UNREACHABLE();
-}
-
-QString searchedText(const Fields &fields)
-{
-    QString text;
-    for (const Field &field : entryCollection().fields) {
-        if (field.type == Field::Text)
-            text += fields.get<QString>(field.name) + u' ';
-    }
-    return text;
+    using enum SyncState;
+    if (sync == EntryFilter::Sync::NotSynced)
+        return {Pending, Sending, AwaitingReply, RetryWaiting, NeedsAttention, Conflict};
+    return {sync == EntryFilter::Sync::Conflicts ? Conflict : NeedsAttention};
 }
 
 } // namespace
 
-bool EntryFilter::matches(const Entry &entry) const
+Query EntryFilter::toQuery(const EntryOrder &order) const
 {
-    const QDate date = entryDay(entry.fields.recordedAt, dayStartHour);
-    return matchesSyncFilter(sync, entry) &&
-           (!category || foldCategory(*category) == foldCategory(entry.fields.category)) &&
-           (!errorCode || *errorCode == entry.sync.errorCode) && (from.isNull() || date >= from) &&
-           (to.isNull() || date <= to) &&
-           (search.isEmpty() || TextSearch(search).matches(searchedText(entry.fields)));
+    Query query = Query(entryCollection().name).search(search);
+    if (sync != Sync::All)
+        query = query.whereSyncState(syncStatesOf(sync)).including(Query::AllDeletions);
+    if (errorCode)
+        query = query.whereErrorCode(*errorCode);
+    if (category)
+        query = query.where(u"category"_s, Query::EqualIgnoringCase, *category);
+    const QTime dayStart(dayStartHour, 0);
+    return order.applyTo(query.whereLocalTime(EntryOrder::timeField, QDateTime(from, dayStart, utcZone),
+                                              QDateTime(to.addDays(1), dayStart, utcZone)));
 }
 
 } // namespace daybook

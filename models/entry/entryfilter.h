@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/entry/entry.h"
+#include "models/entry/entryorder.h"
 
 #include <QDate>
 
@@ -20,7 +20,10 @@ struct EntryFilter
     QDate to{};                         ///< the last day, inclusive; unbounded if null
     int dayStartHour = 0;
 
-    bool matches(const Entry &entry) const;
+    /// Returns the query for the matching entries. For a list that is sorted by time and has no search or
+    /// sync filter, the cost is proportional to the number of entries that are read.
+    Query toQuery(const EntryOrder &order = {}) const;
+    bool matches(const Entry &entry) const { return toQuery().matches(entry.toRecord()); }
 
     bool operator==(const EntryFilter &) const = default;
 };

@@ -1,49 +1,45 @@
 #include "models/entry/entryorder.h"
 
-#include "sync/core/textsearch.h"
+using namespace Qt::StringLiterals;
 
 namespace daybook {
 
 namespace {
 
-/// Returns a pair that orders entries by \p field. Only the member for the type of the field is set.
-std::pair<qint64, QString> sortValue(const Entry &entry, const EntryOrder &order)
+Query::SortKey memberSortKey(const QString &key)
 {
-    const QString &field = order.field;
-    if (field == EntryOrder::syncStateField)
-        return {static_cast<qint64>(entry.sync.state), {}};
-    if (field.startsWith(EntryOrder::valuesPrefix))
-        return {EntryOrder::sortKey(entry.fields.values, field), {}};
-    const FieldValue value = Fields(entry.fields).value(field);
-    if (const auto *text = std::get_if<QString>(&value))
-        return {0, order.sortText(*text)};
-    if (const auto *number = std::get_if<Decimal>(&value))
-        return {number->thousandths(), {}};
-    if (const auto *time = std::get_if<OffsetDateTime>(&value))
-        return {toEpochMilliseconds(time->instant), {}};
-    return {value == FieldValue(true) ? 1 : 0, {}};
+    return [key](const FieldValue &value) {
+        const auto *json = std::get_if<JsonText>(&value);
+        const auto members = decodeEntryValues(json ? json->json : QByteArray());
+        return members && members->contains(key) ? FieldValue(members->value(key)) : FieldValue();
+    };
+}
+
+Query::SortKey trackerNameSortKey(const QMap<QString, QString> &names)
+{
+    return [names](const FieldValue &value) -> FieldValue {
+        const auto *text = std::get_if<QString>(&value);
+        const QString category = text ? *text : QString();
+        return names.value(foldCategory(category), category);
+    };
 }
 
 } // namespace
 
-qint64 EntryOrder::sortKey(const EntryValues &values, const QString &field)
+Query EntryOrder::applyTo(const Query &query) const
 {
-    const auto value = values.constFind(field.sliced(valuesPrefix.size()));
-    return value == values.cend() ? -Decimal::maximumThousandths - 1 : value->thousandths();
-}
-
-QString EntryOrder::sortText(const QString &text) const
-{
-    return foldText(trackerNames.isEmpty() ? text : trackerNames.value(foldCategory(text), text));
-}
-
-bool EntryOrder::precedes(const Entry &a, const Entry &b) const
-{
-    const auto first = sortValue(a, *this);
-    const auto second = sortValue(b, *this);
-    if (first == second)
-        return a.fields.recordedAt.instant > b.fields.recordedAt.instant;
-    return direction == Qt::AscendingOrder ? first < second : second < first;
+    if (isByTime())
+        return query.orderBy(timeField, direction);
+    Query ordered;
+    if (field == syncStateField)
+        ordered = query.orderBy(Query::syncStateField, direction);
+    else if (field.startsWith(valuesPrefix))
+        ordered = query.orderBy(u"values"_s, direction, memberSortKey(field.sliced(valuesPrefix.size())));
+    else if (field == "category"_L1 && !trackerNames.isEmpty())
+        ordered = query.orderBy(field, direction, trackerNameSortKey(trackerNames));
+    else
+        ordered = query.orderBy(field, direction);
+    return ordered.orderBy(timeField, Qt::DescendingOrder);
 }
 
 } // namespace daybook

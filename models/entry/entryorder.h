@@ -1,6 +1,7 @@
 #pragma once
 
 #include "models/entry/entry.h"
+#include "sync/record/query.h"
 
 namespace daybook {
 
@@ -21,15 +22,9 @@ struct EntryOrder
     /// Maps folded categories to the names by which they are sorted. Applies if `field` is `category`.
     QMap<QString, QString> trackerNames = {};
 
-    /// Returns the number by which \p values are ordered for a \p field that starts with valuesPrefix.
-    static qint64 sortKey(const EntryValues &values, const QString &field);
-
-    /// Returns the text by which an entry is ordered whose `field` contains \p text.
-    QString sortText(const QString &text) const;
-
     bool isByTime() const { return field == timeField; }
-    /// Returns true if \p a is listed before \p b, and false if their values and times are equal.
-    bool precedes(const Entry &a, const Entry &b) const;
+    /// Returns \p query, which selects entries, in this order.
+    Query applyTo(const Query &query) const;
 
     bool operator==(const EntryOrder &) const = default;
 };

@@ -1,9 +1,5 @@
 #include "models/store/entrycursor.h"
 
-#include "models/store/daybookschema.h"
-#include "models/store/entryquery.h"
-#include "sync/store/opendatabase.h"
-
 namespace daybook {
 
 namespace {
@@ -15,24 +11,18 @@ constexpr qsizetype entriesPerPage = 500;
 Result<std::unique_ptr<EntryCursor>> EntryCursor::open(const DatabaseHandle &database,
                                                        const ExportScope &scope, const Progress &progress)
 {
-    TRY_ASSIGN(auto connection, openDatabase(database.path, daybookSchema()));
-    TRY_ASSIGN(auto snapshot, ReadTransaction::begin(*connection));
+    TRY_ASSIGN(auto reader, RecordReader::open(database));
     std::optional<QList<RecordId>> ids;
     if (scope.filter) {
-        TRY_ASSIGN(ids, EntryQuery(*connection, database.account)
-                            .entryIds(*scope.filter, scope.order, EntrySource::noLimit, progress));
+        TRY_ASSIGN(ids, reader->ids(scope.filter->toQuery(scope.order), progress));
     } else if (!scope.isEverything()) {
         ids = scope.ids;
     }
-    return std::unique_ptr<EntryCursor>(
-        new EntryCursor(std::move(connection), std::move(snapshot), database.account, std::move(ids)));
+    return std::unique_ptr<EntryCursor>(new EntryCursor(std::move(reader), std::move(ids)));
 }
 
-EntryCursor::EntryCursor(std::unique_ptr<Connection> connection, ReadTransaction snapshot, AccountId account,
-                         std::optional<QList<RecordId>> ids)
-    : m_connection(std::move(connection)),
-      m_snapshot(std::move(snapshot)),
-      m_account(account),
+EntryCursor::EntryCursor(std::unique_ptr<RecordReader> reader, std::optional<QList<RecordId>> ids)
+    : m_reader(std::move(reader)),
       m_ids(std::move(ids))
 {
 }
@@ -47,39 +37,29 @@ Result<QList<Record>> EntryCursor::next()
 void EntryCursor::rewind()
 {
     m_rows.reset();
-    m_isAtEnd = false;
     m_nextIndex = 0;
 }
 
 Result<void> EntryCursor::readAllEntries(QList<Record> &page)
 {
     if (!m_rows) {
-        m_rows.emplace(*m_connection,
-                       QStringLiteral("SELECT %1 FROM entries WHERE account_id = ? AND deleted = 0 "
-                                      "ORDER BY recorded_at, record_key")
-                           .arg(m_table.recordColumns()));
-        m_rows->bind(m_account);
+        TRY_ASSIGN(m_rows, m_reader->cursor(EntryFilter().toQuery({.direction = Qt::AscendingOrder})));
     }
-    while (!m_isAtEnd && page.size() < entriesPerPage) {
+    while (page.size() < entriesPerPage) {
         TRY_ASSIGN(const bool hasRow, m_rows->next());
-        m_isAtEnd = !hasRow;
-        if (hasRow) {
-            TRY_ASSIGN(page.emplaceBack(), m_table.readRecord(*m_rows));
-        }
+        if (!hasRow)
+            break;
+        TRY_ASSIGN(page.emplaceBack(), m_rows->record());
     }
     return {};
 }
 
 Result<void> EntryCursor::readListedEntries(QList<Record> &page)
 {
-    const QString sql =
-        QStringLiteral("SELECT %1 FROM entries WHERE account_id = ? AND local_id = ? AND deleted = 0")
-            .arg(m_table.recordColumns());
-    const auto readRecord = [this](const Statement &row) { return m_table.readRecord(row); };
-    while (m_nextIndex < m_ids->size() && page.size() < entriesPerPage) {
-        TRY_ASSIGN(const auto records,
-                   selectAll(*m_connection, sql, readRecord, m_account, m_ids->at(m_nextIndex++)));
-        page += records;
+    for (; m_nextIndex < m_ids->size() && page.isEmpty(); m_nextIndex += entriesPerPage) {
+        TRY_ASSIGN(page,
+                   m_reader->recordsById(entryCollection().name, m_ids->mid(m_nextIndex, entriesPerPage)));
+        page.removeIf([](const Record &record) { return record.deleted; });
     }
     return {};
 }

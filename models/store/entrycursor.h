@@ -1,15 +1,7 @@
 #pragma once
 
 #include "models/io/exportscope.h"
-#include "sync/core/account.h"
-#include "sync/core/progress.h"
-#include "sync/sql/connection.h"
-#include "sync/sql/statement.h"
-#include "sync/sql/transaction.h"
-#include "sync/store/collectiontable.h"
-#include "sync/store/databasehandle.h"
-
-#include <functional>
+#include "sync/store/recordreader.h"
 
 namespace daybook {
 
@@ -29,20 +21,15 @@ public:
     void rewind();
 
 private:
-    EntryCursor(std::unique_ptr<Connection> connection, ReadTransaction snapshot, AccountId account,
-                std::optional<QList<RecordId>> ids);
+    EntryCursor(std::unique_ptr<RecordReader> reader, std::optional<QList<RecordId>> ids);
 
     Result<void> readAllEntries(QList<Record> &page);
     Result<void> readListedEntries(QList<Record> &page);
 
-    std::unique_ptr<Connection> m_connection;
-    ReadTransaction m_snapshot; ///< must be destroyed before m_connection
-    AccountId m_account;
-    CollectionTable m_table{entryCollection()};
+    std::unique_ptr<RecordReader> m_reader;
     std::optional<QList<RecordId>> m_ids; ///< empty if the scope is everything
     qsizetype m_nextIndex = 0;            ///< in m_ids
-    std::optional<Statement> m_rows;      ///< used if there are no ids
-    bool m_isAtEnd = false;
+    std::optional<RecordCursor> m_rows;   ///< used if there are no ids; must be destroyed before m_reader
 };
 
 } // namespace daybook

@@ -1,15 +1,15 @@
 #include "models/store/entrystore.h"
 
-#include "models/store/entryquery.h"
-#include "sync/sql/statement.h"
-#include "sync/store/opendatabase.h"
-#include "sync/store/storecontext.h"
+#include <algorithm>
 
 using namespace Qt::StringLiterals;
 
 namespace daybook {
 
 namespace {
+
+/// Keeps labels() fast enough for the GUI thread.
+constexpr int maxRecentEntries = 2000;
 
 /// Returns the change that hides \p tracker. A tracker without a record needs none, because it disappears
 /// with its entries.
@@ -39,11 +39,10 @@ Tracker trackerWithMostFields(const TrackerList &trackers, const QList<Entry> &e
 
 Result<std::unique_ptr<EntryStore>> EntryStore::open(const DatabaseHandle &database)
 {
-    TRY_ASSIGN(auto context, StoreContext::open(database));
-    return std::unique_ptr<EntryStore>(new EntryStore(std::move(context)));
+    std::unique_ptr<EntryStore> store(new EntryStore);
+    TRY(store->initialize(database));
+    return store;
 }
-
-EntryStore::EntryStore(std::unique_ptr<StoreContext> context) : RecordStore(std::move(context)) {}
 
 Result<RecordId> EntryStore::addEntry(const EntryFields &fields)
 {
@@ -61,26 +60,19 @@ Result<Entry> EntryStore::entry(const RecordId &id) const
 Result<QList<RecordId>> EntryStore::entryIds(const EntryFilter &filter, const EntryOrder &order,
                                              int limit) const
 {
-    return EntryQuery(*context().connection, account().id).entryIds(filter, order, limit);
+    return ids(filter.toQuery(order).limit(limit));
 }
 
-EntrySource::IdScan EntryStore::idScan(const EntryFilter &filter, const EntryOrder &order) const
+Result<QList<Entry>> EntryStore::entries(const EntryFilter &filter, const EntryOrder &order, int limit) const
 {
-    return [database = handle(), filter, order](const Progress &progress) -> Result<QList<RecordId>> {
-        TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
-        return EntryQuery(*connection, database.account).entryIds(filter, order, noLimit, progress);
-    };
-}
-
-Result<QList<Entry>> EntryStore::entriesById(const QList<RecordId> &ids) const
-{
-    return EntryQuery(*context().connection, account().id).entriesById(ids);
+    TRY_ASSIGN(const auto listed, entryIds(filter, order, limit));
+    return readEntries(*this, listed);
 }
 
 Result<TrackerList> EntryStore::trackers() const
 {
     TRY_ASSIGN(const auto stored, records(trackerCollection().name));
-    TRY_ASSIGN(const auto categories, EntryQuery(*context().connection, account().id).categoriesInUse());
+    TRY_ASSIGN(const auto categories, categoriesInUse(*this));
     return TrackerList(stored, categories);
 }
 
@@ -128,7 +120,7 @@ Result<void> EntryStore::moveEntries(const QList<RecordId> &ids, const Tracker &
     Tracker destination = all.forCategory(target.key);
     QList<RecordChange> changes;
     if (!destination.latestEntryAt && (!destination.record || destination.isHidden)) {
-        TRY_ASSIGN(const auto moved, entriesById(ids));
+        TRY_ASSIGN(const auto moved, readEntries(*this, ids));
         const Tracker source = trackerWithMostFields(all, moved);
         // Without any record, the default definition applies to both trackers.
         if (!target.key.isEmpty() && (source.record || destination.record)) {
@@ -156,7 +148,7 @@ Result<void> EntryStore::setLabel(const QList<RecordId> &ids, const QString &lab
 Result<QList<RecordChange>> EntryStore::editsOf(const QList<RecordId> &ids,
                                                 const std::function<void(EntryFields &)> &edit) const
 {
-    TRY_ASSIGN(const auto stored, entriesById(ids));
+    TRY_ASSIGN(const auto stored, readEntries(*this, ids));
     QList<RecordChange> changes;
     for (const Entry &entry : stored) {
         EntryFields edited = entry.fields;
@@ -167,9 +159,26 @@ Result<QList<RecordChange>> EntryStore::editsOf(const QList<RecordId> &ids,
     return changes;
 }
 
+/// Ignores other spellings of \p key, because it runs in the GUI thread and finding them reads all
+/// categories.
 Result<QStringList> EntryStore::labels(const QString &key, int limit) const
 {
-    return EntryQuery(*context().connection, account().id).labels(key, limit);
+    const Query recent =
+        EntryFilter().toQuery().where(u"category"_s, Query::Equal, key).limit(maxRecentEntries);
+    TRY_ASSIGN(auto rows, cursor(recent, {u"label"_s}));
+    QMap<QString, int> counts;
+    for (;;) {
+        TRY_ASSIGN(const bool hasRow, rows.next());
+        if (!hasRow)
+            break;
+        if (const auto *label = std::get_if<QString>(&rows.value(0)))
+            ++counts[*label];
+    }
+    QStringList used = counts.keys();
+    std::stable_sort(used.begin(), used.end(), [&counts](const QString &a, const QString &b) {
+        return counts.value(a) > counts.value(b);
+    });
+    return used.mid(0, limit);
 }
 
 Result<AdjacentEntries> EntryStore::adjacentEntries(const Tracker &tracker, const OffsetDateTime &time,
@@ -211,19 +220,9 @@ Result<void> EntryStore::saveSettings(const AccountSettings &settings)
     return apply(MutationKind::Edit, settings.changesTo(stored));
 }
 
-Result<QList<RecordId>> EntryStore::idsMatching(const QString &digits, int limit) const
+Result<QMap<QString, Instant>> categoriesInUse(const RecordReader &reader)
 {
-    return selectAll(
-        *context().connection,
-        QStringLiteral(
-            "SELECT DISTINCT local_id FROM (SELECT local_id FROM entries WHERE account_id = @account "
-            "UNION ALL SELECT local_id FROM record_history WHERE account_id = @account AND collection = "
-            "'entries') "
-            "WHERE @digits IN (substr(hex(local_id), 1, length(@digits)), substr(hex(local_id), "
-            "-length(@digits))) "
-            "ORDER BY local_id LIMIT @limit"),
-        [](const Statement &row) -> Result<RecordId> { return row.id<RecordId>(0); }, account().id,
-        digits.toUpper(), limit);
+    return reader.latestTimes(entryCollection().name, u"category"_s, EntryOrder::timeField);
 }
 
 } // namespace daybook

@@ -1,7 +1,6 @@
 #pragma once
 
-#include "models/entry/entry.h"
-#include "models/entry/entrysource.h"
+#include "models/entry/entryfilter.h"
 #include "models/store/daybookschema.h"
 #include "models/tracker/calendar.h"
 #include "models/tracker/trackerlist.h"
@@ -16,7 +15,7 @@
 namespace daybook {
 
 /// A RecordStore for daybookSchema() that adds typed access to entries, and their queries.
-class EntryStore final : public RecordStore, public EntrySource
+class EntryStore final : public RecordStore
 {
     Q_OBJECT
 
@@ -28,10 +27,12 @@ public:
     Result<RecordId> addEntry(const EntryFields &fields);
     Result<Entry> entry(const RecordId &id) const; ///< includes entries whose deletion is pending
 
+    /// Returns the ids of the first \p limit entries that match \p filter.
     Result<QList<RecordId>> entryIds(const EntryFilter &filter = {}, const EntryOrder &order = {},
-                                     int limit = noLimit) const override;
-    IdScan idScan(const EntryFilter &filter, const EntryOrder &order) const override;
-    Result<QList<Entry>> entriesById(const QList<RecordId> &ids) const override;
+                                     int limit = Query::noLimit) const;
+    /// Returns the entries that entryIds() lists.
+    Result<QList<Entry>> entries(const EntryFilter &filter = {}, const EntryOrder &order = {},
+                                 int limit = Query::noLimit) const;
 
     /// Returns the trackers that have a record or entries. The cost is proportional to their number.
     Result<TrackerList> trackers() const;
@@ -62,15 +63,14 @@ public:
     /// Writes a record for each member in which \p settings differs from the stored settings.
     Result<void> saveSettings(const AccountSettings &settings);
 
-    /// Returns up to \p limit ids that start or end with the hexadecimal \p digits, in ascending order.
-    /// Includes deleted entries that still have revisions. Scans all ids of the account.
-    Result<QList<RecordId>> idsMatching(const QString &digits, int limit) const;
-
 private:
-    explicit EntryStore(std::unique_ptr<StoreContext> context);
+    EntryStore() = default;
 
     Result<QList<RecordChange>> editsOf(const QList<RecordId> &ids,
                                         const std::function<void(EntryFields &)> &edit) const;
 };
+
+/// Returns every category that an entry has, including the empty one, with the time of its newest entry.
+Result<QMap<QString, Instant>> categoriesInUse(const RecordReader &reader);
 
 } // namespace daybook

@@ -1,14 +1,9 @@
 #include "models/store/readingquery.h"
 
-#include "models/store/entryquery.h"
+#include "models/store/entrystore.h"
 #include "models/store/readingscanner.h"
-#include "sync/sql/statement.h"
-#include "sync/sql/transaction.h"
-#include "sync/store/collectiontable.h"
 
 #include <algorithm>
-
-using namespace Qt::StringLiterals;
 
 namespace daybook {
 
@@ -34,59 +29,53 @@ QList<Tracker> trackersToSummarize(const TrackerList &list)
     return selected;
 }
 
+/// Groups \p categories by the result of foldCategory().
+QHash<QString, QStringList> spellingsByTracker(const QMap<QString, Instant> &categories)
+{
+    QHash<QString, QStringList> spellings;
+    for (auto category = categories.keyBegin(); category != categories.keyEnd(); ++category)
+        spellings[foldCategory(*category)].append(*category);
+    return spellings;
+}
+
 } // namespace
 
-ReadingQuery::ReadingQuery(Connection &connection, AccountId account, Progress progress)
-    : m_connection(connection),
-      m_account(account),
+ReadingQuery::ReadingQuery(const RecordReader &reader, Progress progress)
+    : m_reader(reader),
       m_progress(std::move(progress))
 {
 }
 
 Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &request, Instant now) const
 {
-    TRY_ASSIGN(const auto snapshot, ReadTransaction::begin(m_connection));
-    TRY_ASSIGN(const auto trackerRecords, records(trackerCollection()));
-    TRY_ASSIGN(const auto settingRecords, records(settingCollection()));
-    TRY_ASSIGN(const auto spellings, EntryQuery(m_connection, m_account).spellingsOf(request.trackerKey));
+    TRY_ASSIGN(const auto trackerRecords, m_reader.records(trackerCollection().name));
+    TRY_ASSIGN(const auto settingRecords, m_reader.records(settingCollection().name));
+    TRY_ASSIGN(const auto categories, categoriesInUse(m_reader));
+    const QStringList spellings = spellingsByTracker(categories).value(foldCategory(request.trackerKey));
     const Tracker tracker = TrackerList(trackerRecords, {}).forCategory(request.trackerKey);
-    ReadingScanner source(m_connection, m_account, tracker, spellings, m_progress);
+    ReadingScanner source(m_reader, tracker, spellings, m_progress);
     return computeStatistics(source, tracker, request.period, Calendar(AccountSettings::from(settingRecords)),
                              now, request.bucketUnit);
 }
 
 Result<TrackerOverview> ReadingQuery::overview(Instant now) const
 {
-    TRY_ASSIGN(const auto snapshot, ReadTransaction::begin(m_connection));
-    TRY_ASSIGN(const auto trackerRecords, records(trackerCollection()));
-    TRY_ASSIGN(const auto settingRecords, records(settingCollection()));
-    TRY_ASSIGN(const auto categories, EntryQuery(m_connection, m_account).categoriesInUse());
+    TRY_ASSIGN(const auto trackerRecords, m_reader.records(trackerCollection().name));
+    TRY_ASSIGN(const auto settingRecords, m_reader.records(settingCollection().name));
+    TRY_ASSIGN(const auto categories, categoriesInUse(m_reader));
     TrackerOverview overview{TrackerList(trackerRecords, categories), AccountSettings::from(settingRecords)};
     for (const Record &record : trackerRecords + settingRecords) {
         if (isUnsynced(record.sync.state))
             overview.unsyncedRecords.append(record);
     }
 
-    QHash<QString, QStringList> spellings;
-    for (auto category = categories.keyBegin(); category != categories.keyEnd(); ++category)
-        spellings[foldCategory(*category)].append(*category);
+    const QHash<QString, QStringList> spellings = spellingsByTracker(categories);
     const Calendar calendar(overview.settings);
     for (const Tracker &tracker : trackersToSummarize(overview.trackers)) {
-        ReadingScanner source(m_connection, m_account, tracker, spellings.value(foldCategory(tracker.key)),
-                              m_progress);
+        ReadingScanner source(m_reader, tracker, spellings.value(foldCategory(tracker.key)), m_progress);
         TRY_ASSIGN(overview.summaries[tracker.key], computeSummary(source, tracker, calendar, now));
     }
     return overview;
-}
-
-Result<QList<Record>> ReadingQuery::records(const Collection &collection) const
-{
-    const CollectionTable table(collection);
-    return selectAll(
-        m_connection,
-        u"SELECT %1 FROM %2 WHERE account_id = ? ORDER BY local_id"_s.arg(table.recordColumns(),
-                                                                          table.name()),
-        [&table](const Statement &row) { return table.readRecord(row); }, m_account);
 }
 
 } // namespace daybook

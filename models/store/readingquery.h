@@ -2,12 +2,11 @@
 
 #include "models/statistics/statistics.h"
 #include "models/tracker/trackerlist.h"
-#include "sync/core/account.h"
 #include "sync/core/progress.h"
 
 namespace daybook {
 
-class Connection;
+class RecordReader;
 
 /// The trackers and settings of an account at one point in time.
 struct TrackerOverview
@@ -25,24 +24,22 @@ struct TrackerOverview
     bool operator==(const TrackerOverview &) const = default;
 };
 
-/// Computes statistics from the entries of one account. Use it only in the thread of its connection.
+/// Computes statistics from the entries of one account. Use it only in the thread of its reader.
 ///
 /// The functions take about a second per million readings, so call them in a worker thread. They fail with
-/// Stale once `progress` returns true.
+/// Canceled if `progress` cancels them.
 class ReadingQuery
 {
 public:
-    ReadingQuery(Connection &connection, AccountId account, Progress progress = {});
+    /// \p reader must be a snapshot, unless nothing writes to the database; see RecordReader::open().
+    explicit ReadingQuery(const RecordReader &reader, Progress progress = {});
 
     /// Uses the stored tracker and account settings. See computeStatistics() for further errors.
     Result<TrackerStatistics> statistics(const StatisticsRequest &request, Instant now) const;
     Result<TrackerOverview> overview(Instant now) const;
 
 private:
-    Result<QList<Record>> records(const Collection &collection) const;
-
-    Connection &m_connection;
-    AccountId m_account;
+    const RecordReader &m_reader;
     Progress m_progress;
 };
 

@@ -1,8 +1,10 @@
 #include "models/store/readingscanner.h"
 
+#include "models/entry/entryfilter.h"
 #include "sync/protocol/fieldcodec.h"
-#include "sync/sql/sqlerror.h"
-#include "sync/sql/statement.h"
+#include "sync/store/recordreader.h"
+
+#include <QDateTime>
 
 #include <algorithm>
 
@@ -12,18 +14,32 @@ namespace daybook {
 
 namespace {
 
-/// The columns with which both queries start. Qt SQL converts every column of every row, so a scan selects
-/// only the necessary ones. Reading text as a BLOB avoids SQLite's slow conversion to UTF-16.
-enum ReadingColumn { KeyColumn, TimeColumn, ValueColumn, FirstOptionalColumn };
-constexpr auto readingColumns = "record_key, recorded_at * 4096 + recorded_at_offset + 2048, value"_L1;
-constexpr auto membersColumn = R"(, CAST("values" AS BLOB))"_L1;
+/// The fields with which both cursors start. Each further field slows a scan down by about 10%.
+enum ReadingField { TimeField, ValueField, FirstOptionalField };
 
-/// Unpacks TimeColumn, which combines the instant and the offset because Qt SQL needs about 10% longer for
-/// each further column.
-OffsetDateTime readPackedTime(const Statement &row)
+/// Returns the value number \p index of \p row, or a default-constructed value if it is absent.
+template<typename T>
+T cursorValue(const RecordCursor &row, int index)
 {
-    const qint64 packed = row.number(TimeColumn);
-    return {fromEpochMilliseconds(packed >> 12), std::chrono::minutes((packed & 4095) - 2048)};
+    const T *value = std::get_if<T>(&row.value(index));
+    return value ? *value : T();
+}
+
+/// Returns the entries from \p from to just before \p until. Omits a bound that excludes no valid time.
+Query entriesBetween(Instant from, Instant until, Qt::SortOrder order)
+{
+    constexpr Instant earliest{std::chrono::sys_days(std::chrono::year(1) / 1 / 1)};
+    constexpr Instant latest{std::chrono::sys_days(std::chrono::year(10000) / 1 / 1) - Milliseconds(1)};
+    const auto toDateTime = [&](Instant instant) {
+        return QDateTime::fromMSecsSinceEpoch(toEpochMilliseconds(std::clamp(instant, earliest, latest)),
+                                              utcZone);
+    };
+    Query query = EntryFilter().toQuery({.direction = order});
+    if (from > earliest)
+        query = query.where(EntryOrder::timeField, Query::GreaterOrEqual, toDateTime(from));
+    if (until <= latest)
+        query = query.where(EntryOrder::timeField, Query::Less, toDateTime(until));
+    return from > latest ? query.limit(0) : query;
 }
 
 /// Parses a number in canonical form, which has no exponent and at most three fraction digits.
@@ -49,10 +65,9 @@ Result<Decimal> parseCanonicalNumber(std::string_view text)
 
 } // namespace
 
-ReadingScanner::ReadingScanner(Connection &connection, AccountId account, const Tracker &tracker,
-                               QStringList spellings, Progress progress)
-    : m_connection(connection),
-      m_account(account),
+ReadingScanner::ReadingScanner(const RecordReader &reader, const Tracker &tracker, QStringList spellings,
+                               Progress progress)
+    : m_reader(reader),
       m_kind(tracker.kind),
       m_spellings(std::move(spellings)),
       m_progress(std::move(progress))
@@ -67,29 +82,29 @@ ReadingScanner::ReadingScanner(Connection &connection, AccountId account, const 
     }
 }
 
-/// Runs one query for each spelling and merges the rows. With `category IN (...)`, SQLite would sort all rows
+/// Runs one query for each spelling and merges the rows. With a single query, SQLite would sort all rows
 /// before it returns the first, and Qt SQL cannot interrupt that.
 Result<void> ReadingScanner::scan(Instant from, Instant until, Qt::SortOrder order, const Visitor &visit)
 {
     const bool hasLabel = m_kind == TrackerKind::Amount;
-    const int labelColumn = FirstOptionalColumn + (m_members.empty() ? 0 : 1);
-    const QString sql =
-        u"SELECT %1%2%3 FROM entries WHERE account_id = ? AND deleted = 0 AND category = ? "
-        "AND recorded_at >= ? AND recorded_at < ? ORDER BY recorded_at %4, record_key %4"_s.arg(
-            readingColumns, m_members.empty() ? ""_L1 : membersColumn,
-            hasLabel ? ", CAST(label AS BLOB)"_L1 : ""_L1,
-            order == Qt::AscendingOrder ? "ASC"_L1 : "DESC"_L1);
-    std::vector<std::unique_ptr<Statement>> cursors; // Each is positioned on a row.
-    for (const QString &spelling : m_spellings) {
-        auto cursor = std::make_unique<Statement>(m_connection, sql);
-        cursor->bind(m_account, spelling, from, until);
-        TRY_ASSIGN(const bool hasRow, cursor->next());
+    QStringList fields{EntryOrder::timeField, u"value"_s};
+    if (!m_members.empty())
+        fields += u"values"_s;
+    if (hasLabel)
+        fields += u"label"_s;
+    const int labelField = int(fields.size()) - 1;
+    const Query entries = entriesBetween(from, until, order);
+    std::vector<RecordCursor> cursors; // Each is positioned on a row.
+    for (const QString &spelling : std::as_const(m_spellings)) {
+        TRY_ASSIGN(auto cursor,
+                   m_reader.cursor(entries.where(u"category"_s, Query::Equal, spelling), fields));
+        TRY_ASSIGN(const bool hasRow, cursor.next());
         if (hasRow)
             cursors.push_back(std::move(cursor));
     }
-    const auto comesFirst = [order](const auto &a, const auto &b) {
-        const std::pair first(readPackedTime(*a).instant, a->number(KeyColumn));
-        const std::pair second(readPackedTime(*b).instant, b->number(KeyColumn));
+    const auto comesFirst = [order](const RecordCursor &a, const RecordCursor &b) {
+        const std::pair first(cursorValue<OffsetDateTime>(a, TimeField).instant, a.key());
+        const std::pair second(cursorValue<OffsetDateTime>(b, TimeField).instant, b.key());
         return order == Qt::AscendingOrder ? first < second : second < first;
     };
 
@@ -99,10 +114,10 @@ Result<void> ReadingScanner::scan(Instant from, Instant until, Qt::SortOrder ord
         if (count % rowsPerCancelCheck == 0)
             TRY(m_progress.check());
         const auto cursor = std::min_element(cursors.begin(), cursors.end(), comesFirst);
-        Statement &row = **cursor;
+        RecordCursor &row = *cursor;
         TRY(readValues(row, reading));
         if (hasLabel)
-            reading.label = QString::fromUtf8(row.bytes(labelColumn));
+            reading.label = cursorValue<QString>(row, labelField);
         if (!visit(reading))
             break;
         TRY_ASSIGN(const bool hasRow, row.next());
@@ -114,22 +129,19 @@ Result<void> ReadingScanner::scan(Instant from, Instant until, Qt::SortOrder ord
 
 Result<QList<Reading>> ReadingScanner::readings(const QList<qint64> &keys)
 {
-    QJsonArray keyArray;
-    for (const qint64 key : keys)
-        keyArray.append(key);
-    const auto read = [this](const Statement &row) -> Result<Reading> {
-        Reading reading = emptyReading();
+    TRY_ASSIGN(auto row,
+               m_reader.cursorAt(entryCollection().name, keys,
+                                 {EntryOrder::timeField, u"value"_s, u"values"_s, u"label"_s, u"note"_s}));
+    for (QList<Reading> found;;) {
+        TRY_ASSIGN(const bool hasRow, row.next());
+        if (!hasRow)
+            return found;
+        Reading &reading = found.emplaceBack(emptyReading());
         TRY(readValues(row, reading));
-        reading.id = row.id<RecordId>(FirstOptionalColumn + 1);
-        reading.label = row.text(FirstOptionalColumn + 2);
-        reading.note = row.text(FirstOptionalColumn + 3);
-        return reading;
-    };
-    // CROSS JOIN makes the keys the outer loop, which keeps their order.
-    return selectAll(m_connection,
-                     u"SELECT %1%2, local_id, label, note FROM (SELECT value AS wanted FROM json_each(?)) "
-                     "CROSS JOIN entries ON record_key = wanted"_s.arg(readingColumns, membersColumn),
-                     read, keyArray);
+        reading.id = row.id();
+        reading.label = cursorValue<QString>(row, FirstOptionalField + 1);
+        reading.note = cursorValue<QString>(row, FirstOptionalField + 2);
+    }
 }
 
 Reading ReadingScanner::emptyReading() const
@@ -141,20 +153,19 @@ Reading ReadingScanner::emptyReading() const
 }
 
 /// Overwrites the key, the time and all values of \p reading.
-Result<void> ReadingScanner::readValues(const Statement &row, Reading &reading) const
+Result<void> ReadingScanner::readValues(const RecordCursor &row, Reading &reading) const
 {
-    reading.key = row.number(KeyColumn);
-    reading.recordedAt = readPackedTime(row);
-    const auto value = Decimal::fromThousandths(row.number(ValueColumn));
-    if (!value)
-        return corruptRowError(value.error().detail);
-    reading.values.front() = *value;
+    reading.key = row.key();
+    reading.recordedAt = cursorValue<OffsetDateTime>(row, TimeField);
+    reading.values.front() = cursorValue<Decimal>(row, ValueField);
     if (m_members.empty())
         return {};
     std::fill(reading.values.begin() + 1, reading.values.end(), std::nullopt);
     std::fill(reading.replacedValues.begin(), reading.replacedValues.end(), std::nullopt);
-    const QByteArray json = row.bytes(FirstOptionalColumn);
-    return parseMembers({json.constData(), static_cast<size_t>(json.size())}, reading);
+    const auto *members = std::get_if<JsonText>(&row.value(FirstOptionalField));
+    if (!members)
+        return {};
+    return parseMembers({members->json.constData(), static_cast<size_t>(members->json.size())}, reading);
 }
 
 /// Relies on the canonical form of \p json, such as `{"diastolic":80,"pulse":64}`. A general JSON parser
@@ -170,7 +181,9 @@ Result<void> ReadingScanner::parseMembers(std::string_view json, Reading &readin
         while (numberEnd < json.size() && json[numberEnd] != ',' && json[numberEnd] != '}')
             ++numberEnd;
         if (numberEnd >= json.size())
-            return corruptRowError(u"the values of an entry are not a JSON object"_s);
+            return Error{
+                ErrorKind::StoreCorrupt,
+                u"the database contains invalid data: the values of an entry are not a JSON object"_s};
 
         const std::string_view key = json.substr(keyStart, keyEnd + 1 - keyStart);
         const auto member = std::find_if(m_members.begin(), m_members.end(), [key](const Member &candidate) {

@@ -1,22 +1,21 @@
 #pragma once
 
 #include "models/statistics/reading.h"
-#include "sync/core/account.h"
 #include "sync/core/progress.h"
 
 namespace daybook {
 
-class Connection;
-class Statement;
+class RecordCursor;
+class RecordReader;
 
 /// The ReadingSource for the entries of one tracker in the database. Use it only in the thread of its
-/// connection, and inside a ReadTransaction.
+/// reader.
 class ReadingScanner final : public ReadingSource
 {
 public:
     /// \p spellings are the categories that belong to \p tracker. A scan fails with Canceled if \p progress
     /// cancels it.
-    ReadingScanner(Connection &connection, AccountId account, const Tracker &tracker, QStringList spellings,
+    ReadingScanner(const RecordReader &reader, const Tracker &tracker, QStringList spellings,
                    Progress progress);
 
     Result<void> scan(Instant from, Instant until, Qt::SortOrder order, const Visitor &visit) override;
@@ -33,11 +32,10 @@ private:
     };
 
     Reading emptyReading() const;
-    Result<void> readValues(const Statement &row, Reading &reading) const;
+    Result<void> readValues(const RecordCursor &row, Reading &reading) const;
     Result<void> parseMembers(std::string_view json, Reading &reading) const;
 
-    Connection &m_connection;
-    AccountId m_account;
+    const RecordReader &m_reader;
     TrackerKind m_kind;
     qsizetype m_fieldCount = 0;
     QStringList m_spellings;

@@ -79,6 +79,13 @@ bool isHangulSyllableOrIdeograph(char16_t c)
 
 } // namespace
 
+QString foldCase(const QString &text)
+{
+    return text.normalized(QString::NormalizationForm_C)
+        .toCaseFolded()
+        .normalized(QString::NormalizationForm_C);
+}
+
 /// A search calls this function for every entry, so the most common characters bypass the normalization.
 QString foldText(QString text)
 {

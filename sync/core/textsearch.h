@@ -5,6 +5,9 @@
 
 namespace daybook {
 
+/// Returns \p text in NFC and case-folded, for comparing texts that may differ only in case.
+QString foldCase(const QString &text);
+
 /// Returns \p text without differences of case, accents and character width, for searching and sorting.
 ///
 /// Hangul syllables stay whole. Marks that form a different letter, such as kana voicing marks and Indic

@@ -62,28 +62,6 @@ bool fitsColumn(const Field &field, const FieldValue &value)
     return restored && *restored == value;
 }
 
-/// Reads \p field from the \p column, which is not NULL.
-Result<FieldValue> readColumnValue(const Field &field, const Statement &row, int column)
-{
-    switch (field.type) {
-    case Field::Text:
-    case Field::Date: return FieldValue(row.text(column));
-    case Field::Boolean: return FieldValue(row.flag(column));
-    case Field::Integer: return field.fromVariant(row.number(column));
-    case Field::Real: return field.fromVariant(row.real(column));
-    case Field::DateTime:
-        return FieldValue(OffsetDateTime{row.instant(column), std::chrono::minutes(row.number(column + 1))});
-    case Field::TextSet:
-    case Field::Map:
-    case Field::Json: return FieldValue(JsonText{row.text(column).toUtf8()});
-    case Field::Decimal: break;
-    }
-    if (field.scale != Field::defaultScale)
-        return field.fromVariant(row.real(column) / std::pow(10.0, field.scale));
-    TRY_ASSIGN(const Decimal number, Decimal::fromThousandths(row.number(column)));
-    return FieldValue(number);
-}
-
 } // namespace
 
 CollectionTable::CollectionTable(const Collection &collection)
@@ -139,6 +117,27 @@ QVariant CollectionTable::columnValue(const Field &field, const FieldValue &valu
     if (field.scale != Field::defaultScale)
         return qint64(std::llround(field.toVariant(value).toDouble() * std::pow(10.0, field.scale)));
     return toColumn(std::get<Decimal>(value));
+}
+
+Result<FieldValue> CollectionTable::readColumn(const Field &field, const Statement &row, int column)
+{
+    switch (field.type) {
+    case Field::Text:
+    case Field::Date: return FieldValue(row.text(column));
+    case Field::Boolean: return FieldValue(row.flag(column));
+    case Field::Integer: return field.fromVariant(row.number(column));
+    case Field::Real: return field.fromVariant(row.real(column));
+    case Field::DateTime:
+        return FieldValue(OffsetDateTime{row.instant(column), std::chrono::minutes(row.number(column + 1))});
+    case Field::TextSet:
+    case Field::Map:
+    case Field::Json: return FieldValue(JsonText{row.text(column).toUtf8()});
+    case Field::Decimal: break;
+    }
+    if (field.scale != Field::defaultScale)
+        return field.fromVariant(row.real(column) / std::pow(10.0, field.scale));
+    TRY_ASSIGN(const Decimal number, Decimal::fromThousandths(row.number(column)));
+    return FieldValue(number);
 }
 
 Result<void> CollectionTable::check() const
@@ -230,7 +229,7 @@ Result<Fields> CollectionTable::readFields(const Statement &row, int column) con
         const int first = std::exchange(column, column + (field.type == Field::DateTime ? 2 : 1));
         if (row.isNull(first) || extra.contains(field.name))
             continue;
-        const auto value = readColumnValue(field, row, first);
+        const auto value = readColumn(field, row, first);
         if (!value)
             return corruptRowError(value.error().detail);
         fields.set(field.name, *value);

@@ -29,6 +29,8 @@ public:
     /// Returns the content of the first column of \p field for \p value, which sorts like the values. A value
     /// of another type counts as absent.
     static QVariant columnValue(const Field &field, const FieldValue &value);
+    /// Reads \p field from its columns, which start at \p column and are not NULL.
+    static Result<FieldValue> readColumn(const Field &field, const Statement &row, int column);
 
     const Collection &collection() const { return m_collection; }
     const QString &name() const { return m_name; } ///< the quoted table name

@@ -56,27 +56,31 @@ struct RecordStore::Private
 
 Result<std::unique_ptr<RecordStore>> RecordStore::open(const DatabaseHandle &database)
 {
-    TRY_ASSIGN(auto context, StoreContext::open(database));
-    return std::unique_ptr<RecordStore>(new RecordStore(std::move(context)));
+    std::unique_ptr<RecordStore> store(new RecordStore);
+    TRY(store->initialize(database));
+    return store;
 }
 
-RecordStore::RecordStore(std::unique_ptr<StoreContext> context)
-    : d(std::make_unique<Private>(std::move(context)))
+RecordStore::RecordStore() = default;
+
+Result<void> RecordStore::initialize(const DatabaseHandle &database)
 {
+    TRY_ASSIGN(auto context, StoreContext::open(database));
+    d = std::make_unique<Private>(std::move(context));
+    setContext(*d->context);
     // A full disk or a busy database must not prevent reading. The next start checks again.
     if (const auto rechecked = d->failedOperations.recheckBlocked(); !rechecked)
         qCWarning(lcStore) << "cannot recheck blocked operations:" << rechecked.error().detail;
+    return {};
 }
 
 RecordStore::~RecordStore() = default;
 
 const Account &RecordStore::account() const { return d->context->account; }
 
-DatabaseHandle RecordStore::handle() const { return context().handle(); }
+DatabaseHandle RecordStore::handle() const { return d->context->handle(); }
 
 const Schema &RecordStore::schema() const { return d->context->schema; }
-
-StoreContext &RecordStore::context() const { return *d->context; }
 
 // --- Mutations -------------------------------------------------------------------------------------------
 
@@ -391,12 +395,6 @@ Result<Record> RecordStore::record(const RecordId &id) const
     if (!stored)
         return Error{ErrorKind::NotFound, QStringLiteral("the record no longer exists")};
     return *stored;
-}
-
-Result<QList<Record>> RecordStore::records(const QString &collection) const
-{
-    TRY_ASSIGN(const Collection *descriptor, findCollection(schema(), collection));
-    return d->context->records.all(*descriptor);
 }
 
 Result<QList<InvalidRecord>> RecordStore::invalidRecords() const

@@ -9,6 +9,7 @@
 #include "sync/record/recorddetails.h"
 #include "sync/store/databasehandle.h"
 #include "sync/store/mutations/undohistory.h"
+#include "sync/store/recordreader.h"
 
 #include <QObject>
 
@@ -17,15 +18,13 @@
 
 namespace daybook {
 
-struct StoreContext;
-
 /// Reads and changes the records of one account, in all collections of a Schema.
 ///
 /// Each mutation writes the record and its queued operation in one durable transaction. The local-only
-/// account has records but no operations. See queue.md for the rules.
+/// account has records but no operations. See queue.md for the rules, and RecordReader for queries.
 ///
 /// The store owns an SQLite connection and must be used only in the thread that created it.
-class RecordStore : public QObject
+class RecordStore : public QObject, public RecordReader
 {
     Q_OBJECT
 
@@ -145,9 +144,6 @@ public:
     void setProgress(Progress progress);
 
     Result<Record> record(const RecordId &id) const; ///< includes records whose deletion is pending
-    /// Returns all records of \p collection, including pending deletions, in ascending order of their ids.
-    /// For ids that create() generated, this is the order of creation, with a resolution of one millisecond.
-    Result<QList<Record>> records(const QString &collection) const;
     /// Returns the changes from the server that were set aside because they are invalid.
     Result<QList<InvalidRecord>> invalidRecords() const;
     Result<QList<Operation>> operations(const RecordId &id) const;     ///< in queue order
@@ -168,10 +164,9 @@ Q_SIGNALS:
     void undoStateChanged();
 
 protected:
-    explicit RecordStore(std::unique_ptr<StoreContext> context);
-
-    /// Gives a subclass access to the connection and the tables, for queries of its own.
-    StoreContext &context() const;
+    RecordStore();
+    /// Opens \p database like open(). A subclass must call this function successfully before any other.
+    Result<void> initialize(const DatabaseHandle &database);
 
 private:
     struct Private;

@@ -106,16 +106,6 @@ Result<std::optional<Record>> RecordTable::find(const RecordId &id) const
     return std::optional<Record>();
 }
 
-Result<QList<Record>> RecordTable::all(const Collection &collection) const
-{
-    const CollectionTable &source = table(collection);
-    return selectAll(
-        m_connection,
-        u"SELECT %1 FROM %2 WHERE account_id = ? ORDER BY local_id"_s.arg(source.recordColumns(),
-                                                                          source.name()),
-        [&source](const Statement &row) { return source.readRecord(row); }, m_account);
-}
-
 Result<QList<RecordId>> RecordTable::idsInState(SyncState state,
                                                 const std::optional<QString> &errorCode) const
 {

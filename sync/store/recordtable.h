@@ -41,8 +41,6 @@ public:
 
     /// Returns the record, even if its deletion is pending, or an empty value if it does not exist.
     Result<std::optional<Record>> find(const RecordId &id) const;
-    /// Returns all records of \p collection, including pending deletions, in ascending order of their ids.
-    Result<QList<Record>> all(const Collection &collection) const;
     /// Returns the records in the unsynced \p state. If \p errorCode is set, they must also have that error.
     Result<QList<RecordId>> idsInState(SyncState state, const std::optional<QString> &errorCode = {}) const;
     /// Returns the serial of the response that delivered the server state of \p record; see HistoryPosition.

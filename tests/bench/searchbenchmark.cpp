@@ -1,7 +1,8 @@
+#include "models/entry/entryfilter.h"
 #include "models/store/daybookschema.h"
-#include "models/store/entryquery.h"
 #include "sync/sql/statement.h"
 #include "sync/store/opendatabase.h"
+#include "sync/store/recordreader.h"
 #include "tests/bench/benchmarks.h"
 #include "tests/bench/storesetup.h"
 
@@ -14,9 +15,10 @@ namespace {
 constexpr qint64 searchedEntries = 100'000;
 constexpr int searchRuns = 7;
 
-Result<ReportRow> measureOneSearch(Connection &connection, AccountId account, const QString &description,
-                                   const QString &search)
+Result<ReportRow> measureOneSearch(Connection &connection, const DatabaseHandle &database,
+                                   const QString &description, const QString &search)
 {
+    TRY_ASSIGN(const auto reader, RecordReader::open(database));
     Durations scans;
     Durations searches;
     QElapsedTimer timer;
@@ -25,10 +27,10 @@ Result<ReportRow> measureOneSearch(Connection &connection, AccountId account, co
         TRY(selectOne(connection,
                       u"SELECT count(*) FROM entries WHERE account_id = ? AND deleted = 0 "
                       "AND (category LIKE '%absent%' OR note LIKE '%absent%' OR label LIKE '%absent%')"_s,
-                      readNumber, account));
+                      readNumber, database.account));
         scans.add(elapsedMs(timer));
         timer.start();
-        TRY(EntryQuery(connection, account).entryIds({.search = search}, {}, EntrySource::noLimit));
+        TRY(reader->ids(EntryFilter{.search = search}.toQuery()));
         searches.add(elapsedMs(timer));
     }
     return comparisonRow("P12", u"search %L1 entries, %2"_s.arg(searchedEntries).arg(description), "ms",
@@ -39,14 +41,16 @@ Result<ReportRow> measureOneSearch(Connection &connection, AccountId account, co
 
 Result<QList<ReportRow>> measureSearch(const QDir &folder, const Scale &)
 {
-    TRY_ASSIGN(const auto connection, openDatabase(folder.filePath(u"search.sqlite"_s), daybookSchema()));
+    const QString path = folder.filePath(u"search.sqlite"_s);
+    TRY_ASSIGN(const auto connection, openDatabase(path, daybookSchema()));
     TRY_ASSIGN(const Account account, benchmarkAccount(*connection));
     TRY(fillEntries(*connection, account.id, searchedEntries));
-    TRY_ASSIGN(const auto rare, measureOneSearch(*connection, account.id, u"one match"_s, u"number 77777"_s));
-    TRY_ASSIGN(const auto common, measureOneSearch(*connection, account.id, u"all match"_s, u"morning"_s));
+    const DatabaseHandle database{path, daybookSchema(), account.id};
+    TRY_ASSIGN(const auto rare, measureOneSearch(*connection, database, u"one match"_s, u"number 77777"_s));
+    TRY_ASSIGN(const auto common, measureOneSearch(*connection, database, u"all match"_s, u"morning"_s));
     TRY(execute(*connection, u"UPDATE entries SET category = '공복혈당', note = 'Café ' || note"_s));
     TRY_ASSIGN(const auto accented,
-               measureOneSearch(*connection, account.id, u"Hangul and accents"_s, u"혈당 77777"_s));
+               measureOneSearch(*connection, database, u"Hangul and accents"_s, u"혈당 77777"_s));
     return QList{rare, common, accented};
 }
 

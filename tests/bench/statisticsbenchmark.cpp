@@ -29,6 +29,7 @@ Result<ReportRow> measureYear(EntryStore &store, Connection &connection, const Q
 
     const AccountId account = store.account().id;
     const StatisticsRequest request{key, Calendar().period(PeriodUnit::Year, QDate(2025, 1, 1))};
+    TRY_ASSIGN(const auto reader, RecordReader::open(store.handle()));
     Durations scans;
     Durations statistics;
     QElapsedTimer timer;
@@ -40,8 +41,7 @@ Result<ReportRow> measureYear(EntryStore &store, Connection &connection, const Q
                       readNumber, account));
         scans.add(elapsedMs(timer));
         timer.start();
-        TRY_ASSIGN(const auto result,
-                   ReadingQuery(connection, account).statistics(request, SystemClock().now()));
+        TRY_ASSIGN(const auto result, ReadingQuery(*reader).statistics(request, SystemClock().now()));
         statistics.add(elapsedMs(timer));
         if (result.overall.count != entriesPerYear)
             return Error{ErrorKind::Internal, u"the statistics cover %1 entries"_s.arg(result.overall.count)};

@@ -1,7 +1,9 @@
 #pragma once
 
-#include "models/entry/entrysource.h"
+#include "models/entry/entryfilter.h"
 #include "sync/core/progress.h"
+#include "sync/record/querydata.h"
+#include "sync/record/recordsource.h"
 
 #include <QHash>
 
@@ -9,8 +11,9 @@
 
 namespace daybook {
 
-/// An in-memory EntrySource. The public members record and control how it is queried.
-class ListEntrySource : public EntrySource
+/// An in-memory RecordSource for the queries of EntryFilter. The public members record and control how it is
+/// queried.
+class ListEntrySource : public RecordSource
 {
 public:
     /// Inserts \p entry, or replaces the entry with the same ID.
@@ -24,7 +27,7 @@ public:
             const auto isNewer = [&](const RecordId &id) { return timeOf(id) > time; };
             m_ids.insert(std::partition_point(m_ids.cbegin(), m_ids.cend(), isNewer), entry.id);
         }
-        m_entries.insert(entry.id, entry);
+        m_entries.insert(entry.id, entry.toRecord());
     }
 
     void remove(const RecordId &id)
@@ -35,40 +38,43 @@ public:
 
     qint64 count() const { return m_ids.size(); }
 
-    Result<QList<RecordId>> entryIds(const EntryFilter &filter = {}, const EntryOrder &order = {},
-                                     int limit = noLimit) const override
+    Result<QList<RecordId>> ids(const Query &query, const Progress & = {}) const override
     {
         if (shouldFail)
             return injectedError();
-        QList<RecordId> ids = m_ids;
-        const bool isFiltered = filter != EntryFilter();
-        ids.removeIf(
-            [&](const RecordId &id) { return isFiltered ? !filter.matches(at(id)) : at(id).deleted; });
-        if (!order.isByTime())
-            std::stable_sort(ids.begin(), ids.end(), [&](const RecordId &a, const RecordId &b) {
-                return order.precedes(at(a), at(b));
+        // Query::matches() and Query::precedes() would slow down the tests with long, unfiltered lists.
+        const QueryData &data = QueryData::of(query);
+        const bool isFiltered = !data.conditions.isEmpty() || !data.search.isEmpty() || data.syncStates ||
+                                data.errorCode || data.localTimeRanges.first().from ||
+                                data.localTimeRanges.first().until;
+        QList<RecordId> found = m_ids;
+        found.removeIf(
+            [&](const RecordId &id) { return isFiltered ? !query.matches(at(id)) : at(id).deleted; });
+        if (data.orders.size() > 1)
+            std::stable_sort(found.begin(), found.end(), [&](const RecordId &a, const RecordId &b) {
+                return query.precedes(at(a), at(b));
             });
-        else if (order.direction == Qt::AscendingOrder)
-            std::reverse(ids.begin(), ids.end());
-        return ids.mid(0, limit);
+        else if (data.orders.first().direction == Qt::AscendingOrder)
+            std::reverse(found.begin(), found.end());
+        return found.mid(0, data.limit);
     }
 
-    IdScan idScan(const EntryFilter &filter, const EntryOrder &order) const override
+    IdScan idScan(const Query &query) const override
     {
         ++scanCount;
-        return [snapshot = *this, filter, order](const Progress &progress) {
+        return [snapshot = *this, query](const Progress &progress) {
             if (snapshot.onScan)
                 snapshot.onScan(progress);
-            return snapshot.entryIds(filter, order);
+            return snapshot.ids(query);
         };
     }
 
-    Result<QList<Entry>> entriesById(const QList<RecordId> &ids) const override
+    Result<QList<Record>> recordsById(const QString &, const QList<RecordId> &wanted) const override
     {
         if (shouldFail)
             return injectedError();
-        QList<Entry> result;
-        for (const RecordId &id : ids) {
+        QList<Record> result;
+        for (const RecordId &id : wanted) {
             if (m_entries.contains(id))
                 result.append(at(id));
         }
@@ -76,7 +82,7 @@ public:
         return result;
     }
 
-    mutable qint64 fetchedCount = 0; ///< Entries returned by entriesById().
+    mutable qint64 fetchedCount = 0; ///< Entries returned by recordsById().
     mutable int scanCount = 0;       ///< Calls of idScan().
     bool shouldFail = false;
     /// Called in the worker thread at the start of a scan, after its snapshot was taken.
@@ -84,10 +90,13 @@ public:
 
 private:
     static Error injectedError() { return {ErrorKind::StoreUnavailable, QStringLiteral("injected failure")}; }
-    const Entry &at(const RecordId &id) const { return *m_entries.constFind(id); }
-    Instant timeOf(const RecordId &id) const { return at(id).fields.recordedAt.instant; }
+    const Record &at(const RecordId &id) const { return *m_entries.constFind(id); }
+    Instant timeOf(const RecordId &id) const
+    {
+        return at(id).fields.get<OffsetDateTime>(EntryOrder::timeField).instant;
+    }
 
-    QHash<RecordId, Entry> m_entries;
+    QHash<RecordId, Record> m_entries;
     QList<RecordId> m_ids; ///< Newest first.
 };
 

@@ -77,10 +77,7 @@ inline qint64 liveEntryCount(const RecordStore &store)
 }
 
 /// Returns the entries in \p store, newest first.
-inline QList<Entry> allEntries(const EntryStore &store)
-{
-    return unwrap(store.entriesById(unwrap(store.entryIds())));
-}
+inline QList<Entry> allEntries(const EntryStore &store) { return unwrap(store.entries()); }
 
 /// Returns the feed item for the state \p server of the entry \p id.
 inline RemoteRecord remoteEntry(const RecordId &id, const ServerState &server)

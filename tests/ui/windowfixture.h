@@ -30,7 +30,7 @@ public:
         QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
     }
 
-    explicit WindowFixture(std::unique_ptr<EntrySource> entries, QSize size = {1000, 640})
+    explicit WindowFixture(std::unique_ptr<RecordSource> entries, QSize size = {1000, 640})
         : source(std::move(entries)),
           model(*source, clock),
           window(clock)
@@ -115,7 +115,7 @@ public:
     void sendDetails()
     {
         const auto entries =
-            detailsEntryId ? source->entriesById({*detailsEntryId}) : Result<QList<Entry>>(QList<Entry>());
+            detailsEntryId ? readEntries(*source, {*detailsEntryId}) : Result<QList<Entry>>(QList<Entry>());
         window.setDetails(entries->isEmpty() ? std::nullopt : std::optional(detailsOf(entries->first())));
     }
 
@@ -173,7 +173,7 @@ public:
     QAction &action(const char *name) const { return *childNamed<QAction>(window, name); }
 
     FakeClock clock;
-    std::unique_ptr<EntrySource> source;
+    std::unique_ptr<RecordSource> source;
     EntryTableModel model;
     std::optional<RecordId> detailsEntryId;
     MainWindow window;

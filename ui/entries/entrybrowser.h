@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/entry/entrysource.h"
+#include "models/entry/entryfilter.h"
 #include "models/tracker/trackerlist.h"
 #include "sync/core/clock.h"
 #include "sync/record/conflict.h"

@@ -63,7 +63,7 @@ struct TableFixture
         QList<Entry> shown;
         for (int row = 0; row < rows(); ++row)
             shown += model.entry(row).value_or(Entry());
-        return shown == *source.entries(model.filter(), model.order());
+        return shown == *readEntries(source, *source.ids(model.filter().toQuery(model.order())));
     }
 
     QSemaphore startedScans;

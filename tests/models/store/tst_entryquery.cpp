@@ -1,8 +1,4 @@
-#include "models/store/daybookschema.h"
-#include "sync/store/opendatabase.h"
-#include "tests/support/storefixture.h"
-
-#include "models/store/entryquery.h"
+#include "tests/support/inspectedreader.h"
 #include "tests/support/testing.h"
 
 #include <QThread>
@@ -14,11 +10,7 @@ class TestEntryQuery : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void init()
-    {
-        m_fixture = std::make_unique<StoreFixture>();
-        m_query = std::make_unique<EntryQuery>(*m_fixture->connection, m_fixture->account.id);
-    }
+    void init() { m_fixture = std::make_unique<StoreFixture>(); }
 
     void sortsEntries_data();
     void sortsEntries();
@@ -52,19 +44,7 @@ private:
         return result;
     }
 
-    /// Returns the plans of the statements that \p connection has prepared in addition to \p before.
-    static QString newQueryPlans(Connection &connection, const QStringList &before)
-    {
-        QStringList steps;
-        for (const QString &sql : connection.preparedStatements()) {
-            if (!before.contains(sql))
-                steps += queryPlan(connection, sql);
-        }
-        return steps.join(u'\n');
-    }
-
     std::unique_ptr<StoreFixture> m_fixture;
-    std::unique_ptr<EntryQuery> m_query;
 };
 
 void TestEntryQuery::sortsEntries_data()
@@ -100,8 +80,9 @@ void TestEntryQuery::sortsEntries()
     const QList<Entry> entries = unwrap(m_fixture->store->entries({}, order));
     QCOMPARE(values(entries), expected);
     QCOMPARE(values(unwrap(m_fixture->store->entries({}, order, 2))), expected.first(2));
-    QVERIFY(std::is_sorted(entries.begin(), entries.end(),
-                           [&order](const Entry &a, const Entry &b) { return order.precedes(a, b); }));
+    QVERIFY(std::is_sorted(entries.begin(), entries.end(), [&order](const Entry &a, const Entry &b) {
+        return EntryFilter().toQuery(order).precedes(a.toRecord(), b.toRecord());
+    }));
 }
 
 void TestEntryQuery::rejectsUnknownSortField()
@@ -303,15 +284,16 @@ void TestEntryQuery::searchFollowsLocalState()
     const auto otherStore = unwrap(EntryStore::open(m_fixture->handle().withAccount(otherAccount.id)));
     const RecordId theirs = unwrap(otherStore->addEntry(fieldsWith(1, QStringLiteral("theirs"))));
     QCOMPARE(matchCount("theirs"), 0);
-    QVERIFY(unwrap(m_fixture->store->entriesById({theirs})).isEmpty());
+    QVERIFY(unwrap(readEntries(*m_fixture->store, {theirs})).isEmpty());
 }
 
 void TestEntryQuery::scanRunsInAnotherThread()
 {
     const QList<RecordId> expected{add(1, "Weight", "", 1), add(3, "Weight", "", 2)};
     add(2, "Glucose", "", 3);
-    const EntrySource::IdScan scan = m_fixture->store->idScan({.search = QStringLiteral("eight")},
-                                                              {QStringLiteral("value"), Qt::AscendingOrder});
+    const RecordSource::IdScan scan =
+        m_fixture->store->idScan(EntryFilter{.search = QStringLiteral("eight")}.toQuery(
+            {QStringLiteral("value"), Qt::AscendingOrder}));
     Result<QList<RecordId>> ids = Error();
     const std::unique_ptr<QThread> thread(QThread::create([&] { ids = scan({}); }));
     thread->start();
@@ -325,8 +307,8 @@ void TestEntryQuery::scanCanBeCanceled()
     for (int i = 0; i < 5; ++i)
         add(i, "", "", i);
     int checks = 0;
-    const auto ids = m_fixture->store->idScan({.search = QStringLiteral("absent")},
-                                              {})({.shouldCancel = [&] { return ++checks == 3; }});
+    const auto ids = m_fixture->store->idScan(EntryFilter{.search = QStringLiteral("absent")}.toQuery())(
+        {.shouldCancel = [&] { return ++checks == 3; }});
     QCOMPARE(ids.error().kind, ErrorKind::Canceled);
 }
 
@@ -334,14 +316,14 @@ void TestEntryQuery::readsById()
 {
     const QList<RecordId> ids = {add(1, "Weight", "", 1), add(2, "Glucose", "", 2), add(3, "Weight", "", 3)};
     const RecordId unknown = RecordId::random(m_fixture->random);
-    QCOMPARE(values(unwrap(m_query->entriesById({ids[1], unknown, ids[2], ids[0]}))),
+    QCOMPARE(values(unwrap(readEntries(*m_fixture->store, {ids[1], unknown, ids[2], ids[0]}))),
              (QList<qint64>{2, 3, 1}));
-    QVERIFY(unwrap(m_query->entriesById({})).isEmpty());
+    QVERIFY(unwrap(readEntries(*m_fixture->store, {})).isEmpty());
 }
 
 void TestEntryQuery::listsUsedCategories()
 {
-    QVERIFY(unwrap(m_query->categoriesInUse()).isEmpty());
+    QVERIFY(unwrap(categoriesInUse(*m_fixture->store)).isEmpty());
     add(1, "Weight", "", 3);
     add(2, "Glucose", "", 2);
     add(3, "Weight", "", 1);
@@ -352,15 +334,14 @@ void TestEntryQuery::listsUsedCategories()
     };
     const QMap<QString, Instant> expected{
         {QString(), at(4)}, {QStringLiteral("Glucose"), at(2)}, {QStringLiteral("Weight"), at(3)}};
-    QCOMPARE(unwrap(m_query->categoriesInUse()), expected);
+    QCOMPARE(unwrap(categoriesInUse(*m_fixture->store)), expected);
 }
 
 void TestEntryQuery::idLookupUsesIndex()
 {
-    const auto connection = unwrap(openDatabase(m_fixture->path, daybookSchema()));
-    const QStringList before = connection->preparedStatements();
-    unwrap(EntryQuery(*connection, m_fixture->account.id).entriesById({RecordId::random(m_fixture->random)}));
-    const QString plan = newQueryPlans(*connection, before);
+    const InspectedReader reader(m_fixture->store->handle());
+    unwrap(readEntries(reader, {RecordId::random(m_fixture->random)}));
+    const QString plan = reader.queryPlans().first();
     QVERIFY2(plan.contains(QLatin1String("(account_id=? AND local_id=?)")), qPrintable(plan));
 }
 
@@ -388,10 +369,12 @@ void TestEntryQuery::listingUsesIndex()
 {
     QFETCH(EntryFilter, filter);
     QFETCH(QString, index);
-    const auto connection = unwrap(openDatabase(m_fixture->path, daybookSchema()));
-    const QStringList before = connection->preparedStatements();
-    unwrap(EntryQuery(*connection, m_fixture->account.id).entryIds(filter, {}, 50));
-    const QString plan = newQueryPlans(*connection, before);
+    const InspectedReader reader(m_fixture->store->handle());
+    unwrap(reader.ids(filter.toQuery().limit(50)));
+    QMap<QString, QString> plans = reader.queryPlans();
+    plans.removeIf([](const auto &plan) { return !plan.key().startsWith(u"SELECT local_id"); });
+    QCOMPARE(plans.size(), 1);
+    const QString plan = plans.first();
     QVERIFY2(plan.startsWith(QLatin1String("SEARCH")) && plan.contains(index), qPrintable(plan));
     // Only unsynced entries are sorted by SQLite, so the first page does not depend on the number of entries.
     QCOMPARE(plan.contains(QLatin1String("TEMP B-TREE")), filter.sync != EntryFilter::Sync::All);

@@ -1,6 +1,6 @@
 #include "models/store/readingquery.h"
+#include "tests/support/inspectedreader.h"
 #include "tests/support/readinglist.h"
-#include "tests/support/storefixture.h"
 #include "tests/support/testing.h"
 
 namespace daybook::tst_readingquery {
@@ -68,7 +68,9 @@ private Q_SLOTS:
     void excludesOtherAccounts()
     {
         m_fixture->add(1);
-        const ReadingQuery other(*m_fixture->connection, m_fixture->signIn(u"a-2"_s).id);
+        const auto reader = unwrap(
+            RecordReader::open(m_fixture->store->handle().withAccount(m_fixture->signIn(u"a-2"_s).id)));
+        const ReadingQuery other(*reader);
         QCOMPARE(unwrap(other.statistics({}, now())).overall.count, 0);
         QVERIFY(unwrap(other.overview(now())).summaries.isEmpty());
     }
@@ -76,8 +78,7 @@ private Q_SLOTS:
     void canBeCanceled()
     {
         m_fixture->add(1);
-        const ReadingQuery canceled(*m_fixture->connection, m_fixture->account.id,
-                                    {.shouldCancel = [] { return true; }});
+        const ReadingQuery canceled(*m_fixture->store, {.shouldCancel = [] { return true; }});
         QCOMPARE(canceled.statistics({}, now()).error().kind, ErrorKind::Canceled);
         QCOMPARE(canceled.overview(now()).error().kind, ErrorKind::Canceled);
     }
@@ -101,11 +102,12 @@ private Q_SLOTS:
     void readsEntriesThroughIndexes()
     {
         m_fixture->add(1);
-        unwrap(query().statistics({}, now()));
-        for (const QString &sql : m_fixture->connection->preparedStatements()) {
-            if (!sql.startsWith(u"SELECT record_key, recorded_at"))
-                continue;
-            const QString plan = queryPlan(*m_fixture->connection, sql).join(u'\n');
+        const InspectedReader reader(m_fixture->store->handle());
+        unwrap(ReadingQuery(reader).statistics({}, now()));
+        QMap<QString, QString> plans = reader.queryPlans();
+        plans.removeIf([](const auto &plan) { return !plan.key().startsWith(u"SELECT record_key"); });
+        QVERIFY(plans.size() >= 2);
+        for (const QString &plan : std::as_const(plans)) {
             QVERIFY2(plan.contains(u"by:category:recordedAt") || plan.contains(u"INTEGER PRIMARY KEY"),
                      qPrintable(plan));
             QVERIFY2(!plan.contains(u"TEMP B-TREE"), qPrintable(plan));
@@ -113,7 +115,7 @@ private Q_SLOTS:
     }
 
 private:
-    ReadingQuery query() const { return {*m_fixture->connection, m_fixture->account.id}; }
+    ReadingQuery query() const { return ReadingQuery(*m_fixture->store); }
     static Instant now() { return fieldsWith(0).recordedAt.instant + 2000h; }
     static TrackerStatistics withoutKeys(TrackerStatistics statistics)
     {

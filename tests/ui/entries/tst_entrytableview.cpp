@@ -421,7 +421,7 @@ private Q_SLOTS:
     }
 
 private:
-    void createTable(const EntrySource &source)
+    void createTable(const RecordSource &source)
     {
         cleanup();
         m_model = std::make_unique<EntryTableModel>(source, m_clock);

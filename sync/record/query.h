@@ -1,0 +1,102 @@
+#pragma once
+
+#include "sync/record/record.h"
+
+#include <QSharedDataPointer>
+#include <QVariant>
+
+#include <functional>
+#include <limits>
+
+namespace daybook {
+
+struct QueryData;
+
+/// Selects and orders the records of one collection. Implicitly shared.
+///
+/// Each function returns a copy with a further restriction:
+///
+///     Query("inspections").where("site", Query::Equal, "North").orderBy("due").limit(10)
+///
+/// A query is checked when it runs. An unknown field, or a value that does not fit the type of its field, is
+/// an error that names the field.
+class Query
+{
+public:
+    static constexpr int noLimit = std::numeric_limits<int>::max();
+    /// The name that orders by SyncState in orderBy().
+    static constexpr QLatin1StringView syncStateField{"$syncState"};
+
+    /// An absent text counts as empty, and an absent Boolean as false. Any other absent value is Equal to an
+    /// invalid QVariant, and is neither less nor greater than a value. Times are compared by their instants.
+    enum Operator {
+        Equal,
+        NotEqual,
+        Less,
+        LessOrEqual,
+        Greater,
+        GreaterOrEqual,
+        In,                ///< equals an element of a list
+        EqualIgnoringCase, ///< for text; see foldCase()
+        Contains,          ///< a set of texts has this element
+    };
+
+    /// Selects among the records that were deleted on this device, but not yet on the server.
+    enum Deletions {
+        NoDeletions,         ///< the default, and the only value that can use Collection::indexes
+        UnresolvedDeletions, ///< those that are in conflict or need attention
+        AllDeletions,
+    };
+
+    /// Maps the value of a field to the value by which its record is ordered. It can be called in any thread.
+    using SortKey = std::function<FieldValue(const FieldValue &)>;
+
+    /// Selects all records of \p collection in ascending order of their ids. For generated ids, this is the
+    /// order of creation.
+    explicit Query(const QString &collection = {});
+    Query(const Query &other);
+    Query &operator=(const Query &other);
+    ~Query();
+
+    QString collection() const;
+
+    [[nodiscard]] Query where(const QString &field, Operator op, const QVariant &value) const;
+    /// Selects records by the date and time that the clock showed in the UTC offset of their \p field. The
+    /// range excludes \p until, and is unbounded at an invalid end. The time zones of both ends are ignored.
+    [[nodiscard]] Query whereLocalTime(const QString &field, const QDateTime &from,
+                                       const QDateTime &until) const;
+    /// Selects the records that are in one of \p states.
+    [[nodiscard]] Query whereSyncState(const QList<SyncState> &states) const;
+    /// Selects the records whose SyncStatus::errorCode is \p code.
+    [[nodiscard]] Query whereErrorCode(const QString &code) const;
+    [[nodiscard]] Query including(Deletions deletions) const;
+    /// Selects the records in which each of \p words occurs in a text field, ignoring case and accents.
+    /// Replaces an earlier search. A search reads all records that meet the other conditions.
+    [[nodiscard]] Query search(const QString &words) const;
+
+    /// Orders the records that are equal in all earlier orderBy() calls by \p field, or by its \p key.
+    ///
+    /// Absent values come first in ascending order. Text is compared ignoring case and accents.
+    ///
+    /// SQLite provides the last order if it has no \p key and is by a number, date, time or Boolean. Equal
+    /// records then follow the order in which this device stored them, in the same direction. With an index,
+    /// the first records are found without reading the others. Any other order reads all selected records.
+    [[nodiscard]] Query orderBy(const QString &field, Qt::SortOrder direction = Qt::AscendingOrder,
+                                const SortKey &key = {}) const;
+    /// Removes the effect of all orderBy() calls.
+    [[nodiscard]] Query unordered() const;
+    /// Selects only the first \p count records. If several limits are set, the lowest applies.
+    [[nodiscard]] Query limit(int count) const;
+
+    /// Returns true if the query is valid and \p record meets its conditions. Ignores limit().
+    bool matches(const Record &record) const;
+    /// Returns true if \p a is listed before \p b. Returns false if the order of storage decides.
+    bool precedes(const Record &a, const Record &b) const;
+
+private:
+    friend struct QueryData;
+
+    QSharedDataPointer<QueryData> d;
+};
+
+} // namespace daybook

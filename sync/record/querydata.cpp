@@ -1,0 +1,122 @@
+#include "sync/record/querydata.h"
+
+#include "sync/core/textsearch.h"
+
+#include <bit>
+
+using namespace Qt::StringLiterals;
+
+namespace daybook {
+
+namespace {
+
+/// Returns an integer that sorts like the finite \p real.
+qint64 orderedBits(double real)
+{
+    const auto magnitude = std::bit_cast<qint64>(std::abs(real));
+    return real < 0 ? -magnitude : magnitude;
+}
+
+bool supportsOperator(Field::Type type, Query::Operator op)
+{
+    if (op == Query::EqualIgnoringCase)
+        return type == Field::Text;
+    if (op == Query::Contains)
+        return type == Field::TextSet;
+    if (type == Field::Boolean)
+        return op == Query::Equal || op == Query::NotEqual;
+    return type != Field::TextSet && type != Field::Map && type != Field::Json;
+}
+
+Error conditionError(const Field &field, const QString &problem)
+{
+    return {ErrorKind::InvalidArgument, u"the condition for the field \"%1\" %2"_s.arg(field.name, problem)};
+}
+
+Result<QueryData::CheckedCondition> checkCondition(const Field &field, Query::Operator op,
+                                                   const QVariant &value)
+{
+    const bool isEquality = op == Query::Equal || op == Query::NotEqual;
+    if (!supportsOperator(field.type, op) && !(isEquality && value.isNull()))
+        return conditionError(field, u"has an operator that does not apply to its type"_s);
+    if (op == Query::In && value.typeId() != QMetaType::QVariantList &&
+        value.typeId() != QMetaType::QStringList)
+        return conditionError(field, u"needs a list of values"_s);
+
+    const Field element = op == Query::Contains ? Field{field.name} : field;
+    QueryData::CheckedCondition condition{field, op, {}};
+    for (const QVariantList values = op == Query::In ? value.toList() : QVariantList{value};
+         const QVariant &operand : values) {
+        if (operand.isNull() && !isEquality)
+            return conditionError(field, u"needs a value"_s);
+        TRY_ASSIGN(condition.values.emplaceBack(), element.fromVariant(operand));
+    }
+    // Comparing only with true makes an absent Boolean count as false.
+    if (field.type == Field::Boolean && condition.values.first() != FieldValue(true))
+        return QueryData::CheckedCondition{
+            field, op == Query::Equal ? Query::NotEqual : Query::Equal, {true}};
+    return condition;
+}
+
+} // namespace
+
+SortValue QueryData::Order::sortValue(Field::Type type, const FieldValue &value) const
+{
+    if (key)
+        return Order{}.sortValue(Field::Json, key(value));
+    if (const auto *text = std::get_if<QString>(&value))
+        return {.text = foldText(*text)};
+    if (const auto *time = std::get_if<OffsetDateTime>(&value))
+        return {toEpochMilliseconds(time->instant)};
+    if (const auto *flag = std::get_if<bool>(&value))
+        return {*flag ? 1 : 0};
+    // A double cannot distinguish all integers.
+    if (const auto *decimal = std::get_if<Decimal>(&value))
+        return {type == Field::Integer ? decimal->thousandths() / 1000
+                                       : orderedBits(double(decimal->thousandths()) / 1000)};
+    const auto *json = std::get_if<JsonText>(&value);
+    if (!json)
+        return {};
+    bool isNumber = false;
+    const qint64 number = type == Field::Integer ? json->json.toLongLong(&isNumber)
+                                                 : orderedBits(json->json.toDouble(&isNumber));
+    return isNumber ? SortValue{number} : SortValue{.text = QString::fromUtf8(json->json)};
+}
+
+Result<Field> QueryData::findField(const Collection &descriptor, const QString &name)
+{
+    if (const Field *field = descriptor.field(name))
+        return *field;
+    if (name == Query::syncStateField)
+        return Field{name, Field::Decimal};
+    return Error{ErrorKind::InvalidArgument,
+                 u"the collection \"%1\" has no field \"%2\""_s.arg(descriptor.name, name)};
+}
+
+Result<QList<QueryData::CheckedCondition>> QueryData::check(const Collection &descriptor) const
+{
+    for (const Order &order : orders)
+        TRY(findField(descriptor, order.field));
+    for (const LocalTimeRange &range : localTimeRanges) {
+        TRY_ASSIGN(const Field field, findField(descriptor, range.field));
+        if (field.type != Field::DateTime)
+            return conditionError(field, u"applies only to a date with a time"_s);
+    }
+    QList<CheckedCondition> checked;
+    for (const Condition &condition : conditions) {
+        TRY_ASSIGN(const Field field, findField(descriptor, condition.field));
+        if (field.name == Query::syncStateField)
+            return conditionError(field, u"must be set with whereSyncState()"_s);
+        TRY_ASSIGN(checked.emplaceBack(), checkCondition(field, condition.op, condition.value));
+    }
+    return checked;
+}
+
+bool QueryData::isLastOrderInSql(const Collection &descriptor) const
+{
+    const Field *field =
+        orders.isEmpty() || orders.last().key ? nullptr : descriptor.field(orders.last().field);
+    return field && field->type != Field::Text && supportsOperator(field->type, Query::Equal);
+}
+
+} // namespace daybook

@@ -1,0 +1,79 @@
+#pragma once
+
+#include "sync/record/query.h"
+
+#include <QDateTime>
+
+namespace daybook {
+
+/// Orders the values of one field in memory.
+struct SortValue
+{
+    qint64 number = std::numeric_limits<qint64>::min();
+    QString text = {};
+
+    /// Returns a number that is less than, equal to or greater than zero, like QString::compare().
+    int compare(const SortValue &other) const
+    {
+        if (number != other.number)
+            return number < other.number ? -1 : 1;
+        return text.compare(other.text);
+    }
+};
+
+/// The content of a Query. Query::matches() evaluates it in memory, and QueryScan in the database.
+struct QueryData : QSharedData
+{
+    struct Condition
+    {
+        QString field;
+        Query::Operator op;
+        QVariant value;
+    };
+
+    /// A Condition whose field exists and whose values have its type.
+    struct CheckedCondition
+    {
+        Field field;
+        Query::Operator op;
+        QList<FieldValue> values; ///< one value, except for Query::In
+    };
+
+    struct LocalTimeRange
+    {
+        QString field;
+        std::optional<Instant> from; ///< the local time, read as UTC
+        std::optional<Instant> until;
+    };
+
+    struct Order
+    {
+        QString field;
+        Qt::SortOrder direction;
+        Query::SortKey key;
+
+        SortValue sortValue(Field::Type type, const FieldValue &value) const;
+    };
+
+    static const QueryData &of(const Query &query) { return *query.d; }
+
+    /// Returns the field \p name of \p descriptor, or an error that names it. Query::syncStateField is
+    /// described as a Decimal whose thousandths are the SyncState.
+    static Result<Field> findField(const Collection &descriptor, const QString &name);
+    /// Checks all fields and values against \p descriptor, and returns the converted conditions.
+    Result<QList<CheckedCondition>> check(const Collection &descriptor) const;
+    /// Returns true if SQLite provides the last order. See Query::orderBy().
+    bool isLastOrderInSql(const Collection &descriptor) const;
+
+    QString collection;
+    QList<Condition> conditions;
+    QList<LocalTimeRange> localTimeRanges;
+    std::optional<QList<SyncState>> syncStates;
+    std::optional<QString> errorCode;
+    Query::Deletions deletions = Query::NoDeletions;
+    QString search;
+    QList<Order> orders;
+    int limit = Query::noLimit;
+};
+
+} // namespace daybook

@@ -1,0 +1,77 @@
+#pragma once
+
+#include "sync/core/progress.h"
+#include "sync/core/textsearch.h"
+#include "sync/record/querydata.h"
+#include "sync/sql/statement.h"
+
+#include <memory>
+#include <vector>
+
+namespace daybook {
+
+class CollectionTable;
+struct StoreContext;
+
+/// Translates a Query to SQL and steps through its rows. Use it only in the thread of its StoreContext.
+///
+/// Applies the conditions, the search, the limit and the order that SQLite provides, but no other order.
+/// Searching happens here, because SQLite ignores case only for ASCII.
+class QueryScan
+{
+public:
+    /// The columns at the start of each row. Qt SQL converts every column of every row and needs about 10%
+    /// longer for each, so a scan selects only the necessary columns.
+    enum class Head {
+        Count, ///< one row with the number of records; only for a query without a search
+        Id,
+        Key,
+        KeyAndId,
+        WholeRecord, ///< CollectionTable::recordColumns()
+    };
+
+    /// Prepares a scan that also reads \p fields. With \p keys, it visits those rows in that order.
+    static Result<std::unique_ptr<QueryScan>> open(const StoreContext &context, const Query &query, Head head,
+                                                   const QStringList &fields = {},
+                                                   const std::optional<QList<qint64>> &keys = {});
+
+    /// Advances to the next record, and returns false at the end. Checks \p progress before each row.
+    Result<bool> next(const Progress &progress = {});
+    /// Ignores Query::limit(), so that the caller can apply it after sorting.
+    void removeLimit() { m_remaining = Query::noLimit; }
+
+    const CollectionTable &table() const { return m_table; }
+    const Statement &row() const { return m_row; }
+    const QList<Field> &fields() const { return m_fields; }
+    const std::vector<FieldValue> &values() const { return m_values; } ///< one for each requested field
+
+private:
+    QueryScan(Connection &connection, const QString &sql, const CollectionTable &table,
+              const QueryData &query);
+
+    bool matchesSearch();
+    Result<void> readValues();
+
+    const CollectionTable &m_table;
+    Statement m_row;
+    TextSearch m_search;
+    int m_remaining;
+    QList<Field> m_fields;
+    std::vector<FieldValue> m_values;
+    int m_firstFieldColumn = 0; ///< the searched columns follow the fields
+    int m_searchedColumnCount = 0;
+    std::string m_searchedText; ///< keeps its capacity between rows, and appends faster than QByteArray
+};
+
+/// Returns the quoted name of the first column of \p field, or of the sync state.
+QString quotedColumnOf(const Field &field);
+
+/// Returns an SQL prefix that defines the table `used (text)`, which has each value of \p field in the
+/// account
+/// `@account` and a final NULL. An index must start with \p field.
+QString usedTextsSql(const CollectionTable &table, const Field &field);
+
+/// Returns the table of the collection \p name, or an error that names it.
+Result<const CollectionTable *> findTable(const StoreContext &context, const QString &name);
+
+} // namespace daybook

@@ -1,0 +1,31 @@
+#include "sync/store/recordcursor.h"
+
+#include "sync/store/collectiontable.h"
+#include "sync/store/queryscan.h"
+
+namespace daybook {
+
+RecordCursor::RecordCursor(std::unique_ptr<QueryScan> scan) : d(std::move(scan)) {}
+
+RecordCursor::RecordCursor(RecordCursor &&other) noexcept = default;
+
+RecordCursor &RecordCursor::operator=(RecordCursor &&other) noexcept = default;
+
+RecordCursor::~RecordCursor() = default;
+
+Result<bool> RecordCursor::next() { return d->next(); }
+
+Result<Record> RecordCursor::record() const
+{
+    if (!d->values().empty())
+        return Error{ErrorKind::InvalidArgument, QStringLiteral("the cursor reads only some fields")};
+    return d->table().readRecord(d->row());
+}
+
+const FieldValue &RecordCursor::value(int index) const { return d->values().at(size_t(index)); }
+
+qint64 RecordCursor::key() const { return d->row().number(0); }
+
+RecordId RecordCursor::id() const { return d->row().id<RecordId>(1); }
+
+} // namespace daybook

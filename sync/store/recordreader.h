@@ -1,0 +1,66 @@
+#pragma once
+
+#include "sync/record/recordsource.h"
+#include "sync/store/databasehandle.h"
+#include "sync/store/recordcursor.h"
+
+namespace daybook {
+
+struct StoreContext;
+
+/// Runs queries on the records of one account. Use it only in the thread that created it.
+///
+/// A RecordStore is a reader that sees the latest changes. To read in a worker thread, call open() there.
+class RecordReader : public RecordSource
+{
+public:
+    /// Opens a snapshot of \p database: all queries see the state at the time of the first query.
+    ///
+    /// The reader does not block writers, but the database's log file cannot shrink while it exists. Fails
+    /// like RecordStore::open().
+    static Result<std::unique_ptr<RecordReader>> open(const DatabaseHandle &database);
+    ~RecordReader() override;
+    Q_DISABLE_COPY_MOVE(RecordReader)
+
+    /// Returns the records that \p query selects. Checks \p progress before it reads a record.
+    Result<QList<Record>> records(const Query &query, const Progress &progress = {}) const;
+    /// Returns all records of \p collection, including pending deletions, in ascending order of their ids.
+    Result<QList<Record>> records(const QString &collection) const;
+    /// Returns the number of records that \p query selects.
+    Result<qint64> count(const Query &query) const;
+
+    Result<QList<RecordId>> ids(const Query &query, const Progress &progress = {}) const override;
+    IdScan idScan(const Query &query) const override;
+    Result<QList<Record>> recordsById(const QString &collection, const QList<RecordId> &ids) const override;
+
+    /// Opens a cursor over the records that \p query selects. It reads only \p fields, which is several times
+    /// faster, or whole records if the list is empty.
+    ///
+    /// Fails with InvalidArgument if the query has an order that SQLite does not provide; see
+    /// Query::orderBy().
+    Result<RecordCursor> cursor(const Query &query, const QStringList &fields = {}) const;
+    /// Opens a cursor over \p fields of the records with the RecordCursor::key() \p keys, in the same order.
+    Result<RecordCursor> cursorAt(const QString &collection, const QList<qint64> &keys,
+                                  const QStringList &fields) const;
+
+    /// Returns each value of the text field \p group, including the empty text, with the latest instant in
+    /// the field \p time among its records. The cost is proportional to the number of values.
+    ///
+    /// Fails with InvalidArgument unless \p collection has an index on exactly these two fields.
+    Result<QMap<QString, Instant>> latestTimes(const QString &collection, const QString &group,
+                                               const QString &time) const;
+    /// Returns up to \p limit ids that start or end with the hexadecimal \p digits, in ascending order.
+    /// Includes deleted records that still have revisions. Scans all ids of \p collection.
+    Result<QList<RecordId>> idsMatching(const QString &collection, const QString &digits, int limit) const;
+
+protected:
+    RecordReader();
+    /// Makes the reader use \p context, which must exist whenever a query runs.
+    void setContext(const StoreContext &context);
+
+private:
+    struct Private;
+    std::unique_ptr<Private> d;
+};
+
+} // namespace daybook
