@@ -12,7 +12,6 @@ add_library(daybook_profile STATIC
   profile/accountselector.cpp profile/accountselector.h
   profile/automaticbackup.cpp profile/automaticbackup.h
   profile/profilepaths.cpp profile/profilepaths.h
-  profile/signoutjob.cpp profile/signoutjob.h
   profile/supportreport.cpp profile/supportreport.h)
 target_link_libraries(daybook_profile
   PUBLIC daybook_entrystore daybook_io daybook_client Qt6::Network
@@ -41,7 +40,6 @@ add_library(daybook_application STATIC
   recoveryflow.cpp recoveryflow.h
   reminderscheduler.cpp reminderscheduler.h
   reportcontroller.cpp reportcontroller.h
-  sessioncontroller.cpp sessioncontroller.h
   trackercontroller.cpp trackercontroller.h
   inspector/diagnosticrows.cpp inspector/diagnosticrows.h
   inspector/diagnostics.cpp inspector/diagnostics.h
@@ -55,6 +53,7 @@ add_library(daybook_application STATIC
   jobs/reloadthrottle.h
   jobs/reportloader.cpp jobs/reportloader.h
   jobs/statisticsloader.cpp jobs/statisticsloader.h
+  jobs/whenfinished.h
   scenarios/scenariorun.cpp scenarios/scenariorun.h
   scenarios/scenarios.cpp scenarios/scenarios.h)
 target_link_libraries(daybook_application PUBLIC daybook_profile daybook_protocol daybook_ui Qt6::Concurrent)

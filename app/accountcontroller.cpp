@@ -1,21 +1,23 @@
 #include "app/accountcontroller.h"
 
 #include "app/accounterrortext.h"
+#include "app/jobs/whenfinished.h"
 #include "app/preferences.h"
-#include "app/sessioncontroller.h"
+#include "app/profile/accountregistry.h"
+#include "sync/client/database.h"
 #include "ui/mainwindow/mainwindow.h"
 
 namespace daybook {
 
-AccountController::AccountController(ProfilePaths paths, Preferences &preferences,
-                                     SessionController &sessions, MainWindow &window, QObject *parent)
+AccountController::AccountController(ProfilePaths paths, Preferences &preferences, Database &database,
+                                     MainWindow &window, QObject *parent)
     : QObject(parent),
       m_paths(std::move(paths)),
       m_preferences(preferences),
-      m_sessions(sessions),
+      m_database(database),
       m_window(window),
       m_transfer(m_paths),
-      m_removal(m_paths, sessions, window)
+      m_removal(m_paths, database, window)
 {
     connectSignIn();
     connectSignOut();
@@ -32,7 +34,7 @@ void AccountController::startMaintenance()
 void AccountController::reload()
 {
     const AccountId previous = account().id;
-    if (const auto reloaded = m_sessions.reloadCurrent(); !reloaded)
+    if (const auto reloaded = m_database.reload(); !reloaded)
         Q_EMIT failed(reloaded.error());
     if (account().id != previous)
         promptAboutLocalData();
@@ -62,52 +64,79 @@ void AccountController::updateLocalEntryCount()
 
 void AccountController::connectSignIn()
 {
-    connect(&m_window, &MainWindow::signUpRequested, this, [this] { m_isSignUp = true; });
-    connect(&m_window, &MainWindow::signInRequested, this, [this] { m_isSignUp = false; });
-    connect(&m_window, &MainWindow::serverChangeRequested, this, [this] { m_isSignUp = false; });
-    connect(&m_window, &MainWindow::signInRequested, &m_sessions, &SessionController::signIn);
-    connect(&m_window, &MainWindow::signUpRequested, &m_sessions, &SessionController::signUp);
-    connect(&m_window, &MainWindow::signInCanceled, &m_sessions, &SessionController::cancelSignIn);
-    connect(&m_window, &MainWindow::trustRequested, &m_sessions, &SessionController::trust);
+    connect(&m_window, &MainWindow::signInRequested, this,
+            [this](const QString &server, const QString &username, const QString &password, bool allowsFile) {
+                watchSignIn(m_database.accounts().signIn({server, username, password, allowsFile}));
+            });
+    connect(&m_window, &MainWindow::signUpRequested, this,
+            [this](const QString &server, const QString &username, const QString &password,
+                   const QString &displayName, bool allowsFile) {
+                watchSignIn(
+                    m_database.accounts().signUp({server, username, password, allowsFile}, displayName),
+                    true);
+            });
+    connect(&m_window, &MainWindow::serverChangeRequested, this,
+            [this](const QString &accountId, const QString &server, const QString &username,
+                   const QString &password, bool allowsFile) {
+                watchSignIn(
+                    m_database.accounts().changeServer({server, username, password, allowsFile}, accountId));
+            });
+    connect(&m_window, &MainWindow::signInCanceled, this, [this] { m_signIn.cancel(); });
+    connect(&m_window, &MainWindow::trustRequested, this, [this](const ServerCertificate &certificate) {
+        if (const auto trusted = m_database.accounts().trustCertificate(certificate); !trusted)
+            Q_EMIT failed(trusted.error());
+    });
     connect(&m_window, &MainWindow::signedOutAccountsRequested, this, [this] {
         if (const auto summary = profileSummary(m_paths)) {
             m_window.setSignedOutAccounts(summary->signedOutAccounts);
             m_window.setLastAccount(summary->lastAccount);
         }
     });
-    connect(&m_sessions, &SessionController::certificateUntrusted, &m_window,
-            &MainWindow::askAboutCertificate);
-    connect(&m_sessions, &SessionController::signInFailed, this,
-            [this](const AccountError &error) { m_window.signInFailed(toFormError(error)); });
-    connect(&m_sessions, &SessionController::signedIn, this, [this] {
-        m_window.signedIn();
-        promptAboutLocalData(m_isSignUp);
+}
+
+void AccountController::watchSignIn(const AccountFuture<SignInResult> &future, bool isSignUp)
+{
+    m_signIn = future;
+    whenFinished(future, this, [this, isSignUp](const AccountResult<SignInResult> &result) {
+        if (result)
+            return finishSignIn(*result, isSignUp);
+        const AccountError error = result.error();
+        if (error.untrustedCertificate)
+            m_window.askAboutCertificate(*error.untrustedCertificate);
+        m_window.signInFailed(toFormError(error));
     });
-    connect(&m_sessions, &SessionController::accountAdded, this, &AccountController::offerToReplaceAccounts);
-    connect(&m_window, &MainWindow::serverChangeRequested, &m_sessions, &SessionController::changeServer);
-    connect(&m_sessions, &SessionController::serverChangeOffered, &m_window, &MainWindow::offerServerChange);
-    connect(&m_sessions, &SessionController::differentAccountReported, &m_window,
-            &MainWindow::showDifferentAccountError);
-    connect(&m_sessions, &SessionController::serverChanged, this,
-            [this](const ServerChange &change, bool arePreviousTokensRemoved) {
-                m_window.showServerChanged(change.account.serverOrigin, arePreviousTokensRemoved);
-                if (change.duplicate)
-                    moveLocalEntries(change.duplicate);
-            });
+}
+
+void AccountController::finishSignIn(const SignInResult &result, bool isSignUp)
+{
+    if (result.outcome == SignInResult::Outcome::ServerMoved)
+        return m_window.offerServerChange(result.previous);
+    if (result.outcome == SignInResult::Outcome::DifferentAccount)
+        return m_window.showDifferentAccountError();
+    m_window.signedIn();
+    promptAboutLocalData(isSignUp);
+    if (result.isNew)
+        offerToReplaceAccounts(result.previous.id);
+    if (result.outcome == SignInResult::Outcome::ServerChanged)
+        m_window.showServerChanged(result.account.serverOrigin, result.arePreviousTokensRemoved);
+    if (result.duplicate)
+        moveLocalEntries(result.duplicate);
 }
 
 void AccountController::connectSignOut()
 {
-    connect(&m_window, &MainWindow::signOutRequested, &m_sessions, &SessionController::signOut);
+    connect(&m_window, &MainWindow::signOutRequested, this, &AccountController::signOut);
     connect(&m_window, &MainWindow::removeDataRequested, &m_removal, &DataRemovalController::remove);
     connect(&m_removal, &DataRemovalController::removalEnded, this,
             &AccountController::updateLocalEntryCount);
     connect(&m_window, &MainWindow::discardUnsyncedRequested, this,
             [this](const QString &exportPath) { m_transfer.exportUnsynced(account().id, exportPath); });
-    connect(&m_sessions, &SessionController::tokenRemovalFailed, &m_window,
-            &MainWindow::showTokenRemovalWarning);
-    connect(&m_sessions, &SessionController::revocationFailed, &m_window, &MainWindow::showRevocationWarning);
-    connect(&m_sessions, &SessionController::failed, this, &AccountController::handleSignOutError);
+    connect(&m_database.accounts(), &AccountManager::sessionEnded, this, [this](const EndedSession &session) {
+        if (!session.removal)
+            m_window.showTokenRemovalWarning();
+        if (session.hadTokens && !session.isRevoked)
+            m_window.showRevocationWarning();
+    });
     connect(&m_transfer, &AccountTransferJob::exported, this, &AccountController::signOutAndDiscard);
     connect(&m_transfer, &AccountTransferJob::failed, this, &AccountController::handleSignOutError);
     connect(&m_transfer, &AccountTransferJob::discardFailed, this, &AccountController::failed);
@@ -117,26 +146,31 @@ void AccountController::connectLocalEntries()
 {
     connect(&m_window, &MainWindow::moveLocalEntriesRequested, this, [this] { moveLocalEntries(); });
     connect(&m_window, &MainWindow::replaceAccountRequested, this, [this](AccountId source) {
-        if (const auto marked = markReplaced(m_paths, source, account().id); !marked)
+        if (const auto marked = m_database.accounts().markReplaced(source, account().id); !marked)
             Q_EMIT failed(marked.error());
         else
             moveLocalEntries(source);
     });
     connect(&m_window, &MainWindow::keepLocalEntriesRequested, this,
             [this] { m_preferences.setDeclinedLocalEntryCount(m_localEntryCount); });
-    connect(&m_sessions, &SessionController::sessionAboutToClose, &m_transfer,
-            &AccountTransferJob::cancelMove);
+    connect(&m_database, &Database::accountAboutToChange, &m_transfer, &AccountTransferJob::cancelMove);
     connect(&m_transfer, &AccountTransferJob::entriesMoved, this, [this] {
         Q_EMIT entriesMoved();
         updateLocalEntryCount();
     });
 }
 
+void AccountController::signOut()
+{
+    if (const auto signedOut = m_database.signOut(); !signedOut)
+        handleSignOutError(signedOut.error());
+}
+
 /// Signs out first, so that the sync service cannot send the changes while they are being discarded.
 void AccountController::signOutAndDiscard(AccountId id, const QList<Record> &unsynced, bool isExported)
 {
     if (account().id == id) // Another process may have switched accounts during the export.
-        m_sessions.signOut();
+        signOut();
     if (account().id != id) // Keep the changes if signing out failed.
         m_transfer.discardUnsynced(id, unsynced, isExported);
 }
@@ -190,10 +224,10 @@ void AccountController::warnAboutPreviousAddress()
 void AccountController::moveLocalEntries(std::optional<AccountId> onlySource)
 {
     // The move cannot be undone. Clear the undo history, or Undo would revert an earlier edit instead.
-    m_sessions.session()->store().takeUndoHistory();
+    m_database.store().takeUndoHistory();
     m_transfer.moveLocalEntries(account().id, onlySource);
 }
 
-const Account &AccountController::account() const { return m_sessions.session()->account(); }
+Account AccountController::account() const { return m_database.account(); }
 
 } // namespace daybook

@@ -3,30 +3,30 @@
 #include "app/dataremovalcontroller.h"
 #include "app/jobs/accounttransferjob.h"
 #include "app/profile/profilepaths.h"
-#include "sync/core/account.h"
+#include "sync/client/accountmanager.h"
 
 #include <QObject>
 
 namespace daybook {
 
+class Database;
 class MainWindow;
 class Preferences;
-class SessionController;
 
 /// Carries out the main window's account commands: signing in and out, exporting or discarding unsynced
 /// changes at sign-out, and moving local entries into an account.
 ///
 /// Local entries are entries that were recorded while no user was signed in, and the entries of a deleted
-/// account that the current account replaces. See AccountRepository::transferSources(). Lives on the GUI
+/// account that the current account replaces. See AccountManager::transferSources(). Lives on the GUI
 /// thread.
 class AccountController final : public QObject
 {
     Q_OBJECT
 
 public:
-    /// \p preferences, \p sessions and \p window must outlive the controller.
-    AccountController(ProfilePaths paths, Preferences &preferences, SessionController &sessions,
-                      MainWindow &window, QObject *parent = nullptr);
+    /// \p preferences, \p database and \p window must outlive the controller.
+    AccountController(ProfilePaths paths, Preferences &preferences, Database &database, MainWindow &window,
+                      QObject *parent = nullptr);
 
     /// Starts purging expired data and resuming interrupted account removals in the background.
     void startMaintenance();
@@ -59,22 +59,25 @@ private:
     void connectSignIn();
     void connectSignOut();
     void connectLocalEntries();
+    void watchSignIn(const AccountFuture<SignInResult> &future, bool isSignUp = false);
+    void finishSignIn(const SignInResult &result, bool isSignUp);
+    void signOut();
     void signOutAndDiscard(AccountId id, const QList<Record> &unsynced, bool isExported);
     void handleSignOutError(const Error &error);
     void offerToReplaceAccounts(AccountId previous);
     void warnAboutPreviousAddress();
     void moveLocalEntries(std::optional<AccountId> onlySource = {});
-    const Account &account() const;
+    Account account() const;
 
     ProfilePaths m_paths;
     Preferences &m_preferences;
-    SessionController &m_sessions;
+    Database &m_database;
     MainWindow &m_window;
     AccountTransferJob m_transfer;
     DataRemovalController m_removal;
     qint64 m_localEntryCount = 0;
     bool m_hasReplacedEntries = false;
-    bool m_isSignUp = false; ///< The latest request of the sign-in dialog creates an account.
+    AccountFuture<SignInResult> m_signIn;               ///< The latest request of the sign-in dialog.
     QList<SignedOutAccountSummary> m_signedOutAccounts; ///< Updated together with the local entry count.
 };
 

@@ -64,6 +64,7 @@ FormError toFormError(const AccountError &error)
                                          "connection, then try again.")};
         break;
     case AccountError::Reason::WrongPassword:
+    case AccountError::Reason::NoKeychain:
     case AccountError::Reason::Other: break;
     }
     return {errorText(error)};

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/client/auth/accounterror.h"
+#include "sync/core/accounterror.h"
 #include "ui/account/formutils.h"
 
 namespace daybook {

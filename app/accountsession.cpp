@@ -1,17 +1,10 @@
 #include "app/accountsession.h"
 
-#include "models/store/daybookschema.h"
-#include "sync/core/logging.h"
-
-#include <QNetworkInformation>
-
 namespace daybook {
 
 namespace {
 
 constexpr Milliseconds viewStateInterval(100);
-/// Short enough that proxies and NAT gateways do not close the idle connection.
-constexpr std::chrono::seconds changesLongPollTimeout(30);
 
 ViewState::Connection toViewConnection(ServiceStatus::Connection connection)
 {
@@ -25,19 +18,6 @@ ViewState::Connection toViewConnection(ServiceStatus::Connection connection)
     case ServiceStatus::Connection::WorkingOffline: return ViewState::Connection::WorkingOffline;
     }
     return ViewState::Connection::Unknown;
-}
-
-/// Retries immediately when the network changes. A Disconnected report is ignored, because it can be wrong.
-void wakeOnNetworkChange(SyncService &service)
-{
-    using Network = QNetworkInformation;
-    if (!Network::loadBackendByFeatures(Network::Feature::Reachability))
-        return; // The service still retries on its own timer.
-    QObject::connect(Network::instance(), &Network::reachabilityChanged, &service,
-                     [&service](Network::Reachability reachability) {
-                         if (reachability != Network::Reachability::Disconnected)
-                             service.wake(AttemptTrigger::Reconnected);
-                     });
 }
 
 /// Reads the parts of the view state that are in the database. The time grows with the length of the queue.
@@ -64,73 +44,45 @@ ViewState readStoreState(const RecordStore &store)
 
 } // namespace
 
-Result<std::unique_ptr<AccountSession>> AccountSession::open(const ProfilePaths &paths,
-                                                             const Account &account,
-                                                             const CredentialScope &credentials, Clock &clock,
-                                                             Random &)
+Result<std::unique_ptr<RecordStore>> AccountSession::openStore(const DatabaseHandle &handle)
 {
-    TRY_ASSIGN(auto store, EntryStore::open(paths.database(account.id)));
-    return std::unique_ptr<AccountSession>(
-        new AccountSession(paths.database(), std::move(store), credentials, clock));
+    TRY_ASSIGN(std::unique_ptr<RecordStore> store, EntryStore::open(handle));
+    return store;
 }
 
-AccountSession::AccountSession(DatabaseHandle database, std::unique_ptr<EntryStore> store,
-                               CredentialScope credentials, const Clock &clock)
-    : m_database(std::move(database)),
-      m_credentials(std::move(credentials)),
-      m_store(std::move(store)),
-      m_model(std::make_unique<EntryTableModel>(*m_store, clock))
+AccountSession::AccountSession(Database &database, const Clock &clock)
+    : m_database(database),
+      m_store(static_cast<EntryStore &>(database.store())),
+      m_model(m_store, clock)
 {
     m_viewStateTimer.setSingleShot(true);
     m_viewStateTimer.setInterval(viewStateInterval);
     connect(&m_viewStateTimer, &QTimer::timeout, this, &AccountSession::updateViewStateInBackground);
-    connect(m_store.get(), &EntryStore::recordsChanged, this, &AccountSession::recordsChanged);
-    connect(this, &AccountSession::recordsChanged, m_model.get(), &EntryTableModel::recordsChanged);
+    connect(&database, &Database::recordsChanged, this, &AccountSession::recordsChanged);
+    connect(this, &AccountSession::recordsChanged, &m_model, &EntryTableModel::recordsChanged);
     connect(this, &AccountSession::recordsChanged, this, &AccountSession::scheduleViewStateUpdate);
-    connect(m_store.get(), &EntryStore::undoStateChanged, this, &AccountSession::updateViewState);
+    connect(&database, &Database::reloaded, &m_model, &EntryTableModel::refresh);
+    connect(&database, &Database::reloaded, this, &AccountSession::scheduleViewStateUpdate);
+    connect(&database, &Database::statusChanged, this, &AccountSession::scheduleViewStateUpdate);
+    connect(&database, &Database::faultHit, this, &AccountSession::scheduleViewStateUpdate);
+    connect(&database, &Database::inspectionChanged, this, &AccountSession::updateViewState);
+    connect(&m_store, &EntryStore::undoStateChanged, this, &AccountSession::updateViewState);
 }
 
-AccountSession::~AccountSession() = default;
-
-void AccountSession::startService(const ProfilePaths &paths, bool workingOffline, FaultInjector &injector)
-{
-    if (account().isLocalOnly())
-        return;
-    SyncService::Configuration configuration{
-        m_store->handle(),
-        [scope = m_credentials] { return std::make_unique<CredentialStore>(scope); },
-    };
-    configuration.longPollTimeout = changesLongPollTimeout;
-    configuration.trustedCertificates = TrustedCertificates(paths.certificatesPath());
-    m_faultInjector = &injector;
-    configuration.transportDecorator = transportDecorator();
-    m_service = std::make_unique<SyncService>(configuration);
-    connect(m_service.get(), &SyncService::recordsChanged, this, &AccountSession::recordsChanged);
-    connect(m_service.get(), &SyncService::statusChanged, this, &AccountSession::scheduleViewStateUpdate);
-    connect(m_service.get(), &SyncService::storeFailed, this, &AccountSession::storeFailed);
-    connect(&injector, &FaultInjector::faultHit, this, &AccountSession::scheduleViewStateUpdate);
-    connect(m_store.get(), &EntryStore::operationQueued, m_service.get(),
-            [service = m_service.get()] { service->wake(AttemptTrigger::NewOperation); });
-    wakeOnNetworkChange(*m_service);
-    if (workingOffline)
-        m_service->setWorkingOffline(true);
-    m_service->start();
-}
-
-ViewState AccountSession::viewState() const { return withSessionState(readStoreState(*m_store)); }
+ViewState AccountSession::viewState() const { return withSessionState(readStoreState(m_store)); }
 
 /// Adds the state of the undo stack and the sync service to \p state.
 ViewState AccountSession::withSessionState(ViewState state) const
 {
-    state.account = m_store->account();
+    state.account = m_store.account();
     state.connection = ViewState::Connection::NoAccount;
-    state.undo = m_store->undoState();
+    state.undo = m_store.undoState();
     state.nextAttemptAt = state.queue.nextAttemptAt;
-    if (!m_service)
+    if (state.account.isLocalOnly())
         return state;
-    state.faults = m_faultInjector->faults();
-    state.isSingleStepping = m_isSingleStepping;
-    const ServiceStatus &status = m_service->status();
+    state.faults = m_database.faults();
+    state.isSingleStepping = m_database.isSingleStepping();
+    const ServiceStatus status = m_database.status();
     state.connection = toViewConnection(status.connection);
     state.untrustedCertificate = status.untrustedCertificate;
     state.isKeychainLocked = status.isKeychainLocked;
@@ -149,33 +101,6 @@ ViewState AccountSession::withSessionState(ViewState state) const
     return state;
 }
 
-void AccountSession::setFaults(const QList<Fault> &faults)
-{
-    if (!m_service)
-        return;
-    const bool isRemoval = faults.size() < m_faultInjector->faults().size();
-    m_faultInjector->setFaults(faults);
-    if (isRemoval)
-        m_service->syncNow();
-    else if (!faults.isEmpty() && faults.first().appliesTo(RequestPurpose{RequestPurpose::Kind::Pull}))
-        m_service->wake(
-            AttemptTrigger::Reconnected); // Replaces the long poll, which the new fault has missed.
-    updateViewState();
-}
-
-void AccountSession::setSingleStepping(bool enabled)
-{
-    if (!m_service || std::exchange(m_isSingleStepping, enabled) == enabled)
-        return;
-    m_service->setSingleStepping(enabled);
-    updateViewState();
-}
-
-TransportDecorator AccountSession::transportDecorator() const
-{
-    return m_faultInjector ? m_faultInjector->decorator() : TransportDecorator();
-}
-
 void AccountSession::updateViewState()
 {
     m_viewStateReader.abandonAll(); // Its result would be older.
@@ -187,8 +112,8 @@ void AccountSession::updateViewStateInBackground()
     if (m_viewStateReader.isBusy())
         return m_viewStateTimer.start();
     m_viewStateReader.run(
-        [database = m_database, id = account().id](const Progress &) -> Result<ViewState> {
-            TRY_ASSIGN(const auto store, EntryStore::open(database.withAccount(id)));
+        [handle = m_store.handle()](const Progress &) -> Result<ViewState> {
+            TRY_ASSIGN(const auto store, EntryStore::open(handle));
             return readStoreState(*store);
         },
         [this](const Result<ViewState> &state, bool) {
@@ -201,26 +126,6 @@ void AccountSession::scheduleViewStateUpdate()
 {
     if (!m_viewStateTimer.isActive())
         m_viewStateTimer.start();
-}
-
-std::function<Result<ServerComparison>(const Progress &)>
-AccountSession::comparisonJob(const ProfilePaths &paths) const
-{
-    return [paths, id = account().id, credentials = m_credentials,
-            decorator = transportDecorator()](const Progress &progress) {
-        return compareWithServer(paths.database(id), credentials,
-                                 TrustedCertificates(paths.certificatesPath()), progress, decorator);
-    };
-}
-
-void AccountSession::reload(AttemptTrigger trigger)
-{
-    m_model->refresh();
-    if (m_service && m_service->status().connection == ServiceStatus::Connection::SignInNeeded)
-        m_service->resumeAfterSignIn(); // Another process may have signed in.
-    else if (m_service)
-        m_service->wake(trigger);
-    scheduleViewStateUpdate();
 }
 
 } // namespace daybook

@@ -1,5 +1,6 @@
 #include "app/application.h"
 
+#include "app/profile/accountregistry.h"
 #include "models/store/daybookschema.h"
 #include "sync/store/opendatabase.h"
 #include "ui/diagnostics/databaseerrordialog.h"
@@ -16,16 +17,15 @@ Application::Application(ProfilePaths paths, QObject *parent)
     : QObject(parent),
       m_paths(std::move(paths)),
       m_preferences(m_paths),
-      m_sessions(m_paths, m_preferences, m_clock, m_random),
       m_window(m_clock),
-      m_accounts(m_paths, m_preferences, m_sessions, m_window),
-      m_comparison(m_paths, m_window),
-      m_credentials(m_paths, m_clock, m_sessions, m_window),
+      m_accounts(m_paths, m_preferences, m_database, m_window),
+      m_comparison(m_window),
+      m_credentials(m_clock, m_database, m_window),
       m_entries(m_paths, m_window),
       m_trackers(m_paths.database(), m_clock, m_preferences, m_window, m_entries),
       m_reports(m_paths.database(), m_clock, m_window),
       m_backups(m_paths, m_clock, m_window),
-      m_inspector(m_paths, m_sessions.faultInjector(), m_window),
+      m_inspector(m_paths, m_database, m_window),
       m_secondDevice(m_paths)
 {
     connectControllers();
@@ -42,7 +42,7 @@ Application::~Application()
 
 Result<void> Application::start()
 {
-    TRY(m_sessions.openCurrent());
+    TRY(openProfile(nullptr));
     TRY_ASSIGN(const auto connection, openDatabase(m_paths.databasePath(), daybookSchema()));
     if (const auto writable = connection->checkWritable(); !writable)
         m_window.setProfileNotice(errorText(writable.error()));
@@ -58,10 +58,11 @@ Result<void> Application::start()
     return {};
 }
 
-Result<void> Application::startTemporary(const QString &title, const QString &notice)
+Result<void> Application::startTemporary(const QString &title, const QString &notice,
+                                         const Database *sessionOwner)
 {
     m_isTemporary = true;
-    TRY(m_sessions.openCurrent());
+    TRY(openProfile(sessionOwner));
     m_window.setWindowTitle(title);
     m_window.setProfileNotice(notice);
     m_window.setDataFolder(m_paths.path());
@@ -69,12 +70,22 @@ Result<void> Application::startTemporary(const QString &title, const QString &no
     return {};
 }
 
+Result<void> Application::openProfile(const Database *sessionOwner)
+{
+    return m_database.open(m_paths.databasePath(), daybookSchema(),
+                           {.accounts = accountOptions(m_paths),
+                            .storeFactory = AccountSession::openStore,
+                            .sessionOwner = sessionOwner});
+}
+
 void Application::finishBackups() { m_backups.finish(); }
 
 void Application::connectControllers()
 {
-    connect(&m_sessions, &SessionController::sessionAboutToClose, this, &Application::detachSession);
-    connect(&m_sessions, &SessionController::sessionOpened, this, &Application::attachSession);
+    connect(&m_database, &Database::accountAboutToChange, this, &Application::detachSession);
+    connect(&m_database, &Database::accountChanged, this, &Application::attachSession);
+    connect(&m_database, &Database::failed, &m_window, &MainWindow::syncFailed);
+    connect(&m_database, &Database::failed, this, &Application::offerRecovery);
     connect(&m_window, &MainWindow::viewStateRequested, this, &Application::updateViewState);
     connect(&m_entries, &EntryController::bulkEditStateChanged, this, &Application::updateViewState);
     connect(&m_entries, &EntryController::failed, this, &Application::showError);
@@ -85,14 +96,12 @@ void Application::connectControllers()
     connect(&m_reports, &ReportController::failed, this, &Application::showError);
     connect(&m_accounts, &AccountController::localEntryCountUpdated, this, &Application::updateViewState);
     connect(&m_accounts, &AccountController::failed, this, &Application::showError);
-    connect(&m_backups, &BackupController::recordsChanged, this,
-            [this] { m_entries.reload(AttemptTrigger::NewOperation); });
+    connect(&m_backups, &BackupController::recordsChanged, &m_database, &Database::reloadRecords);
     connect(&m_backups, &BackupController::localRecordsRestored, this, [this] {
         m_accounts.updateLocalEntryCount();
         m_accounts.promptAboutLocalData();
     });
-    connect(&m_accounts, &AccountController::entriesMoved, this,
-            [this] { m_entries.reload(AttemptTrigger::NewOperation); });
+    connect(&m_accounts, &AccountController::entriesMoved, &m_database, &Database::reloadRecords);
 }
 
 void Application::connectPreferences()
@@ -106,11 +115,13 @@ void Application::connectPreferences()
 
 void Application::connectSyncControls()
 {
-    connect(&m_window, &MainWindow::syncNowRequested, this, [this] {
-        if (SyncService *service = m_sessions.session()->service())
-            service->syncNow();
+    m_database.setWorkingOffline(m_preferences.isWorkingOffline());
+    connect(&m_window, &MainWindow::syncNowRequested, &m_database, &Database::syncNow);
+    connect(&m_window, &MainWindow::workOfflineRequested, &m_database, &Database::setWorkingOffline);
+    connect(&m_database, &Database::workingOfflineChanged, this, [this](bool offline) {
+        if (const auto saved = m_preferences.setWorkingOffline(offline); !saved)
+            showError(saved.error());
     });
-    connect(&m_window, &MainWindow::workOfflineRequested, &m_sessions, &SessionController::setWorkingOffline);
 }
 
 void Application::connectInspector()
@@ -121,9 +132,9 @@ void Application::connectInspector()
     });
     connect(&m_inspector, &InspectorController::secondDeviceRequested, this, &Application::openSecondDevice);
     connect(&m_secondDevice, &SecondDevice::stateChanged, this, &Application::updateViewState);
-    connect(&m_sessions, &SessionController::signedIn, this, [this] {
+    connect(&m_database.accounts(), &AccountManager::signedIn, this, [this] {
         if (Application *second = m_secondDevice.application()) // It shares the renewed session.
-            second->sessions().session()->reload();
+            second->database().reloadRecords();
     });
 }
 
@@ -138,19 +149,18 @@ void Application::connectNotifier()
 /// Call this only after a session is open, because messages from other processes may already be queued.
 void Application::connectSingleInstance()
 {
-    connect(&m_singleInstance, &SingleInstance::dataChanged, this, [this] {
-        m_accounts.reload();
-        m_entries.reload(AttemptTrigger::ExternalChange);
-    });
+    connect(&m_singleInstance, &SingleInstance::dataChanged, &m_accounts, &AccountController::reload);
     connect(&m_singleInstance, &SingleInstance::raiseRequested, &m_window, &MainWindow::showAndActivate);
 }
 
 void Application::attachSession()
 {
-    AccountSession *session = m_sessions.session();
+    // Without an account, the window neither shows offline mode nor lets the user turn it off.
+    if (m_database.account().isLocalOnly())
+        m_database.setWorkingOffline(false);
+    m_session = std::make_unique<AccountSession>(m_database, m_clock);
+    AccountSession *session = m_session.get();
     connect(session, &AccountSession::viewStateChanged, this, &Application::showViewState);
-    connect(session, &AccountSession::storeFailed, &m_window, &MainWindow::syncFailed);
-    connect(session, &AccountSession::storeFailed, this, &Application::offerRecovery);
     connect(&session->model(), &EntryTableModel::readFailed, this, &Application::offerRecovery);
     m_entries.setSession(session);
     m_trackers.setSession(session);
@@ -166,7 +176,7 @@ void Application::attachSession()
 
 void Application::openSecondDevice()
 {
-    if (const auto opened = m_secondDevice.open(*m_sessions.session()); !opened)
+    if (const auto opened = m_secondDevice.open(m_database); !opened)
         m_window.requestFailed(opened.error());
 }
 
@@ -203,7 +213,7 @@ void Application::offerRecovery(const Error &error)
     dialog->open();
 }
 
-void Application::updateViewState() { showViewState(m_sessions.session()->viewState()); }
+void Application::updateViewState() { showViewState(m_session->viewState()); }
 
 /// Adds the state of the controllers to \p state, which describes the session, and passes it to the window.
 void Application::showViewState(ViewState state)
@@ -214,7 +224,7 @@ void Application::showViewState(ViewState state)
     state.isTemporaryProfile = m_isTemporary;
     state.secondDeviceUnsyncedCount = m_secondDevice.unsyncedCount();
     if (m_window.isSigningOut())
-        if (const auto count = m_sessions.session()->store().awaitingResponseCount())
+        if (const auto count = m_session->store().awaitingResponseCount())
             state.unacknowledgedCount = *count;
     m_window.setViewState(state);
 }

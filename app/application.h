@@ -1,6 +1,7 @@
 #pragma once
 
 #include "app/accountcontroller.h"
+#include "app/accountsession.h"
 #include "app/backupcontroller.h"
 #include "app/comparisoncontroller.h"
 #include "app/credentialcontroller.h"
@@ -12,10 +13,8 @@
 #include "app/preferences.h"
 #include "app/profile/profilepaths.h"
 #include "app/reportcontroller.h"
-#include "app/sessioncontroller.h"
 #include "app/trackercontroller.h"
 #include "sync/core/clock.h"
-#include "sync/core/random.h"
 #include "ui/mainwindow/mainwindow.h"
 
 #include <QObject>
@@ -42,19 +41,22 @@ public:
     Result<void> start();
     /// Works like start() for a profile that is deleted afterward, and shows \p title and \p notice in the
     /// window. The user cannot sign in or out, and the application writes no snapshots and shows no
-    /// notifications.
-    Result<void> startTemporary(const QString &title, const QString &notice);
+    /// notifications. See DatabaseOptions for \p sessionOwner.
+    Result<void> startTemporary(const QString &title, const QString &notice,
+                                const Database *sessionOwner = nullptr);
     /// Writes the snapshot and the automatic backup if they are due, and waits for them. Call this before
     /// quitting.
     void finishBackups();
 
     MainWindow &window() { return m_window; }
-    SessionController &sessions() { return m_sessions; }
+    Database &database() { return m_database; }
+    AccountSession *session() { return m_session.get(); } ///< Null until the application has started.
     SingleInstance &singleInstance() { return m_singleInstance; }
     SecondDevice &secondDevice() { return m_secondDevice; }
     const Clock &clock() const { return m_clock; }
 
 private:
+    Result<void> openProfile(const Database *sessionOwner);
     void connectControllers();
     void connectPreferences();
     void connectSyncControls();
@@ -74,9 +76,9 @@ private:
     ProfilePaths m_paths;
     Preferences m_preferences;
     SystemClock m_clock;
-    SystemRandom m_random;
     SingleInstance m_singleInstance;
-    SessionController m_sessions;
+    Database m_database;
+    std::unique_ptr<AccountSession> m_session;
 #ifdef DAYBOOK_NOTIFICATIONS
     Notifier m_notifier;
 #endif

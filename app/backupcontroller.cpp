@@ -2,8 +2,8 @@
 
 #include "app/profile/automaticbackup.h"
 #include "models/store/daybookschema.h"
+#include "sync/client/accountmanager.h"
 #include "sync/core/logging.h"
-#include "sync/store/accountrepository.h"
 #include "sync/store/maintenance/backup.h"
 #include "sync/store/maintenance/lostrecords.h"
 #include "sync/store/maintenance/snapshots.h"
@@ -127,8 +127,7 @@ void BackupController::updateLostRecords()
     using Offer = std::pair<Account, QList<LostRecords>>;
     m_snapshotJobs.run(
         [paths = m_paths, current = m_account](const Progress &) -> Result<Offer> {
-            TRY_ASSIGN(const auto connection, openDatabase(paths.databasePath(), daybookSchema()));
-            TRY_ASSIGN(const Account localOnly, AccountRepository(*connection).localOnly());
+            TRY_ASSIGN(const Account localOnly, AccountManager(paths.database()).localOnly());
             // The user may have signed in before restoring the entries that were recorded without an account.
             for (const Account &owner : current.isLocalOnly() ? QList{current} : QList{current, localOnly}) {
                 TRY_ASSIGN(const auto lost, findLostRecords(paths.database(), owner,

@@ -7,9 +7,8 @@
 
 namespace daybook {
 
-ComparisonController::ComparisonController(ProfilePaths paths, MainWindow &window, QObject *parent)
+ComparisonController::ComparisonController(MainWindow &window, QObject *parent)
     : QObject(parent),
-      m_paths(std::move(paths)),
       m_window(window)
 {
     connect(&window, &MainWindow::comparisonRequested, this, &ComparisonController::openDialog);
@@ -46,15 +45,15 @@ void ComparisonController::compare()
 {
     m_dialog->setTrackers(m_session->model().columns().trackers());
     m_dialog->showProgress(0);
-    m_queue.run(
-        m_session->comparisonJob(m_paths),
-        [this](const Result<ServerComparison> &comparison, bool) {
-            if (comparison)
-                m_dialog->showResult(*comparison);
-            else
-                m_dialog->showError(errorText(comparison.error()));
-        },
-        [this](const Progress::Value &progress) { m_dialog->showProgress(progress.count); });
+    m_queue.run([&accounts = m_session->database().accounts(), id = m_session->account().id](
+                    const Progress &progress) { return accounts.compareWithServer(id, progress); },
+                [this](const Result<ServerComparison> &comparison, bool) {
+                    if (comparison)
+                        m_dialog->showResult(*comparison);
+                    else
+                        m_dialog->showError(errorText(comparison.error()));
+                },
+                [this](const Progress::Value &progress) { m_dialog->showProgress(progress.count); });
 }
 
 /// Compares again after the sync service has finished the repair or has failed.
@@ -67,9 +66,9 @@ void ComparisonController::repair()
         return;
     }
     m_dialog->showRepairing();
-    m_repairConnection = connect(m_session->service(), &SyncService::idle, this,
+    m_repairConnection = connect(&m_session->database(), &Database::idle, this,
                                  &ComparisonController::compare, Qt::SingleShotConnection);
-    m_session->service()->syncNow();
+    m_session->database().syncNow();
 }
 
 void ComparisonController::stop()

@@ -1,7 +1,6 @@
 #pragma once
 
 #include "app/jobs/jobqueue.h"
-#include "app/profile/profilepaths.h"
 
 #include <QObject>
 #include <QPointer>
@@ -20,7 +19,7 @@ class ComparisonController final : public QObject
 
 public:
     /// \p window must outlive the controller.
-    ComparisonController(ProfilePaths paths, MainWindow &window, QObject *parent = nullptr);
+    explicit ComparisonController(MainWindow &window, QObject *parent = nullptr);
 
     /// Closes the dialog of the previous session. Pass null before the session is destroyed.
     void setSession(AccountSession *session);
@@ -32,7 +31,6 @@ private:
     void repair();
     void stop();
 
-    ProfilePaths m_paths;
     MainWindow &m_window;
     AccountSession *m_session = nullptr;
     QPointer<ComparisonDialog> m_dialog;

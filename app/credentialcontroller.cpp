@@ -1,10 +1,9 @@
 #include "app/credentialcontroller.h"
 
 #include "app/accounterrortext.h"
+#include "app/jobs/whenfinished.h"
 #include "app/profile/accountselector.h"
-#include "app/sessioncontroller.h"
-#include "sync/client/auth/accountclient.h"
-#include "sync/client/network/networktransport.h"
+#include "sync/client/database.h"
 #include "ui/account/changepassworddialog.h"
 #include "ui/account/credentialsdialog.h"
 #include "ui/account/newtokendialog.h"
@@ -15,39 +14,36 @@
 
 namespace daybook {
 
-CredentialController::CredentialController(ProfilePaths paths, const Clock &clock,
-                                           SessionController &sessions, MainWindow &window, QObject *parent)
+CredentialController::CredentialController(const Clock &clock, Database &database, MainWindow &window,
+                                           QObject *parent)
     : QObject(parent),
-      m_paths(std::move(paths)),
       m_clock(clock),
-      m_sessions(sessions),
+      m_database(database),
       m_window(window)
 {
     connect(&window, &MainWindow::passwordChangeRequested, this, &CredentialController::openPasswordDialog);
     connect(&window, &MainWindow::credentialsRequested, this, &CredentialController::openCredentialsDialog);
-    connect(&sessions, &SessionController::sessionAboutToClose, this, &CredentialController::closeAll);
+    connect(&database, &Database::accountAboutToChange, this, &CredentialController::closeAll);
 }
 
-/// Returns a client for one request. The client calls \p onSuccess when it emits \p succeeded, or otherwise
-/// \p onError, and then deletes itself. In offline mode, calls \p onError and returns null.
-template<typename Signal, typename Handler>
-AccountClient *CredentialController::createClient(Signal succeeded, const Handler &onSuccess,
-                                                  const ErrorHandler &onError)
+/// Calls \p function of the AccountManager with \p arguments, and later \p onSuccess or \p onError. In
+/// offline mode, only calls \p onError.
+template<typename Handler, typename T, typename... Parameters, typename... Arguments>
+void CredentialController::request(const Handler &onSuccess, const ErrorHandler &onError,
+                                   AccountFuture<T> (AccountManager::*function)(Parameters...),
+                                   const Arguments &...arguments)
 {
-    if (m_sessions.isWorkingOffline()) {
-        onError(Error{ErrorKind::Network, {}, workingOfflineCode});
-        return nullptr;
-    }
-    const AccountSession &session = *m_sessions.session();
-    auto *client = new AccountClient(
-        session.account(), std::make_unique<CredentialStore>(session.credentials()),
-        createNetworkTransport(TrustedCertificates(m_paths.certificatesPath()), session.transportDecorator()),
-        this);
-    connect(client, succeeded, this, onSuccess);
-    connect(client, succeeded, client, &QObject::deleteLater);
-    connect(client, &AccountClient::failed, this, onError);
-    connect(client, &AccountClient::failed, client, &QObject::deleteLater);
-    return client;
+    if (m_database.isWorkingOffline())
+        return onError(Error{ErrorKind::Network, {}, workingOfflineCode});
+    whenFinished((m_database.accounts().*function)(arguments...), this,
+                 [onSuccess, onError](const AccountResult<T> &result) {
+                     if (!result)
+                         onError(result.error());
+                     else if constexpr (std::is_void_v<T>)
+                         onSuccess();
+                     else
+                         onSuccess(*result);
+                 });
 }
 
 void CredentialController::openPasswordDialog()
@@ -85,8 +81,7 @@ void CredentialController::changePassword(const QString &currentPassword, const 
         else
             m_window.showWarning(tr("The password change was not confirmed. %1").arg(formError.text));
     };
-    if (AccountClient *client = createClient(&AccountClient::passwordChanged, onSuccess, onError))
-        client->changePassword(currentPassword, newPassword);
+    request(onSuccess, onError, &AccountManager::changePassword, currentPassword, newPassword);
 }
 
 void CredentialController::openCredentialsDialog()
@@ -126,11 +121,9 @@ void CredentialController::requestCredentials(const ListHandler &onSuccess, cons
         const auto onListed = [onSuccess, devices](const QList<Credential> &tokens) {
             onSuccess(devices, tokens);
         };
-        if (AccountClient *client = createClient(&AccountClient::apiTokensListed, onListed, onError))
-            client->listApiTokens();
+        request(onListed, onError, &AccountManager::apiTokens);
     };
-    if (AccountClient *client = createClient(&AccountClient::devicesListed, loadTokens, onError))
-        client->listDevices();
+    request(loadTokens, onError, &AccountManager::devices);
 }
 
 /// Reloads the credentials, and offers to revoke the affected tokens that are still valid. These include
@@ -146,7 +139,7 @@ void CredentialController::offerRevocation(const TokenFilter &affectedTokens)
             return;
         const QMessageBox *box = openTokenRevocationOffer(
             affected, [this, affected] { revoke(affected); }, dialogParent());
-        connect(&m_sessions, &SessionController::sessionAboutToClose, box, &QDialog::reject);
+        connect(&m_database, &Database::accountAboutToChange, box, &QDialog::reject);
     };
     requestCredentials(onSuccess, [this](const AccountError &error) {
         showAccessWarning(tr("The API tokens of signed-out devices could not be checked. Review them in "
@@ -182,12 +175,10 @@ void CredentialController::revoke(const QList<Credential> &credentials)
             showAccessWarning(tr("The device or API token may still have access to your account. %1")
                                   .arg(toFormError(error).text));
     };
-    if (credential.scope == AccessScope::Device) {
-        if (AccountClient *client = createClient(&AccountClient::deviceSignedOut, onSuccess, onError))
-            client->signOutDevice(credential.id);
-    } else if (AccountClient *client = createClient(&AccountClient::apiTokenRevoked, onSuccess, onError)) {
-        client->revokeApiToken(credential.id);
-    }
+    request(onSuccess, onError,
+            credential.scope == AccessScope::Device ? &AccountManager::signOutDevice
+                                                    : &AccountManager::revokeApiToken,
+            credential.id);
 }
 
 void CredentialController::showAccessWarning(const QString &text)
@@ -229,23 +220,21 @@ void CredentialController::createToken(const QString &name, AccessScope scope)
         if (dialog)
             dialog->showError(formError);
     };
-    if (AccountClient *client = createClient(&AccountClient::apiTokenCreated, onSuccess, onError))
-        client->createApiToken(name, scope);
+    request(onSuccess, onError, &AccountManager::createApiToken, name, scope);
 }
 
 void CredentialController::showToken(const NewApiToken &token)
 {
-    const QStringList command = exampleCurlCommand(m_sessions.session()->account().serverOrigin,
-                                                   token.credential.scope, token.secret);
+    const QStringList command =
+        exampleCurlCommand(m_database.account().serverOrigin, token.credential.scope, token.secret);
     auto *dialog = new TokenSecretDialog(token, command.join(QLatin1StringView(" \\\n  ")), dialogParent());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(&m_sessions, &SessionController::sessionAboutToClose, dialog, &QDialog::reject);
+    connect(&m_database, &Database::accountAboutToChange, dialog, &QDialog::reject);
     dialog->open();
 }
 
 void CredentialController::closeAll()
 {
-    qDeleteAll(findChildren<AccountClient *>());
     delete m_passwordDialog;
     delete m_credentialsDialog;
 }

@@ -1,7 +1,6 @@
 #pragma once
 
-#include "app/profile/profilepaths.h"
-#include "sync/core/credential.h"
+#include "sync/client/accountmanager.h"
 
 #include <QObject>
 #include <QPointer>
@@ -10,15 +9,13 @@
 
 namespace daybook {
 
-class AccountClient;
-struct AccountError;
 class ChangePasswordDialog;
 class CredentialsDialog;
+class Database;
 class MainWindow;
 class NewTokenDialog;
-class SessionController;
 
-/// Carries out Change Password and Devices and API Tokens by connecting their dialogs to AccountClient.
+/// Carries out Change Password and Devices and API Tokens by connecting their dialogs to AccountManager.
 ///
 /// Closing a dialog does not abort its request, because the server may already have executed it. Closing the
 /// account aborts the requests and closes the dialogs. Lives on the GUI thread.
@@ -27,9 +24,9 @@ class CredentialController final : public QObject
     Q_OBJECT
 
 public:
-    /// \p clock, \p sessions and \p window must outlive the controller.
-    CredentialController(ProfilePaths paths, const Clock &clock, SessionController &sessions,
-                         MainWindow &window, QObject *parent = nullptr);
+    /// \p clock, \p database and \p window must outlive the controller.
+    CredentialController(const Clock &clock, Database &database, MainWindow &window,
+                         QObject *parent = nullptr);
 
 private:
     using ErrorHandler = std::function<void(const AccountError &)>;
@@ -51,12 +48,12 @@ private:
     void showToken(const NewApiToken &token);
     void closeAll();
 
-    template<typename Signal, typename Handler>
-    AccountClient *createClient(Signal succeeded, const Handler &onSuccess, const ErrorHandler &onError);
+    template<typename Handler, typename T, typename... Parameters, typename... Arguments>
+    void request(const Handler &onSuccess, const ErrorHandler &onError,
+                 AccountFuture<T> (AccountManager::*function)(Parameters...), const Arguments &...arguments);
 
-    ProfilePaths m_paths;
     const Clock &m_clock;
-    SessionController &m_sessions;
+    Database &m_database;
     MainWindow &m_window;
     QPointer<ChangePasswordDialog> m_passwordDialog;
     QPointer<CredentialsDialog> m_credentialsDialog;

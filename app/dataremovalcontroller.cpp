@@ -1,16 +1,17 @@
 #include "app/dataremovalcontroller.h"
 
-#include "app/sessioncontroller.h"
+#include "app/profile/accountregistry.h"
+#include "sync/client/database.h"
 #include "sync/store/integrity/recovery.h"
 #include "ui/account/removedatadialog.h"
 
 namespace daybook {
 
-DataRemovalController::DataRemovalController(ProfilePaths paths, SessionController &sessions, QWidget &window,
+DataRemovalController::DataRemovalController(ProfilePaths paths, Database &database, QWidget &window,
                                              QObject *parent)
     : QObject(parent),
       m_paths(std::move(paths)),
-      m_sessions(sessions),
+      m_database(database),
       m_window(window)
 {
 }
@@ -28,9 +29,9 @@ void DataRemovalController::remove(const Account &account)
     openDialog(account.username);
     connect(m_dialog, &RemoveDataDialog::removalConfirmed, this,
             [this, account] { scheduleRemoval(account, true); });
-    if (account.id != m_sessions.session()->account().id)
+    if (account.id != m_database.account().id)
         m_dialog->warnAboutSignedOutAccount();
-    else if (m_sessions.isWorkingOffline())
+    else if (m_database.isWorkingOffline())
         m_dialog->warnAboutOfflineMode();
     else
         compare(account);
@@ -63,33 +64,37 @@ void DataRemovalController::openDialog(const QString &username)
 
 void DataRemovalController::compare(const Account &account)
 {
-    m_comparison = m_queue.run(
-        m_sessions.session()->comparisonJob(m_paths),
-        [this, account](const Result<ServerComparison> &comparison, bool isCanceled) {
-            if (isCanceled || !m_dialog)
-                return;
-            if (!comparison)
-                m_dialog->warnAboutFailedComparison(comparison.error());
-            else if (comparison->unconfirmedCount() > 0)
-                m_dialog->warnAboutUnconfirmedEntries(comparison->unconfirmedCount());
-            else
-                scheduleRemoval(account, false);
-        },
-        [this](const Progress::Value &progress) {
-            if (m_dialog)
-                m_dialog->setComparedCount(progress.count);
-        });
+    m_comparison =
+        m_queue.run([&accounts = m_database.accounts(), id = account.id](
+                        const Progress &progress) { return accounts.compareWithServer(id, progress); },
+                    [this, account](const Result<ServerComparison> &comparison, bool isCanceled) {
+                        if (isCanceled || !m_dialog)
+                            return;
+                        if (!comparison)
+                            m_dialog->warnAboutFailedComparison(comparison.error());
+                        else if (comparison->unconfirmedCount() > 0)
+                            m_dialog->warnAboutUnconfirmedEntries(comparison->unconfirmedCount());
+                        else
+                            scheduleRemoval(account, false);
+                    },
+                    [this](const Progress::Value &progress) {
+                        if (m_dialog)
+                            m_dialog->setComparedCount(progress.count);
+                    });
 }
 
 void DataRemovalController::scheduleRemoval(const Account &account, bool isLossConfirmed)
 {
-    const auto scheduled = m_sessions.scheduleRemoval(account, isLossConfirmed);
+    const auto scheduled = m_database.accounts().scheduleRemoval(account.id, isLossConfirmed);
     if (scheduled)
         finishRemoval();
-    else if (scheduled.error().kind == ErrorKind::Stale) // A change was saved during the comparison.
-        m_dialog->warnAboutUnconfirmedEntries(m_sessions.session()->viewState().queue.unfinished());
-    else
+    else if (scheduled.error().kind != ErrorKind::Stale)
         m_dialog->showNotRemoved(scheduled.error());
+    else if (const auto queue =
+                 m_database.store().queueSummary()) // A change was saved during the comparison.
+        m_dialog->warnAboutUnconfirmedEntries(queue->unfinished());
+    else
+        m_dialog->showNotRemoved(queue.error());
 }
 
 void DataRemovalController::finishRemoval()

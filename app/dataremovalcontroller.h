@@ -12,7 +12,7 @@ class QWidget;
 namespace daybook {
 
 class RemoveDataDialog;
-class SessionController;
+class Database;
 
 /// Removes the data of an account from this computer, and shows the steps in a RemoveDataDialog.
 ///
@@ -22,9 +22,8 @@ class DataRemovalController final : public QObject
     Q_OBJECT
 
 public:
-    /// \p sessions and \p window must outlive the controller.
-    DataRemovalController(ProfilePaths paths, SessionController &sessions, QWidget &window,
-                          QObject *parent = nullptr);
+    /// \p database and \p window must outlive the controller.
+    DataRemovalController(ProfilePaths paths, Database &database, QWidget &window, QObject *parent = nullptr);
     /// Cancels the comparison, but waits until a scheduled removal is complete.
     ~DataRemovalController() override;
 
@@ -44,7 +43,7 @@ private:
     void finishRemoval();
 
     ProfilePaths m_paths;
-    SessionController &m_sessions;
+    Database &m_database;
     QWidget &m_window;
     QPointer<RemoveDataDialog> m_dialog;
     JobFuture m_comparison;

@@ -47,17 +47,12 @@ void EntryController::setSession(AccountSession *session)
     if (!session)
         return;
     connect(session, &AccountSession::recordsChanged, this, &EntryController::handleEntriesChanged);
+    connect(&session->database(), &Database::reloaded, session, [this] {
+        updateDetails();
+        Q_EMIT reloaded();
+    });
     m_window.setEntryModel(&session->model());
     m_window.setEntryLookup(this);
-}
-
-void EntryController::reload(AttemptTrigger trigger)
-{
-    if (!m_session)
-        return;
-    m_session->reload(trigger);
-    updateDetails();
-    Q_EMIT reloaded();
 }
 
 void EntryController::connectCommands()
@@ -236,8 +231,7 @@ void EntryController::retryEntry(const RecordId &id)
         record && isUnsynced(record->sync.state) && record->sync.state != SyncState::NeedsAttention;
     if (!isQueued)
         reportIfFailed(store().retryChange(id));
-    if (SyncService *service = m_session->service())
-        service->syncNow();
+    m_session->database().syncNow();
 }
 
 void EntryController::retryRejectedChanges(const QString &errorCode)
@@ -311,7 +305,11 @@ void EntryController::handleEntriesChanged(const QList<RecordId> &ids)
 
 /// Reloads the entries. A job writes through its own connection, so the session's store emits no signals for
 /// its changes.
-void EntryController::reloadAfterJob() { reload(AttemptTrigger::NewOperation); }
+void EntryController::reloadAfterJob()
+{
+    if (m_session)
+        m_session->database().reloadRecords();
+}
 
 void EntryController::updateDetails()
 {

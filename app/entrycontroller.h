@@ -35,9 +35,6 @@ public:
     ///
     /// Pass null before the session is destroyed.
     void setSession(AccountSession *session);
-    /// Reloads the entries and sync details after another connection has changed the database,
-    /// and wakes the sync service with \p trigger.
-    void reload(AttemptTrigger trigger);
     bool isBulkEditRunning() const { return m_bulkEdit.isBusy(); }
     /// Runs \p edit immediately, or in the background if \p entryCount exceeds
     /// BulkEditJob::maxSynchronousEntries. Requires a session.
@@ -53,7 +50,7 @@ public:
 Q_SIGNALS:
     /// Emitted when a bulk edit starts or finishes.
     void bulkEditStateChanged();
-    /// Emitted after reload(), and after a job has changed the database. The session emits no signals for
+    /// Emitted after a job or another process has changed the database. The session emits no signals for
     /// these changes.
     void reloaded();
     /// Emitted if a command fails.

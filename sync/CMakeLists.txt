@@ -1,6 +1,7 @@
 # Value types and pure functions. Depends only on Qt Core.
 add_library(daybook_core STATIC
   core/account.h
+  core/accounterror.h
   core/checkpoint.cpp core/checkpoint.h
   core/clock.cpp core/clock.h
   core/credential.cpp core/credential.h
@@ -19,6 +20,7 @@ add_library(daybook_core STATIC
   core/text.cpp core/text.h
   core/textsearch.cpp core/textsearch.h
   inspection/fault.cpp inspection/fault.h
+  inspection/faulthit.h
   inspection/har.cpp inspection/har.h
   inspection/httpexchange.h
   inspection/requestpurpose.h
@@ -135,8 +137,10 @@ target_include_directories(daybook_store PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/gen
 
 # The sync service, which sends queued operations and pulls changes on its own thread.
 add_library(daybook_client STATIC
+  client/accountmanager.cpp client/accountmanager.h client/accountmanager_p.h
   client/changefeedreader.cpp client/changefeedreader.h
   client/connectionmonitor.cpp client/connectionmonitor.h
+  client/database.cpp client/database.h
   client/idlepurge.cpp client/idlepurge.h
   client/leaseowner.cpp client/leaseowner.h
   client/ownchanges.cpp client/ownchanges.h
@@ -146,13 +150,12 @@ add_library(daybook_client STATIC
   client/servercomparison.cpp client/servercomparison.h
   client/syncphase.cpp client/syncphase.h
   client/syncservice.cpp client/syncservice.h
-  client/syncsession.cpp client/syncsession.h
   client/syncstatemachine.cpp client/syncstatemachine.h
   client/syncworker.cpp client/syncworker.h
   client/auth/accountclient.cpp client/auth/accountclient.h
-  client/auth/accounterror.cpp client/auth/accounterror.h
   client/auth/authclient.cpp client/auth/authclient.h
   client/auth/credentialstore.cpp client/auth/credentialstore.h
+  client/auth/replyerror.cpp client/auth/replyerror.h
   client/auth/tokenprovider.cpp client/auth/tokenprovider.h
   client/auth/tokenstore.h
   client/inspection/faultinjector.cpp client/inspection/faultinjector.h

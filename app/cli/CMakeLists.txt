@@ -3,7 +3,7 @@ add_executable(daybook-cli
   ../platform/manualpage.h
   accountcommands.cpp
   authcommands.cpp
-  awaiter.h
+  waitfor.h
   backupcommands.cpp
   commandline.cpp commandline.h
   commands.cpp commands.h

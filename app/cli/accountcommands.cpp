@@ -1,12 +1,9 @@
-#include "app/cli/awaiter.h"
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
+#include "app/cli/waitfor.h"
 #include "app/platform/passwordprompt.h"
 #include "app/platform/platform.h"
-#include "app/profile/accountregistry.h"
 #include "app/profile/accountselector.h"
-#include "sync/client/auth/accountclient.h"
-#include "sync/client/network/networktransport.h"
 #include "sync/core/text.h"
 
 namespace daybook {
@@ -15,58 +12,15 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Runs the requests of an AccountClient for the current account, one at a time.
-class BlockingAccountClient
+/// Waits for the result of \p request, and replaces an error with its message for the user.
+template<typename T>
+Result<T> responseOf(const AccountFuture<T> &request)
 {
-public:
-    static Result<BlockingAccountClient> open(const CommandContext &context)
-    {
-        TRY_ASSIGN(const Account account, currentAccount(context.paths));
-        if (account.isLocalOnly() || !account.signedIn)
-            return notSignedInError();
-        return BlockingAccountClient(context, account);
-    }
-
-    const Account &account() const { return m_account; }
-
-    Result<QList<Credential>> devices() const
-    {
-        return call<QList<Credential>>(&AccountClient::devicesListed, &AccountClient::listDevices);
-    }
-
-    Result<QList<Credential>> apiTokens() const
-    {
-        return call<QList<Credential>>(&AccountClient::apiTokensListed, &AccountClient::listApiTokens);
-    }
-
-    /// Calls \p function with \p arguments, and returns the argument of \p signal or the error.
-    template<typename T, typename Signal, typename Function, typename... Args>
-    Result<T> call(Signal signal, Function function, const Args &...arguments) const
-    {
-        Awaiter<Result<T>> awaiter;
-        const QObject receiver;
-        if constexpr (std::is_void_v<T>)
-            QObject::connect(m_client.get(), signal, &receiver, [&] { awaiter.callback()({}); });
-        else
-            QObject::connect(m_client.get(), signal, &receiver, awaiter.callback());
-        QObject::connect(m_client.get(), &AccountClient::failed, &receiver,
-                         [&](const AccountError &error) { awaiter.callback()(toCommandError(error)); });
-        std::invoke(function, *m_client, arguments...);
-        return awaiter.wait();
-    }
-
-private:
-    BlockingAccountClient(const CommandContext &context, const Account &account)
-        : m_account(account),
-          m_client(std::make_unique<AccountClient>(
-              account, std::make_unique<CredentialStore>(context.credentialScope(account)),
-              std::make_unique<NetworkTransport>(TrustedCertificates(context.paths.certificatesPath()))))
-    {
-    }
-
-    Account m_account;
-    std::unique_ptr<AccountClient> m_client;
-};
+    const AccountResult<T> result = waitFor(request);
+    if (!result)
+        return toCommandError(result.error());
+    return result;
+}
 
 void printCredentials(Console &console, const QString &jsonKey, const QList<Credential> &credentials)
 {
@@ -81,10 +35,11 @@ void printCredentials(Console &console, const QString &jsonKey, const QList<Cred
 
 /// Prints the result of a sign-out or a password change, followed by the state of the \p affected tokens.
 /// Lists the tokens again, because a version 1.0 server revokes none of them.
-void printWithAffectedTokens(Console &console, const BlockingAccountClient &client, QJsonObject json,
-                             QString text, const QList<Credential> &affected)
+void printWithAffectedTokens(const CommandContext &context, QJsonObject json, QString text,
+                             const QList<Credential> &affected)
 {
-    const auto valid = client.apiTokens();
+    Console &console = context.console;
+    const auto valid = responseOf(context.accounts.apiTokens());
     if (!valid) {
         console.printWarning(
             u"Cannot check which API tokens are still valid. Run 'daybook-cli token list'."_s);
@@ -110,8 +65,7 @@ void printWithAffectedTokens(Console &console, const BlockingAccountClient &clie
 
 Result<ExitCode> runPassword(const CommandContext &context)
 {
-    TRY_ASSIGN(const auto client, BlockingAccountClient::open(context));
-    const Account &account = client.account();
+    TRY_ASSIGN(const Account account, context.signedInAccount());
     TRY_ASSIGN(const QString currentPassword,
                readPassword(escapeControlCharacters(u"Current password for %1 at %2: "_s.arg(
                    toSingleLine(account.username), account.serverOrigin))));
@@ -120,17 +74,16 @@ Result<ExitCode> runPassword(const CommandContext &context)
         return Error{ErrorKind::InvalidArgument,
                      u"No new password was given. Write it to standard input as the second line."_s};
     TRY(newPassword);
-    TRY_ASSIGN(const auto devices, client.devices());
-    TRY_ASSIGN(const auto tokens, client.apiTokens());
-    const auto changed = client.call<void>(&AccountClient::passwordChanged, &AccountClient::changePassword,
-                                           currentPassword, *newPassword);
+    TRY_ASSIGN(const auto devices, responseOf(context.accounts.devices()));
+    TRY_ASSIGN(const auto tokens, responseOf(context.accounts.apiTokens()));
+    const auto changed = responseOf(context.accounts.changePassword(currentPassword, *newPassword));
     if (!changed && changed.error().code == "INVALID_CREDENTIALS"_L1) // The session is still valid.
         return Error{ErrorKind::Rejected,
                      u"The current password is incorrect. If you have forgotten it, ask the server "
                      "administrator to reset it."_s,
                      changed.error().code};
     TRY(changed);
-    printWithAffectedTokens(context.console, client, {{u"username"_s, account.username}},
+    printWithAffectedTokens(context, {{u"username"_s, account.username}},
                             u"Changed the password. All other devices were signed out.\n"_s,
                             tokensAffectedByPasswordChange(devices + tokens));
     return ExitCode::Success;
@@ -149,16 +102,16 @@ void addPasswordCommand(Command parent)
 
 Result<ExitCode> runDeviceList(const CommandContext &context)
 {
-    TRY_ASSIGN(const auto client, BlockingAccountClient::open(context));
-    TRY_ASSIGN(const auto devices, client.devices());
+    TRY(context.signedInAccount());
+    TRY_ASSIGN(const auto devices, responseOf(context.accounts.devices()));
     printCredentials(context.console, u"devices"_s, devices);
     return ExitCode::Success;
 }
 
 Result<ExitCode> runDeviceSignOut(const CommandContext &context, const QString &id)
 {
-    TRY_ASSIGN(const auto client, BlockingAccountClient::open(context));
-    TRY_ASSIGN(const auto devices, client.devices());
+    TRY(context.signedInAccount());
+    TRY_ASSIGN(const auto devices, responseOf(context.accounts.devices()));
     const auto device = std::ranges::find(devices, id, &Credential::id);
     if (device == devices.end())
         return Error{ErrorKind::NotFound,
@@ -166,9 +119,9 @@ Result<ExitCode> runDeviceSignOut(const CommandContext &context, const QString &
     if (device->isCurrent)
         return Error{ErrorKind::InvalidArgument,
                      u"That id belongs to this device. Run 'daybook-cli sign-out' instead."_s};
-    TRY_ASSIGN(const auto tokens, client.apiTokens());
-    TRY(client.call<void>(&AccountClient::deviceSignedOut, &AccountClient::signOutDevice, id));
-    printWithAffectedTokens(context.console, client, toJson(*device),
+    TRY_ASSIGN(const auto tokens, responseOf(context.accounts.apiTokens()));
+    TRY(responseOf(context.accounts.signOutDevice(id)));
+    printWithAffectedTokens(context, toJson(*device),
                             u"Signed out the device %1. Its entries stay on that device.\n"_s.arg(
                                 device->name.isEmpty() ? id : u"'%1'"_s.arg(toSingleLine(device->name))),
                             tokensAffectedBySignOut(tokens, id));
@@ -193,11 +146,9 @@ struct TokenArguments
 
 Result<ExitCode> runTokenCreate(const CommandContext &context, const TokenArguments &arguments)
 {
-    TRY_ASSIGN(const auto client, BlockingAccountClient::open(context));
+    TRY_ASSIGN(const Account account, context.signedInAccount());
     const AccessScope scope = arguments.scope;
-    TRY_ASSIGN(const NewApiToken token,
-               client.call<NewApiToken>(&AccountClient::apiTokenCreated, &AccountClient::createApiToken,
-                                        arguments.name, scope));
+    TRY_ASSIGN(const NewApiToken token, responseOf(context.accounts.createApiToken(arguments.name, scope)));
     QJsonObject json = toJson(token.credential);
     json[u"token"_s] = token.secret;
     context.console.printResult(json, toSingleLine(token.secret) + u'\n');
@@ -208,7 +159,7 @@ Result<ExitCode> runTokenCreate(const CommandContext &context, const TokenArgume
     context.console.printDiagnostic(u"Store this token now. It is shown only once. %1:\n  %2\n"_s.arg(
         scope == AccessScope::ReadOnly ? u"To read the records"_s
                                        : u"To add a reading (with a new key each time)"_s,
-        toSingleLine(exampleCurlCommand(client.account().serverOrigin, scope, secret).join(u' '))));
+        toSingleLine(exampleCurlCommand(account.serverOrigin, scope, secret).join(u' '))));
     return ExitCode::Success;
 }
 
@@ -230,8 +181,8 @@ void addTokenCreateCommand(Command parent)
 
 Result<ExitCode> runTokenList(const CommandContext &context)
 {
-    TRY_ASSIGN(const auto client, BlockingAccountClient::open(context));
-    TRY_ASSIGN(const auto tokens, client.apiTokens());
+    TRY(context.signedInAccount());
+    TRY_ASSIGN(const auto tokens, responseOf(context.accounts.apiTokens()));
     printCredentials(context.console, u"tokens"_s, tokens);
     if (tokens.isEmpty() && !context.console.isJson())
         context.console.printDiagnostic(
@@ -241,8 +192,8 @@ Result<ExitCode> runTokenList(const CommandContext &context)
 
 Result<ExitCode> runTokenRevoke(const CommandContext &context, const QString &nameOrId)
 {
-    TRY_ASSIGN(const auto client, BlockingAccountClient::open(context));
-    TRY_ASSIGN(const auto tokens, client.apiTokens());
+    TRY(context.signedInAccount());
+    TRY_ASSIGN(const auto tokens, responseOf(context.accounts.apiTokens()));
     auto token = std::ranges::find(tokens, nameOrId, &Credential::id);
     if (token == tokens.end())
         token = std::ranges::find(tokens, nameOrId.trimmed(), &Credential::name);
@@ -250,7 +201,7 @@ Result<ExitCode> runTokenRevoke(const CommandContext &context, const QString &na
         return Error{ErrorKind::NotFound,
                      u"No API token has the name or id '%1'. Run 'daybook-cli token list' to see them."_s.arg(
                          nameOrId)};
-    TRY(client.call<void>(&AccountClient::apiTokenRevoked, &AccountClient::revokeApiToken, token->id));
+    TRY(responseOf(context.accounts.revokeApiToken(token->id)));
     context.console.printResult(toJson(*token),
                                 u"Revoked the API token '%1'.\n"_s.arg(toSingleLine(token->name)));
     return ExitCode::Success;

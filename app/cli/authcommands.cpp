@@ -1,14 +1,11 @@
-#include "app/cli/awaiter.h"
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
 #include "app/cli/sharedoptions.h"
+#include "app/cli/waitfor.h"
 #include "app/io/exporter.h"
 #include "app/platform/passwordprompt.h"
 #include "app/profile/accountregistry.h"
-#include "app/profile/signoutjob.h"
 #include "models/store/daybookschema.h"
-#include "sync/client/auth/authclient.h"
-#include "sync/client/servercomparison.h"
 #include "sync/core/serveraddress.h"
 #include "sync/core/text.h"
 
@@ -57,11 +54,11 @@ struct SignOutArguments
 /// Completes a missing server or username in \p login from the most recent sign-in that matches it.
 ///
 /// The defaults grant no access. The server verifies the password, and its response identifies the account.
-Result<AccountSelector> withPreviousSignIn(const ProfilePaths &paths, AccountSelector login)
+Result<AccountSelector> withPreviousSignIn(const AccountManager &manager, AccountSelector login)
 {
     if (!login.serverOrigin.isEmpty() && !login.username.isEmpty())
         return login;
-    TRY_ASSIGN(const auto accounts, serverAccounts(paths));
+    TRY_ASSIGN(const auto accounts, manager.serverAccounts());
     for (const Account &account : accounts) {
         if (login.matches(account))
             return AccountSelector{account.username, account.serverOrigin, {}};
@@ -87,78 +84,38 @@ Result<void> checkLogin(const AccountSelector &login, bool allowPlainHttp)
     return {};
 }
 
-/// Requests a session from the server. Retries if the server presents the certificate that `--trust` names.
-Result<AuthClient::SignInResult> requestSession(const CommandContext &context,
-                                                const SignInArguments &arguments, AuthMode mode,
-                                                const AccountSelector &login, const QString &password)
+/// Signs up, signs in or changes the server of \p movedAccount. Retries if the server presents the
+/// certificate that `--trust` names.
+Result<SignInResult> requestSession(const CommandContext &context, const SignInArguments &arguments,
+                                    AuthMode mode, const SignInInput &request,
+                                    const std::optional<Account> &movedAccount)
 {
-    Awaiter<Result<AuthClient::SignInResult>> awaiter;
-    std::optional<ServerCertificate> untrustedCertificate;
-    TrustedCertificates certificates(context.paths.certificatesPath());
-    AuthClient client(certificates);
-    const auto signIn = [&] { client.signIn(login.serverOrigin, login.username, password); };
-    const auto start = [&] {
+    AccountManager &accounts = context.accounts;
+    const auto attempt = [&] {
         if (mode == AuthMode::SignUp)
-            client.signUp(login.serverOrigin, login.username, password, arguments.displayName);
-        else
-            signIn();
+            return waitFor(accounts.signUp(request, arguments.displayName));
+        return waitFor(movedAccount ? accounts.changeServer(request, movedAccount->serverAccountId)
+                                    : accounts.signIn(request));
     };
-    QObject::connect(&client, &AuthClient::signedUp, &client, signIn);
-    QObject::connect(&client, &AuthClient::signedIn, &client, awaiter.callback());
-    QObject::connect(&client, &AuthClient::certificateUntrusted, &client,
-                     [&](const ServerCertificate &certificate) { untrustedCertificate = certificate; });
-    QObject::connect(&client, &AuthClient::failed, &client, [&](const AccountError &failure) {
-        Error error = toCommandError(failure);
-        if (const auto certificate = std::exchange(untrustedCertificate, std::nullopt)) {
-            if (certificate->fingerprint == arguments.trustedFingerprint && certificates.trust(*certificate))
-                return start();
-            error.detail += u". The password was not sent. If the server administrator confirms this "
-                            "fingerprint, add --trust %1 to the command."_s.arg(
-                                QLatin1StringView(certificate->fingerprint.toHex(':').toUpper()));
-        }
-        if (error.code == "NOT_FOUND"_L1)
-            error.detail = u"No Daybook server responds at %1. Check the address, including its path."_s.arg(
-                login.serverOrigin);
-        awaiter.callback()(error);
-    });
-    start();
-    return awaiter.wait();
+    auto result = attempt();
+    if (const auto certificate = result ? std::nullopt : result.error().untrustedCertificate;
+        certificate && certificate->fingerprint == arguments.trustedFingerprint &&
+        accounts.trustCertificate(*certificate))
+        result = attempt();
+    if (result)
+        return result;
+    Error error = toCommandError(result.error());
+    if (const auto certificate = result.error().untrustedCertificate)
+        error.detail += u". The password was not sent. If the server administrator confirms this "
+                        "fingerprint, add --trust %1 to the command."_s.arg(
+                            QLatin1StringView(certificate->fingerprint.toHex(':').toUpper()));
+    if (error.code == "NOT_FOUND"_L1)
+        error.detail =
+            u"No Daybook server responds at %1. Check the address, including its path."_s.arg(request.server);
+    return error;
 }
 
-/// Ends a new session that will not be stored. A failure is harmless, because the tokens are then lost.
-void revokeSession(const CommandContext &context, const AuthClient::SignInResult &session)
-{
-    QEventLoop loop;
-    AuthClient client(TrustedCertificates(context.paths.certificatesPath()));
-    QObject::connect(&client, &AuthClient::signedOut, &loop, &QEventLoop::quit);
-    QObject::connect(&client, &AuthClient::failed, &loop, &QEventLoop::quit);
-    client.signOut(session.account.serverOrigin, session.tokens);
-    loop.exec();
-}
-
-Result<void> storeSession(const CredentialScope &scope, const TokenPair &tokens)
-{
-    Awaiter<Result<void>> awaiter;
-    CredentialStore credentials(scope);
-    credentials.store(tokens, awaiter.callback());
-    TRY(awaiter.wait());
-    if (!credentials.isPersistent())
-        return Error{ErrorKind::Credentials,
-                     u"No keychain is available to store the session. Unlock the keychain, or add "
-                     "--keep-session-in-file to store the session in a file that only you can read."_s};
-    return {};
-}
-
-SignOutJob::Outcome endSession(const CommandContext &context, const Account &account)
-{
-    Awaiter<SignOutJob::Outcome> awaiter;
-    SignOutJob job(context.paths, account, context.credentialScope(account));
-    QObject::connect(&job, &SignOutJob::finished, &job, awaiter.callback());
-    job.start();
-    return awaiter.wait();
-}
-
-void warnIfNotRevoked(Console &console, const Account &account, const SignOutJob::Outcome &outcome)
+void warnIfNotRevoked(Console &console, const Account &account, const EndedSession &outcome)
 {
     // The caller reports tokens that could be neither read nor removed.
     if (outcome.isRevoked || (!outcome.hadTokens && !outcome.removal))
@@ -170,61 +127,35 @@ void warnIfNotRevoked(Console &console, const Account &account, const SignOutJob
                                                    : u"its tokens were not found"_s));
 }
 
-/// Stores \p session and makes its account current. Fails if the account is known only at another address.
-Result<Account> startSession(const CommandContext &context, const SignInArguments &arguments,
-                             const AuthClient::SignInResult &session)
+/// Fails if \p session has not signed in. After a server change, merges a duplicate of the account.
+Result<void> handleOutcome(const CommandContext &context, const SignInResult &session,
+                           const std::optional<Account> &movedAccount)
 {
-    TRY_ASSIGN(const auto previous, accountAtOtherAddress(context.paths, session.account));
-    TRY_ASSIGN(const bool isKnown, isKnownAccount(context.paths, session.account));
-    if (previous && !isKnown) {
-        revokeSession(context, session);
+    if (session.outcome == SignInResult::Outcome::ServerMoved)
         return Error{
             ErrorKind::InvalidArgument,
             u"The server reports the same account as %1 at %2. Nothing was changed. If the server has "
             "moved, and you trust the new address with the entries of that account, run '%3'."_s.arg(
-                toSingleLine(previous->username), previous->serverOrigin,
+                toSingleLine(session.previous.username), session.previous.serverOrigin,
                 toSingleLine(serverChangeCommandLine(context.paths, session.account)))};
-    }
-    TRY(storeSession(context.credentialScope(session.account, arguments.keepSessionInFile), session.tokens));
-    return setCurrentAccount(context.paths, session.account);
-}
-
-/// Moves the \p expected account to the address of \p session, and replaces its tokens.
-Result<Account> startSessionAtNewAddress(const CommandContext &context, const SignInArguments &arguments,
-                                         const AuthClient::SignInResult &session, const Account &expected)
-{
-    if (session.account.serverAccountId != expected.serverAccountId) {
-        revokeSession(context, session);
+    if (movedAccount && session.outcome == SignInResult::Outcome::DifferentAccount)
         return Error{
             ErrorKind::Rejected,
             u"The account at %1 is not the account that this computer uses at %2. Nothing was changed. "
             "Check the address. If the server lost its database and the account was created again, "
             "run 'daybook-cli sign-in' with the new address. It shows how to upload the entries."_s.arg(
-                session.account.serverOrigin, expected.serverOrigin)};
-    }
-    TRY_ASSIGN(const auto previous, accountAtOtherAddress(context.paths, session.account));
-    if (!previous)
-        return startSession(context, arguments, session);
-
-    CredentialStore previousCredentials(context.credentialScope(*previous));
-    CredentialScope scope = context.credentialScope(session.account, arguments.keepSessionInFile);
-    scope.isFileAllowed = scope.isFileAllowed || previousCredentials.usesFile();
-    TRY(storeSession(scope, session.tokens));
-    // The previous tokens are not revoked, because someone else may now control the previous address.
-    Awaiter<Result<void>> awaiter;
-    previousCredentials.clear(awaiter.callback());
-    if (!awaiter.wait())
+                session.account.serverOrigin, movedAccount->serverOrigin)};
+    if (!session.arePreviousTokensRemoved)
         context.console.printWarning(
             u"The session for %1 could not be removed from this computer. Daybook no longer uses it."_s.arg(
-                previous->serverOrigin));
-    TRY_ASSIGN(const ServerChange change, changeServerAddress(context.paths, previous->id, session.account));
-    if (change.duplicate) {
+                session.previous.serverOrigin));
+    if (session.duplicate) {
         // After a failure, the result of the command refers to 'adopt'.
-        const auto moved = moveLocalEntries(context.paths, change.account.id, {}, change.duplicate);
-        if (!moved)
+        if (const auto moved = moveLocalEntries(context.paths, session.account.id, {}, session.duplicate);
+            !moved)
             context.console.printWarning(moved.error().detail);
     }
-    return change.account;
+    return {};
 }
 
 /// Obtains and stores a session, makes its account current, and ends the sessions of previous accounts. If
@@ -239,10 +170,10 @@ Result<ExitCode> authenticate(const CommandContext &context, const SignInArgumen
     const auto password = mode == AuthMode::SignUp ? readConfirmedPassword(prompt) : readPassword(prompt);
     if (!password)
         return console.printError(password.error(), ExitCode::SignInRequired);
-    TRY_ASSIGN(const auto session, requestSession(context, arguments, mode, login, *password));
-    TRY_ASSIGN(const Account account,
-               movedAccount ? startSessionAtNewAddress(context, arguments, session, *movedAccount)
-                            : startSession(context, arguments, session));
+    const SignInInput request{login.serverOrigin, login.username, *password, arguments.keepSessionInFile};
+    TRY_ASSIGN(const SignInResult session, requestSession(context, arguments, mode, request, movedAccount));
+    TRY(handleOutcome(context, session, movedAccount));
+    const Account &account = session.account;
     context.notifyDataChanged();
 
     // The user is now signed in, so the remaining steps must not fail the command.
@@ -255,9 +186,9 @@ Result<ExitCode> authenticate(const CommandContext &context, const SignInArgumen
                 hints += toText(summary);
         }
     }
-    if (const auto previousAccounts = accountsWithPendingSignOut(context.paths)) {
+    if (const auto previousAccounts = context.accounts.pendingSignOuts()) {
         for (const Account &previous : *previousAccounts) {
-            const SignOutJob::Outcome outcome = endSession(context, previous);
+            const EndedSession outcome = waitFor(context.accounts.endSession(previous));
             if (!outcome.removal)
                 console.printWarning(outcome.removal.error().detail);
             warnIfNotRevoked(console, previous, outcome);
@@ -310,12 +241,14 @@ Result<ExitCode> signOutAccount(const CommandContext &context, const SignOutArgu
         TRY_ASSIGN(unsynced, exportUnsynced(context.paths, account.id, exportPath, ExistingFile::Fail));
     }
     // Sign out first, so that no change is sent even if discarding it fails.
-    TRY(markSignedOut(context.paths, account.id));
+    TRY(context.accounts.signOut(account.id));
     const auto discarded = shouldDiscard
-                               ? discardUnsynced(context.paths, account.id, unsynced, !exportPath.isEmpty())
+                               ? AccountManager::discardUnsynced(context.paths.database(account.id), unsynced,
+                                                                 exportPath.isEmpty() ? InFlightPolicy::Cancel
+                                                                                      : InFlightPolicy::Keep)
                                : Result<void>();
     context.notifyDataChanged(); // Makes the desktop application stop syncing before the session ends.
-    const SignOutJob::Outcome outcome = endSession(context, account);
+    const EndedSession outcome = waitFor(context.accounts.endSession(account));
     if (account.signedIn || outcome.hadTokens)
         warnIfNotRevoked(context.console, account, outcome);
     TRY(discarded);
@@ -358,9 +291,8 @@ ExitCode checkServerHasAllData(const CommandContext &context, const SignOutArgum
     // A failed sync needs no handling, because the comparison decides whether the removal is safe.
     if (!arguments.syncFirst)
         std::ignore = syncWithoutSummary(context, arguments.timeoutSeconds);
-    const auto comparison = compareWithServer(
-        context.paths.database(account.id), context.credentialScope(account),
-        TrustedCertificates(context.paths.certificatesPath()), {[&console](const Progress::Value &value) {
+    const auto comparison = context.accounts.compareWithServer(
+        account.id, {[&console](const Progress::Value &value) {
             console.showProgress(u"Comparing with the server: %1"_s.arg(formatEntryCount(value.count)));
         }});
     if (!comparison) {
@@ -395,12 +327,12 @@ Result<ExitCode> removeAccountData(const CommandContext &context, const SignOutA
     if (const auto code = isForced ? ExitCode::Success : checkServerHasAllData(context, arguments, account);
         code != ExitCode::Success)
         return code;
-    TRY(scheduleRemoval(context.paths, account.id, isForced));
+    TRY(context.accounts.scheduleRemoval(account.id, isForced));
     context.notifyDataChanged(); // Makes the desktop application close the account.
     context.console.showProgress(u"Removing the data..."_s);
     const auto removed = finishRemovals(context.paths);
     context.notifyDataChanged();
-    const SignOutJob::Outcome outcome = endSession(context, account);
+    const EndedSession outcome = waitFor(context.accounts.endSession(account));
     if (account.signedIn || outcome.hadTokens)
         warnIfNotRevoked(context.console, account, outcome);
     if (!removed)
@@ -465,7 +397,7 @@ void addSignUpCommand(Command parent)
 
 Result<ExitCode> runSignIn(const CommandContext &context, const SignInArguments &arguments)
 {
-    TRY_ASSIGN(const auto login, withPreviousSignIn(context.paths, arguments.account));
+    TRY_ASSIGN(const auto login, withPreviousSignIn(context.accounts, arguments.account));
     return authenticate(context, arguments, AuthMode::SignIn, login);
 }
 
@@ -538,7 +470,7 @@ Result<ExitCode> runSetServer(const CommandContext &context, const SignInArgumen
 {
     const AccountSelector &login = arguments.account;
     const AccountSelector selector{login.username, {}, login.accountId};
-    TRY_ASSIGN(const auto accounts, serverAccounts(context.paths));
+    TRY_ASSIGN(const auto accounts, context.accounts.serverAccounts());
     for (const Account &account : accounts) {
         if (selector.matches(account))
             return authenticate(context, arguments, AuthMode::SignIn,
@@ -566,27 +498,29 @@ void addSetServerCommand(Command parent)
 
 Result<ExitCode> runAdopt(const CommandContext &context, const AccountSelector &selector)
 {
-    TRY_ASSIGN(const Account account, currentAccount(context.paths));
-    if (account.isLocalOnly())
-        return notSignedInError();
+    TRY_ASSIGN(const Account account, context.signedInAccount());
     std::optional<AccountId> onlySource;
     if (!selector.isEmpty()) {
         TRY_ASSIGN(const Account source, selectAccount(context.paths, selector));
-        TRY(markReplaced(context.paths, source.id, account.id));
+        TRY(context.accounts.markReplaced(source.id, account.id));
         onlySource = source.id;
     }
     context.console.showProgress(u"Moving entries..."_s);
-    const Schema otherCollections{{trackerCollection(), settingCollection()}};
-    TRY_ASSIGN(const qint64 othersBefore, remainingRecordCount(context.paths, otherCollections, onlySource));
+    const auto remainingCount = [&](const QStringList &collections) {
+        return onlySource ? context.accounts.recordCount(*onlySource, collections)
+                          : context.accounts.transferableCount(collections);
+    };
+    const QStringList otherCollections{trackerCollection().name, settingCollection().name};
+    TRY_ASSIGN(const qint64 othersBefore, remainingCount(otherCollections));
     TRY_ASSIGN(const qint64 recordCount, moveLocalEntries(context.paths, account.id, {}, onlySource));
     context.notifyDataChanged();
-    TRY_ASSIGN(const qint64 othersAfter, remainingRecordCount(context.paths, otherCollections, onlySource));
+    TRY_ASSIGN(const qint64 othersAfter, remainingCount(otherCollections));
     const qint64 otherCount = othersBefore - othersAfter;
     const qint64 count = recordCount - otherCount;
     QString text = u"Moved %1 into the account.\n"_s.arg(formatEntryCount(count));
     if (otherCount > 0)
         text += u"Trackers and settings moved: %1\n"_s.arg(otherCount);
-    TRY_ASSIGN(const qint64 postponed, remainingRecordCount(context.paths, daybookSchema(), onlySource));
+    TRY_ASSIGN(const qint64 postponed, remainingCount({}));
     if (postponed > 0)
         text += u"Postponed %1 with unsynced changes in this account. Sync, resolve any conflicts, and run "
                 "the command again.\n"_s.arg(formatEntryCount(postponed));

@@ -57,7 +57,7 @@ Result<void> startBackgroundSnapshot(const ProfilePaths &paths)
 
 Result<ExitCode> restoreLostFromSnapshots(const CommandContext &context)
 {
-    TRY_ASSIGN(const Account account, currentAccount(context.paths));
+    TRY_ASSIGN(const Account account, context.accounts.current());
     const auto count = restoreLostRecords(context.paths.database(), account,
                                           AutomaticBackup(context.paths, account).ownFolder(),
                                           backupProgressPrinter(context.console, u"Restoring"_s));
@@ -77,7 +77,7 @@ Result<ExitCode> runBackup(const CommandContext &context, const QString &path)
     if (QFileInfo::exists(path))
         return Error{ErrorKind::InvalidArgument,
                      u"The file %1 already exists. Choose another name."_s.arg(path), backupcode::unwritable};
-    TRY_ASSIGN(const Account account, currentAccount(context.paths));
+    TRY_ASSIGN(const Account account, context.accounts.current());
     TRY_ASSIGN(const qint64 count, writeBackup(context.paths.database(account.id), path,
                                                backupProgressPrinter(context.console, u"Backing up"_s)));
     if (const auto profile = profileSummary(context.paths); profile && account.isLocalOnly()) {
@@ -104,7 +104,7 @@ void addBackupCommand(Command parent)
 
 Result<ExitCode> runRestore(const CommandContext &context, const RestoreRequest &request)
 {
-    TRY_ASSIGN(const Account account, currentAccount(context.paths));
+    TRY_ASSIGN(const Account account, context.accounts.current());
     const auto report = restoreBackup(
         context.paths.database(account.id), request,
         backupProgressPrinter(context.console, request.isPreview ? u"Reading"_s : u"Restoring"_s));

@@ -3,7 +3,6 @@
 #include "app/platform/passwordprompt.h"
 #include "app/platform/platform.h"
 #include "app/platform/singleinstance.h"
-#include "app/profile/accountregistry.h"
 #include "sync/protocol/problem.h"
 
 namespace daybook {
@@ -29,7 +28,7 @@ QLatin1StringView accountFieldName(AccountError::Field field)
 
 Result<std::unique_ptr<EntryStore>> CommandContext::openStore() const
 {
-    TRY_ASSIGN(const Account account, currentAccount(paths));
+    TRY_ASSIGN(const Account account, accounts.current());
     return openStore(account.id);
 }
 
@@ -38,9 +37,12 @@ Result<std::unique_ptr<EntryStore>> CommandContext::openStore(AccountId account)
     return EntryStore::open(paths.database(account));
 }
 
-CredentialScope CommandContext::credentialScope(const Account &account, bool isFileAllowed) const
+Result<Account> CommandContext::signedInAccount() const
 {
-    return {paths.path(), account.serverOrigin, account.serverAccountId, isFileAllowed};
+    TRY_ASSIGN(const Account account, accounts.current());
+    if (account.isLocalOnly())
+        return notSignedInError();
+    return account;
 }
 
 void CommandContext::notifyDataChanged() const { notifyInstance(paths, InstanceMessage::DataChanged); }
@@ -111,6 +113,9 @@ Error toCommandError(const AccountError &error)
                               : u"There were too many attempts. Try again later."_s);
     case AccountError::Reason::SessionEnded: return sessionEndedError();
     case AccountError::Reason::AccountDisabled: return accountDisabledError();
+    case AccountError::Reason::NoKeychain:
+        return withDetail(u"No keychain is available to store the session. Unlock the keychain, or add "
+                          "--keep-session-in-file to store the session in a file that only you can read."_s);
     case AccountError::Reason::NoConnection:
     case AccountError::Reason::Other: break;
     }

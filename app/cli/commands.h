@@ -3,8 +3,7 @@
 #include "app/cli/commandline.h"
 #include "app/profile/profilepaths.h"
 #include "models/store/entrystore.h"
-#include "sync/client/auth/accounterror.h"
-#include "sync/client/auth/credentialstore.h"
+#include "sync/client/accountmanager.h"
 
 namespace daybook {
 
@@ -12,6 +11,7 @@ namespace daybook {
 struct CommandContext
 {
     const ProfilePaths &paths;
+    AccountManager &accounts;
     Console &console;
     Clock &clock;
     Random &random;
@@ -19,7 +19,8 @@ struct CommandContext
     /// Opens the entries of the current account, which is the local-only account if no user is signed in.
     Result<std::unique_ptr<EntryStore>> openStore() const;
     Result<std::unique_ptr<EntryStore>> openStore(AccountId account) const;
-    CredentialScope credentialScope(const Account &account, bool isFileAllowed = false) const;
+    /// Returns the current account. Fails with notSignedInError() if it is the local-only account.
+    Result<Account> signedInAccount() const;
     /// Makes a running desktop application reload its data.
     void notifyDataChanged() const;
 };

@@ -83,6 +83,12 @@ ExitCode Console::printError(const Error &error, std::optional<ExitCode> exitCod
     QString message = error.detail;
     if (const auto subject = "the record "_L1; message.startsWith(subject))
         message.replace(0, subject.size(), u"the entry "_s);
+    // The library does not know the command that recovers a database.
+    if (error.kind == ErrorKind::StoreCorrupt) {
+        message.replace("the database is damaged ("_L1,
+                        "the database is damaged; run daybook-cli rescue to recover the readable data ("_L1);
+        message.replace("back, or recover it"_L1, "back, or run daybook-cli rescue"_L1);
+    }
     printMessage(u"error"_s, {{u"code"_s, error.code}, {u"exitCode"_s, static_cast<int>(code)}}, {}, message);
     return code;
 }

@@ -1,12 +1,9 @@
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
 #include "app/cli/sharedoptions.h"
-#include "app/profile/accountregistry.h"
 #include "app/profile/automaticbackup.h"
 #include "app/profile/supportreport.h"
 #include "models/store/daybookschema.h"
-#include "sync/client/servercomparison.h"
-#include "sync/store/accountrepository.h"
 #include "sync/store/integrity/integritycheck.h"
 #include "sync/store/integrity/recovery.h"
 #include "sync/store/maintenance/lostrecords.h"
@@ -49,14 +46,11 @@ QString describeIntegrity(const IntegrityReport &report)
 
 Result<ServerComparison> compareCurrentAccount(const CommandContext &context)
 {
-    TRY_ASSIGN(const Account account, currentAccount(context.paths));
-    if (account.isLocalOnly() || !account.signedIn)
-        return notSignedInError();
-    return compareWithServer(context.paths.database(account.id), context.credentialScope(account),
-                             TrustedCertificates(context.paths.certificatesPath()),
-                             {[&context](const Progress::Value &value) {
-                                 context.console.showProgress(u"Comparing: %1 received"_s.arg(value.count));
-                             }});
+    TRY_ASSIGN(const Account account, context.signedInAccount());
+    return context.accounts.compareWithServer(account.id, {[&context](const Progress::Value &value) {
+                                                  context.console.showProgress(
+                                                      u"Comparing: %1 received"_s.arg(value.count));
+                                              }});
 }
 
 struct VerifyArguments
@@ -143,7 +137,7 @@ Result<ExitCode> runRescue(const CommandContext &context)
             context.console.print(u"The previous file was kept as %1\n"_s.arg(recovery.damagedFilePath));
     }
     TRY_ASSIGN(const IntegrityReport report, checkDatabase(context));
-    TRY_ASSIGN(const Account account, currentAccount(context.paths));
+    TRY_ASSIGN(const Account account, context.accounts.current());
     TRY_ASSIGN(const auto lost, findLostRecords(context.paths.database(), account,
                                                 AutomaticBackup(context.paths, account).ownFolder()));
     const QString snapshot = lost.isEmpty() ? snapshots.value(0).path : lost.first().snapshot.path;
@@ -166,7 +160,7 @@ Result<ExitCode> runRescue(const CommandContext &context)
 Result<ExitCode> runMetrics(const CommandContext &context)
 {
     TRY_ASSIGN(const auto connection, openDatabase(context.paths.databasePath(), daybookSchema()));
-    TRY_ASSIGN(const Account account, AccountRepository(*connection).current());
+    TRY_ASSIGN(const Account account, context.accounts.current());
     const Instant now = context.clock.now();
     TRY_ASSIGN(const QueueMetrics metrics, queueMetrics(*connection, account.id, now));
     // The clock offset is unknown, because this command sends no request.

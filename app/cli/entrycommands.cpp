@@ -1,7 +1,6 @@
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
 #include "app/cli/sharedoptions.h"
-#include "app/profile/accountregistry.h"
 #include "models/entry/fieldtext.h"
 #include "models/io/datetimeparser.h"
 #include "models/io/timeresolver.h"
@@ -304,7 +303,7 @@ void warnIfSignedOut(const CommandContext &context, const Account &account)
 {
     if (!account.isLocalOnly())
         return;
-    if (const auto accounts = serverAccounts(context.paths); accounts && !accounts->isEmpty())
+    if (const auto accounts = context.accounts.serverAccounts(); accounts && !accounts->isEmpty())
         context.console.printWarning(u"You are signed out, so this entry is saved on this computer only. "
                                      "To sync it, run 'daybook-cli sign-in' and then 'daybook-cli adopt'."_s);
 }

@@ -3,7 +3,6 @@
 #include "app/cli/sharedoptions.h"
 #include "app/io/exporter.h"
 #include "app/platform/platform.h"
-#include "app/profile/accountregistry.h"
 #include "sync/core/text.h"
 
 #include <QJsonArray>

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "models/tracker/trackerlist.h"
-#include "sync/client/inspection/faultinjector.h"
 #include "sync/core/account.h"
 #include "sync/core/credential.h"
+#include "sync/inspection/faulthit.h"
 #include "sync/queue/queuemetrics.h"
 #include "sync/record/conflict.h"
 #include "sync/record/recorddifference.h"

@@ -2,7 +2,6 @@
 #include "app/cli/formatting.h"
 #include "app/cli/sharedoptions.h"
 #include "app/io/importer.h"
-#include "app/profile/accountregistry.h"
 #include "models/io/textencoding.h"
 #include "models/io/timeresolver.h"
 #include "sync/core/text.h"
@@ -324,7 +323,7 @@ Result<ImportRequest> withStandardInput(ImportRequest request)
 Result<ExitCode> runImport(const CommandContext &context, const ImportRequest &arguments)
 {
     Console &console = context.console;
-    TRY_ASSIGN(const Account account, currentAccount(context.paths));
+    TRY_ASSIGN(const Account account, context.accounts.current());
     TRY_ASSIGN(const ImportRequest request, withStandardInput(arguments));
     const ImportReport report =
         importFile(context.paths, account.id, request, {[&console](const Progress::Value &value) {

@@ -1,15 +1,11 @@
-#include "app/cli/awaiter.h"
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
 #include "app/cli/sharedoptions.h"
+#include "app/cli/waitfor.h"
 #include "app/profile/accountregistry.h"
 #include "models/store/daybookschema.h"
-#include "sync/client/syncservice.h"
+#include "sync/client/database.h"
 #include "sync/core/text.h"
-#include "sync/protocol/problem.h"
-#include "sync/queue/backoffstate.h"
-#include "sync/store/accountrepository.h"
-#include "sync/store/opendatabase.h"
 
 #include <QJsonArray>
 #include <QTimer>
@@ -70,71 +66,68 @@ Result<qint64> countLostDeletions(const EntryStore &store)
     return lost == groups.end() ? 0 : lost->recordCount;
 }
 
-/// Syncs the current account, ignoring any backoff, until the service is idle or the timeout expires.
-Result<SyncRun> syncOnce(const CommandContext &context, const SyncArguments &arguments)
+/// Syncs the current account, ignoring any backoff, until syncing is idle or the timeout expires. Leaves the
+/// counts of the result empty.
+Result<SyncRun> runUntilIdle(const CommandContext &context, const SyncArguments &arguments)
 {
-    TRY_ASSIGN(const Account account, currentAccount(context.paths));
-    if (account.isLocalOnly() || !account.signedIn)
-        return notSignedInError();
-    TRY_ASSIGN(const auto store, context.openStore(account.id));
-
     SyncRun run;
     std::optional<Error> storeError;
     std::optional<ServiceStatus> finalStatus;
     bool needsRetry = false; // A late request reaches the server only after its retry.
     QEventLoop loop;
-    FaultInjector faultInjector(context.clock);
-    faultInjector.setFaults(arguments.faults);
-    SyncService service(
-        {context.paths.database(account.id),
-         [scope = context.credentialScope(account)] { return std::make_unique<CredentialStore>(scope); },
-         storeRetryInterval,
-         {},
-         TrustedCertificates(context.paths.certificatesPath()),
-         faultInjector.decorator()});
+    Database database;
     const auto stop = [&] {
-        if (!finalStatus) // Stopping aborts the requests in flight, which changes the status.
-            finalStatus = service.status();
-        service.stop();
+        if (!finalStatus)
+            finalStatus = database.status();
+        loop.quit();
     };
-    const auto showProgress = [&context](const ServiceStatus &status) {
+    QObject::connect(&database, &Database::statusChanged, &loop, [&] {
+        const ServiceStatus status = database.status();
         context.console.showProgress(
             u"%1: %2 sent, %3 received"_s.arg(status.isRepairing ? "Repairing"_L1 : "Syncing"_L1)
                 .arg(status.totalSent)
                 .arg(status.totalReceived));
-    };
-    QObject::connect(&service, &SyncService::statusChanged, &loop, showProgress);
-    QObject::connect(&service, &SyncService::statusChanged, &loop, [&run](const ServiceStatus &status) {
         if (status.lastErrorCode == clientcode::serverTooOld)
             run.serverTooOld = Error{ErrorKind::Network, status.lastErrorDetail, status.lastErrorCode};
     });
-    QObject::connect(&faultInjector, &FaultInjector::faultHit, &loop, [&](const FaultHit &hit) {
+    QObject::connect(&database, &Database::faultHit, &loop, [&](const FaultHit &hit) {
         run.faultHits.append(toJson(hit));
         needsRetry |= hit.fault == Fault{Fault::Kind::Late}.toText();
         context.console.printDiagnostic(toLine(hit));
     });
-    QObject::connect(&service, &SyncService::storeFailed, &loop,
-                     [&](const Error &error) { storeError = error; });
-    QObject::connect(&service, &SyncService::idle, &loop, [&] {
+    QObject::connect(&database, &Database::failed, &loop, [&](const Error &error) { storeError = error; });
+    QObject::connect(&database, &Database::idle, &loop, [&] {
         if (std::exchange(needsRetry, false))
-            service.syncNow();
+            database.syncNow();
         else
             stop();
     });
-    QObject::connect(&service, &SyncService::stopped, &loop, &QEventLoop::quit);
     QTimer::singleShot(std::chrono::seconds(arguments.timeoutSeconds), &loop, stop);
-    showProgress({});
-    service.syncNow(); // Queue this first, or the service could report idle during a backoff.
-    service.start();
+    database.setFaults(arguments.faults);
+    TRY(database.open(
+        context.paths.databasePath(), daybookSchema(),
+        {.accounts = accountOptions(context.paths), .syncMode = DatabaseOptions::SyncMode::Once}));
+    if (database.account().isLocalOnly())
+        return notSignedInError();
     loop.exec();
 
     if (!arguments.faults.isEmpty() && run.faultHits.isEmpty())
         context.console.printWarning(
             u"No request was affected by a fault. Check the options on= and record=."_s);
-    context.notifyDataChanged();
     if (storeError)
         return *storeError;
-    run.status = finalStatus.value_or(service.status());
+    run.status = finalStatus.value_or(database.status());
+    return run;
+}
+
+/// Calls runUntilIdle(), and then counts the queue. By then, the aborted requests have released their leases.
+Result<SyncRun> syncOnce(const CommandContext &context, const SyncArguments &arguments)
+{
+    TRY_ASSIGN(const Account account, context.signedInAccount());
+    TRY_ASSIGN(const auto store, context.openStore(account.id));
+    const Result<SyncRun> result = runUntilIdle(context, arguments);
+    context.notifyDataChanged();
+    TRY_ASSIGN(SyncRun run, result);
     TRY_ASSIGN(run.queue, store->queueSummary());
     TRY_ASSIGN(run.entries, store->recordCounts());
     TRY_ASSIGN(run.invalidRecords, store->invalidRecords());
@@ -175,27 +168,13 @@ Result<ExitCode> checkQueue(Console &console, const SyncRun &run)
     return run.queue.unfinished() > 0 ? ExitCode::NeedsAttention : ExitCode::Success;
 }
 
-/// Returns true if the tokens of \p account can be loaded. Sends no request: the sync worker removes the
-/// tokens when the server rejects the refresh token.
+/// Returns true if the tokens of \p account can be loaded. Prints a failure as a warning.
 bool hasStoredSession(const CommandContext &context, const Account &account)
 {
-    Awaiter<Result<std::optional<TokenPair>>> awaiter;
-    CredentialStore credentials(context.credentialScope(account));
-    credentials.load(awaiter.callback());
-    const auto tokens = awaiter.wait();
-    if (!tokens)
-        context.console.printWarning(tokens.error().detail);
-    return tokens && tokens->has_value();
-}
-
-/// Returns true if the most recent sync found that \p account is disabled. Sends no request.
-Result<bool> wasAccountDisabled(const CommandContext &context, const Account &account)
-{
-    if (!account.signedIn)
-        return false;
-    TRY_ASSIGN(const auto connection, openDatabase(context.paths.databasePath(), daybookSchema()));
-    TRY_ASSIGN(const BackoffState backoff, AccountRepository(*connection).backoffState(account.id));
-    return backoff.throttleReason == problemInfo(ProblemCode::AccountDisabled).name;
+    const auto hasSession = waitFor(context.accounts.hasSession(account));
+    if (!hasSession)
+        context.console.printWarning(hasSession.error().detail);
+    return hasSession && *hasSession;
 }
 
 QJsonObject accountIdentityJson(const Account &account)
@@ -310,7 +289,7 @@ Result<ExitCode> runStatus(const CommandContext &context)
     TRY_ASSIGN(const ProfileSummary profile, profileSummary(context.paths));
     Account account = store->account();
     account.signedIn = account.signedIn && hasStoredSession(context, account);
-    TRY_ASSIGN(const bool isDisabled, wasAccountDisabled(context, account));
+    TRY_ASSIGN(const bool isDisabled, account.signedIn ? context.accounts.isDisabled(account.id) : false);
 
     QJsonObject accountJson = accountIdentityJson(account);
     accountJson[u"signedIn"_s] = account.signedIn;

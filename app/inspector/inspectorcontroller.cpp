@@ -60,11 +60,11 @@ Result<QueuePage> readQueuePage(const DatabaseHandle &database, AccountId accoun
 
 } // namespace
 
-InspectorController::InspectorController(ProfilePaths paths, FaultInjector &injector, MainWindow &window,
+InspectorController::InspectorController(ProfilePaths paths, Database &database, MainWindow &window,
                                          QObject *parent)
     : QObject(parent),
       m_paths(std::move(paths)),
-      m_injector(injector),
+      m_database(database),
       m_window(window),
       m_diagnostics(m_paths.database()),
       m_scenarios(m_paths.path())
@@ -73,8 +73,8 @@ InspectorController::InspectorController(ProfilePaths paths, FaultInjector &inje
     connect(&m_cooldown, &QTimer::timeout, this, &InspectorController::refresh);
     connect(&window, &MainWindow::inspectorCreated, this, &InspectorController::connectInspector);
     connect(&window, &MainWindow::inspectorResetRequested, this, [this] {
-        m_session->setFaults({});
-        m_session->setSingleStepping(false);
+        m_database.setFaults({});
+        m_database.setSingleStepping(false);
     });
 }
 
@@ -99,12 +99,8 @@ void InspectorController::connectInspector()
     connect(m_inspector, &SyncInspector::shown, this, &InspectorController::scheduleRefresh);
     connect(m_inspector, &SyncInspector::secondDeviceRequested, this,
             &InspectorController::secondDeviceRequested);
-    connect(m_inspector, &SyncInspector::singleSteppingRequested, this,
-            [this](bool enabled) { m_session->setSingleStepping(enabled); });
-    connect(m_inspector, &SyncInspector::stepRequested, this, [this] {
-        if (SyncService *service = m_session->service())
-            service->step();
-    });
+    connect(m_inspector, &SyncInspector::singleSteppingRequested, &m_database, &Database::setSingleStepping);
+    connect(m_inspector, &SyncInspector::stepRequested, &m_database, &Database::step);
     connect(&m_inspector->queue(), &QueueView::requestChanged, this, &InspectorController::scheduleRefresh);
     connect(&m_inspector->queue(), &QueueView::discardRequested, this, [this](const RecordId &id) {
         if (const auto record = m_session->store().record(id))
@@ -112,9 +108,8 @@ void InspectorController::connectInspector()
         else
             m_window.requestFailed(record.error());
     });
-    connect(&m_injector.log(), &TrafficLog::changed, this, &InspectorController::scheduleRefresh,
-            Qt::QueuedConnection);
-    connect(&m_inspector->traffic(), &TrafficView::clearRequested, &m_injector.log(), &TrafficLog::clear);
+    connect(&m_database, &Database::trafficChanged, this, &InspectorController::scheduleRefresh);
+    connect(&m_inspector->traffic(), &TrafficView::clearRequested, &m_database, &Database::clearTraffic);
     connect(&m_inspector->traffic(), &TrafficView::exportRequested, this,
             &InspectorController::exportTraffic);
 
@@ -129,10 +124,10 @@ void InspectorController::connectInspector()
 void InspectorController::connectFaults()
 {
     connect(&m_inspector->faults(), &FaultsView::addRequested, this, [this](const Fault &fault) {
-        m_session->setFaults(QList{fault} + m_injector.faults()); // The first fault has priority.
+        m_database.setFaults(QList{fault} + m_database.faults()); // The first fault has priority.
     });
     connect(&m_inspector->faults(), &FaultsView::removeRequested, this, [this](const Fault &removed) {
-        QList<Fault> faults = m_injector.faults();
+        QList<Fault> faults = m_database.faults();
         const auto match = std::ranges::find_if(faults, [&removed](Fault fault) {
             if (fault.remainingHits > 0 && fault.remainingHits < removed.remainingHits)
                 fault.remainingHits = removed.remainingHits;
@@ -140,7 +135,7 @@ void InspectorController::connectFaults()
         });
         if (match != faults.end())
             faults.removeAt(match - faults.begin());
-        m_session->setFaults(faults);
+        m_database.setFaults(faults);
     });
 }
 
@@ -171,7 +166,7 @@ void InspectorController::refresh()
 {
     if (!m_session || !m_inspector->isVisible() || !std::exchange(m_isOutdated, false))
         return;
-    m_inspector->traffic().setExchanges(m_injector.log().exchanges());
+    m_inspector->traffic().setExchanges(m_database.traffic());
     QElapsedTimer timer;
     timer.start();
     m_refreshQueue.run([database = m_paths.database(), account = m_session->account().id,
@@ -190,7 +185,7 @@ void InspectorController::refresh()
 void InspectorController::exportTraffic(const QString &path, HarContent content)
 {
     m_exportQueue.run(
-        [path, content, exchanges = m_injector.log().exchanges()](const Progress &) {
+        [path, content, exchanges = m_database.traffic()](const Progress &) {
             return writeExportFile(path, toHar(exchanges, content), ExistingFile::Replace);
         },
         [this, path](const Result<void> &written, bool) {
@@ -204,8 +199,7 @@ void InspectorController::exportTraffic(const QString &path, HarContent content)
 
 Diagnostics::Context InspectorController::diagnosticsContext() const
 {
-    return {m_session->account().id,
-            m_session->service() ? m_session->service()->status().clockOffset : std::nullopt};
+    return {m_session->account().id, m_database.status().clockOffset};
 }
 
 } // namespace daybook

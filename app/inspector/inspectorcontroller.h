@@ -10,7 +10,7 @@
 namespace daybook {
 
 class AccountSession;
-class FaultInjector;
+class Database;
 class MainWindow;
 class SyncInspector;
 
@@ -23,8 +23,8 @@ class InspectorController final : public QObject
     Q_OBJECT
 
 public:
-    /// \p injector and \p window must outlive the controller.
-    InspectorController(ProfilePaths paths, FaultInjector &injector, MainWindow &window,
+    /// \p database and \p window must outlive the controller.
+    InspectorController(ProfilePaths paths, Database &database, MainWindow &window,
                         QObject *parent = nullptr);
 
     /// Abandons the jobs of the previous session. Pass null before the session is destroyed.
@@ -44,7 +44,7 @@ private:
     Diagnostics::Context diagnosticsContext() const;
 
     ProfilePaths m_paths;
-    FaultInjector &m_injector;
+    Database &m_database;
     MainWindow &m_window;
     SyncInspector *m_inspector = nullptr; ///< Null until the window has created it.
     AccountSession *m_session = nullptr;

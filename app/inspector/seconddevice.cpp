@@ -16,9 +16,9 @@ SecondDevice::~SecondDevice()
     close();
 }
 
-Result<void> SecondDevice::open(const AccountSession &session)
+Result<void> SecondDevice::open(const Database &database)
 {
-    const Result<void> created = m_application ? Result<void>() : createApplication(session);
+    const Result<void> created = m_application ? Result<void>() : createApplication(database);
     if (created)
         m_application->window().showAndActivate();
     else
@@ -36,7 +36,7 @@ void SecondDevice::close()
 /// Closes the window and deletes its profile.
 void SecondDevice::discard()
 {
-    const QString path = m_paths.secondDevicePath(m_application->sessions().session()->account().id);
+    const QString path = m_paths.secondDevicePath(m_application->session()->account().id);
     m_application.reset();
     if (!QFile::remove(path)) // Removes a symbolic link without following it.
         QDir(path).removeRecursively();
@@ -45,19 +45,15 @@ void SecondDevice::discard()
 
 qint64 SecondDevice::unsyncedCount() const
 {
-    return m_application ? m_application->sessions().session()->viewState().queue.unfinished() : 0;
+    return m_application ? m_application->session()->viewState().queue.unfinished() : 0;
 }
 
-Result<void> SecondDevice::createApplication(const AccountSession &session)
+Result<void> SecondDevice::createApplication(const Database &database)
 {
-    const ProfilePaths profile(m_paths.secondDevicePath(session.account().id));
-    TRY(setCurrentAccount(profile, session.account()));
-    // The file exists only if the user has trusted a certificate.
-    QFile::copy(m_paths.certificatesPath(), profile.certificatesPath());
-    m_application = std::make_unique<Application>(profile);
-    m_application->sessions().shareCredentials(session.credentials());
-    connect(&m_application->sessions(), &SessionController::sessionOpened, this, [this] {
-        connect(m_application->sessions().session(), &AccountSession::viewStateChanged, this,
+    m_application =
+        std::make_unique<Application>(ProfilePaths(m_paths.secondDevicePath(database.account().id)));
+    connect(&m_application->database(), &Database::accountChanged, this, [this] {
+        connect(m_application->session(), &AccountSession::viewStateChanged, this,
                 &SecondDevice::stateChanged);
     });
     MainWindow &window = m_application->window();
@@ -70,8 +66,10 @@ Result<void> SecondDevice::createApplication(const AccountSession &session)
         Qt::QueuedConnection);
     window.resize(window.size() * 0.8); // Leaves a part of the main window visible.
     return m_application->startTemporary(
-        tr("Second Device"), tr("This is a second device of your account. Its changes sync to your real "
-                                "account. Its temporary profile is deleted when you close this window."));
+        tr("Second Device"),
+        tr("This is a second device of your account. Its changes sync to your real "
+           "account. Its temporary profile is deleted when you close this window."),
+        &database);
 }
 
 } // namespace daybook

@@ -9,8 +9,8 @@
 
 namespace daybook {
 
-class AccountSession;
 class Application;
+class Database;
 
 /// Runs a second window on a temporary profile of the current account, with its own database and queue.
 ///
@@ -26,9 +26,9 @@ public:
     explicit SecondDevice(ProfilePaths paths, QObject *parent = nullptr);
     ~SecondDevice() override;
 
-    /// Opens the window for the account of \p session, or activates it if it is open. Reuses the profile if
+    /// Opens the window for the account of \p database, or activates it if it is open. Reuses the profile if
     /// close() or a crash has left it behind.
-    Result<void> open(const AccountSession &session);
+    Result<void> open(const Database &database);
     /// Closes the window if it is open. Keeps the profile if it has unsynced changes.
     void close();
 
@@ -40,7 +40,7 @@ Q_SIGNALS:
     void stateChanged(); ///< Emitted when unsyncedCount() may have changed.
 
 private:
-    Result<void> createApplication(const AccountSession &session);
+    Result<void> createApplication(const Database &database);
     void discard();
 
     ProfilePaths m_paths;

@@ -56,7 +56,9 @@ void AccountTransferJob::discardUnsynced(AccountId account, const QList<Record> 
     m_retentionPurge.cancel();
     m_queue.run(
         [paths = m_paths, account, unsynced, isExported](const Progress &) {
-            return daybook::discardUnsynced(paths, account, unsynced, isExported);
+            return AccountManager::discardUnsynced(paths.database(account), unsynced,
+                                                   isExported ? InFlightPolicy::Keep
+                                                              : InFlightPolicy::Cancel);
         },
         [this](const Result<void> &result, bool) {
             if (!result)

@@ -1,7 +1,7 @@
 #include "app/profile/accountselector.h"
 
-#include "app/profile/accountregistry.h"
 #include "app/profile/profilepaths.h"
+#include "sync/client/accountmanager.h"
 
 #include <QDate>
 #include <QRegularExpression>
@@ -68,8 +68,8 @@ AccountSelector selectorFor(const Account &account, const QList<Account> &knownA
 Result<Account> selectAccount(const ProfilePaths &paths, const AccountSelector &selector)
 {
     if (selector.isEmpty())
-        return currentAccount(paths);
-    TRY_ASSIGN(const auto knownAccounts, serverAccounts(paths));
+        return AccountManager(paths.database()).current();
+    TRY_ASSIGN(const auto knownAccounts, AccountManager(paths.database()).serverAccounts());
     QList<Account> matchingAccounts;
     for (const Account &account : knownAccounts)
         if (selector.matches(account))
@@ -104,7 +104,7 @@ QString serverChangeCommandLine(const ProfilePaths &paths, const Account &remote
 
 Result<QString> removalCommandLine(const ProfilePaths &paths, const Account &account)
 {
-    TRY_ASSIGN(const auto knownAccounts, serverAccounts(paths));
+    TRY_ASSIGN(const auto knownAccounts, AccountManager(paths.database()).serverAccounts());
     return cliCommandLine(paths, QStringLiteral("sign-out --remove-data --force"),
                           selectorFor(account, knownAccounts));
 }

@@ -1,10 +1,10 @@
 #include "app/scenarios/scenariorun.h"
 
 #include "app/platform/platform.h"
+#include "sync/client/accountmanager_p.h"
 #include "sync/client/changefeedreader.h"
 #include "sync/client/network/networktransport.h"
 #include "sync/client/network/requestbuilder.h"
-#include "sync/client/servercomparison.h"
 #include "sync/store/integrity/integritycheck.h"
 #include "sync/store/opendatabase.h"
 #include "ui/inspector/syncinspector.h"
@@ -25,6 +25,12 @@ constexpr Milliseconds scenarioStepTimeout = 25s;
 constexpr Milliseconds scenarioReadingPause = 2500ms;
 constexpr QSize scenarioWindowSize(1280, 800);
 constexpr QLatin1StringView scenarioUsername("tester");
+
+/// Returns the location of the tokens, for requests that the public API deliberately cannot send.
+CredentialScope credentialsOf(const Database &database)
+{
+    return AccountManagerPrivate::get(database.accounts()).credentialScope(database.account());
+}
 
 Error scenarioFailure(const QString &detail) { return {ErrorKind::Internal, detail}; }
 
@@ -64,7 +70,7 @@ Result<void> ScenarioRun::start(const QString &title, const QString &expectation
     TRY(m_application->startTemporary(tr("Scenario: %1").arg(title), expectation));
     window.setInspectorVisible(true);
     TRY(signIn(scenarioUsername));
-    m_application->sessions().faultInjector().log().clear();
+    database().clearTraffic();
     return m_isWatched ? sleep(scenarioReadingPause) : Result<void>();
 }
 
@@ -87,12 +93,11 @@ Result<void> ScenarioRun::expect(const QString &text, const std::function<bool()
 Result<void> ScenarioRun::compareWithServer(const QStringList &values)
 {
     TRY(announce(tr("Comparing the client with the server.")));
-    session().setFaults({});
-    session().setSingleStepping(false);
+    database().setFaults({});
+    database().setSingleStepping(false);
     TRY(waitUntilSynced());
     TRY_ASSIGN(const ServerComparison comparison,
-               daybook::compareWithServer(m_paths.database(session().account().id), session().credentials(),
-                                          TrustedCertificates()));
+               database().accounts().compareWithServer(session().account().id));
     if (!comparison.differences.isEmpty())
         return scenarioFailure(tr("The client and the server differ in %Ln record(s).", nullptr,
                                   static_cast<int>(comparison.differences.size())));
@@ -134,36 +139,30 @@ void ScenarioRun::waitUntilStopped()
 
 Result<void> ScenarioRun::signIn(const QString &username)
 {
-    SessionController &sessions = m_application->sessions();
-    std::optional<Error> error;
-    const QObject context;
-    connect(&sessions, &SessionController::signInFailed, &context,
-            [&error](const Error &failure) { error = failure; });
     // If the account exists and has this password, signUp() only signs in.
-    sessions.signUp(m_serverUrl.toString(), username, m_password, {}, true);
+    const auto future = database().accounts().signUp({m_serverUrl.toString(), username, m_password, true});
     TRY(waitUntil(tr("The account is signed in."), [&] {
-        return error ||
-               (session().account().username == username && session().service()->status().isPullComplete);
+        return future.isFinished() && (!future.result() || database().status().isPullComplete);
     }));
     m_application->window().showPage({Destination::Page::AllEntries});
-    return error ? Result<void>(*error) : Result<void>();
+    TRY(future.result());
+    return {};
 }
 
 void ScenarioRun::setFault(const QString &fault)
 {
-    session().setFaults(fault.isEmpty() ? QList<Fault>() : QList{Fault::fromText(fault).value()});
+    database().setFaults(fault.isEmpty() ? QList<Fault>() : QList{Fault::fromText(fault).value()});
 }
 
 Result<void> ScenarioRun::pause()
 {
     TRY(waitUntilSynced());
-    session().setSingleStepping(true);
+    database().setSingleStepping(true);
     // Pausing ends the long poll. Until then, the worker could still lease a new entry.
-    return waitUntil(tr("Syncing is paused."),
-                     [this] { return !session().service()->status().isPullComplete; });
+    return waitUntil(tr("Syncing is paused."), [this] { return !database().status().isPullComplete; });
 }
 
-void ScenarioRun::step() { session().service()->step(); }
+void ScenarioRun::step() { database().step(); }
 
 Result<RecordId> ScenarioRun::addEntry(const QString &value)
 {
@@ -195,14 +194,14 @@ Result<void> ScenarioRun::waitUntilSynced()
 {
     return waitUntil(tr("All changes are synced."), [this] {
         const auto queue = session().store().queueSummary();
-        const ServiceStatus &status = session().service()->status();
+        const ServiceStatus status = database().status();
         return queue && queue->unfinished() == 0 && status.isPullComplete && !status.isBusy;
     });
 }
 
 QList<HttpExchange> ScenarioRun::exchanges(RequestPurpose::Kind kind)
 {
-    QList<HttpExchange> found = m_application->sessions().faultInjector().log().exchanges();
+    QList<HttpExchange> found = database().traffic();
     found.removeIf(
         [kind](const HttpExchange &exchange) { return exchange.purpose.kind != kind || !exchange.duration; });
     return found;
@@ -211,7 +210,7 @@ QList<HttpExchange> ScenarioRun::exchanges(RequestPurpose::Kind kind)
 Result<TransportReply> ScenarioRun::send(const Operation &operation)
 {
     std::optional<QString> token;
-    CredentialStore credentials(session().credentials());
+    CredentialStore credentials(credentialsOf(database()));
     credentials.load([&token](const Result<std::optional<TokenPair>> &tokens) {
         token = tokens && *tokens ? (*tokens)->accessToken : QString();
     });
@@ -220,8 +219,7 @@ Result<TransportReply> ScenarioRun::send(const Operation &operation)
     TransportRequest request = operationRequest(session().account(), operation, *token);
     request.purpose = {RequestPurpose::Kind::Push, {operation.id}, {operation.recordId}};
     std::optional<TransportReply> reply;
-    const auto transport =
-        createNetworkTransport(TrustedCertificates(), m_application->sessions().faultInjector().decorator());
+    const auto transport = AccountManagerPrivate::get(database().accounts()).createTransport();
     const auto call =
         transport->send(request, [&reply](const TransportReply &received) { reply = received; });
     TRY(waitUntil(tr("The server responds."), [&] { return reply.has_value(); }));
@@ -231,7 +229,7 @@ Result<TransportReply> ScenarioRun::send(const Operation &operation)
 Result<QStringList> ScenarioRun::serverValues()
 {
     QMap<RecordId, QString> values;
-    ChangeFeedReader feed(session().account(), daybookSchema(), session().credentials(),
+    ChangeFeedReader feed(session().account(), daybookSchema(), credentialsOf(database()),
                           std::make_unique<NetworkTransport>(),
                           {.shouldCancel = [this] { return m_isStopped; }});
     TRY(feed.read({}, [&values](const RemoteChange &change) {

@@ -7,6 +7,8 @@
 
 namespace daybook {
 
+struct TransportReply;
+
 /// The throwaway server, profile and window of one scenario, and the actions that a scenario can take.
 ///
 /// Functions that return a Result wait in a local event loop, so a scenario is sequential code. They fail
@@ -37,10 +39,10 @@ public:
     Result<void> conclude(const QString &text, const QString &screenshotPath);
     void waitUntilStopped();
 
-    AccountSession &session() { return *m_application->sessions().session(); }
+    AccountSession &session() { return *m_application->session(); }
+    Database &database() { return m_application->database(); }
     /// Signs in to the account \p username, which is created if necessary, and waits for its first pull.
     Result<void> signIn(const QString &username);
-    void signOut() { m_application->sessions().signOut(); }
     /// Replaces the active faults with \p fault, in the syntax of Fault::fromText(). Empty text removes them.
     void setFault(const QString &fault);
     /// Pauses syncing, and waits until the sync service has received the request.

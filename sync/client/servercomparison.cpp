@@ -1,7 +1,6 @@
 #include "sync/client/servercomparison.h"
 
 #include "sync/client/changefeedreader.h"
-#include "sync/client/network/networktransport.h"
 #include "sync/record/merge.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
@@ -173,15 +172,13 @@ private:
 
 } // namespace
 
-Result<ServerComparison> compareWithServer(const DatabaseHandle &database, const CredentialScope &credentials,
-                                           const TrustedCertificates &certificates, const Progress &progress,
-                                           const TransportDecorator &decorator)
+Result<ServerComparison> compareWithServer(const DatabaseHandle &database, const Account &account,
+                                           const CredentialScope &credentials,
+                                           std::unique_ptr<Transport> transport, const Progress &progress)
 {
     TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
-    TRY_ASSIGN(const Account owner, AccountRepository(*connection).byId(database.account));
-    ChangeFeedReader feed(owner, database.schema, credentials,
-                          createNetworkTransport(certificates, decorator), progress);
-    return FeedComparer(*connection, database.schema, database.account, feed).run();
+    ChangeFeedReader feed(account, database.schema, credentials, std::move(transport), progress);
+    return FeedComparer(*connection, database.schema, account.id, feed).run();
 }
 
 } // namespace daybook

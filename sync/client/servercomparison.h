@@ -2,7 +2,6 @@
 
 #include "sync/client/auth/credentialstore.h"
 #include "sync/client/network/transport.h"
-#include "sync/client/network/trustedcertificates.h"
 #include "sync/core/progress.h"
 #include "sync/record/recorddifference.h"
 #include "sync/store/databasehandle.h"
@@ -18,13 +17,12 @@ namespace daybook {
 /// the server at the end of the comparison are not reported. Refreshes the access token if necessary.
 ///
 /// Blocks and runs a local event loop, so a GUI must call it in a worker thread. Reports the received count
-/// in the calling thread at least ten times per second. \p decorator wraps the transport if it is set.
+/// in the calling thread at least ten times per second.
 ///
 /// Fails with Network if the server is unreachable or sends no valid response, with Credentials if the user
 /// must sign in again, and with Canceled after cancellation.
-Result<ServerComparison> compareWithServer(const DatabaseHandle &database, const CredentialScope &credentials,
-                                           const TrustedCertificates &certificates,
-                                           const Progress &progress = {},
-                                           const TransportDecorator &decorator = {});
+Result<ServerComparison> compareWithServer(const DatabaseHandle &database, const Account &account,
+                                           const CredentialScope &credentials,
+                                           std::unique_ptr<Transport> transport, const Progress &progress);
 
 } // namespace daybook

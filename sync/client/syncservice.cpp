@@ -71,8 +71,8 @@ void SyncService::WorkerHost::open()
 std::unique_ptr<SyncWorker> SyncService::WorkerHost::createWorker(std::unique_ptr<SyncStore> store)
 {
     const auto createTransport = [this] {
-        return createNetworkTransport(m_configuration.trustedCertificates,
-                                      m_configuration.transportDecorator);
+        const TransportFactory &factory = m_configuration.transportFactory;
+        return factory ? factory() : std::make_unique<NetworkTransport>();
     };
     return std::make_unique<SyncWorker>(
         SyncWorker::Dependencies{std::move(store), createTransport(), createTransport(), createTransport(),

@@ -2,7 +2,6 @@
 
 #include "sync/client/auth/tokenstore.h"
 #include "sync/client/network/transport.h"
-#include "sync/client/network/trustedcertificates.h"
 #include "sync/client/retry/abstracttimer.h"
 #include "sync/core/ids.h"
 #include "sync/core/result.h"
@@ -17,7 +16,7 @@
 
 namespace daybook {
 
-/// Synchronizes one account in a background thread. This class is the facade of the sync client.
+/// Synchronizes one account in a background thread. Database runs one service at a time.
 ///
 /// Call all functions from the thread that created the service; signals are emitted in that thread too. The
 /// functions only post work to the sync thread and return immediately. The destructor stops and joins the
@@ -34,10 +33,9 @@ public:
         TokenStoreFactory tokenStoreFactory;
         Milliseconds reopenDelay = storeRetryInterval; ///< delay before retrying to open the database
         std::chrono::seconds longPollTimeout{};        ///< zero disables long polling
-        TrustedCertificates trustedCertificates{};
-        /// If set, called in the sync thread to wrap each of the transports for pushes, pulls and token
-        /// refreshes.
-        TransportDecorator transportDecorator{};
+        /// Called in the sync thread for the pushes, the pulls and the token refreshes. The default creates a
+        /// NetworkTransport.
+        TransportFactory transportFactory{};
     };
 
     explicit SyncService(const Configuration &configuration, QObject *parent = nullptr);

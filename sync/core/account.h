@@ -41,6 +41,12 @@ struct SignedOutAccountSummary
     bool operator==(const SignedOutAccountSummary &) const = default;
 };
 
+/// Selects how discarding unsynced changes treats an operation that may have reached the server.
+enum class InFlightPolicy {
+    Cancel, ///< cancels it like RecordStore::discardChange()
+    Keep,   ///< keeps it queued, so that an exported change is not reverted on the server
+};
+
 /// Counts the unfinished operations of one account by state.
 struct QueueSummary
 {

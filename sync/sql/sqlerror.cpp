@@ -52,9 +52,7 @@ QLatin1StringView sqlErrorMessage(ErrorKind kind)
     case ErrorKind::StoreBusy:
         return QLatin1StringView("another process is writing to the database; try again in a moment");
     case ErrorKind::StoreReadOnly: return QLatin1StringView("the data folder is not writable");
-    case ErrorKind::StoreCorrupt:
-        return QLatin1StringView(
-            "the database is damaged; run daybook-cli rescue to recover the readable data");
+    case ErrorKind::StoreCorrupt: return QLatin1StringView("the database is damaged");
     default: return QLatin1StringView("the database cannot be used");
     }
 }

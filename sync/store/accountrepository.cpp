@@ -84,11 +84,6 @@ Result<Account> AccountRepository::current() const
                                            "ORDER BY signed_in DESC, sign_in_number DESC LIMIT 1"));
 }
 
-Result<Account> AccountRepository::lastSignedIn() const
-{
-    return selectAccount(m_connection, QLatin1StringView("ORDER BY sign_in_number DESC LIMIT 1"));
-}
-
 Result<QList<Account>> AccountRepository::serverAccounts() const
 {
     return selectAll(m_connection,
@@ -152,6 +147,18 @@ Result<std::optional<Account>> AccountRepository::atOtherAddress(const Account &
                               "AND kept.server_account_id = accounts.server_account_id) "
                               "ORDER BY sign_in_number DESC LIMIT 1"),
         readAccount, remote.serverAccountId, remote.serverOrigin, replacedAccountKeyPrefix);
+}
+
+Result<bool> AccountRepository::isKnown(const Account &remote) const
+{
+    TRY_ASSIGN(const auto id,
+               selectFirst(m_connection,
+                           QStringLiteral("SELECT account_id FROM accounts WHERE server_origin = ? "
+                                          "AND server_account_id = ?"),
+                           readAccountId, remote.serverOrigin, remote.serverAccountId));
+    TRY_ASSIGN(const auto moved, atOtherAddress(remote));
+    TRY_ASSIGN(const auto merged, moved ? transferSources(moved->id) : QList<AccountId>());
+    return id && !merged.contains(*id);
 }
 
 Result<std::optional<AccountId>> AccountRepository::changeServer(Transaction &transaction,

@@ -24,9 +24,6 @@ public:
     Result<Account> localOnly() const; ///< exists in every database
     /// Returns the signed-in account, or the local-only account if no account is signed in.
     Result<Account> current() const;
-    /// Returns the account that signed in last, even if it has since signed out. Returns the local-only
-    /// account if no account has ever signed in.
-    Result<Account> lastSignedIn() const;
 
     /// Returns all accounts except the local-only account, ordered by their last sign-in, most recent first.
     Result<QList<Account>> serverAccounts() const;
@@ -42,6 +39,8 @@ public:
     ///
     /// Any server can claim an id, so the user must confirm a call of changeServer().
     Result<std::optional<Account>> atOtherAddress(const Account &remote) const;
+    /// Returns true if \p remote has signed in at its address before, and has not been moved since.
+    Result<bool> isKnown(const Account &remote) const;
     /// Changes the address of account \p id to \p serverOrigin, and keeps its records, queue and sync state.
     ///
     /// Older releases added a second account if the user signed in at the new address. Such a duplicate is

@@ -18,8 +18,7 @@ Result<std::unique_ptr<Connection>> openDatabase(const QString &path, const Sche
     if (isMissing)
         return Error{
             ErrorKind::StoreCorrupt,
-            QStringLiteral(
-                "the database %1 is missing, but has snapshots; put the file back, or run daybook-cli rescue")
+            QStringLiteral("the database %1 is missing, but has snapshots; put the file back, or recover it")
                 .arg(path),
             databaseMissingCode};
     const auto create = [&schema](Connection &created) -> Result<void> {

@@ -45,7 +45,7 @@ public:
     /// Resets the model to the records in \p store, which may be null, and follows the mutations that are
     /// made through \p store. The model does not own the store, and becomes empty if it is destroyed.
     void setStore(RecordStore *store);
-    /// Reads the records \p ids again. Connect SyncService::recordsChanged() or SyncSession::recordsChanged()
+    /// Reads the records \p ids again. Connect Database::recordsChanged()
     /// to this function.
     void refresh(const QList<daybook::RecordId> &ids);
 

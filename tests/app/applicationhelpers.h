@@ -14,7 +14,7 @@ inline void addEntry(Application &application, const QString &note)
 /// Returns the notes of the current account's entries, newest first.
 inline QStringList storedNotes(Application &application)
 {
-    const auto entries = application.sessions().session()->store().entries({}, {}, 1000);
+    const auto entries = application.session()->store().entries({}, {}, 1000);
     QStringList notes;
     for (const Entry &entry : *entries)
         notes += entry.fields.note;

@@ -220,7 +220,7 @@ private Q_SLOTS:
         submitToken(false);
         WAIT_VERIFY(driver().dialog<TokenSecretDialog>());
         driver().trigger("changePasswordAction");
-        m_application->sessions().signOut();
+        QVERIFY(m_application->database().signOut());
         QVERIFY(!driver().dialog<QDialog>());
         QVERIFY(!driver().action("credentialsAction").isVisible());
     }
@@ -228,7 +228,7 @@ private Q_SLOTS:
     void disabledAccountKeepsChanges()
     {
         const auto *banner = childNamed<QWidget>(m_application->window(), "accountDisabledBanner");
-        const auto queue = [this] { return m_application->sessions().session()->viewState().queue; };
+        const auto queue = [this] { return m_application->session()->viewState().queue; };
         QCOMPARE(m_server->run({u"account"_s, u"disable"_s, u"--username"_s, ana}), 0);
         addEntry(*m_application, u"kept"_s);
         WAIT_VERIFY(banner->isVisible());
@@ -266,7 +266,7 @@ private Q_SLOTS:
         WAIT_VERIFY(prompt());
         QCOMPARE(prompt()->buttonRole(prompt()->defaultButton()), QMessageBox::AcceptRole);
         QTest::keyClick(prompt(), Qt::Key_Return);
-        WAIT_COMPARE(m_application->sessions().session()->store().entries({}, {}, 10)->size(), 1);
+        WAIT_COMPARE(m_application->session()->store().entries({}, {}, 10)->size(), 1);
     }
 
     void signUpShowsReasonAtField_data()

@@ -1,4 +1,5 @@
 #include "app/application.h"
+#include "app/profile/accountregistry.h"
 
 #include "models/store/daybookschema.h"
 #include "sync/sql/transaction.h"
@@ -7,6 +8,7 @@
 #include "tests/app/applicationhelpers.h"
 #include "tests/app/windowdriver.h"
 #include "tests/support/abortedattempts.h"
+#include "tests/support/accounthelpers.h"
 #include "tests/support/files.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
@@ -66,10 +68,10 @@ private:
     void signIn(const QString &username) { driver().signIn(m_server->url(), username, m_password); }
     void add(const QString &note) const { addEntry(*m_application, note); }
     ProfilePaths paths() const { return ProfilePaths(m_folder->filePath(QStringLiteral("data"))); }
-    Account current() const { return m_application->sessions().session()->account(); }
+    Account current() const { return m_application->session()->account(); }
     MainWindow &window() const { return m_application->window(); }
     WindowDriver driver() const { return WindowDriver(*m_application); }
-    EntryStore &store() const { return m_application->sessions().session()->store(); }
+    EntryStore &store() const { return m_application->session()->store(); }
     QStringList notes() const { return storedNotes(*m_application); }
     QString allVisibleText() const;
 
@@ -171,7 +173,7 @@ void TestApplication::discardCompletesBeforeExit()
     QCOMPARE(store().queueSummary().value().unfinished(), count);
     driver().discardAndSignOut();
     m_application.reset();
-    QVERIFY(currentAccount(paths())->isLocalOnly());
+    QVERIFY(AccountManager(paths().database()).current()->isLocalOnly());
     QVERIFY(profileSummary(paths())->signedOutAccounts.isEmpty());
 }
 
@@ -297,7 +299,7 @@ void TestApplication::staysSignedInIfExportFails()
     WAIT_VERIFY(allVisibleText().contains(QStringLiteral("folder.csv")));
     QCOMPARE(notes(), QStringList{QStringLiteral("precious")});
     driver().exportAndSignOut(m_folder->filePath(QStringLiteral("left.csv")));
-    WAIT_VERIFY(m_application->sessions().session()->account().isLocalOnly());
+    WAIT_VERIFY(m_application->session()->account().isLocalOnly());
     QFile file(m_folder->filePath(QStringLiteral("left.csv")));
     QVERIFY(file.open(QIODevice::ReadOnly) && file.readAll().contains("precious"));
 }
@@ -312,8 +314,8 @@ void TestApplication::pendingSignOutIgnoresNewAccount()
     add(QStringLiteral("of ana"));
     driver().exportAndSignOut(m_folder->filePath(QStringLiteral("left.csv")));
     // Another process switches accounts before the export is reported.
-    QVERIFY(setCurrentAccount(paths(), bob));
-    QVERIFY(m_application->sessions().reloadCurrent());
+    QVERIFY(setCurrentAccount(paths().database(), bob));
+    QVERIFY(m_application->database().reload());
     driver().moveLocalEntries(); // Queued behind the export.
     QTRY_COMPARE_WITH_TIMEOUT(notes(), QStringList{QStringLiteral("early")}, syncTimeoutMs);
     QCoreApplication::processEvents();
@@ -327,7 +329,7 @@ void TestApplication::promptsAfterSignInByOtherProcess()
     const Account ana = current();
     driver().signOut();
     add(QStringLiteral("early"));
-    QVERIFY(setCurrentAccount(paths(), ana));
+    QVERIFY(setCurrentAccount(paths().database(), ana));
     Q_EMIT m_application->singleInstance().dataChanged();
     const QPointer<QMessageBox> messageBox = driver().dialog<QMessageBox>("localEntriesMessageBox");
     QVERIFY(messageBox && messageBox->text().contains(u'1'));
@@ -405,7 +407,7 @@ void TestApplication::importResultDoesNotReachNextAccount()
     for (const QDeadlineTimer deadline(testTimeoutMs); notes().isEmpty() && !deadline.hasExpired();)
         QThread::msleep(1);
     QCOMPARE(notes(), QStringList{QStringLiteral("of ana")});
-    m_application->sessions().signOut();
+    QVERIFY(m_application->database().signOut());
     QVERIFY(current().isLocalOnly());
 
     QVERIFY(previewFile("2026-04-04;2;Food;local\n")); // Queued behind the import.

@@ -45,7 +45,7 @@ private Q_SLOTS:
         WAIT_VERIFY(restoreButton->isEnabled());
         QVERIFY(storedNotes(application).isEmpty());
         restoreButton->click();
-        WAIT_COMPARE(application.sessions().session()->model().rowCount(), 1);
+        WAIT_COMPARE(application.session()->model().rowCount(), 1);
         dialog->reject();
 
         addEntry(application, u"from the window"_s);
@@ -125,7 +125,7 @@ private Q_SLOTS:
         Application application(paths);
         QVERIFY(application.start());
         WindowDriver(application).signIn(server.url(), u"ana"_s, u"a long password"_s);
-        WAIT_VERIFY(!application.sessions().session()->account().isLocalOnly());
+        WAIT_VERIFY(!application.session()->account().isLocalOnly());
         application.finishBackups();
         QCOMPARE(listSnapshots(paths.databasePath()).size(), 1); // An empty database needs none.
         QVERIFY(showsButton(application, "restoreLostButton"));

@@ -117,14 +117,14 @@ void TestCertificates::windowPromptsOncePerCertificate()
     const auto trust = [&driver] { driver.clickMessageBoxButton(QMessageBox::AcceptRole); };
     const auto addTestEntry = [&driver] { driver.addEntry(QStringLiteral("0")); };
     const auto unsyncedCount = [&application] {
-        return application.sessions().session()->store().queueSummary()->unfinished();
+        return application.session()->store().queueSummary()->unfinished();
     };
 
     driver.submitSignIn(server.url(), QStringLiteral("ana"), password);
     WAIT_VERIFY(messageBox());
     const QString unknownCertificateText = messageBox()->text();
     trust();
-    WAIT_COMPARE(application.sessions().session()->account().username, QStringLiteral("ana"));
+    WAIT_COMPARE(application.session()->account().username, QStringLiteral("ana"));
     addTestEntry();
     WAIT_COMPARE(unsyncedCount(), 0);
 
@@ -138,13 +138,13 @@ void TestCertificates::windowPromptsOncePerCertificate()
     addTestEntry();
     driver.trigger("syncNowAction");
     WAIT_VERIFY(driver.action("certificateAction").isVisible());
-    ViewState state = application.sessions().session()->viewState();
+    ViewState state = application.session()->viewState();
     QVERIFY(state.untrustedCertificate && state.untrustedCertificate->hasChanged);
     const QString untrustedStatus = statusSummary(state).section(u'\n', 0, 0);
     QVERIFY(driver.showsText(untrustedStatus));
     state.untrustedCertificate.reset();
     QVERIFY(statusSummary(state).section(u'\n', 0, 0) != untrustedStatus);
-    QSignalSpy idleSpy(application.sessions().session()->service(), &SyncService::idle);
+    QSignalSpy idleSpy(&application.database(), &Database::idle);
     for (int i = 0; i < 10; ++i) {
         addTestEntry();
         idleSpy.clear();

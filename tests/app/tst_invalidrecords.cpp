@@ -34,7 +34,7 @@ private Q_SLOTS:
         QVERIFY(execute(**connection,
                         u"INSERT INTO invalid_records (account_id, local_id, collection, version, detail) "
                         "VALUES (?, randomblob(16), 'entries', 1, 'label is too long')"_s,
-                        application.sessions().session()->account().id));
+                        application.session()->account().id));
         WindowDriver(application).addEntry(u"1"_s); // Any change updates the view state.
         WAIT_VERIFY(banner->isVisible());
 

@@ -38,7 +38,7 @@ private Q_SLOTS:
         qunsetenv("DBUS_SESSION_BUS_ADDRESS");
         Application application(ProfilePaths(client.client.dataFolder()));
         QVERIFY(application.start());
-        const EntryStore &store = application.sessions().session()->store();
+        const EntryStore &store = application.session()->store();
         QCOMPARE(store.queueSummary().value().queued(), 1);
         QCOMPARE(store.recordCounts().value().notSynced, 1);
 

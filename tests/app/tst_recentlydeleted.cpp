@@ -100,7 +100,7 @@ private:
     }
 
     WindowDriver driver() const { return WindowDriver(*m_application); }
-    EntryStore &store() const { return m_application->sessions().session()->store(); }
+    EntryStore &store() const { return m_application->session()->store(); }
     RecentlyDeletedDialog *dialog() const { return driver().dialog<RecentlyDeletedDialog>(); }
     qsizetype rowCount() const { return dialog()->findChild<QTreeView *>()->model()->rowCount(); }
 

@@ -158,7 +158,7 @@ private:
     }
 
     MainWindow &window() { return m_application->window(); }
-    EntryStore &store() { return m_application->sessions().session()->store(); }
+    EntryStore &store() { return m_application->session()->store(); }
     qsizetype entryCount() { return store().entryIds()->size(); }
     QWidget *activeWindow() { return KeyboardDriver(window()).focusWidget()->window(); }
     void createHabit() { WindowDriver::click(*activeWindow(), "habitTemplate"); }

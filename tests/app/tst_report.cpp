@@ -177,13 +177,13 @@ private Q_SLOTS:
         Q_EMIT m_application->window().reportRequested({}, {});
         const QPointer dialog = WindowDriver(*m_application).dialog<ReportDialog>();
         QCOMPARE(dialog->request().trackerKeys.size(), 2);
-        Q_EMIT m_application->sessions().sessionAboutToClose();
+        Q_EMIT m_application->database().accountAboutToChange();
         WAIT_VERIFY(!dialog);
     }
 
 private:
     ProfilePaths paths() const { return ProfilePaths(m_cli.dataFolder()); }
-    EntryStore &store() const { return m_application->sessions().session()->store(); }
+    EntryStore &store() const { return m_application->session()->store(); }
 
     ReportDialog::Document load(const ReportRequest &request) const
     {

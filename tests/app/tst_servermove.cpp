@@ -1,11 +1,15 @@
 #include "app/application.h"
+#include "app/profile/accountregistry.h"
 
 #include "models/store/daybookschema.h"
+#include "sync/client/auth/credentialstore.h"
+#include "sync/client/syncservice.h"
 #include "sync/store/integrity/integritycheck.h"
 #include "sync/store/opendatabase.h"
 #include "sync/store/syncstore.h"
 #include "tests/app/prefixproxy.h"
 #include "tests/app/windowdriver.h"
+#include "tests/support/accounthelpers.h"
 #include "tests/support/installation.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/storefixture.h"
@@ -148,9 +152,9 @@ void TestServerMove::keepsQueueAndSeparatesTokens()
 void TestServerMove::mergesAccountThatWasAddedAtNewAddress()
 {
     queueChanges();
-    Account duplicate = unwrap(currentAccount(paths()));
+    Account duplicate = unwrap(AccountManager(paths().database()).current());
     duplicate.serverOrigin = serverUrl();
-    unwrap(setCurrentAccount(paths(), duplicate)); // Earlier releases did this without asking.
+    unwrap(setCurrentAccount(paths().database(), duplicate)); // Earlier releases did this without asking.
     QVERIFY(signIn(*m_device, serverUrl()).output.contains("set-server"));
     add(*m_device, 5);
     run(*m_device, u"sync"_s);
@@ -174,9 +178,9 @@ void TestServerMove::keepsRecordsOfDuplicateThatServerHasLost()
     const QString database = m_folder->filePath(u"server.sqlite"_s);
     const QString backup = m_folder->filePath(u"backup.sqlite"_s);
     QVERIFY(m_server->terminate() == 0 && QFile::copy(database, backup) && m_server->start());
-    Account duplicate = unwrap(currentAccount(paths()));
+    Account duplicate = unwrap(AccountManager(paths().database()).current());
     duplicate.serverOrigin = serverUrl();
-    unwrap(setCurrentAccount(paths(), duplicate));
+    unwrap(setCurrentAccount(paths().database(), duplicate));
     signIn(*m_device, serverUrl());
     add(*m_device, 2);
     run(*m_device, u"sync"_s);
@@ -191,7 +195,7 @@ void TestServerMove::keepsRecordsOfDuplicateThatServerHasLost()
 void TestServerMove::processWithPreviousAddressSendsNothing()
 {
     add(*m_device, 1);
-    const Account previous = unwrap(currentAccount(paths()));
+    const Account previous = unwrap(AccountManager(paths().database()).current());
     CredentialScope scope{paths().path(), previous.serverOrigin, previous.serverAccountId};
     scope.memory->setTokens(TokenPair{u"previous-access"_s, u"previous-refresh"_s});
     SystemClock clock;
@@ -230,7 +234,7 @@ void TestServerMove::uploadsCopyAfterDatabaseLoss()
     run(other, u"sync"_s);
     run(*m_device, u"edit %1 --value 71"_s.arg(id));
     run(*m_device, u"sync"_s);
-    const QString lostId = unwrap(currentAccount(paths())).serverAccountId;
+    const QString lostId = unwrap(AccountManager(paths().database()).current()).serverAccountId;
     if (isSignedOut)
         run(*m_device, u"sign-out"_s);
     QCOMPARE(m_server->run(u"account remove --username ana --yes"_s.split(u' ')), 0);
@@ -281,7 +285,7 @@ void TestServerMove::windowChangesAddressToHttps()
     Application application(paths());
     QVERIFY(application.start());
     const WindowDriver driver(application);
-    const auto session = [&application] { return application.sessions().session(); };
+    const auto session = [&application] { return application.session(); };
     const AccountId account = session()->account().id;
 
     if (usesSignIn) {
@@ -319,7 +323,7 @@ void TestServerMove::windowOffersUploadToNewServer()
     driver.signIn(m_server->url(), ana, password);
     QCOMPARE(values(*m_device), QString());
     driver.clickMessageBoxButton(QMessageBox::AcceptRole);
-    WAIT_VERIFY(unwrap(application.sessions().session()->store().queueSummary()).lastAcknowledgedAt);
+    WAIT_VERIFY(unwrap(application.session()->store().queueSummary()).lastAcknowledgedAt);
     QCOMPARE(serverValues(), u"1"_s);
 }
 

@@ -56,7 +56,7 @@ private Q_SLOTS:
 
         // Changing the account closes the dialog and abandons the running comparison.
         WindowDriver::click(*dialog, "compareButton");
-        m_application->sessions().signOut();
+        QVERIFY(m_application->database().signOut());
         QVERIFY(!driver().dialog<ComparisonDialog>());
     }
 
@@ -64,7 +64,7 @@ private Q_SLOTS:
     {
         const QString backup = m_folder->filePath(u"backup.sqlite"_s);
         QVERIFY(modifySqliteFile(serverDatabase(), u"VACUUM INTO '%1'"_s.arg(backup)) >= 0);
-        driver().selectEntry(m_application->sessions().session()->store().entries({}, {}, 1)->first().id);
+        driver().selectEntry(m_application->session()->store().entries({}, {}, 1)->first().id);
         driver().deleteSelectedEntries();
         addEntry(*m_application, u"second"_s);
         WAIT_COMPARE(viewState().queue.unfinished(), 0);
@@ -88,7 +88,7 @@ private Q_SLOTS:
 private:
     QString serverDatabase() const { return m_folder->filePath(u"server.sqlite"_s); }
     WindowDriver driver() const { return WindowDriver(*m_application); }
-    ViewState viewState() const { return m_application->sessions().session()->viewState(); }
+    ViewState viewState() const { return m_application->session()->viewState(); }
 
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<ServerProcess> m_server;

@@ -1,6 +1,7 @@
 #include "app/application.h"
-#include "app/profile/signoutjob.h"
+#include "app/profile/accountregistry.h"
 #include "tests/app/applicationhelpers.h"
+#include "tests/support/accounthelpers.h"
 #include "tests/support/filesearch.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
@@ -70,23 +71,26 @@ private Q_SLOTS:
     void offlineModeDefersInterruptedSignOut()
     {
         setWorkingOffline(true);
-        Account other = viewState().account;
+        const Account signedOut = viewState().account;
+        Account other = signedOut;
         other.username = other.serverAccountId = u"other"_s;
         m_application.reset();
         // Simulates a process that was killed while it switched accounts.
-        QVERIFY(setCurrentAccount(dataFolder(), other));
+        QVERIFY(setCurrentAccount(dataFolder().database(), other));
 
         QVERIFY(restart());
-        QVERIFY(!m_application->sessions().findChild<SignOutJob *>());
-        QCOMPARE(accountsWithPendingSignOut(dataFolder()).value().size(), 1);
+        // A running sign-out would remove the tokens within two iterations of the event loop.
+        for (int i = 0; i < 3; ++i)
+            QVERIFY(*awaitResult(m_application->database().accounts().hasSession(signedOut)));
+        QCOMPARE(AccountManager(dataFolder().database()).pendingSignOuts().value().size(), 1);
         setWorkingOffline(false);
-        WAIT_VERIFY(accountsWithPendingSignOut(dataFolder()).value().isEmpty());
+        WAIT_VERIFY(AccountManager(dataFolder().database()).pendingSignOuts().value().isEmpty());
     }
 
     void signOutResetsStoredOfflineMode()
     {
         setWorkingOffline(true);
-        m_application->sessions().signOut();
+        QVERIFY(m_application->database().signOut());
         QVERIFY(signIn());
         QVERIFY(restart());
         WAIT_COMPARE(viewState().connection, ViewState::Connection::Online);
@@ -104,9 +108,10 @@ private Q_SLOTS:
         QFETCH(bool, isServerDown);
         if (isServerDown)
             m_server->kill();
-        m_application->sessions().signOut();
+        const QSignalSpy ended(&m_application->database().accounts(), &AccountManager::sessionEnded);
+        QVERIFY(m_application->database().signOut());
         QVERIFY(viewState().account.isLocalOnly());
-        WAIT_VERIFY(!m_application->sessions().findChild<SignOutJob *>());
+        WAIT_COMPARE(ended.size(), 1);
         const auto *message = childNamed<InlineMessage>(m_application->window(), "windowMessage");
         QCOMPARE(message->isVisible(), isServerDown);
     }
@@ -143,16 +148,16 @@ private Q_SLOTS:
         addEntry(*m_application, u"confidential"_s);
         const AccountId id = viewState().account.id;
         m_application.reset();
-        QVERIFY(scheduleRemoval(dataFolder(), id, true));
+        QVERIFY(AccountManager(dataFolder().database()).scheduleRemoval(id, true));
         QVERIFY(restart());
-        WAIT_VERIFY(accountsWithPendingSignOut(dataFolder()).value().isEmpty());
+        WAIT_VERIFY(AccountManager(dataFolder().database()).pendingSignOuts().value().isEmpty());
         m_application.reset(); // Waits for the removal.
         QCOMPARE(filesContaining(dataFolder().path(), "confidential"), QStringList());
     }
 
 private:
     ProfilePaths dataFolder() const { return ProfilePaths(m_folder->filePath(u"data"_s)); }
-    ViewState viewState() const { return m_application->sessions().session()->viewState(); }
+    ViewState viewState() const { return m_application->session()->viewState(); }
     void setWorkingOffline(bool offline) { Q_EMIT m_application->window().workOfflineRequested(offline); }
 
     bool restart()
@@ -164,9 +169,8 @@ private:
 
     bool signIn()
     {
-        QSignalSpy signedIn(&m_application->sessions(), &SessionController::signedIn);
-        m_application->sessions().signIn(m_server->url().toString(), u"ana"_s, m_password, true);
-        return signedIn.wait(testTimeoutMs);
+        const SignInInput request{m_server->url().toString(), u"ana"_s, m_password, true};
+        return awaitResult(m_application->database().accounts().signIn(request)).has_value();
     }
 
     const QString m_password = u"correct horse battery"_s;

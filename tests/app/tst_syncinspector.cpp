@@ -1,4 +1,5 @@
 #include "app/application.h"
+#include "app/profile/accountregistry.h"
 #include "sync/client/servercomparison.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/support/files.h"
@@ -141,7 +142,7 @@ private Q_SLOTS:
             ids.append(session().store().addEntry({}).value());
         pause();
         QVERIFY(session().store().setLabel(ids, u"edited"_s));
-        const QSignalSpy hits(&injector(), &FaultInjector::faultHit);
+        const QSignalSpy hits(&database(), &Database::faultHit);
         for (const QString &fault : faults)
             addFault(fault);
         driver().trigger("pauseSyncAction");
@@ -151,8 +152,7 @@ private Q_SLOTS:
         WindowDriver::click(window(), "faultBannerButton");
         QVERIFY(!window().findChild<FaultBanner *>()->isVisible());
         WAIT_VERIFY(isSynced(*m_application));
-        const auto comparison = compareWithServer(paths().database(session().account().id),
-                                                  session().credentials(), TrustedCertificates());
+        const auto comparison = database().accounts().compareWithServer(session().account().id);
         QCOMPARE(comparison->comparedCount, count);
         QCOMPARE(comparison->differences.size(), 0);
         QCOMPARE(session().store().entry(ids.last())->fields.label, u"edited"_s);
@@ -167,7 +167,7 @@ private Q_SLOTS:
                     ->findChild<InlineMessage *>()
                     ->text()
                     .contains(u"lose-request, lose-reply"));
-        QVERIFY(injector().faults().isEmpty());
+        QVERIFY(database().faults().isEmpty());
 
         const RecordId id = add(u"target"_s);
         WAIT_VERIFY(isSynced(*m_application));
@@ -176,12 +176,12 @@ private Q_SLOTS:
         target->setCurrentIndex(target->count() - 1);
         WindowDriver::click(window(), "addFaultButton");
         WindowDriver::click(window(), "status=422,times=1");
-        QCOMPARE(injector().faults().last().toText(), u"lose-request,record=%1,times=1"_s.arg(id.toString()));
+        QCOMPARE(database().faults().last().toText(), u"lose-request,record=%1,times=1"_s.arg(id.toString()));
 
         auto *list = childNamed<QTreeWidget>(window(), "activeFaultsList");
         list->setCurrentItem(list->topLevelItem(1));
         WindowDriver::click(window(), "removeFaultButton");
-        QCOMPARE(injector().faults(), QList{Fault::fromText(u"status=422,times=1"_s).value()});
+        QCOMPARE(database().faults(), QList{Fault::fromText(u"status=422,times=1"_s).value()});
     }
 
     void exportsTrafficWithoutSecrets()
@@ -217,18 +217,20 @@ private Q_SLOTS:
         QCOMPARE(queue().rowCount(), 0);
         QVERIFY(!childNamed<QCheckBox>(window(), "includeValuesCheckBox")->isChecked());
         QCOMPARE(traffic().rowCount(), 0);
-        QVERIFY(injector().log().exchanges().isEmpty() && injector().faults().isEmpty());
+        QVERIFY(database().traffic().isEmpty() && database().faults().isEmpty());
         QVERIFY(!window().findChild<FaultBanner *>()->isVisible());
         QVERIFY(!m_application->secondDevice().application() && !QFile::exists(secondDeviceFolder()));
     }
 
     void outageAlsoAffectsSignOut()
     {
-        const QSignalSpy failures(&m_application->sessions(), &SessionController::revocationFailed);
+        const QSignalSpy ended(&database().accounts(), &AccountManager::sessionEnded);
         addFault(u"offline"_s);
         driver().signOut();
-        WAIT_COMPARE(failures.size(), 1);
-        QVERIFY(injector().log().exchanges().isEmpty());
+        WAIT_COMPARE(ended.size(), 1);
+        const auto outcome = ended[0][0].value<EndedSession>();
+        QVERIFY(outcome.hadTokens && !outcome.isRevoked);
+        QVERIFY(database().traffic().isEmpty());
     }
 
     void reopensSecondDeviceWithUnsyncedChanges()
@@ -245,11 +247,12 @@ private Q_SLOTS:
     void hidesSecondDeviceAfterSignOutAndRemovesItWithAccount()
     {
         addUnsyncedEntryOnSecondDevice();
-        m_application->sessions().signOut();
+        QVERIFY(m_application->database().signOut());
         QCoreApplication::processEvents();
         QVERIFY(!m_application->secondDevice().application() && QFile::exists(secondDeviceFolder()));
         m_application.reset();
-        QVERIFY(scheduleRemoval(paths(), m_account, true) && finishRemovals(paths()));
+        QVERIFY(AccountManager(paths().database()).scheduleRemoval(m_account, true) &&
+                finishRemovals(paths()));
         QVERIFY(!QFile::exists(secondDeviceFolder()));
     }
 
@@ -282,7 +285,7 @@ private Q_SLOTS:
         WindowDriver(second).setWorkingOffline(true);
         for (Application *application : {m_application.get(), &second}) {
             // The question must not depend on the throttled update of the window.
-            QVERIFY(second.sessions().session()->store().addEntry({}));
+            QVERIFY(second.session()->store().addEntry({}));
             QVERIFY(!application->window().close());
             WindowDriver(*application).clickMessageBoxButton(QMessageBox::RejectRole);
         }
@@ -302,8 +305,8 @@ private:
     QString secondDeviceFolder() const { return paths().secondDevicePath(m_account); }
     WindowDriver driver() const { return WindowDriver(*m_application); }
     MainWindow &window() const { return m_application->window(); }
-    AccountSession &session() const { return *m_application->sessions().session(); }
-    FaultInjector &injector() const { return m_application->sessions().faultInjector(); }
+    AccountSession &session() const { return *m_application->session(); }
+    Database &database() const { return m_application->database(); }
     EntryTableView &entryTable() const { return *window().findChild<EntryTableView *>(); }
     InspectorTable &queueTable() const { return *childNamed<InspectorTable>(window(), "queueTable"); }
     InspectorTable &trafficTable() const { return *childNamed<InspectorTable>(window(), "trafficTable"); }
@@ -320,8 +323,8 @@ private:
 
     static bool isSynced(Application &application)
     {
-        AccountSession &account = *application.sessions().session();
-        const ServiceStatus &status = account.service()->status();
+        AccountSession &account = *application.session();
+        const ServiceStatus status = application.database().status();
         return account.viewState().queue.unfinished() == 0 && status.isPullComplete && !status.isBusy;
     }
 
@@ -358,7 +361,7 @@ private:
     {
         WAIT_VERIFY(isSynced(*m_application));
         driver().trigger("pauseSyncAction");
-        WAIT_VERIFY(!session().service()->status().isPullComplete);
+        WAIT_VERIFY(!database().status().isPullComplete);
         QVERIFY(window().findChild<FaultBanner *>()->isVisible());
     }
 

@@ -45,7 +45,7 @@ public:
 
     MainWindow &window() const { return m_application->window(); }
     WindowDriver driver() const { return WindowDriver(*m_application); }
-    EntryStore &store() const { return m_application->sessions().session()->store(); }
+    EntryStore &store() const { return m_application->session()->store(); }
     Sidebar &sidebar() const { return *window().findChild<Sidebar *>(); }
     EntryTableView &table() const { return *window().findChild<EntryTableView *>(); }
 

@@ -81,7 +81,7 @@ public:
 
     bool showsSessionExpired()
     {
-        const ViewState state = m_application.sessions().session()->viewState();
+        const ViewState state = m_application.session()->viewState();
         return state.connection == ViewState::Connection::SignInNeeded &&
                driver().showsText(statusSummary(state).section(u'\n', 0, 0));
     }
@@ -103,7 +103,7 @@ public:
 
     MainWindow &window() { return m_application.window(); }
     WindowDriver driver() { return WindowDriver(m_application); }
-    EntryStore &store() { return m_application.sessions().session()->store(); }
+    EntryStore &store() { return m_application.session()->store(); }
     bool passesIntegrityCheck() const
     {
         const auto connection = openDatabase(m_path + QStringLiteral("/daybook.sqlite"), daybookSchema());

@@ -139,7 +139,7 @@ private Q_SLOTS:
         focus("quickEntryValue");
         for (const QChar key : keys) {
             if (key == u'E') {
-                WAIT_COMPARE(m_application->sessions().session()->model().rowCount(), 1);
+                WAIT_COMPARE(m_application->session()->model().rowCount(), 1);
                 driver().selectEntry(store().entryIds()->value(0));
                 driver().trigger("editAction");
             } else if (key == u'\n' || key == u'\t') {
@@ -251,7 +251,7 @@ private Q_SLOTS:
 
 private:
     MainWindow &window() { return m_application->window(); }
-    EntryStore &store() { return m_application->sessions().session()->store(); }
+    EntryStore &store() { return m_application->session()->store(); }
     WindowDriver driver() { return WindowDriver(*m_application); }
     KeyboardDriver keyboard() { return KeyboardDriver(window()); }
 

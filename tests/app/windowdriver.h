@@ -196,7 +196,7 @@ public:
 
 private:
     MainWindow &window() const { return m_application.window(); }
-    AccountSession &session() const { return *m_application.sessions().session(); }
+    AccountSession &session() const { return *m_application.session(); }
     EntryTableView &table() const { return *window().findChild<EntryTableView *>(); }
 
     /// Dismisses an open message box, triggers the action and accepts the confirmations that follow.

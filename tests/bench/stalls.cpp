@@ -9,10 +9,8 @@
 #include "app/jobs/statisticsloader.h"
 #include "app/profile/profilepaths.h"
 #include "models/store/daybookschema.h"
+#include "sync/client/auth/credentialstore.h"
 #include "sync/core/clock.h"
-#include "sync/core/random.h"
-#include "sync/store/accountrepository.h"
-#include "sync/store/opendatabase.h"
 #include "tests/bench/eventloopmonitor.h"
 #include "tests/bench/syncrunner.h"
 #include "ui/inspector/inspectortable.h"
@@ -57,20 +55,15 @@ public:
 
     Result<void> showCurrent()
     {
-        TRY_ASSIGN(auto connection, openDatabase(m_folder.databasePath(), daybookSchema()));
-        const auto account = AccountRepository(*connection).current();
-        return account ? show(*account) : account.error();
-    }
-
-    Result<void> show(const Account &account)
-    {
-        CredentialScope credentials;
-        TRY_ASSIGN(auto session, AccountSession::open(m_folder, account, credentials, m_clock, m_random));
-        m_session = std::move(session);
+        m_database.setWorkingOffline(true); // The benchmarks that sync use SyncRunner.
+        TRY(m_database.isOpen() ? m_database.reload()
+                                : m_database.open(m_folder.databasePath(), daybookSchema(),
+                                                  {.storeFactory = AccountSession::openStore}));
+        m_session = std::make_unique<AccountSession>(m_database, m_clock);
         connect(m_session.get(), &AccountSession::viewStateChanged, &m_window, &MainWindow::setViewState);
         connect(m_session.get(), &AccountSession::recordsChanged, &m_loader,
                 &StatisticsLoader::scheduleReload);
-        m_loader.setAccount(account.id);
+        m_loader.setAccount(m_database.account().id);
         m_window.setEntryModel(&model());
         m_window.setViewState(m_session->viewState());
         m_window.showPage({Destination::Page::AllEntries});
@@ -88,7 +81,7 @@ public:
 private:
     ProfilePaths m_folder;
     SystemClock m_clock;
-    SystemRandom m_random;
+    Database m_database;
     MainWindow m_window;
     StatisticsLoader m_loader;
     std::unique_ptr<AccountSession> m_session;
@@ -220,7 +213,7 @@ int runImport(WindowFixture &fixture, const QStringList &arguments)
     ImportExportJob job{ProfilePaths(arguments.at(2))};
     EntryStore &store = fixture.session().store();
     QObject::connect(&job, &ImportExportJob::recordsChanged, &fixture, [&] {
-        fixture.session().reload();
+        fixture.session().database().reloadRecords();
         fixture.loader().scheduleReload();
     });
     QObject::connect(&job, &ImportExportJob::imported, &fixture, [&store](const ImportReport &report) {
@@ -245,8 +238,8 @@ int runDrain(WindowFixture &fixture, const QStringList &arguments)
 {
     EventLoopMonitor monitor;
     SyncRunner runner{ProfilePaths(arguments.at(2))};
-    QObject::connect(&runner, &SyncRunner::signedIn, &fixture, [&](const Account &account) {
-        if (const auto shown = fixture.show(account); !shown)
+    QObject::connect(&runner, &SyncRunner::signedIn, &fixture, [&] {
+        if (const auto shown = fixture.showCurrent(); !shown)
             QApplication::exit(fail(shown.error()));
         QObject::connect(&runner, &SyncRunner::recordsChanged, &fixture.session(),
                          &AccountSession::recordsChanged);
@@ -273,8 +266,8 @@ int runInspect(const QStringList &arguments)
     window.resize(1280, 800);
     window.showPage({Destination::Page::AllEntries});
     window.setInspectorVisible(true);
-    AccountSession &session = *application.sessions().session();
-    session.setSingleStepping(true);
+    AccountSession &session = *application.session();
+    application.database().setSingleStepping(true);
 
     EventLoopMonitor monitor;
     QTimer steps;
@@ -284,22 +277,22 @@ int runInspect(const QStringList &arguments)
         if (step < browsingSteps)
             table->setCurrentIndex(table->model()->index(table->model()->rowCount() - 1, 0));
         else if (step == browsingSteps)
-            session.setSingleStepping(false);
+            application.database().setSingleStepping(false);
         ++step;
     });
     QObject::connect(&session, &AccountSession::viewStateChanged, &application, [](const ViewState &state) {
         if (state.isQueueKnown && state.queue.unfinished() == 0)
             QApplication::exit();
     });
-    QObject::connect(&application.sessions(), &SessionController::signInFailed, &application,
-                     [](const Error &error) { QApplication::exit(fail(error)); });
-    QObject::connect(&application.sessions(), &SessionController::signedIn, &application, [&] {
+    const SignInInput request{arguments.at(3), arguments.at(4), QTextStream(stdin).readLine(), true};
+    application.database().accounts().signIn(request).then([&](const AccountResult<SignInResult> &result) {
+        if (!result)
+            return QApplication::exit(fail(result.error()));
         QTimer::singleShot(startupDelay, &application, [&] {
             monitor.start();
             steps.start(keyInterval);
         });
     });
-    application.sessions().signIn(arguments.at(3), arguments.at(4), QTextStream(stdin).readLine(), true);
     const int exitCode = QApplication::exec();
     return exitCode != 0 ? exitCode : printResult(monitor);
 }

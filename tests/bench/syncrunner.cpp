@@ -1,6 +1,7 @@
 #include "tests/bench/syncrunner.h"
 
 #include "models/store/daybookschema.h"
+#include "sync/client/network/networktransport.h"
 #include "sync/queue/queuemetrics.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
@@ -17,7 +18,7 @@ namespace daybook {
 SyncRunner::SyncRunner(ProfilePaths folder, qint64 maxOperations)
     : m_folder(std::move(folder)),
       m_maxOperations(maxOperations),
-      m_authClient(TrustedCertificates())
+      m_authClient(std::make_unique<NetworkTransport>())
 {
     connect(&m_authClient, &AuthClient::failed, this, [this](const Error &error) { Q_EMIT finished(error); });
     connect(&m_authClient, &AuthClient::signedIn, this, &SyncRunner::startSync);
@@ -28,7 +29,7 @@ void SyncRunner::start(const QString &server, const QString &username, const QSt
     m_authClient.signIn(server, username, password);
 }
 
-void SyncRunner::startSync(const AuthClient::SignInResult &outcome)
+void SyncRunner::startSync(const AuthClient::Session &outcome)
 {
     if (const auto bound = bindAccount(outcome.account); !bound) {
         Q_EMIT finished(bound.error());

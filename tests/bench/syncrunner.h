@@ -33,7 +33,7 @@ Q_SIGNALS:
     void finished(const daybook::Result<QByteArray> &line); ///< Carries the result as one line of JSON.
 
 private:
-    void startSync(const AuthClient::SignInResult &outcome);
+    void startSync(const AuthClient::Session &outcome);
     Result<void> bindAccount(const Account &remoteAccount);
     void stop();
     Result<QByteArray> resultLine() const;

@@ -1,6 +1,7 @@
 #include "app/profile/accountregistry.h"
 #include "app/profile/profilepaths.h"
 #include "models/store/daybookschema.h"
+#include "sync/client/network/networktransport.h"
 #include "sync/client/servercomparison.h"
 #include "tests/integration/systemfixture.h"
 #include "tests/support/sqlitefile.h"
@@ -152,11 +153,12 @@ private:
     /// Runs the comparison in this process, with the tokens of the client.
     Result<ServerComparison> compare(const Progress &progress) const
     {
-        TRY_ASSIGN(const Account account, currentAccount(paths()));
+        TRY_ASSIGN(const Account account, AccountManager(paths().database()).current());
         const CredentialScope credentials{paths().path(), account.serverOrigin, account.serverAccountId};
         credentials.memory->setTokens(
             TokenPair{stringField(m_system->client.storedSession(), "accessToken"), {}});
-        return compareWithServer(paths().database(account.id), credentials, TrustedCertificates(), progress);
+        return compareWithServer(paths().database(), account, credentials,
+                                 std::make_unique<NetworkTransport>(), progress);
     }
 
     int modifyServer(const QString &sql) const

@@ -25,13 +25,18 @@ void clickButton(const QWidget &parent, const QString &text)
     QFAIL(qPrintable(u"There is no button "_s + text));
 }
 
+Database &opened(Database &database, const QString &path)
+{
+    const AccountOptions accounts{AccountOptions::TokenFallback::PrivateFile, u"todo"_s};
+    if (const auto result = database.open(path, Schema{{todoCollection()}}, {accounts}); !result)
+        qFatal("%ls", qUtf16Printable(result.error().detail));
+    return database;
+}
+
 /// Runs the example's window on its own database, and operates its widgets.
 struct Device
 {
-    Device(const QString &path, const QUrl &server)
-        : session(SyncSession::open(path, Schema{{todoCollection()}}, SyncSession::TokenFallback::PrivateFile)
-                      .value()),
-          window(*session, server.toString())
+    Device(const QString &path, const QUrl &server) : window(opened(database, path), server.toString())
     {
         window.show();
     }
@@ -65,6 +70,15 @@ struct Device
         fields.at(1)->setText(username);
         fields.at(2)->setText(secret);
         clickButton(window, button);
+    }
+
+    void moveLocalItems() const
+    {
+        const auto question = [this] { return window.findChild<QMessageBox *>(); };
+        WAIT_VERIFY(question() && question()->isVisible());
+        QCOMPARE(items(), QString());
+        clickButton(*question(), u"Move Items"_s);
+        WAIT_VERIFY(!question());
     }
 
     void add(const QString &title) const
@@ -111,7 +125,7 @@ struct Device
         clickFirstRow(1);
     }
 
-    std::unique_ptr<SyncSession> session;
+    Database database;
     TodoWindow window;
 };
 
@@ -126,7 +140,7 @@ class TestTodoExample : public QObject
 
     int tokenFileCount() const
     {
-        return int(QDir(m_folder.filePath(u"daybook/sessions"_s), u"*.json"_s).count());
+        return int(QDir(m_folder.filePath(u"todo/sessions"_s), u"*.json"_s).count());
     }
 
     QTemporaryDir m_folder;
@@ -153,6 +167,7 @@ private Q_SLOTS:
         QCOMPARE(m_laptop->items(), u"Milk (local)");
         QVERIFY(m_laptop->signInForm().isVisible());
         m_laptop->signIn(u"Create Account"_s, m_username);
+        m_laptop->moveLocalItems();
         WAIT_COMPARE(m_laptop->items(), u"Milk (synced)");
         QVERIFY(!m_laptop->signInForm().isVisible());
     }
@@ -236,16 +251,17 @@ private Q_SLOTS:
         m_laptop->setOffline(true);
         m_laptop->add(u"Bread"_s);
         const int tokenFiles = tokenFileCount();
-        QVERIFY(m_laptop->session->signOut());
+        QVERIFY(m_laptop->database.signOut());
         QCOMPARE(m_laptop->items(), u"");
         WAIT_COMPARE(tokenFileCount(), tokenFiles - 1);
 
         m_laptop->setOffline(false);
         m_laptop->add(u"Tea"_s);
         m_laptop->signIn(u"Create Account"_s, m_username + u'b');
+        m_laptop->moveLocalItems();
         WAIT_COMPARE(m_laptop->items(), u"Tea (synced)");
 
-        QVERIFY(m_laptop->session->signOut());
+        QVERIFY(m_laptop->database.signOut());
         m_laptop->signIn(u"Sign In"_s, m_username);
         WAIT_COMPARE(m_laptop->items(), u"Milk (synced), Bread (synced)");
     }

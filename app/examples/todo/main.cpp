@@ -17,13 +17,15 @@ int main(int argc, char **argv)
     const QStringList arguments = QApplication::arguments();
     const QDir folder(arguments.value(1, QStandardPaths::writableLocation(QStandardPaths::AppDataLocation)));
 
-    const auto session = SyncSession::open(folder.filePath(u"todo.sqlite"_s), Schema{{todoCollection()}},
-                                           SyncSession::TokenFallback::PrivateFile);
-    if (!session) {
-        QMessageBox::critical(nullptr, u"Cannot Open the List"_s, session.error().detail);
+    Database database;
+    const auto opened =
+        database.open(folder.filePath(u"todo.sqlite"_s), Schema{{todoCollection()}},
+                      {.accounts = {.tokenFallback = AccountOptions::TokenFallback::PrivateFile}});
+    if (!opened) {
+        QMessageBox::critical(nullptr, u"Cannot Open the List"_s, opened.error().detail);
         return 1;
     }
-    TodoWindow window(**session, arguments.value(2));
+    TodoWindow window(database, arguments.value(2));
     window.setWindowTitle(u"To-Do List (%1)"_s.arg(folder.dirName()));
     window.show();
     return QApplication::exec();

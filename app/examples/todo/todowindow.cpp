@@ -14,38 +14,39 @@ Collection todoCollection()
                        {.name = u"title"_s, .isRequired = true, .maximumCodePoints = 200}}};
 }
 
-TodoWindow::TodoWindow(SyncSession &session, const QString &server)
-    : m_session(session),
+TodoWindow::TodoWindow(Database &database, const QString &server)
+    : m_database(database),
       m_model(todoCollection()),
       m_message(new QLabel)
 {
     m_message->setTextFormat(Qt::PlainText);
     m_message->setWordWrap(true);
-    connect(&session, &SyncSession::storeChanged, this, [this] { m_model.setStore(&m_session.store()); });
-    connect(&session, &SyncSession::recordsChanged, &m_model, &RecordListModel::refresh);
-    connect(&session, &SyncSession::failed, this, &TodoWindow::report);
+    connect(&database, &Database::accountChanged, this, [this] { m_model.setStore(&m_database.store()); });
+    connect(&database, &Database::reloaded, this, [this] { m_model.setStore(&m_database.store()); });
+    connect(&database, &Database::recordsChanged, &m_model, &RecordListModel::refresh);
+    connect(&database, &Database::failed, this, &TodoWindow::report);
     connect(&m_model, &RecordListModel::failed, this, &TodoWindow::report);
-    m_model.setStore(&session.store());
+    m_model.setStore(&database.store());
 
     auto *input = new QLineEdit;
     input->setObjectName("input");
     input->setPlaceholderText(u"Type a new item and press Enter"_s);
     connect(input, &QLineEdit::returnPressed, this, [this, input] {
-        const auto id = m_session.store().create(u"todos"_s, {{u"title"_s, input->text().trimmed()}});
+        const auto id = m_database.store().create(u"todos"_s, {{u"title"_s, input->text().trimmed()}});
         if (report(id ? Result<void>() : id.error()))
             input->clear();
     });
 
     auto *offline = new QCheckBox(u"Work &offline"_s);
-    connect(offline, &QCheckBox::toggled, &session, &SyncSession::setWorkingOffline);
+    connect(offline, &QCheckBox::toggled, &database, &Database::setWorkingOffline);
 
     auto *problem = new QLabel;
     problem->setObjectName("problem");
     problem->setTextFormat(Qt::PlainText);
     problem->setWordWrap(true);
     problem->hide();
-    connect(&session, &SyncSession::statusChanged, problem, [this, problem] {
-        const QString detail = m_session.status().lastErrorDetail;
+    connect(&database, &Database::statusChanged, problem, [this, problem] {
+        const QString detail = m_database.status().lastErrorDetail;
         problem->setText(u"The last sync attempt failed: %1"_s.arg(detail));
         problem->setVisible(!detail.isEmpty());
     });
@@ -54,9 +55,9 @@ TodoWindow::TodoWindow(SyncSession &session, const QString &server)
     auto *layout = new QVBoxLayout(this);
     for (QWidget *widget : QWidgetList{signInForm, input, createList(), m_message, offline, problem})
         layout->addWidget(widget);
-    signInForm->setVisible(session.needsSignIn());
-    connect(&session, &SyncSession::statusChanged, this,
-            [this, signInForm] { signInForm->setVisible(m_session.needsSignIn()); });
+    signInForm->setVisible(database.needsSignIn());
+    connect(&database, &Database::statusChanged, this,
+            [this, signInForm] { signInForm->setVisible(m_database.needsSignIn()); });
     report({});
     input->setFocus();
     resize(440, 460);
@@ -70,21 +71,47 @@ QWidget *TodoWindow::createSignInForm(const QString &server)
     auto *password = new QLineEdit;
     password->setEchoMode(QLineEdit::Password);
     auto *buttons = new QDialogButtonBox;
-    for (const auto &[text, action] : {std::pair(u"Sign &In"_s, &SyncSession::signIn),
-                                       std::pair(u"Create &Account"_s, &SyncSession::signUp)}) {
+    for (const auto &[text, action] :
+         {std::pair(u"Sign &In"_s, &Database::signIn), std::pair(u"Create &Account"_s, &Database::signUp)}) {
         connect(buttons->addButton(text, QDialogButtonBox::ActionRole), &QPushButton::clicked, this,
                 [this, url, username, password, action = action] {
                     report({});
-                    (m_session.*action)(url->text(), username->text(), password->text());
+                    m_signIn.setFuture((m_database.*action)(url->text(), username->text(), password->text()));
                 });
     }
-    connect(&m_session, &SyncSession::storeChanged, password, &QLineEdit::clear);
+    connect(&m_signIn, &QFutureWatcherBase::resultReadyAt, this,
+            [this] { report(finishSignIn(m_signIn.result())); });
+    connect(&m_database, &Database::accountChanged, password, &QLineEdit::clear);
     auto *layout = new QFormLayout(form);
     layout->addRow(u"&Server:"_s, url);
     layout->addRow(u"&Username:"_s, username);
     layout->addRow(u"&Password:"_s, password);
     layout->addRow(buttons);
     return form;
+}
+
+/// Offers to move the items that were added without an account. Records change their account only on request.
+Result<void> TodoWindow::finishSignIn(const Result<SignInResult> &result)
+{
+    TRY(result);
+    if (!result->isSignedIn())
+        return Error{ErrorKind::Rejected, u"this account is at %1"_s.arg(result->previous.serverOrigin)};
+    TRY_ASSIGN(const Account local, m_database.accounts().localOnly());
+    TRY_ASSIGN(const qint64 count, m_database.accounts().recordCount(local.id));
+    if (count == 0)
+        return {};
+    auto *box = new QMessageBox(QMessageBox::Question, u"Move Items"_s,
+                                u"Move the items that were added without an account into this account?"_s,
+                                QMessageBox::Cancel, this);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    connect(box->addButton(u"&Move Items"_s, QMessageBox::AcceptRole), &QPushButton::clicked, this,
+            [this, local] {
+                const auto moved = AccountManager::transferRecords(m_database.handle(), local.id);
+                m_database.reloadRecords();
+                report(moved ? Result<void>() : moved.error());
+            });
+    box->open();
+    return {};
 }
 
 QWidget *TodoWindow::createList()
@@ -107,7 +134,7 @@ QWidget *TodoWindow::createList()
         QKeySequence::Delete, list,
         [this, list] {
             if (const QModelIndex index = list->currentIndex(); index.isValid())
-                report(m_session.store().remove({m_model.record(index.row()).id}));
+                report(m_database.store().remove({m_model.record(index.row()).id}));
         },
         Qt::WidgetShortcut);
     return list;
@@ -117,10 +144,10 @@ QWidget *TodoWindow::createList()
 void TodoWindow::resolve(const Record &record)
 {
     if (record.sync.state == SyncState::NeedsAttention) {
-        report(m_session.store().retryChange(record.id));
+        report(m_database.store().retryChange(record.id));
         return;
     }
-    const auto details = m_session.store().details(record.id);
+    const auto details = m_database.store().details(record.id);
     const auto conflict = details ? findConflict(*details) : std::nullopt;
     if (!conflict)
         return;
@@ -140,7 +167,7 @@ void TodoWindow::resolve(const Record &record)
     box.exec();
     if (box.clickedButton() == mine || box.clickedButton() == theirs) {
         const auto &chosen = box.clickedButton() == mine ? conflict->local : conflict->remote;
-        report(m_session.store().resolveConflict({conflict->id, conflict->serverVersion, chosen, {}}));
+        report(m_database.store().resolveConflict({conflict->id, conflict->serverVersion, chosen, {}}));
     }
 }
 

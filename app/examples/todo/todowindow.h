@@ -1,8 +1,9 @@
 #pragma once
 
-#include <sync/client/syncsession.h>
+#include <sync/client/database.h>
 #include <sync/store/recordlistmodel.h>
 
+#include <QFutureWatcher>
 #include <QWidget>
 
 class QLabel;
@@ -10,21 +11,23 @@ class QLabel;
 /// Returns the descriptor of the collection `todos`.
 daybook::Collection todoCollection();
 
-/// Shows the to-do items of \p session, and a sign-in form while no user is signed in.
+/// Shows the to-do items of \p database, and a sign-in form while no user is signed in.
 class TodoWindow final : public QWidget
 {
 public:
-    /// \p session must outlive the window. \p server is the initial text of the server field.
-    TodoWindow(daybook::SyncSession &session, const QString &server);
+    /// \p database must outlive the window. \p server is the initial text of the server field.
+    TodoWindow(daybook::Database &database, const QString &server);
 
 private:
     QWidget *createSignInForm(const QString &server);
+    daybook::Result<void> finishSignIn(const daybook::Result<daybook::SignInResult> &result);
     QWidget *createList();
     void resolve(const daybook::Record &record);
     /// Shows the error in \p result, if any. Returns true on success.
     bool report(const daybook::Result<void> &result);
 
-    daybook::SyncSession &m_session;
+    daybook::Database &m_database;
     daybook::RecordListModel m_model;
+    QFutureWatcher<daybook::AccountResult<daybook::SignInResult>> m_signIn;
     QLabel *m_message;
 };

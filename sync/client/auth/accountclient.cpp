@@ -1,5 +1,6 @@
 #include "sync/client/auth/accountclient.h"
 
+#include "sync/client/auth/replyerror.h"
 #include "sync/client/auth/tokenprovider.h"
 #include "sync/client/network/requestbuilder.h"
 #include "sync/client/retry/eventlooptimer.h"
@@ -35,6 +36,7 @@ AccountError errorForTokenResult(const TokenResult &result)
     }
     AccountError accountError(error, reason);
     accountError.retryAfter = result.retryAfter;
+    accountError.untrustedCertificate = result.untrustedCertificate;
     return accountError;
 }
 
@@ -114,7 +116,7 @@ private:
 
     void handleReply(const Request &request, const QString &accessToken, const TransportReply &reply)
     {
-        AccountError error = AccountError::fromReply(m_account.serverOrigin, reply);
+        AccountError error = errorFromReply(m_account.serverOrigin, reply);
         // A wrong current password also has status 401. Repeating it would count as a second failed attempt.
         if (reply.status == 401 && error.reason == AccountError::Reason::SessionEnded)
             return m_tokenProvider.requestTokenAfterRejection(accessToken, senderFor(request));

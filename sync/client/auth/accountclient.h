@@ -1,9 +1,9 @@
 #pragma once
 
-#include "sync/client/auth/accounterror.h"
 #include "sync/client/auth/tokenstore.h"
 #include "sync/client/network/transport.h"
 #include "sync/core/account.h"
+#include "sync/core/accounterror.h"
 #include "sync/core/credential.h"
 
 #include <QObject>
@@ -12,7 +12,7 @@
 
 namespace daybook {
 
-/// Manages the password, the devices and the API tokens of a signed-in account.
+/// Sends the requests of AccountManager for the password, the devices and the API tokens of an account.
 ///
 /// Each function emits either its result signal or failed() from the event loop. Requests may overlap. An
 /// expired access token is refreshed, even while a SyncService uses the same session. The destructor aborts

@@ -1,6 +1,6 @@
 #include "sync/client/auth/authclient.h"
 
-#include "sync/client/network/networktransport.h"
+#include "sync/client/auth/replyerror.h"
 #include "sync/client/network/requestbuilder.h"
 #include "sync/client/retry/responseclassifier.h"
 #include "sync/core/serveraddress.h"
@@ -62,11 +62,6 @@ struct AuthClient::Private
     std::unique_ptr<TransportCall> call;
 };
 
-AuthClient::AuthClient(const TrustedCertificates &trusted, QObject *parent)
-    : AuthClient(std::make_unique<NetworkTransport>(trusted), parent)
-{
-}
-
 AuthClient::AuthClient(std::unique_ptr<Transport> transport, QObject *parent)
     : QObject(parent),
       d(new Private{std::move(transport), nullptr})
@@ -89,7 +84,7 @@ void AuthClient::signUp(const QString &serverOrigin, const QString &username, co
                                          failpoint(Failpoint::AccountCreated);
                                          Q_EMIT signedUp(toAccount(origin, *account));
                                      } else {
-                                         fail(origin, reply);
+                                         Q_EMIT failed(errorFromReply(origin, reply));
                                      }
                                  });
 }
@@ -109,12 +104,10 @@ void AuthClient::signIn(const QString &serverOrigin, const QString &username, co
                                          Q_EMIT signedIn({toAccount(origin, session->account),
                                                           {session->accessToken, session->refreshToken}});
                                      } else {
-                                         fail(origin, reply);
+                                         Q_EMIT failed(errorFromReply(origin, reply));
                                      }
                                  });
 }
-
-void AuthClient::cancel() { d->call.reset(); }
 
 void AuthClient::signOut(const QString &serverOrigin, const TokenPair &tokens)
 {
@@ -127,7 +120,7 @@ void AuthClient::signOut(const QString &serverOrigin, const TokenPair &tokens)
         else if (isTokenRejected(reply) && !tokens.refreshToken.isEmpty())
             refreshAndSignOut(origin, tokens.refreshToken);
         else
-            fail(origin, reply);
+            Q_EMIT failed(errorFromReply(origin, reply));
     };
     d->call =
         d->transport->send(withSignOutTimeout(signOutRequest(*origin, tokens.accessToken)), handleReply);
@@ -141,17 +134,9 @@ void AuthClient::refreshAndSignOut(const QString &origin, const QString &refresh
         else if (isTokenRejected(reply))
             Q_EMIT signedOut();
         else
-            fail(origin, reply);
+            Q_EMIT failed(errorFromReply(origin, reply));
     };
     d->call = d->transport->send(withSignOutTimeout(refreshRequest(origin, refreshToken)), handleReply);
-}
-
-void AuthClient::fail(const QString &origin, const TransportReply &reply)
-{
-    const AccountError error = AccountError::fromReply(origin, reply); // A slot may invalidate origin.
-    if (reply.untrustedCertificate)
-        Q_EMIT certificateUntrusted(*reply.untrustedCertificate);
-    Q_EMIT failed(error);
 }
 
 /// Emits failed() from the event loop, like the result of a request.

@@ -1,10 +1,9 @@
 #pragma once
 
-#include "sync/client/auth/accounterror.h"
 #include "sync/client/auth/tokenstore.h"
 #include "sync/client/network/transport.h"
-#include "sync/client/network/trustedcertificates.h"
 #include "sync/core/account.h"
+#include "sync/core/accounterror.h"
 #include "sync/core/result.h"
 
 #include <QObject>
@@ -24,13 +23,12 @@ class AuthClient final : public QObject
 
 public:
     /// The account and the tokens of a new session.
-    struct SignInResult
+    struct Session
     {
         Account account; ///< has no local id yet
         TokenPair tokens;
     };
 
-    explicit AuthClient(const TrustedCertificates &trusted, QObject *parent = nullptr);
     explicit AuthClient(std::unique_ptr<Transport> transport, QObject *parent = nullptr);
     ~AuthClient() override;
 
@@ -42,8 +40,6 @@ public:
                 const QString &displayName);
     /// Creates a session and emits signedIn() or failed().
     void signIn(const QString &serverOrigin, const QString &username, const QString &password);
-    /// Aborts the request in flight without emitting a signal.
-    void cancel();
     /// Revokes the session of \p tokens, refreshing it first if the access token has expired.
     ///
     /// Emits signedOut() if the server revoked the session or no longer accepts its tokens, otherwise
@@ -52,15 +48,12 @@ public:
 
 Q_SIGNALS:
     void signedUp(const daybook::Account &account);
-    void signedIn(const daybook::AuthClient::SignInResult &result);
+    void signedIn(const daybook::AuthClient::Session &session);
     void signedOut();
-    /// Emitted before failed() if the request was not sent because \p certificate is not trusted.
-    void certificateUntrusted(const daybook::ServerCertificate &certificate);
     void failed(const daybook::AccountError &error);
 
 private:
     void refreshAndSignOut(const QString &origin, const QString &refreshToken);
-    void fail(const QString &origin, const TransportReply &reply);
     void failLater(const Error &error);
 
     struct Private;

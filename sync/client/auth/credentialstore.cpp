@@ -45,22 +45,31 @@ QString sessionKey(const CredentialScope &scope)
     return QString::fromLatin1(hash.result().toHex().left(32));
 }
 
-QString sessionFolder()
+QString sessionFolder(const QString &applicationName)
 {
     const QString folder = qEnvironmentVariable(sessionFolderVariable);
     return !folder.isEmpty() ? folder
                              : QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation) +
-                                   QStringLiteral("/daybook/sessions");
+                                   u'/' + applicationName + QStringLiteral("/sessions");
+}
+
+void createKeychainMarker(const QString &path)
+{
+    QFile marker(path);
+    QDir().mkpath(QFileInfo(marker).absolutePath());
+    // The session is usable without the marker, and the next load() tries again.
+    if (!marker.exists() && !marker.open(QIODevice::WriteOnly))
+        qWarning() << "Cannot create" << marker.fileName() << marker.errorString();
 }
 
 Keychain unavailableKeychain()
 {
-    const auto fail = [](QObject *context, const QString &, const KeychainCallback &callback) {
+    const auto fail = [](QObject *context, const KeychainKey &, const KeychainCallback &callback) {
         QMetaObject::invokeMethod(
             context, [callback] { callback({}); }, Qt::QueuedConnection);
     };
     return {fail,
-            [fail](QObject *context, const QString &key, const QByteArray &,
+            [fail](QObject *context, const KeychainKey &key, const QByteArray &,
                    const KeychainCallback &callback) { fail(context, key, callback); },
             fail};
 }
@@ -81,9 +90,7 @@ void TokenMemory::setTokens(std::optional<TokenPair> tokens)
 
 CredentialStore::CredentialStore(CredentialScope scope, QObject *parent)
     : QObject(parent),
-      m_scope(std::move(scope)),
-      m_key(sessionKey(m_scope)),
-      m_filePath(sessionFolder() + u'/' + m_key + QStringLiteral(".json"))
+      m_scope(std::move(scope))
 {
     if (!qEnvironmentVariableIsEmpty(sessionFolderVariable)) {
         m_scope.isFileAllowed = true;
@@ -93,129 +100,138 @@ CredentialStore::CredentialStore(CredentialScope scope, QObject *parent)
 
 void CredentialStore::load(std::function<void(Result<std::optional<TokenPair>>)> callback)
 {
+    const Location place = location();
     // Memory and the file take precedence, because they hold tokens only if the last keychain write failed.
     // The keychain may then hold an older refresh token, and reusing that token would end the session.
     const std::optional<TokenPair> memoryTokens = m_scope.memory->tokens();
-    const auto fallbackTokens = memoryTokens ? Result(memoryTokens) : loadFromFile();
+    const auto fallbackTokens = memoryTokens ? Result(memoryTokens) : loadFromFile(place.filePath);
     if (!fallbackTokens || *fallbackTokens) {
         QMetaObject::invokeMethod(
             this, [fallbackTokens, callback = std::move(callback)] { callback(fallbackTokens); },
             Qt::QueuedConnection);
         return;
     }
-    m_scope.keychain.read(this, m_key, [this, callback = std::move(callback)](const KeychainResult &result) {
-        if (result.ok) {
-            createKeychainMarker();
-            callback(deserializeTokens(result.secret, m_scope.serverAccountId));
-        } else if (QFileInfo::exists(keychainMarkerPath())) {
-            callback(Error{ErrorKind::Credentials,
-                           QStringLiteral("The session cannot be read from the keychain. Unlock the keychain "
-                                          "and try again, or sign in again."),
-                           keychainLockedCode});
-        } else {
-            callback(std::optional<TokenPair>());
-        }
-    });
+    m_scope.keychain.read(
+        this, place.key, [this, place, callback = std::move(callback)](const KeychainResult &result) {
+            if (result.ok) {
+                createKeychainMarker(place.markerPath);
+                callback(deserializeTokens(result.secret, m_scope.serverAccountId));
+            } else if (QFileInfo::exists(place.markerPath)) {
+                callback(
+                    Error{ErrorKind::Credentials,
+                          QStringLiteral("The session cannot be read from the keychain. Unlock the keychain "
+                                         "and try again, or sign in again."),
+                          keychainLockedCode});
+            } else {
+                callback(std::optional<TokenPair>());
+            }
+        });
 }
 
 void CredentialStore::store(const TokenPair &tokens, std::function<void(Result<void>)> callback)
 {
-    m_scope.keychain.write(this, m_key, serializeTokens(tokens, m_scope.serverAccountId),
-                           [this, tokens, callback = std::move(callback)](const KeychainResult &result) {
-                               m_persistent = result.ok;
-                               if (result.ok) {
-                                   createKeychainMarker();
-                                   m_scope.memory->setTokens(std::nullopt);
-                                   QFile::remove(m_filePath);
-                                   callback({});
-                               } else if (m_scope.isFileAllowed || usesFile()) {
-                                   const auto stored = storeInFile(tokens);
-                                   m_persistent = stored.has_value();
-                                   if (stored) // load() would prefer older tokens in memory.
-                                       m_scope.memory->setTokens(std::nullopt);
-                                   callback(stored);
-                               } else {
-                                   m_scope.memory->setTokens(tokens);
-                                   callback({});
-                               }
-                           });
+    const Location place = location();
+    m_scope.keychain.write(
+        this, place.key, serializeTokens(tokens, m_scope.serverAccountId),
+        [this, place, tokens, callback = std::move(callback)](const KeychainResult &result) {
+            m_persistent = result.ok;
+            if (result.ok) {
+                createKeychainMarker(place.markerPath);
+                m_scope.memory->setTokens(std::nullopt);
+                QFile::remove(place.filePath);
+                callback({});
+            } else if (m_scope.isFileAllowed || usesFile()) {
+                const auto stored = storeInFile(place.filePath, tokens);
+                m_persistent = stored.has_value();
+                if (stored) // load() would prefer older tokens in memory.
+                    m_scope.memory->setTokens(std::nullopt);
+                callback(stored);
+            } else {
+                m_scope.memory->setTokens(tokens);
+                callback({});
+            }
+        });
 }
 
 void CredentialStore::clear(std::function<void(Result<void>)> callback)
 {
     m_scope.memory->setTokens(std::nullopt);
+    const Location place = location();
     Result<void> fileRemoval;
-    if (QFileInfo::exists(m_filePath) && !QFile::remove(m_filePath))
-        fileRemoval = Error{ErrorKind::Credentials, QStringLiteral("cannot remove %1").arg(m_filePath)};
-    const auto removeRecord = [this, fileRemoval, callback] {
-        m_scope.keychain.remove(this, m_key,
+    if (QFileInfo::exists(place.filePath) && !QFile::remove(place.filePath))
+        fileRemoval = Error{ErrorKind::Credentials, QStringLiteral("cannot remove %1").arg(place.filePath)};
+    const auto removeRecord = [this, place, fileRemoval, callback] {
+        m_scope.keychain.remove(this, place.key,
                                 [fileRemoval, callback](const KeychainResult &) { callback(fileRemoval); });
     };
-    if (!QFileInfo::exists(keychainMarkerPath())) {
+    if (!QFileInfo::exists(place.markerPath)) {
         removeRecord();
         return;
     }
     // Overwrite the tokens first. If the keychain is locked, libsecret reports an error for a write but not
     // for a removal.
-    m_scope.keychain.write(this, m_key, "{}", [this, removeRecord, callback](const KeychainResult &result) {
-        if (!result.ok) {
-            callback(Error{ErrorKind::Credentials,
-                           QStringLiteral("cannot remove the session from the keychain; unlock the keychain, "
-                                          "then start Daybook or sign in to retry the removal")});
-            return;
-        }
-        QFile::remove(keychainMarkerPath());
-        removeRecord();
-    });
+    m_scope.keychain.write(
+        this, place.key, "{}", [place, removeRecord, callback](const KeychainResult &result) {
+            if (!result.ok) {
+                callback(
+                    Error{ErrorKind::Credentials,
+                          QStringLiteral("cannot remove the session from the keychain; unlock the keychain, "
+                                         "then start the application or sign in to retry the removal")});
+                return;
+            }
+            QFile::remove(place.markerPath);
+            removeRecord();
+        });
 }
 
-bool CredentialStore::usesFile() const { return QFileInfo::exists(m_filePath); }
+bool CredentialStore::usesFile() const { return QFileInfo::exists(location().filePath); }
 
-void CredentialStore::createKeychainMarker() const
+/// A session that version 1.0 of the library has stored stays in its place until it is removed. Moving it
+/// would race with the token refresh of another process.
+CredentialStore::Location CredentialStore::location() const
 {
-    QFile marker(keychainMarkerPath());
-    QDir().mkpath(QFileInfo(marker).absolutePath());
-    // The session is usable without the marker, and the next load() tries again.
-    if (!marker.exists() && !marker.open(QIODevice::WriteOnly))
-        qWarning() << "Cannot create" << marker.fileName() << marker.errorString();
-}
-
-QString CredentialStore::keychainMarkerPath() const
-{
-    return QFileInfo(m_filePath).dir().filePath(m_key + QStringLiteral(".keychain"));
+    const auto locationFor = [key = sessionKey(m_scope)](const QString &applicationName) {
+        const QString path = sessionFolder(applicationName) + u'/' + key;
+        return Location{{applicationName, key},
+                        path + QStringLiteral(".json"),
+                        path + QStringLiteral(".keychain"),
+                        path + QStringLiteral(".lock")};
+    };
+    const Location version1 = locationFor(version1ApplicationName);
+    const bool isInUse = QFileInfo::exists(version1.filePath) || QFileInfo::exists(version1.markerPath);
+    return isInUse ? version1 : locationFor(m_scope.applicationName);
 }
 
 QString CredentialStore::refreshLockPath() const
 {
-    const QString folder = QFileInfo(m_filePath).absolutePath();
-    QDir().mkpath(folder);
-    return folder + QLatin1Char('/') + m_key + QStringLiteral(".lock");
+    const QString path = location().lockPath;
+    QDir().mkpath(QFileInfo(path).absolutePath());
+    return path;
 }
 
-Result<std::optional<TokenPair>> CredentialStore::loadFromFile() const
+Result<std::optional<TokenPair>> CredentialStore::loadFromFile(const QString &path) const
 {
-    QFile file(m_filePath);
+    QFile file(path);
     if (!file.exists())
         return std::optional<TokenPair>();
     if (!file.open(QIODevice::ReadOnly))
         return Error{ErrorKind::Credentials,
-                     QStringLiteral("cannot read %1: %2").arg(m_filePath, file.errorString())};
+                     QStringLiteral("cannot read %1: %2").arg(path, file.errorString())};
     return deserializeTokens(file.readAll(), m_scope.serverAccountId);
 }
 
-Result<void> CredentialStore::storeInFile(const TokenPair &tokens)
+Result<void> CredentialStore::storeInFile(const QString &path, const TokenPair &tokens)
 {
-    const QString folder = QFileInfo(m_filePath).absolutePath();
+    const QString folder = QFileInfo(path).absolutePath();
     constexpr auto ownerOnly = QFile::ReadOwner | QFile::WriteOwner;
-    QSaveFile file(m_filePath);
+    QSaveFile file(path);
     const bool written = QDir().mkpath(folder) &&
                          QFile::setPermissions(folder, ownerOnly | QFile::ExeOwner) &&
                          file.open(QIODevice::WriteOnly) && file.setPermissions(ownerOnly) &&
                          file.write(serializeTokens(tokens, m_scope.serverAccountId)) > 0 && file.commit();
     if (!written)
-        return Error{
-            ErrorKind::Credentials,
-            QStringLiteral("cannot store the session in %1: %2").arg(m_filePath, file.errorString())};
+        return Error{ErrorKind::Credentials,
+                     QStringLiteral("cannot store the session in %1: %2").arg(path, file.errorString())};
     return {};
 }
 

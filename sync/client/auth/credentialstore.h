@@ -14,6 +14,9 @@ namespace daybook {
 /// never uses the keychain. This isolates tests from the user's sessions.
 inline constexpr const char *sessionFolderVariable = "DAYBOOK_SESSION_FOLDER";
 
+/// Version 1.0 of the library stored the sessions of all applications under this name.
+inline constexpr QLatin1StringView version1ApplicationName("daybook");
+
 /// Holds tokens that cannot be stored persistently. Thread-safe.
 class TokenMemory
 {
@@ -29,12 +32,13 @@ private:
 /// Identifies a session and the locations in which its tokens may be stored.
 struct CredentialScope
 {
-    QString dataFolder; ///< each data folder has its own session, even for the same account
+    QString dataFolder; ///< see AccountOptions::sessionScope
     QString serverOrigin;
     QString serverAccountId;
     bool isFileAllowed = false; ///< the user allows a token file if no keychain is available
     std::shared_ptr<TokenMemory> memory = std::make_shared<TokenMemory>();
     Keychain keychain = {};
+    QString applicationName = version1ApplicationName; ///< see AccountOptions::applicationName
 };
 
 /// Stores the tokens of one account in the system keychain.
@@ -67,16 +71,22 @@ public:
     bool usesFile() const;
 
 private:
-    Result<std::optional<TokenPair>> loadFromFile() const;
-    Result<void> storeInFile(const TokenPair &tokens);
-    /// Creates an empty file which records that the keychain holds this session. The keychain cannot provide
-    /// this information while it is locked or unreachable.
-    void createKeychainMarker() const;
-    QString keychainMarkerPath() const;
+    /// The places in which the tokens may be stored.
+    struct Location
+    {
+        KeychainKey key;
+        QString filePath;
+        /// An empty file which records that the keychain holds this session. The keychain cannot provide this
+        /// information while it is locked or unreachable.
+        QString markerPath;
+        QString lockPath;
+    };
+
+    Location location() const;
+    Result<std::optional<TokenPair>> loadFromFile(const QString &path) const;
+    Result<void> storeInFile(const QString &path, const TokenPair &tokens);
 
     CredentialScope m_scope;
-    QString m_key;
-    QString m_filePath;
     bool m_persistent = false;
 };
 

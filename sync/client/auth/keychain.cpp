@@ -60,10 +60,10 @@ void runKeychainJob(QObject *context, const KeychainCallback &callback, const Ma
 }
 
 template<typename Job>
-Job *createKeychainJob(const QString &key)
+Job *createKeychainJob(const KeychainKey &key)
 {
-    auto *job = new Job(QStringLiteral("daybook"));
-    job->setKey(key);
+    auto *job = new Job(key.service);
+    job->setKey(key.name);
     return job;
 }
 
@@ -71,14 +71,14 @@ QByteArray noSecret(const QKeychain::Job &) { return {}; }
 
 } // namespace
 
-void readFromKeychain(QObject *context, const QString &key, const KeychainCallback &callback)
+void readFromKeychain(QObject *context, const KeychainKey &key, const KeychainCallback &callback)
 {
     runKeychainJob(
         context, callback, [key] { return createKeychainJob<QKeychain::ReadPasswordJob>(key); },
         [](const QKeychain::ReadPasswordJob &job) { return job.binaryData(); });
 }
 
-void writeToKeychain(QObject *context, const QString &key, const QByteArray &secret,
+void writeToKeychain(QObject *context, const KeychainKey &key, const QByteArray &secret,
                      const KeychainCallback &callback)
 {
     const auto makeJob = [key, secret] {
@@ -89,7 +89,7 @@ void writeToKeychain(QObject *context, const QString &key, const QByteArray &sec
     runKeychainJob(context, callback, makeJob, noSecret);
 }
 
-void removeFromKeychain(QObject *context, const QString &key, const KeychainCallback &callback)
+void removeFromKeychain(QObject *context, const KeychainKey &key, const KeychainCallback &callback)
 {
     runKeychainJob(
         context, callback, [key] { return createKeychainJob<QKeychain::DeletePasswordJob>(key); }, noSecret);

@@ -16,15 +16,22 @@ struct KeychainResult
     QByteArray secret; ///< set by a successful read
 };
 
+/// Identifies an entry of the keychain.
+struct KeychainKey
+{
+    QString service; ///< the application
+    QString name;
+};
+
 using KeychainCallback = std::function<void(const KeychainResult &)>;
 
 // Asynchronous keychain access from any thread that has an event loop. The callback runs on the thread of
 // \p context, unless \p context has been destroyed. QtKeychain has one job queue per process, which is not
 // thread-safe, so the jobs run on the main thread. The main event loop must be running.
-void readFromKeychain(QObject *context, const QString &key, const KeychainCallback &callback);
-void writeToKeychain(QObject *context, const QString &key, const QByteArray &secret,
+void readFromKeychain(QObject *context, const KeychainKey &key, const KeychainCallback &callback);
+void writeToKeychain(QObject *context, const KeychainKey &key, const QByteArray &secret,
                      const KeychainCallback &callback);
-void removeFromKeychain(QObject *context, const QString &key, const KeychainCallback &callback);
+void removeFromKeychain(QObject *context, const KeychainKey &key, const KeychainCallback &callback);
 
 /// The keychain operations. The defaults use the system keychain; tests replace them.
 struct Keychain

@@ -14,17 +14,17 @@ void reportMissingKeychain(QObject *context, const KeychainCallback &done)
 
 } // namespace
 
-void readFromKeychain(QObject *context, const QString &, const KeychainCallback &done)
+void readFromKeychain(QObject *context, const KeychainKey &, const KeychainCallback &done)
 {
     reportMissingKeychain(context, done);
 }
 
-void writeToKeychain(QObject *context, const QString &, const QByteArray &, const KeychainCallback &done)
+void writeToKeychain(QObject *context, const KeychainKey &, const QByteArray &, const KeychainCallback &done)
 {
     reportMissingKeychain(context, done);
 }
 
-void removeFromKeychain(QObject *context, const QString &, const KeychainCallback &done)
+void removeFromKeychain(QObject *context, const KeychainKey &, const KeychainCallback &done)
 {
     reportMissingKeychain(context, done);
 }

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/core/result.h"
+#include "sync/core/accounterror.h"
 
 #include <QString>
 
@@ -18,11 +18,6 @@ struct TokenPair
 
     bool operator==(const TokenPair &) const = default;
 };
-
-/// The error code of TokenStore::load() if the keychain held the tokens but does not return them. The
-/// keychain is locked or unreachable, or the user has deleted the entry; libsecret reports these cases in the
-/// same way.
-inline constexpr QLatin1StringView keychainLockedCode{"KEYCHAIN_LOCKED"};
 
 /// Stores the tokens of one account.
 ///

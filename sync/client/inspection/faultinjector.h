@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sync/client/inspection/trafficlog.h"
+#include "sync/inspection/faulthit.h"
 
 #include <QSet>
 
@@ -8,17 +9,6 @@
 #include <vector>
 
 namespace daybook {
-
-/// Records that a fault was applied to a request.
-struct FaultHit
-{
-    Instant at;
-    QString fault;       ///< the text of Fault::effect()
-    QString request;     ///< method and path
-    QString operationId; ///< the Idempotency-Key; empty if the request has none
-
-    bool operator==(const FaultHit &) const = default;
-};
 
 /// Simulates network faults in the transports that decorator() wraps, and records their traffic.
 ///
@@ -34,8 +24,7 @@ public:
     /// \p clock must be thread-safe and must outlive the injector.
     explicit FaultInjector(const Clock &clock) : m_clock(clock), m_log(clock) {}
 
-    /// Returns a value for SyncService::Configuration::transportDecorator. The injector must outlive the
-    /// transports.
+    /// Returns a function that wraps a transport. The injector must outlive the transports.
     TransportDecorator decorator();
     /// Returns the log of all requests of the decorated transports, with or without faults.
     TrafficLog &log() { return m_log; }

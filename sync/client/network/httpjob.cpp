@@ -12,9 +12,13 @@ namespace {
 
 using Completion = TransportReply::Completion;
 
-QNetworkRequest toNetworkRequest(const TransportRequest &request)
+QNetworkRequest toNetworkRequest(const TransportRequest &request, const RequestHook &hook)
 {
     QNetworkRequest result(request.url);
+    if (hook) { // Runs first, so that it cannot redirect the tokens or enable a cache.
+        hook(result);
+        result.setUrl(request.url);
+    }
     for (const auto &[name, value] : request.headers)
         result.setRawHeader(name, value);
     if (!request.acceptsCompression) // By default, Qt accepts compression and decodes the response.
@@ -29,9 +33,10 @@ QNetworkRequest toNetworkRequest(const TransportRequest &request)
     return result;
 }
 
-QNetworkReply *startNetworkReply(QNetworkAccessManager &network, const TransportRequest &request)
+QNetworkReply *startNetworkReply(QNetworkAccessManager &network, const RequestHook &hook,
+                                 const TransportRequest &request)
 {
-    const QNetworkRequest networkRequest = toNetworkRequest(request);
+    const QNetworkRequest networkRequest = toNetworkRequest(request, hook);
     if (request.method == "GET")
         return network.get(networkRequest);
     if (request.method == "POST")
@@ -54,11 +59,11 @@ bool isCompleteResponse(QNetworkReply::NetworkError error, int status)
 
 } // namespace
 
-HttpJob::HttpJob(QNetworkAccessManager &network, const TrustedCertificates &trusted,
+HttpJob::HttpJob(QNetworkAccessManager &network, const TrustedCertificates &trusted, const RequestHook &hook,
                  const TransportRequest &request, Transport::Handler handler)
     : QObject(&network),
       m_handler(std::move(handler)),
-      m_reply(startNetworkReply(network, request))
+      m_reply(startNetworkReply(network, hook, request))
 {
     m_reply->setParent(this);
     connect(m_reply, &QNetworkReply::sslErrors, this,

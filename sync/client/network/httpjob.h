@@ -20,7 +20,7 @@ class HttpJob final : public QObject
     Q_OBJECT
 
 public:
-    HttpJob(QNetworkAccessManager &network, const TrustedCertificates &trusted,
+    HttpJob(QNetworkAccessManager &network, const TrustedCertificates &trusted, const RequestHook &hook,
             const TransportRequest &request, Transport::Handler handler);
 
     /// Aborts the request without calling the handler.

@@ -40,7 +40,9 @@ Transport::Handler withProxyErrors(const Result<QNetworkProxy> &proxy, Transport
 
 } // namespace
 
-NetworkTransport::NetworkTransport(TrustedCertificates trusted) : m_trusted(std::move(trusted))
+NetworkTransport::NetworkTransport(TrustedCertificates trusted, RequestHook hook)
+    : m_trusted(std::move(trusted)),
+      m_hook(std::move(hook))
 {
     m_deliveryTimer.setSingleShot(true);
     m_deliveryTimer.callOnTimeout([this] { deliverNext(); });
@@ -51,7 +53,8 @@ std::unique_ptr<TransportCall> NetworkTransport::send(const TransportRequest &re
     const Result<QNetworkProxy> proxy = proxyForUrl(request.url);
     // An FTP proxy cannot carry HTTP, so Qt fails the request without opening a connection.
     m_network.setProxy(proxy ? *proxy : QNetworkProxy(QNetworkProxy::FtpCachingProxy));
-    auto *job = new HttpJob(m_network, m_trusted, request, withProxyErrors(proxy, std::move(handler)));
+    auto *job =
+        new HttpJob(m_network, m_trusted, m_hook, request, withProxyErrors(proxy, std::move(handler)));
     QObject::connect(job, &HttpJob::finished, &m_deliveryTimer, [this, job] {
         m_finishedJobs.emplace_back(job);
         m_deliveryTimer.start(0);
@@ -70,13 +73,6 @@ void NetworkTransport::deliverNext()
         m_deliveryTimer.start(0);
     if (job)
         job->deliver();
-}
-
-std::unique_ptr<Transport> createNetworkTransport(const TrustedCertificates &trusted,
-                                                  const TransportDecorator &decorator)
-{
-    std::unique_ptr<Transport> transport = std::make_unique<NetworkTransport>(trusted);
-    return decorator ? decorator(std::move(transport)) : std::move(transport);
 }
 
 } // namespace daybook

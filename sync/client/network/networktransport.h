@@ -21,7 +21,7 @@ class HttpJob;
 class NetworkTransport final : public Transport
 {
 public:
-    explicit NetworkTransport(TrustedCertificates trusted = TrustedCertificates());
+    explicit NetworkTransport(TrustedCertificates trusted = TrustedCertificates(), RequestHook hook = {});
     [[nodiscard]] std::unique_ptr<TransportCall> send(const TransportRequest &request,
                                                       Handler handler) override;
     bool supportsBatches() const override { return true; }
@@ -30,13 +30,10 @@ private:
     void deliverNext();
 
     TrustedCertificates m_trusted;
+    RequestHook m_hook;
     QNetworkAccessManager m_network;
     std::deque<QPointer<HttpJob>> m_finishedJobs;
     QTimer m_deliveryTimer; ///< delivers one reply per event loop iteration
 };
-
-/// Creates a NetworkTransport, and wraps it with \p decorator if that is set.
-std::unique_ptr<Transport> createNetworkTransport(const TrustedCertificates &trusted,
-                                                  const TransportDecorator &decorator);
 
 } // namespace daybook

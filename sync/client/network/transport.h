@@ -13,6 +13,8 @@
 #include <memory>
 #include <optional>
 
+class QNetworkRequest;
+
 namespace daybook {
 
 /// The default timeout for a request, from connecting until the last byte of the response.
@@ -98,5 +100,9 @@ public:
 
 /// Returns a transport that wraps the given transport, for example to log requests or to simulate faults.
 using TransportDecorator = std::function<std::unique_ptr<Transport>(std::unique_ptr<Transport>)>;
+/// Creates a transport in the thread that will use it.
+using TransportFactory = std::function<std::unique_ptr<Transport>()>;
+/// See AccountOptions::prepareRequest.
+using RequestHook = std::function<void(QNetworkRequest &)>;
 
 } // namespace daybook

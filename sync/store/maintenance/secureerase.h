@@ -1,5 +1,6 @@
 #pragma once
 
+#include "sync/core/account.h"
 #include "sync/record/record.h"
 #include "sync/store/databasehandle.h"
 
@@ -34,11 +35,6 @@ public:
     ///
     /// The server version of each record is set to the base version of its change.
     Result<QList<Record>> unsyncedRecords() const;
-    /// Selects how discard() treats an operation that may have reached the server.
-    enum class InFlightPolicy {
-        Cancel, ///< cancels it like RecordStore::discardChange()
-        Keep    ///< keeps it queued, so that an exported change is not reverted on the server
-    };
     /// Discards the unsynced changes of \p records and erases their data from the database file and its
     /// snapshots. Records that have changed since they were listed are skipped.
     ///

@@ -101,7 +101,10 @@ private:
         return path(name);
     }
     QByteArray read(const char *name) const { return fileContents(path(name)); }
-    static AccountId accountOf(const ProfilePaths &folder) { return currentAccount(folder)->id; }
+    static AccountId accountOf(const ProfilePaths &folder)
+    {
+        return AccountManager(folder.database()).current()->id;
+    }
     static ImportReport runImport(const ProfilePaths &folder, const QString &file, bool writes = true,
                                   const Progress &progress = {})
     {
@@ -465,8 +468,9 @@ void TestImporter::signOutExportLosesNoChanges()
     unwrap(fixture.edit(id, fieldsWith(120)));
     saveTracker(*fixture.store, u"a"_s, u"Unsynced"_s);
     const AccountId account = fixture.account.id;
-    unwrap(discardUnsynced(paths(), account,
-                           unwrap(exportUnsynced(paths(), account, file, ExistingFile::Fail)), true));
+    unwrap(AccountManager::discardUnsynced(paths().database(account),
+                                           unwrap(exportUnsynced(paths(), account, file, ExistingFile::Fail)),
+                                           InFlightPolicy::Keep));
     QCOMPARE(storedFields(paths()), QList{fields});
     QVERIFY(unwrap(fixture.store->trackers()).findByName(u"Unsynced"_s));
     QCOMPARE(runImport(paths(), file).changed, 1);

@@ -52,7 +52,7 @@ private:
     EntryTableView &table() const { return *window().findChild<EntryTableView *>(); }
     ImportDialog *dialog() const { return window().findChild<ImportDialog *>(); }
     QMessageBox *messageBox() const { return window().findChild<QMessageBox *>(); }
-    EntryStore &store() const { return m_application->sessions().session()->store(); }
+    EntryStore &store() const { return m_application->session()->store(); }
     qint64 entryCount() const { return store().entryIds()->size(); }
     /// Returns the text of the action, or an empty string if the action is disabled.
     QString menuText(const char *actionName) const;

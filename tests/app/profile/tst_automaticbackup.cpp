@@ -86,7 +86,7 @@ private Q_SLOTS:
 
     void removingAccountDataKeepsBackupsAndRemovesSetting()
     {
-        unwrap(scheduleRemoval(paths(), m_fixture->account.id, true));
+        unwrap(AccountManager(paths().database()).scheduleRemoval(m_fixture->account.id, true));
         unwrap(finishRemovals(paths()));
         QCOMPARE(filesContaining(paths().path(), m_drive->path().toUtf8()), QStringList());
         QCOMPARE(files("precious").size(), 1);

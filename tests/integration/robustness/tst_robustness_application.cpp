@@ -60,7 +60,7 @@ private:
     void add(const QString &note) const { addEntry(*m_application, note); }
     ProfilePaths paths() const { return ProfilePaths(m_folder->filePath(QStringLiteral("data"))); }
     MainWindow &window() const { return m_application->window(); }
-    EntryStore &store() const { return m_application->sessions().session()->store(); }
+    EntryStore &store() const { return m_application->session()->store(); }
     QStringList notes() const { return storedNotes(*m_application); }
     WindowDriver driver() const { return WindowDriver(*m_application); }
 
@@ -233,7 +233,7 @@ void TestRobustnessApplication::r26_offersRecoveryOnReadError()
 {
     add(QStringLiteral("one"));
     QTimer::singleShot(0, &window(), [this] {
-        Q_EMIT m_application->sessions().session()->model().readFailed({ErrorKind::StoreCorrupt, {}});
+        Q_EMIT m_application->session()->model().readFailed({ErrorKind::StoreCorrupt, {}});
     });
     const MessageBoxResponder messageBoxes({QMessageBox::AcceptRole, QMessageBox::AcceptRole});
     QCOMPARE(QApplication::exec(), Application::recoveryExitCode);

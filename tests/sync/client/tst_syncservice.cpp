@@ -1,3 +1,4 @@
+#include "sync/client/network/networktransport.h"
 #include "sync/client/syncservice.h"
 
 #include "models/store/entrystore.h"
@@ -159,7 +160,9 @@ private Q_SLOTS:
         addEntry(server);
         FaultInjector injector(m_clock);
         SyncService::Configuration faulty = configuration();
-        faulty.transportDecorator = injector.decorator();
+        faulty.transportFactory = [&injector] {
+            return injector.decorator()(std::make_unique<NetworkTransport>());
+        };
         injector.setFaults({Fault::fromText(QStringLiteral("status=422")).value()});
         SyncService service(faulty);
         QSignalSpy idle(&service, &SyncService::idle);
@@ -184,7 +187,9 @@ private Q_SLOTS:
         addEntry(server);
         FaultInjector injector(m_clock);
         SyncService::Configuration faulty = configuration();
-        faulty.transportDecorator = injector.decorator();
+        faulty.transportFactory = [&injector] {
+            return injector.decorator()(std::make_unique<NetworkTransport>());
+        };
         const Fault fault = Fault::fromText(QStringLiteral("status=422,times=2")).value();
         injector.setFaults({fault});
         SyncService service(faulty);
@@ -209,7 +214,9 @@ private Q_SLOTS:
         addEntry(server);
         FaultInjector injector(m_clock);
         SyncService::Configuration faulty = configuration();
-        faulty.transportDecorator = injector.decorator();
+        faulty.transportFactory = [&injector] {
+            return injector.decorator()(std::make_unique<NetworkTransport>());
+        };
         injector.setFaults({Fault::fromText(QStringLiteral("status=422")).value()});
         SyncService service(faulty);
         QSignalSpy hits(&injector, &FaultInjector::faultHit);

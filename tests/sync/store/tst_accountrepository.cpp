@@ -78,12 +78,12 @@ private Q_SLOTS:
 
     void remembersLastAccountAfterSignOut()
     {
-        QVERIFY(unwrap(m_accounts->lastSignedIn()).isLocalOnly());
+        QVERIFY(unwrap(m_accounts->serverAccounts()).isEmpty());
         signIn(account(QStringLiteral("a-1")));
         const Account bob = signIn(account(QStringLiteral("b-2")));
-        QCOMPARE(unwrap(m_accounts->lastSignedIn()), bob);
+        QCOMPARE(unwrap(m_accounts->serverAccounts()).first(), bob);
         signOut(bob.id);
-        QCOMPARE(unwrap(m_accounts->lastSignedIn()).id, bob.id);
+        QCOMPARE(unwrap(m_accounts->serverAccounts()).first().id, bob.id);
     }
 
     void summarizesUnsyncedChangesPerAccount()

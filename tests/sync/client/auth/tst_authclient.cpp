@@ -31,14 +31,14 @@ struct AuthFixture
     {
         QObject::connect(&client, &AuthClient::signedUp, [this](const Account &a) { accounts.append(a); });
         QObject::connect(&client, &AuthClient::signedIn,
-                         [this](const AuthClient::SignInResult &o) { results.append(o); });
+                         [this](const AuthClient::Session &o) { results.append(o); });
         QObject::connect(&client, &AuthClient::failed, [this](const AccountError &e) { errors.append(e); });
     }
 
     FakeTransport &network;
     AuthClient client;
     QList<Account> accounts;
-    QList<AuthClient::SignInResult> results;
+    QList<AuthClient::Session> results;
     QList<AccountError> errors;
 };
 
@@ -59,8 +59,7 @@ private Q_SLOTS:
     void reportsFailures();
     void signUpReportsFieldAndReason_data();
     void signUpReportsFieldAndReason();
-    void cancelAbortsRequest();
-    void cancelDiscardsQueuedFailure();
+    void nextRequestDiscardsQueuedFailure();
     void destructorAbortsRequest();
 };
 
@@ -236,30 +235,12 @@ void TestAuthClient::signUpReportsFieldAndReason()
     QCOMPARE(fixture.errors[0].serverReason, QStringLiteral("the reason"));
 }
 
-void TestAuthClient::cancelDiscardsQueuedFailure()
+void TestAuthClient::nextRequestDiscardsQueuedFailure()
 {
     AuthFixture fixture;
     fixture.client.signIn(QStringLiteral("not an address"), username, password);
-    fixture.client.cancel();
-    QCoreApplication::processEvents();
-    QVERIFY(fixture.errors.isEmpty());
-
-    fixture.client.signIn(QStringLiteral("not an address"), username, password);
     fixture.client.signIn(server, username, password);
     QCoreApplication::processEvents();
-    QVERIFY(fixture.errors.isEmpty());
-}
-
-void TestAuthClient::cancelAbortsRequest()
-{
-    AuthFixture fixture;
-    fixture.client.cancel(); // No request is in flight.
-    fixture.client.signIn(server, username, password);
-    fixture.client.cancel();
-    QVERIFY(!fixture.network.isInFlight(0));
-    fixture.client.signIn(server, username, password);
-    fixture.network.respondToLast(sessionReply());
-    QCOMPARE(fixture.results.size(), 1);
     QVERIFY(fixture.errors.isEmpty());
 }
 

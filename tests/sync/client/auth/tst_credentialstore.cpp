@@ -55,18 +55,19 @@ struct FakeKeychain
 
     CredentialScope attachTo(CredentialScope scope)
     {
-        scope.keychain.read = [this](QObject *, const QString &key, const KeychainCallback &done) {
-            done(isLocked ? KeychainResult{} : KeychainResult{secrets.contains(key), secrets.value(key)});
+        scope.keychain.read = [this](QObject *, const KeychainKey &key, const KeychainCallback &done) {
+            done(isLocked ? KeychainResult{}
+                          : KeychainResult{secrets.contains(key.name), secrets.value(key.name)});
         };
-        scope.keychain.write = [this](QObject *, const QString &key, const QByteArray &secret,
+        scope.keychain.write = [this](QObject *, const KeychainKey &key, const QByteArray &secret,
                                       const KeychainCallback &done) {
             if (!isLocked)
-                secrets.insert(key, secret);
+                secrets.insert(key.name, secret);
             done({!isLocked, {}});
         };
-        scope.keychain.remove = [this](QObject *, const QString &key, const KeychainCallback &done) {
+        scope.keychain.remove = [this](QObject *, const KeychainKey &key, const KeychainCallback &done) {
             if (!isLocked)
-                secrets.remove(key);
+                secrets.remove(key.name);
             done({true, {}});
         };
         return scope;

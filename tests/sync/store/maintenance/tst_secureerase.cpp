@@ -68,7 +68,7 @@ private Q_SLOTS:
         play(*m_fixture, inFlight, QStringLiteral("lease timeout"));
         m_fixture->add(2);
         const QList<Record> exported = unwrap(m_erase->unsyncedRecords());
-        QCOMPARE(unwrap(m_erase->discard(exported, SecureErase::InFlightPolicy::Keep)), 1);
+        QCOMPARE(unwrap(m_erase->discard(exported, InFlightPolicy::Keep)), 1);
         QCOMPARE(describeEntry(*m_fixture, inFlight), QStringLiteral("1 awaiting-reply"));
         QVERIFY(!m_fixture->lastOperation(inFlight).cancelRequested);
         QCOMPARE(unwrap(m_erase->unsyncedRecords()).size(), 1);

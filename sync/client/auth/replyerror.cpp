@@ -1,4 +1,4 @@
-#include "sync/client/auth/accounterror.h"
+#include "sync/client/auth/replyerror.h"
 
 #include "sync/client/retry/responseclassifier.h"
 
@@ -24,8 +24,10 @@ AccountError::Field fieldAtPointer(const QString &pointer)
 
 } // namespace
 
-AccountError AccountError::fromReply(const QString &origin, const TransportReply &reply)
+AccountError errorFromReply(const QString &origin, const TransportReply &reply)
 {
+    using Field = AccountError::Field;
+    using Reason = AccountError::Reason;
     using Kind = ClassifiedResponse::Kind;
     const ClassifiedResponse response = classifyFailure(reply, SystemClock().now());
     const std::optional<Problem> problem = decodeServerProblem(reply);
@@ -33,6 +35,7 @@ AccountError AccountError::fromReply(const QString &origin, const TransportReply
 
     AccountError error({ErrorKind::Rejected, response.outcome.errorDetail, response.outcome.errorCode});
     error.retryAfter = response.retryAfter;
+    error.untrustedCertificate = reply.untrustedCertificate;
     if (problem)
         error.serverReason = problem->errors.isEmpty() ? problem->detail : problem->errors.first().detail;
 

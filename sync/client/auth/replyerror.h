@@ -1,0 +1,12 @@
+#pragma once
+
+#include "sync/core/accounterror.h"
+
+namespace daybook {
+
+struct TransportReply;
+
+/// Returns the error for \p reply from the server at \p origin. A 2xx status counts as invalid.
+AccountError errorFromReply(const QString &origin, const TransportReply &reply);
+
+} // namespace daybook
