@@ -31,8 +31,6 @@ template<typename Work>
 auto AccountManagerPrivate::read(const Work &work) const
     -> std::invoke_result_t<Work, const AccountRepository &>
 {
-    if (database.path.isEmpty())
-        return notOpenError();
     TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
     return std::invoke(work, AccountRepository(*connection));
 }
@@ -41,8 +39,6 @@ template<typename Work>
 auto AccountManagerPrivate::write(const Work &work) const
     -> std::invoke_result_t<Work, AccountRepository &, Transaction &>
 {
-    if (database.path.isEmpty())
-        return notOpenError();
     TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
     AccountRepository accounts(*connection);
     return runInTransaction(*connection,

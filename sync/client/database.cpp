@@ -183,8 +183,6 @@ Result<void> Database::open(const QString &path, const Schema &schema, const Dat
 {
     if (isOpen())
         return Error{ErrorKind::InvalidArgument, QStringLiteral("the database is already open")};
-    if (path.isEmpty())
-        return Error{ErrorKind::InvalidArgument, QStringLiteral("the path of the database is empty")};
     d->options = options;
     d->manager().configure({path, schema}, options.accounts);
     const Database *owner = options.sessionOwner;

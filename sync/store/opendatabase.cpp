@@ -11,6 +11,8 @@ namespace daybook {
 
 Result<std::unique_ptr<Connection>> openDatabase(const QString &path, const Schema &schema)
 {
+    if (path.isEmpty()) // For example, the handle of a Database that is not open
+        return Error{ErrorKind::StoreUnavailable, QStringLiteral("the database is not open, or has no path")};
     TRY(schema.check());
     for (const Collection &collection : schema.collections)
         TRY(CollectionTable(collection).check());

@@ -1,0 +1,311 @@
+#include "sync/client/database.h"
+#include "tests/support/accounthelpers.h"
+#include "tests/support/scriptedserver.h"
+#include "tests/support/serverprocess.h"
+
+#include <QCryptographicHash>
+#include <QNetworkRequest>
+#include <QScopeGuard>
+#include <QSignalSpy>
+#include <QTemporaryDir>
+
+namespace daybook::tst_accountmanager {
+
+using namespace Qt::StringLiterals;
+
+const QString password = u"correct horse"_s;
+const Schema schema{{{.name = u"notes"_s, .fields = {{.name = u"text"_s}}}}};
+
+/// Tests the account lifecycle through the public API, against a real server.
+class TestAccountManager : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        // Keep the tokens out of the keychain and the configuration folder of the desktop session.
+        qunsetenv("DBUS_SESSION_BUS_ADDRESS");
+        qputenv("XDG_CONFIG_HOME", QFile::encodeName(m_folder.path()));
+    }
+
+    /// Each test has its own server, because the server limits the rate of sign-ins.
+    void init()
+    {
+        m_path = m_folder.filePath(u"%1.sqlite"_s.arg(++m_testCount));
+        m_server.emplace(m_path + u".server"_s, QStringList{u"--registration"_s, u"open"_s});
+        QVERIFY(m_server->start());
+        restart();
+    }
+
+    void cleanup()
+    {
+        m_database.reset();
+        QDir(tokenFolder()).removeRecursively();
+    }
+
+    /// See run() for the steps. The notes are those of the final account, both here and on its server.
+    void lifecycle_data()
+    {
+        QTest::addColumn<QString>("steps");
+        QTest::addColumn<QString>("notes");
+        const auto row = [](const char *name, const char *steps, const char *notes) {
+            QTest::newRow(name) << QString::fromLatin1(steps) << QString::fromLatin1(notes);
+        };
+        row("local records stay local", "save a, create ann, save b, restart", "b");
+        row("local records move on request", "save a, create ann, transfer", "a");
+        row("a transfer does not continue after a restart",
+            "save a, create ann, transfer, out, save b, in ann, restart", "a");
+        row("another user receives nothing", "create ann, offline, save a, out, save b, create bob", "");
+        row("the queue survives a sign-out", "create ann, offline, save a, out, restart, in ann", "a");
+        row("the queue survives another user", "create ann, offline, save a, create bob, save b, in ann",
+            "a");
+        row("a repeated sign-in keeps the account", "create ann, save a, in ann, save b", "a b");
+        row("a reused username receives nothing",
+            "create ann, offline, save a, delete ann, create ann ReplacesAccount, restart", "");
+        row("a replaced account moves on request",
+            "create ann, offline, save a, delete ann, create ann ReplacesAccount, replace", "a");
+        row("a signed-out account is not replaced",
+            "create ann, offline, save a, out, delete ann, create ann, transfer", "");
+        row("a new address needs confirmation", "create ann, offline, save a, readdress, in ann ServerMoved",
+            "a");
+        row("a confirmed address keeps the queue",
+            "create ann, offline, save a, readdress, in ann ServerMoved, move ann ServerChanged, restart",
+            "a");
+        row("another account cannot take over",
+            "create bob, create ann, offline, save a, readdress, move bob DifferentAccount", "a");
+        row("an interrupted sign-out is completed", "create ann, crash, restart, create bob", "");
+        row("discarded changes are not sent", "create ann, offline, save a, discard, in ann", "");
+        row("a removal erases unsynced records", "create ann, offline, save a, remove, in ann", "");
+    }
+
+    void lifecycle()
+    {
+        QFETCH(QString, steps);
+        m_address = m_server->url();
+        for (const QString &step : steps.split(u", "_s)) {
+            run(step.split(u' '));
+            QVERIFY2(!QTest::currentTestFailed(), qPrintable(step));
+        }
+        m_database->setWorkingOffline(false);
+        WAIT_VERIFY(m_database->status().isPullComplete && unsyncedCount() == 0);
+        QTEST(notes(), "notes");
+        const auto comparison = accounts().compareWithServer(m_database->account().id);
+        QVERIFY(comparison && comparison->differences.isEmpty());
+
+        // Only the final account has a session.
+        WAIT_VERIFY(accounts().pendingSignOuts()->isEmpty());
+        WAIT_COMPARE(tokenFiles().size(), 1);
+    }
+
+    void usesNameOfApplication()
+    {
+        QVERIFY(awaitResult(m_database->signUp(m_server->url().toString(), u"ann"_s, password)));
+        QCOMPARE(tokenFiles().size(), 1);
+        QVERIFY(!QFile::exists(m_folder.filePath(u"daybook"_s)));
+
+        m_database.reset();
+        QFile file(m_path);
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.write(QByteArray(8192, 'x')) && file.flush());
+        const auto opened = Database().open(m_path, schema);
+        QVERIFY(!opened);
+        QVERIFY2(!opened.error().detail.contains(u"daybook-cli"_s), qPrintable(opened.error().detail));
+    }
+
+    void keepsSessionOfVersion1()
+    {
+        QVERIFY(awaitResult(m_database->signUp(m_server->url().toString(), u"ann"_s, password)));
+        const Account account = m_database->account();
+        m_database.reset();
+        const QString scope = u"%1\n%2\n%3\n"_s.arg(m_path, account.serverOrigin, account.serverAccountId);
+        const QByteArray key = QCryptographicHash::hash(scope.toUtf8(), QCryptographicHash::Sha256).toHex();
+        const QString oldFile =
+            m_folder.filePath(u"daybook/sessions/%1.json"_s.arg(QLatin1StringView(key.data(), 32)));
+        const auto removeOldFolder =
+            qScopeGuard([this] { QDir(m_folder.filePath(u"daybook"_s)).removeRecursively(); });
+        QVERIFY(QDir().mkpath(QFileInfo(oldFile).path()));
+        QVERIFY(QFile::rename(tokenFolder() + u'/' + tokenFiles().value(0), oldFile));
+
+        restart();
+        WAIT_VERIFY(m_database->isOnline());
+        QVERIFY(m_database->signOut());
+        WAIT_VERIFY(!QFile::exists(oldFile));
+        QVERIFY(awaitResult(m_database->signIn(account.serverOrigin, u"ann"_s, password)));
+        QCOMPARE(tokenFiles().size(), 1);
+    }
+
+    void canceledSignInChangesNothing()
+    {
+        QVERIFY(m_server->addAccount(u"ann"_s, password));
+        m_database->signIn(m_server->url().toString(), u"ann"_s, password).cancel();
+        // Another manager waits for the same server, without superseding the sign-in.
+        AccountManager other({m_path + u".other"_s, schema});
+        QVERIFY(awaitResult(other.signIn({m_server->url().toString(), u"ann"_s, password})));
+        QVERIFY(accounts().serverAccounts()->isEmpty() && tokenFiles().isEmpty());
+    }
+
+    void signOutCancelsAccountRequests()
+    {
+        QVERIFY(awaitResult(m_database->signUp(m_server->url().toString(), u"ann"_s, password)));
+        const auto devices = accounts().devices();
+        QVERIFY(m_database->signOut());
+        QVERIFY(devices.isCanceled());
+        QCOMPARE(awaitResult(accounts().devices()).error().kind, ErrorKind::Credentials);
+    }
+
+    void followsOtherProcess()
+    {
+        const QSignalSpy changed(&*m_database, &Database::accountChanged);
+        const QSignalSpy reloaded(&*m_database, &Database::reloaded);
+        AccountManager other(m_database->handle());
+        QVERIFY(awaitResult(other.signUp({m_server->url().toString(), u"ann"_s, password, true})));
+        QVERIFY(m_database->reload() && m_database->reload());
+        QCOMPARE(changed.size(), 1);
+        QCOMPARE(reloaded.size(), 1);
+        WAIT_VERIFY(m_database->isOnline());
+    }
+
+    void syncNowEndsBackoff()
+    {
+        QVERIFY(awaitResult(m_database->signUp(m_server->url().toString(), u"ann"_s, password)));
+        m_database->setFaults({Fault::fromText(u"status=503,retry-after=3600,times=1"_s).value()});
+        run({u"save"_s, u"a"_s});
+        WAIT_VERIFY(m_database->status().nextAttemptAt > systemClock().now() + std::chrono::minutes(5));
+        m_database->syncNow();
+        WAIT_COMPARE(unsyncedCount(), 0);
+    }
+
+    void preparesRequests()
+    {
+        QByteArray received;
+        const ScriptedServer server([&received](const QByteArray &request) {
+            received = request;
+            return ScriptedServer::Step{{}, true};
+        });
+        const auto prepare = [](QNetworkRequest &request) {
+            request.setRawHeader("X-Gateway-Key", "secret");
+            request.setUrl(QUrl(u"http://127.0.0.1:1"_s)); // Must have no effect.
+        };
+        AccountManager manager(m_database->handle(), {.prepareRequest = prepare});
+        QVERIFY(!awaitResult(manager.signIn({server.url({}).toString(), u"ann"_s, password})));
+        QVERIFY2(received.contains("X-Gateway-Key: secret"), received);
+    }
+
+    void failsBeforeOpen()
+    {
+        Database database;
+        QVERIFY(!database.open(m_folder.path(), schema)); // The path is a folder.
+        database.syncNow();
+        QVERIFY(!database.isOpen() && database.needsSignIn());
+        QVERIFY(!database.reload() && !database.signOut() && !database.accounts().trustCertificate({}));
+        QVERIFY(!awaitResult(database.signUp(m_server->url().toString(), u"ann"_s, password)));
+        QVERIFY(!AccountManager::transferRecords(database.handle()));
+        QVERIFY(database.open(m_path, schema));
+        QVERIFY(!database.open(m_path, schema));
+    }
+
+private:
+    AccountManager &accounts() const { return m_database->accounts(); }
+    qint64 unsyncedCount() const { return m_database->store().queueSummary()->unfinished(); }
+    QString tokenFolder() const { return m_folder.filePath(qApp->applicationName() + u"/sessions"_s); }
+    QStringList tokenFiles() const { return QDir(tokenFolder()).entryList({u"*.json"_s}); }
+
+    QString notes() const
+    {
+        QStringList texts;
+        for (const Record &record : *m_database->store().records(u"notes"_s))
+            texts += record.value(u"text"_s).toString();
+        texts.sort();
+        return texts.join(u' ');
+    }
+
+    void restart()
+    {
+        m_database.emplace();
+        QVERIFY(m_database->open(m_path, schema, {{AccountOptions::TokenFallback::PrivateFile}}));
+    }
+
+    /// Runs one step of lifecycle(): a command, its argument, and the outcome unless that is SignedIn.
+    void run(const QStringList &step)
+    {
+        const QString &command = step.first();
+        const SignInInput input{m_address.toString(), step.value(1), password};
+        const DatabaseHandle handle = m_database->handle();
+        if (command == u"save") {
+            QVERIFY(m_database->store().create(u"notes"_s, {{u"text"_s, step.at(1)}}));
+        } else if (command == u"create") {
+            expectOutcome(accounts().signUp(input), step.value(2));
+        } else if (command == u"in") {
+            expectOutcome(accounts().signIn(input), step.value(2));
+        } else if (command == u"move") {
+            expectOutcome(accounts().changeServer(input, m_database->account().serverAccountId),
+                          step.value(2));
+        } else if (command == u"out") {
+            const QSignalSpy ended(&accounts(), &AccountManager::sessionEnded);
+            QVERIFY(m_database->signOut());
+            WAIT_COMPARE(ended.size(), 1);
+            QVERIFY(ended[0][0].value<EndedSession>().isRevoked);
+        } else if (command == u"crash") { // After the commit of a sign-out
+            m_database.reset();
+            QVERIFY(AccountManager(handle).signOut(handle.account));
+            m_database.emplace();
+        } else if (command == u"restart") {
+            restart();
+        } else if (command == u"offline") {
+            m_database->setWorkingOffline(true);
+            WAIT_COMPARE(m_database->status().connection, ServiceStatus::Connection::WorkingOffline);
+        } else if (command == u"readdress") { // The server stays reachable at both addresses.
+            m_address.setHost(u"localhost"_s);
+        } else if (command == u"delete") {
+            QCOMPARE(m_server->run({u"account"_s, u"remove"_s, u"--yes"_s, u"--username"_s, step.at(1)}), 0);
+        } else if (command == u"transfer" || command == u"replace") {
+            if (command == u"replace")
+                QVERIFY(accounts().markReplaced(m_previous.id, handle.account));
+            QVERIFY(AccountManager::transferRecords(handle));
+            m_database->reloadRecords();
+        } else if (command == u"discard") {
+            const auto unsynced = AccountManager::unsyncedRecords(handle);
+            run({u"out"_s});
+            QVERIFY(unsynced && AccountManager::discardUnsynced(handle, *unsynced));
+        } else {
+            QCOMPARE(command, u"remove"_s);
+            const QSignalSpy ended(&accounts(), &AccountManager::sessionEnded);
+            QCOMPARE(accounts().scheduleRemoval(handle.account, false).error().kind, ErrorKind::Stale);
+            QVERIFY(accounts().scheduleRemoval(handle.account, true));
+            QVERIFY(AccountManager::finishRemovals(handle));
+            QVERIFY(accounts().serverAccounts()->isEmpty());
+            WAIT_COMPARE(ended.size(), 1);
+        }
+    }
+
+    void expectOutcome(const AccountFuture<SignInResult> &future, const QString &expected)
+    {
+        using enum SignInResult::Outcome;
+        const QMap<SignInResult::Outcome, QString> names{{ReplacesAccount, u"ReplacesAccount"_s},
+                                                         {ServerChanged, u"ServerChanged"_s},
+                                                         {ServerMoved, u"ServerMoved"_s},
+                                                         {DifferentAccount, u"DifferentAccount"_s}};
+        const Account before = m_database->account();
+        const auto result = awaitResult(future);
+        QVERIFY2(result, result ? "" : qPrintable(result.error().detail));
+        QCOMPARE(names.value(result->outcome), expected);
+        QCOMPARE(m_database->account(), result->isSignedIn() ? result->account : before);
+        m_previous = result->previous;
+        if (!result->isSignedIn()) // The unused session has been revoked.
+            QCOMPARE(awaitResult(accounts().devices())->size(), 1);
+    }
+
+    QTemporaryDir m_folder;
+    int m_testCount = 0;
+    QString m_path;
+    std::optional<ServerProcess> m_server;
+    std::optional<Database> m_database;
+    QUrl m_address;
+    Account m_previous;
+};
+
+DAYBOOK_TEST(TestAccountManager)
+
+} // namespace daybook::tst_accountmanager
+
+#include "tst_accountmanager.moc"
