@@ -354,7 +354,7 @@ AccountFuture<T> AccountManagerPrivate::request(Signal succeeded, Function funct
         call->setParent(&q); // The continuation may sign out, which must not delete the running client.
         call->finish(result);
     };
-    const Result<Account> account = q.current();
+    const Result<Account> account = shownAccount ? shownAccount() : q.current();
     if (!account) {
         finish(account.error());
     } else if (account->isLocalOnly()) {

@@ -77,6 +77,8 @@ public:
 
     // Database sets these members.
     TransportDecorator transportDecorator;
+    /// Returns the account that the user sees. Until Database::reload(), it can differ from the current one.
+    std::function<Account()> shownAccount;
     std::function<Result<void>(const SignInResult &)> onSignedIn;
     std::function<Result<void>(AccountId)> onSignedOut;
     std::function<void()> onCertificateTrusted;

@@ -162,6 +162,7 @@ Database::Database(QObject *parent) : QObject(parent), d(std::make_unique<Privat
     connect(&d->injector.log(), &TrafficLog::changed, this, &Database::trafficChanged, Qt::QueuedConnection);
     AccountManagerPrivate &manager = d->manager();
     manager.transportDecorator = d->injector.decorator();
+    manager.shownAccount = [this] { return account(); };
     manager.onSignedIn = [this](const SignInResult &result) { return d->handleSignIn(result); };
     manager.onCertificateTrusted = [this] { syncNow(); };
     manager.onSignedOut = [this](AccountId id) -> Result<void> {

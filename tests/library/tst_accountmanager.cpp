@@ -159,6 +159,7 @@ private Q_SLOTS:
         const QSignalSpy reloaded(&*m_database, &Database::reloaded);
         AccountManager other(m_database->handle());
         QVERIFY(awaitResult(other.signUp({m_server->url().toString(), u"ann"_s, password, true})));
+        QVERIFY(!awaitResult(accounts().devices())); // The user does not see that account yet.
         QVERIFY(m_database->reload() && m_database->reload());
         QCOMPARE(changed.size(), 1);
         QCOMPARE(reloaded.size(), 1);
