@@ -34,6 +34,7 @@ add_library(daybook_core STATIC
   record/operation.cpp record/operation.h
   record/query.cpp record/query.h
   record/querydata.cpp record/querydata.h
+  record/queuediagnostics.h
   record/record.cpp record/record.h
   record/recorddetails.h
   record/recorddifference.h
@@ -82,6 +83,7 @@ add_library(daybook_store STATIC
   queue/payload.cpp queue/payload.h
   queue/queuelisting.cpp queue/queuelisting.h
   queue/queuemetrics.cpp queue/queuemetrics.h
+  queue/queuewatcher.cpp queue/queuewatcher.h
   queue/retention.cpp queue/retention.h
   queue/statesql.h
   store/abstractrecordmodel.cpp store/abstractrecordmodel.h

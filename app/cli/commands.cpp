@@ -3,7 +3,6 @@
 #include "app/platform/passwordprompt.h"
 #include "app/platform/platform.h"
 #include "app/platform/singleinstance.h"
-#include "sync/protocol/problem.h"
 
 namespace daybook {
 
@@ -92,7 +91,7 @@ Error accountDisabledError()
     return {ErrorKind::Rejected,
             u"The account is disabled. Ask the server administrator to enable it. Entries and unsynced "
             "changes stay on this computer."_s,
-            problemInfo(ProblemCode::AccountDisabled).name};
+            u"ACCOUNT_DISABLED"_s};
 }
 
 Error toCommandError(const AccountError &error)

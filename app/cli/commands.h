@@ -14,7 +14,6 @@ struct CommandContext
     AccountManager &accounts;
     Console &console;
     Clock &clock;
-    Random &random;
 
     /// Opens the entries of the current account, which is the local-only account if no user is signed in.
     Result<std::unique_ptr<EntryStore>> openStore() const;

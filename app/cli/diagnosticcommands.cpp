@@ -159,23 +159,18 @@ Result<ExitCode> runRescue(const CommandContext &context)
 
 Result<ExitCode> runMetrics(const CommandContext &context)
 {
-    TRY_ASSIGN(const auto connection, openDatabase(context.paths.databasePath(), daybookSchema()));
-    TRY_ASSIGN(const Account account, context.accounts.current());
-    const Instant now = context.clock.now();
-    TRY_ASSIGN(const QueueMetrics metrics, queueMetrics(*connection, account.id, now));
+    TRY_ASSIGN(const auto store, context.openStore());
+    TRY_ASSIGN(const QueueMetrics metrics, store->metrics());
     // The clock offset is unknown, because this command sends no request.
-    context.console.printResult(toJson(metrics), prometheusText(metrics, std::nullopt, now));
+    context.console.printResult(toJson(metrics), prometheusText(metrics, std::nullopt, context.clock.now()));
     return ExitCode::Success;
 }
 
 Result<ExitCode> runReport(const CommandContext &context)
 {
     context.console.showProgress(u"Checking the database..."_s);
-    TRY_ASSIGN(const auto connection, openDatabase(context.paths.databasePath(), daybookSchema()));
     TRY_ASSIGN(const auto store, context.openStore());
-    TRY_ASSIGN(const auto invalidRecords, store->invalidRecords());
-    TRY_ASSIGN(const QString report, supportReport(*connection, store->account().id, invalidRecords,
-                                                   std::nullopt, context.clock.now()));
+    TRY_ASSIGN(const QString report, supportReport(*store, std::nullopt));
     context.console.printResult({{u"report"_s, report}}, report);
     return ExitCode::Success;
 }

@@ -4,8 +4,8 @@
 #include "sync/core/account.h"
 #include "sync/core/credential.h"
 #include "sync/inspection/faulthit.h"
-#include "sync/queue/queuemetrics.h"
 #include "sync/record/conflict.h"
+#include "sync/record/queuediagnostics.h"
 #include "sync/record/recorddifference.h"
 
 #include <QJsonArray>

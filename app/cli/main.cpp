@@ -70,11 +70,10 @@ Result<ExitCode> runCommandLine(int argc, char **argv, Console &console)
 
     const ProfilePaths paths(invocation.dataFolder);
     SystemClock clock;
-    SystemRandom random;
     AccountOptions options = accountOptions(paths);
     options.tokenFallback = AccountOptions::TokenFallback::None; // The process ends after the command.
     AccountManager accounts(paths.database(), options);
-    const CommandContext context{paths, accounts, console, clock, random};
+    const CommandContext context{paths, accounts, console, clock};
     if (invocation.kind != CommandKind::ExpectsDamagedDatabase)
         resumeRemovalsBeforeCommand(context);
     TRY_ASSIGN(const ExitCode code, invocation.run(context));

@@ -1,18 +1,11 @@
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
 #include "sync/core/text.h"
-#include "sync/queue/attemptlog.h"
-#include "sync/queue/queuelisting.h"
-#include "sync/sql/statement.h"
-#include "sync/sql/transaction.h"
-#include "sync/store/accountrepository.h"
-#include "sync/store/opendatabase.h"
 
 #include <QDeadlineTimer>
 #include <QThread>
 
 #include <cstdio>
-#include <map>
 
 namespace daybook {
 
@@ -61,99 +54,43 @@ QString queueRowText(const Operation &operation)
     return text + u'\n';
 }
 
-/// Prints the changes that other processes make to the queue of the current account.
-///
-/// An operation can pass through several states between two calls of poll(). Its attempts are stored, so
-/// each of them is printed nevertheless.
-class QueueWatcher
+void printEvent(const CommandContext &context, const QString &event, QJsonObject json, const QString &text)
 {
-public:
-    QueueWatcher(const CommandContext &context, Connection &connection)
-        : m_context(context),
-          m_connection(connection)
-    {
+    const QString now = formatInstant(context.clock.now());
+    json[u"event"_s] = event;
+    json[u"at"_s] = now;
+    context.console.printEvent(json, now + u"  "_s + text);
+}
+
+void printOperationChange(const CommandContext &context, const OperationChange &change)
+{
+    const Operation &operation = change.operation;
+    for (const Attempt &attempt : change.attempts) {
+        QJsonObject json = toJson(attempt);
+        json[u"operationId"_s] = operation.id.toString();
+        json[u"recordId"_s] = operation.recordId.toString();
+        printEvent(context, u"attempt"_s, json,
+                   operation.id.toString() + u"  "_s + toText(attempt).trimmed() + u'\n');
     }
+    QJsonObject json = queueRowJson(operation);
+    json[u"previousState"_s] = change.previousState ? QJsonValue(name(*change.previousState)) : QJsonValue();
+    printEvent(context, u"state"_s, json, queueRowText(operation));
+}
 
-    Result<void> poll()
-    {
-        TRY_ASSIGN(const qint64 version, selectOne(m_connection, u"PRAGMA data_version"_s, readNumber));
-        if (std::exchange(m_dataVersion, version) == version)
-            return {};
-        TRY_ASSIGN(const auto snapshot, ReadTransaction::begin(m_connection));
-        TRY_ASSIGN(const Account account, AccountRepository(m_connection).current());
-        const QueueListing listing(m_connection, daybookSchema(), account.id);
-        TRY_ASSIGN(const qint64 lastSequence, listing.lastSequence());
-        const bool isNewAccount = std::exchange(m_account, account.id) != account.id;
-        if (isNewAccount) {
-            m_known.clear();
-            m_lastSequence = lastSequence;
-            print(u"account"_s, {{u"username"_s, account.username}, {u"server"_s, account.serverOrigin}},
-                  u"watching %1\n"_s.arg(account.isLocalOnly() ? u"no account"_s
-                                                               : toSingleLine(account.username)));
-        }
-        TRY_ASSIGN(const auto rows, listing.progress(std::exchange(m_lastSequence, lastSequence)));
-        Known current;
-        for (const QueueListing::Progress &row : rows)
-            current.emplace_hint(current.end(), row.sequence, row);
-        const Known previous = std::exchange(m_known, current);
-        std::erase_if(m_known, [](const auto &row) { return !isUnfinished(row.second.state); });
-
-        current.insert(previous.begin(), previous.end()); // Adds the operations that have finished.
-        for (const auto &[sequence, row] : current) {
-            const auto before = previous.find(sequence);
-            if (before == previous.end())
-                TRY(printChange(listing, sequence, std::nullopt, isNewAccount));
-            else if (before->second != row || !m_known.contains(sequence))
-                TRY(printChange(listing, sequence, before->second, false));
-        }
-        return {};
+/// Prints the changes to the queue of the current account. Replaces \p store if it is null or belongs to
+/// another account.
+Result<void> printQueueChanges(const CommandContext &context, std::unique_ptr<EntryStore> &store)
+{
+    TRY_ASSIGN(const Account account, context.accounts.current());
+    if (!store || store->account().id != account.id) {
+        TRY_ASSIGN(store, context.openStore(account.id));
+        printEvent(
+            context, u"account"_s, {{u"username"_s, account.username}, {u"server"_s, account.serverOrigin}},
+            u"watching %1\n"_s.arg(account.isLocalOnly() ? u"no account"_s : toSingleLine(account.username)));
     }
-
-private:
-    using Known = std::map<qint64, QueueListing::Progress>;
-
-    Result<void> printChange(const QueueListing &listing, qint64 sequence,
-                             const std::optional<QueueListing::Progress> &before, bool skipsAttempts)
-    {
-        TRY_ASSIGN(const auto operation, listing.operationAt(sequence));
-        if (!operation)
-            return {};
-        // The attempt that was in flight before has not been printed yet.
-        const int printedCount =
-            before ? before->attemptCount - (before->state == OperationState::Sending ? 1 : 0) : 0;
-        if (!skipsAttempts && operation->attemptCount > printedCount) {
-            TRY_ASSIGN(const auto attempts, AttemptLog(m_connection, *m_account).attemptsOf(*operation));
-            for (const Attempt &attempt : attempts) {
-                if (attempt.number <= printedCount || !attempt.result)
-                    continue;
-                QJsonObject json = toJson(attempt);
-                json[u"operationId"_s] = operation->id.toString();
-                json[u"recordId"_s] = operation->recordId.toString();
-                print(u"attempt"_s, json,
-                      operation->id.toString() + u"  "_s + toText(attempt).trimmed() + u'\n');
-            }
-        }
-        QJsonObject json = queueRowJson(*operation);
-        json[u"previousState"_s] = before ? QJsonValue(name(before->state)) : QJsonValue();
-        print(u"state"_s, json, queueRowText(*operation));
-        return {};
-    }
-
-    void print(const QString &event, QJsonObject json, const QString &text) const
-    {
-        const QString now = formatInstant(m_context.clock.now());
-        json[u"event"_s] = event;
-        json[u"at"_s] = now;
-        m_context.console.printEvent(json, now + u"  "_s + text);
-    }
-
-    const CommandContext &m_context;
-    Connection &m_connection;
-    std::optional<qint64> m_dataVersion;
-    std::optional<AccountId> m_account;
-    qint64 m_lastSequence = 0;
-    Known m_known; ///< the unfinished operations at the previous poll
-};
+    return store->pollQueue(
+        [&context](const OperationChange &change) { printOperationChange(context, change); });
+}
 
 struct QueueArguments
 {
@@ -165,17 +102,15 @@ struct QueueArguments
 
 Result<ExitCode> runQueue(const CommandContext &context, const QueueArguments &arguments)
 {
-    TRY_ASSIGN(const auto connection, openDatabase(context.paths.databasePath(), daybookSchema()));
-    TRY_ASSIGN(const auto snapshot, ReadTransaction::begin(*connection));
-    TRY_ASSIGN(const Account account, AccountRepository(*connection).current());
-    TRY_ASSIGN(const QueueSummary summary, queueSummary(*connection, account.id, context.clock.now()));
-    const QueueListing listing(*connection, daybookSchema(), account.id);
+    TRY_ASSIGN(const Account account, context.accounts.current());
+    TRY_ASSIGN(const auto snapshot, RecordReader::open(context.paths.database(account.id)));
+    TRY_ASSIGN(const QueueSummary summary, snapshot->queueSummary());
     const int limit = arguments.all ? std::numeric_limits<int>::max() - 1
                                     : std::min(arguments.limit.value_or(defaultListedOperations),
                                                std::numeric_limits<int>::max() - 1);
     TRY_ASSIGN(auto operations, arguments.listsFinished
-                                    ? listing.recentlyFinished(limit + 1)
-                                    : listing.unfinished(arguments.operationState, limit + 1));
+                                    ? snapshot->finishedOperations(limit + 1)
+                                    : snapshot->unfinishedOperations(limit + 1, arguments.operationState));
     const bool hasMore = operations.size() > limit;
     if (hasMore)
         operations.removeLast();
@@ -214,12 +149,16 @@ void addQueueCommand(Command parent)
 
 Result<ExitCode> runWatch(const CommandContext &context, const std::optional<int> &seconds)
 {
-    TRY_ASSIGN(const auto connection, openDatabase(context.paths.databasePath(), daybookSchema()));
-    QueueWatcher watcher(context, *connection);
+    // Versions are comparable only within one connection, so this store outlives account changes.
+    TRY_ASSIGN(const auto versionSource, context.openStore());
+    std::optional<qint64> lastVersion;
+    std::unique_ptr<EntryStore> store;
     const QDeadlineTimer deadline =
         seconds ? QDeadlineTimer(std::chrono::seconds(*seconds)) : QDeadlineTimer::Forever;
     for (;;) {
-        TRY(watcher.poll());
+        TRY_ASSIGN(const qint64 version, versionSource->dataVersion());
+        if (std::exchange(lastVersion, version) != version)
+            TRY(printQueueChanges(context, store));
         // checkStandardOutputAtExit() reports a failed write.
         if (deadline.hasExpired() || std::ferror(stdout) != 0)
             return ExitCode::Success;

@@ -1,6 +1,6 @@
 #include "app/inspector/diagnosticrows.h"
 
-#include "sync/queue/queuemetrics.h"
+#include "sync/record/queuediagnostics.h"
 #include "sync/record/record.h"
 #include "ui/details/attempttext.h"
 #include "ui/presentation/errortext.h"

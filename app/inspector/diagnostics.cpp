@@ -3,10 +3,9 @@
 #include "app/inspector/diagnosticrows.h"
 #include "app/profile/supportreport.h"
 #include "models/store/daybookschema.h"
-#include "models/store/entrystore.h"
-#include "sync/queue/queuemetrics.h"
 #include "sync/store/integrity/integritycheck.h"
 #include "sync/store/opendatabase.h"
+#include "sync/store/recordstore.h"
 
 #include <QDir>
 #include <QLocale>
@@ -38,12 +37,6 @@ VerificationResult toVerificationResult(const IntegrityReport &report)
     return result;
 }
 
-Result<QList<InvalidRecord>> loadInvalidRecords(const DatabaseHandle &database, AccountId account)
-{
-    TRY_ASSIGN(const auto store, EntryStore::open(database.withAccount(account)));
-    return store->invalidRecords();
-}
-
 Result<void> writeReportFile(const QString &path, const QString &text)
 {
     QSaveFile file(path);
@@ -66,9 +59,9 @@ void Diagnostics::loadMetrics(const Context &context)
     using Metrics = std::pair<QueueMetrics, QList<InvalidRecord>>;
     m_metricsQueue.run(
         [database = m_database, account = context.account](const Progress &) -> Result<Metrics> {
-            TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
-            TRY_ASSIGN(const auto queue, queueMetrics(*connection, account, SystemClock().now()));
-            TRY_ASSIGN(const auto invalidRecords, loadInvalidRecords(database, account));
+            TRY_ASSIGN(const auto store, RecordStore::open(database.withAccount(account)));
+            TRY_ASSIGN(const auto queue, store->metrics());
+            TRY_ASSIGN(const auto invalidRecords, store->invalidRecords());
             return Metrics{queue, invalidRecords};
         },
         [this, context](const Result<Metrics> &metrics, bool) {
@@ -103,10 +96,8 @@ void Diagnostics::saveReport(const Context &context, const QString &path)
 {
     m_reportQueue.run(
         [database = m_database, context, path](const Progress &) -> Result<void> {
-            TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
-            TRY_ASSIGN(const auto invalidRecords, loadInvalidRecords(database, context.account));
-            TRY_ASSIGN(const auto text, supportReport(*connection, context.account, invalidRecords,
-                                                      context.clockOffset, SystemClock().now()));
+            TRY_ASSIGN(const auto store, RecordStore::open(database.withAccount(context.account)));
+            TRY_ASSIGN(const auto text, supportReport(*store, context.clockOffset));
             return writeReportFile(path, text);
         },
         [this, path](const Result<void> &result, bool) {

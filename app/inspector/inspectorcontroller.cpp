@@ -3,10 +3,7 @@
 #include "app/accountsession.h"
 #include "app/io/exporter.h"
 #include "app/scenarios/scenarios.h"
-#include "sync/queue/operationqueue.h"
-#include "sync/queue/queuelisting.h"
-#include "sync/sql/transaction.h"
-#include "sync/store/opendatabase.h"
+#include "sync/store/recordreader.h"
 #include "ui/inspector/faultsview.h"
 #include "ui/inspector/queueview.h"
 #include "ui/inspector/syncinspector.h"
@@ -35,22 +32,19 @@ struct QueuePage
 Result<QueuePage> readQueuePage(const DatabaseHandle &database, AccountId account,
                                 const QueueRequest &request)
 {
-    TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
-    TRY_ASSIGN(const auto snapshot, ReadTransaction::begin(*connection));
-    const QueueListing listing(*connection, daybookSchema(), account);
+    TRY_ASSIGN(const auto snapshot, RecordReader::open(database.withAccount(account)));
     QueuePage page;
-    TRY_ASSIGN(page.operations, listing.unfinished(request.state, request.limit));
+    TRY_ASSIGN(page.operations, snapshot->unfinishedOperations(request.limit, request.state));
     page.hasMore = page.operations.size() == request.limit;
     if (request.state)
         return page;
     if (!page.hasMore) {
-        TRY_ASSIGN(const auto finished, listing.recentlyFinished(shownFinishedOperations));
+        TRY_ASSIGN(const auto finished, snapshot->finishedOperations(shownFinishedOperations));
         page.operations += finished;
     }
     if (!request.record)
         return page;
-    TRY_ASSIGN(const auto related,
-               OperationQueue(*connection, daybookSchema(), account).operationsOf(*request.record));
+    TRY_ASSIGN(const auto related, snapshot->operations(*request.record));
     for (const Operation &operation : related) {
         if (std::ranges::count(page.operations, operation.sequence, &Operation::sequence) == 0)
             page.operations.append(operation);

@@ -1,10 +1,10 @@
 #include "app/profile/supportreport.h"
 
-#include "models/store/daybookschema.h"
 #include "sync/core/text.h"
-#include "sync/queue/queuemetrics.h"
 #include "sync/store/integrity/databaseinfo.h"
 #include "sync/store/integrity/integritycheck.h"
+#include "sync/store/opendatabase.h"
+#include "sync/store/recordstore.h"
 
 #include <QSysInfo>
 
@@ -121,13 +121,15 @@ QString prometheusText(const QueueMetrics &metrics, std::optional<Milliseconds> 
     return writer.text();
 }
 
-Result<QString> supportReport(Connection &connection, AccountId account,
-                              const QList<InvalidRecord> &invalidRecords,
-                              std::optional<Milliseconds> clockOffset, Instant now)
+Result<QString> supportReport(const RecordStore &store, std::optional<Milliseconds> clockOffset)
 {
-    TRY_ASSIGN(const auto info, readDatabaseInfo(connection, account));
-    TRY_ASSIGN(const auto metrics, queueMetrics(connection, account, now));
-    TRY_ASSIGN(const auto integrity, checkIntegrity(connection, daybookSchema()));
+    const DatabaseHandle database = store.handle();
+    const Instant now = database.clock->now();
+    TRY_ASSIGN(const auto invalidRecords, store.invalidRecords());
+    TRY_ASSIGN(const auto metrics, store.metrics());
+    TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
+    TRY_ASSIGN(const auto info, readDatabaseInfo(*connection, database.account));
+    TRY_ASSIGN(const auto integrity, checkIntegrity(*connection, database.schema));
     QString text =
         QStringLiteral("Daybook support report. It contains no values, notes, names or addresses.\n\n");
     text += formatSystemInfo(info, now);

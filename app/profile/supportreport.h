@@ -1,15 +1,13 @@
 #pragma once
 
 #include "sync/core/clock.h"
-#include "sync/core/ids.h"
 #include "sync/core/result.h"
-#include "sync/record/record.h"
 
 #include <optional>
 
 namespace daybook {
 
-class Connection;
+class RecordStore;
 struct QueueMetrics;
 
 /// Formats \p metrics in the Prometheus text exposition format 0.0.4.
@@ -17,13 +15,10 @@ struct QueueMetrics;
 /// \p clockOffset is the server time minus the local time. Its metric is omitted if it is unknown.
 QString prometheusText(const QueueMetrics &metrics, std::optional<Milliseconds> clockOffset, Instant now);
 
-/// Returns a diagnostic report on the database and on the queue of \p account, for use in a support request.
+/// Returns a diagnostic report on the database and on the queue of \p store, for use in a support request.
 ///
 /// The report is always in English. It contains no values, notes, categories, names, hosts, tokens or paths.
-/// It includes an integrity check, which reads the whole database. \p invalidRecords is the result of
-/// RecordStore::invalidRecords().
-Result<QString> supportReport(Connection &connection, AccountId account,
-                              const QList<InvalidRecord> &invalidRecords,
-                              std::optional<Milliseconds> clockOffset, Instant now);
+/// It includes an integrity check, which reads the whole database.
+Result<QString> supportReport(const RecordStore &store, std::optional<Milliseconds> clockOffset);
 
 } // namespace daybook

@@ -1,5 +1,7 @@
 #include "sync/store/recordreader.h"
 
+#include "sync/queue/queuelisting.h"
+#include "sync/queue/queuemetrics.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/queryscan.h"
 #include "sync/store/storecontext.h"
@@ -51,6 +53,8 @@ struct RecordReader::Private
     std::unique_ptr<StoreContext> ownContext;
     std::optional<ReadTransaction> snapshot; ///< must be destroyed before ownContext
     const StoreContext *context = nullptr;
+
+    QueueListing listing() const { return {*context->connection, context->schema, context->account.id}; }
 };
 
 Result<std::unique_ptr<RecordReader>> RecordReader::open(const DatabaseHandle &database)
@@ -204,6 +208,27 @@ Result<QList<RecordId>> RecordReader::idsMatching(const QString &collection, con
         "ORDER BY local_id LIMIT @limit"_s.arg(table->name()),
         [](const Statement &row) -> Result<RecordId> { return row.id<RecordId>(0); }, d->context->account.id,
         collection, digits.toUpper(), limit);
+}
+
+Result<QList<Operation>> RecordReader::operations(const RecordId &id) const
+{
+    return d->context->queue.operationsOf(id);
+}
+
+Result<QList<Operation>> RecordReader::unfinishedOperations(int limit,
+                                                            std::optional<OperationState> state) const
+{
+    return d->listing().unfinished(state, limit);
+}
+
+Result<QList<Operation>> RecordReader::finishedOperations(int limit) const
+{
+    return d->listing().recentlyFinished(limit);
+}
+
+Result<QueueSummary> RecordReader::queueSummary() const
+{
+    return daybook::queueSummary(*d->context->connection, d->context->account.id, d->context->clock.now());
 }
 
 } // namespace daybook

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "sync/core/account.h"
+#include "sync/record/operation.h"
 #include "sync/record/recordsource.h"
 #include "sync/store/databasehandle.h"
 #include "sync/store/recordcursor.h"
@@ -52,6 +54,15 @@ public:
     /// Returns up to \p limit ids that start or end with the hexadecimal \p digits, in ascending order.
     /// Includes deleted records that still have revisions. Scans all ids of \p collection.
     Result<QList<RecordId>> idsMatching(const QString &collection, const QString &digits, int limit) const;
+
+    /// Returns the operations of record \p id, in queue order.
+    Result<QList<Operation>> operations(const RecordId &id) const;
+    /// Returns the first \p limit unfinished operations of all collections in queue order, or all of them if
+    /// \p limit is -1. If \p state is set, returns only the operations in that state.
+    Result<QList<Operation>> unfinishedOperations(int limit, std::optional<OperationState> state = {}) const;
+    /// Returns the \p limit most recently finished operations, newest first.
+    Result<QList<Operation>> finishedOperations(int limit) const;
+    Result<QueueSummary> queueSummary() const;
 
 protected:
     RecordReader();

@@ -2,6 +2,8 @@
 
 #include "sync/core/logging.h"
 #include "sync/protocol/fieldcodec.h"
+#include "sync/queue/queuemetrics.h"
+#include "sync/queue/queuewatcher.h"
 #include "sync/sql/connection.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
@@ -42,7 +44,8 @@ struct RecordStore::Private
         : context(std::move(storeContext)),
           writer(*context),
           failedOperations(*context),
-          undoWriter(*context, writer)
+          undoWriter(*context, writer),
+          queueWatcher(*context->connection, context->schema, context->account.id)
     {
     }
 
@@ -50,6 +53,7 @@ struct RecordStore::Private
     MutationWriter writer;
     FailedOperations failedOperations;
     UndoWriter undoWriter;
+    QueueWatcher queueWatcher;
     UndoHistory history;
     Progress progress;
 };
@@ -402,11 +406,6 @@ Result<QList<InvalidRecord>> RecordStore::invalidRecords() const
     return ChangeApplier(*d->context).invalidRecords();
 }
 
-Result<QList<Operation>> RecordStore::operations(const RecordId &id) const
-{
-    return d->context->queue.operationsOf(id);
-}
-
 Result<QList<Attempt>> RecordStore::attempts(const Operation &operation) const
 {
     return d->context->attempts.attemptsOf(operation);
@@ -466,11 +465,6 @@ Result<QList<FailureGroup>> RecordStore::failureGroups() const
         account().id, SyncState::NeedsAttention);
 }
 
-Result<QueueSummary> RecordStore::queueSummary() const
-{
-    return daybook::queueSummary(*d->context->connection, account().id, d->context->clock.now());
-}
-
 Result<qint64> RecordStore::awaitingResponseCount() const
 {
     return daybook::awaitingResponseCount(*d->context->connection, account().id);
@@ -479,6 +473,16 @@ Result<qint64> RecordStore::awaitingResponseCount() const
 Result<QueueMetrics> RecordStore::metrics() const
 {
     return queueMetrics(*d->context->connection, account().id, d->context->clock.now());
+}
+
+Result<qint64> RecordStore::dataVersion() const
+{
+    return selectOne(*d->context->connection, QStringLiteral("PRAGMA data_version"), readNumber);
+}
+
+Result<void> RecordStore::pollQueue(const std::function<void(const OperationChange &)> &report)
+{
+    return d->queueWatcher.poll(report);
 }
 
 } // namespace daybook

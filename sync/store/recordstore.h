@@ -2,10 +2,10 @@
 
 #include "sync/core/account.h"
 #include "sync/core/progress.h"
-#include "sync/queue/queuemetrics.h"
 #include "sync/record/attempt.h"
 #include "sync/record/conflict.h"
 #include "sync/record/operation.h"
+#include "sync/record/queuediagnostics.h"
 #include "sync/record/recorddetails.h"
 #include "sync/store/databasehandle.h"
 #include "sync/store/mutations/undohistory.h"
@@ -146,7 +146,6 @@ public:
     Result<Record> record(const RecordId &id) const; ///< includes records whose deletion is pending
     /// Returns the changes from the server that were set aside because they are invalid.
     Result<QList<InvalidRecord>> invalidRecords() const;
-    Result<QList<Operation>> operations(const RecordId &id) const;     ///< in queue order
     Result<QList<Attempt>> attempts(const Operation &operation) const; ///< oldest first
     Result<RecordDetails> details(const RecordId &id) const;
     /// Returns all earlier revisions of record \p id, newest first. The record may have been deleted.
@@ -154,9 +153,15 @@ public:
     Result<RecordCounts> recordCounts() const;
     Result<bool> hasPulled() const;                    ///< true once a page of changes has been applied
     Result<QList<FailureGroup>> failureGroups() const; ///< most frequent first
-    Result<QueueSummary> queueSummary() const;
-    Result<qint64> awaitingResponseCount() const; ///< operations sent without a response so far
-    Result<QueueMetrics> metrics() const;         ///< scans all operations and attempts
+    Result<qint64> awaitingResponseCount() const;      ///< operations sent without a response so far
+    Result<QueueMetrics> metrics() const;              ///< scans all operations and attempts
+    /// Returns a number that changes whenever another connection, in any process, has written to the
+    /// database. Compare it only with earlier results of this object. It is fast enough for frequent polling.
+    Result<qint64> dataVersion() const;
+    /// Calls \p report, in queue order, for each operation that is new or has changed since the previous
+    /// call. The first call reports all unfinished operations, without their attempts. \p report must not use
+    /// the store.
+    Result<void> pollQueue(const std::function<void(const OperationChange &)> &report);
 
 Q_SIGNALS:
     void recordsChanged(const QList<daybook::RecordId> &ids);
