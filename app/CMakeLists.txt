@@ -41,6 +41,10 @@ add_library(daybook_application STATIC
   reminderscheduler.cpp reminderscheduler.h
   reportcontroller.cpp reportcontroller.h
   trackercontroller.cpp trackercontroller.h
+  controllers/backupscheduler.cpp controllers/backupscheduler.h
+  controllers/importexportcontroller.cpp controllers/importexportcontroller.h
+  controllers/settingscontroller.cpp controllers/settingscontroller.h
+  desktop/workspace.cpp desktop/workspace.h
   inspector/diagnosticrows.cpp inspector/diagnosticrows.h
   inspector/diagnostics.cpp inspector/diagnostics.h
   inspector/inspectorcontroller.cpp inspector/inspectorcontroller.h
@@ -48,9 +52,8 @@ add_library(daybook_application STATIC
   inspector/seconddevice.cpp inspector/seconddevice.h
   jobs/accounttransferjob.cpp jobs/accounttransferjob.h
   jobs/bulkeditjob.cpp jobs/bulkeditjob.h
-  jobs/importexportjob.cpp jobs/importexportjob.h
   jobs/jobqueue.cpp jobs/jobqueue.h
-  jobs/reloadthrottle.h
+  jobs/refreshscheduler.cpp jobs/refreshscheduler.h
   jobs/reportloader.cpp jobs/reportloader.h
   jobs/statisticsloader.cpp jobs/statisticsloader.h
   jobs/whenfinished.h

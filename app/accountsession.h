@@ -1,13 +1,12 @@
 #pragma once
 
-#include "app/jobs/jobqueue.h"
+#include "app/jobs/refreshscheduler.h"
 #include "models/items/entrytablemodel.h"
 #include "models/store/entrystore.h"
 #include "sync/client/database.h"
 #include "ui/presentation/viewstate.h"
 
 #include <QObject>
-#include <QTimer>
 
 namespace daybook {
 
@@ -31,6 +30,8 @@ public:
     EntryTableModel &model() { return m_model; }
     /// Reads the current account, queue and connection status for the main window.
     ViewState viewState() const;
+    /// Emits viewStateChanged() with the current state before it returns.
+    void updateViewState();
 
 Q_SIGNALS:
     /// Emitted for changes by the user and by the sync service.
@@ -41,15 +42,12 @@ Q_SIGNALS:
 
 private:
     ViewState withSessionState(ViewState state) const;
-    void updateViewState();
     void updateViewStateInBackground();
-    void scheduleViewStateUpdate();
 
     Database &m_database;
     EntryStore &m_store;
     EntryTableModel m_model;
-    QTimer m_viewStateTimer; ///< Limits the rate of viewStateChanged() while the queue drains.
-    JobQueue m_viewStateReader;
+    RefreshScheduler m_viewStateRefresh; ///< Limits the rate of viewStateChanged() while the queue drains.
 };
 
 } // namespace daybook

@@ -1,19 +1,14 @@
 #pragma once
 
 #include "app/accountcontroller.h"
-#include "app/accountsession.h"
-#include "app/backupcontroller.h"
-#include "app/comparisoncontroller.h"
+#include "app/controllers/backupscheduler.h"
 #include "app/credentialcontroller.h"
-#include "app/entrycontroller.h"
-#include "app/inspector/inspectorcontroller.h"
-#include "app/inspector/seconddevice.h"
+#include "app/desktop/workspace.h"
+#include "app/inspector/scenariolauncher.h"
 #include "app/platform/notifier.h"
 #include "app/platform/singleinstance.h"
 #include "app/preferences.h"
 #include "app/profile/profilepaths.h"
-#include "app/reportcontroller.h"
-#include "app/trackercontroller.h"
 #include "sync/core/clock.h"
 #include "ui/mainwindow/mainwindow.h"
 
@@ -23,8 +18,8 @@ namespace daybook {
 
 /// Creates the main window, the controllers and the services of the desktop application, and connects them.
 ///
-/// The window only emits requests and displays state. The controllers carry out the
-/// requests on the current AccountSession. Lives on the GUI thread.
+/// The controllers of the current account belong to a Workspace, which is replaced when the account changes.
+/// Lives on the GUI thread.
 class Application final : public QObject
 {
     Q_OBJECT
@@ -50,26 +45,25 @@ public:
 
     MainWindow &window() { return m_window; }
     Database &database() { return m_database; }
-    AccountSession *session() { return m_session.get(); } ///< Null until the application has started.
+    AccountSession *session()
+    {
+        return m_workspace ? &m_workspace->session() : nullptr;
+    } ///< Null until the application has started.
     SingleInstance &singleInstance() { return m_singleInstance; }
-    SecondDevice &secondDevice() { return m_secondDevice; }
+    Workspace &workspace() { return *m_workspace; } ///< Valid after start() has succeeded.
     const Clock &clock() const { return m_clock; }
 
 private:
     Result<void> openProfile(const Database *sessionOwner);
     void connectControllers();
-    void connectPreferences();
     void connectSyncControls();
     void connectInspector();
     void connectNotifier();
     void connectSingleInstance();
 
-    void attachSession();
-    void detachSession();
-    void openSecondDevice();
+    void openWorkspace();
     void updateViewState();
     void showViewState(ViewState state);
-    void setTheme(Theme theme);
     void showError(const Error &error);
     void offerRecovery(const Error &error);
 
@@ -78,24 +72,20 @@ private:
     SystemClock m_clock;
     SingleInstance m_singleInstance;
     Database m_database;
-    std::unique_ptr<AccountSession> m_session;
 #ifdef DAYBOOK_NOTIFICATIONS
     Notifier m_notifier;
 #endif
     bool m_isRecoveryOffered = false;
     bool m_isTemporary = false;
     // Members are destroyed in reverse order: the controllers before the window, the window before the
-    // session.
+    // database.
     MainWindow m_window;
     AccountController m_accounts;
-    ComparisonController m_comparison;
     CredentialController m_credentials;
-    EntryController m_entries;
-    TrackerController m_trackers;
-    ReportController m_reports;
-    BackupController m_backups;
-    InspectorController m_inspector;
-    SecondDevice m_secondDevice;
+    BackupScheduler m_backups;
+    Diagnostics m_diagnostics;
+    ScenarioLauncher m_scenarios;
+    std::unique_ptr<Workspace> m_workspace;
 };
 
 } // namespace daybook

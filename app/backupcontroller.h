@@ -3,20 +3,17 @@
 #include "app/jobs/jobqueue.h"
 #include "app/profile/profilepaths.h"
 #include "sync/record/backuptypes.h"
-#include "sync/store/databasehandle.h"
-
-#include <QDialog>
-#include <QPointer>
-#include <QTimer>
+#include "ui/widgets/dialogpointer.h"
 
 namespace daybook {
 
+class AccountSession;
+class BackupScheduler;
 class MainWindow;
 class RestoreDialog;
-class SettingsDialog;
 
-/// Writes the daily snapshot and the automatic backup, offers to restore lost records after a recovery, and
-/// carries out the main window's Back Up and Restore commands.
+/// Carries out Back Up and Restore for one account, and restores the lost records that BackupScheduler
+/// offers.
 ///
 /// All work runs in the background. Lives on the GUI thread.
 class BackupController final : public QObject
@@ -24,47 +21,29 @@ class BackupController final : public QObject
     Q_OBJECT
 
 public:
-    /// \p clock and \p window must outlive the controller.
-    BackupController(ProfilePaths paths, const Clock &clock, MainWindow &window, QObject *parent = nullptr);
-
-    /// Writes the daily snapshot and the automatic backup if they are due, now and at regular intervals.
-    void start();
-    /// Writes them a last time if they are due, and blocks until they are complete.
-    void finish();
-    /// Sets the account for backups and restores. Abandons the job and the dialog of the previous account.
-    void setAccount(const Account &account);
+    /// The objects passed by reference must outlive the controller.
+    BackupController(ProfilePaths paths, AccountSession &session, MainWindow &window,
+                     BackupScheduler &scheduler, QObject *parent = nullptr);
 
 Q_SIGNALS:
-    /// Emitted after a restore, which may have been incomplete.
-    void recordsChanged();
     /// Emitted after lost records were restored into the local-only account, which may not be current.
     void localRecordsRestored();
 
 private:
-    void startAccountJobs();
-    void updateSnapshot();
-    void updateAutomaticBackup();
-    void setupSettings(SettingsDialog *dialog);
-    void setBackupFolder(const QString &folder);
-    void updateLostRecords();
-    void restoreLost();
-    void declineLost();
+    bool isBusy() const;
     void chooseBackupFile();
     void backUp(const QString &path);
     void openRestoreDialog();
     void restore(const RestoreRequest &request, RestoreDialog *dialog);
+    void restoreLost();
+    void reload();
 
     ProfilePaths m_paths;
-    DatabaseHandle m_database;
-    const Clock &m_clock;
+    AccountSession &m_session;
     MainWindow &m_window;
-    Account m_account;
-    Account m_lostRecordsOwner; ///< m_account or the local-only account
-    QPointer<QDialog> m_dialog; ///< the progress of a backup, or the RestoreDialog
-    QTimer m_snapshotTimer;
-    bool m_isSnapshotFailureReported = false;
-    JobQueue m_snapshotJobs;
-    JobQueue m_automaticJobs; ///< separate, because the chosen folder may be on a slow drive
+    BackupScheduler &m_scheduler;
+    DialogPointer<QDialog> m_progressDialog;
+    DialogPointer<RestoreDialog> m_restoreDialog;
     JobQueue m_jobs;
 };
 

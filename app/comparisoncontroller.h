@@ -1,9 +1,9 @@
 #pragma once
 
 #include "app/jobs/jobqueue.h"
+#include "ui/widgets/dialogpointer.h"
 
 #include <QObject>
-#include <QPointer>
 
 namespace daybook {
 
@@ -18,22 +18,18 @@ class ComparisonController final : public QObject
     Q_OBJECT
 
 public:
-    /// \p window must outlive the controller.
-    explicit ComparisonController(MainWindow &window, QObject *parent = nullptr);
-
-    /// Closes the dialog of the previous session. Pass null before the session is destroyed.
-    void setSession(AccountSession *session);
+    /// \p session and \p window must outlive the controller.
+    ComparisonController(AccountSession &session, MainWindow &window, QObject *parent = nullptr);
 
 private:
     void openDialog();
-    void closeDialog();
     void compare();
     void repair();
     void stop();
 
+    AccountSession &m_session;
     MainWindow &m_window;
-    AccountSession *m_session = nullptr;
-    QPointer<ComparisonDialog> m_dialog;
+    DialogPointer<ComparisonDialog> m_dialog;
     QMetaObject::Connection m_repairConnection; ///< Set while the dialog waits for the repair.
     JobQueue m_queue;
 };

@@ -1,11 +1,24 @@
 #include "app/entrycontroller.h"
 
 #include "app/accountsession.h"
+#include "ui/conflict/conflictdialog.h"
+#include "ui/details/syncdetailspanel.h"
+#include "ui/editor/entryeditdialog.h"
+#include "ui/editor/entryform.h"
+#include "ui/entries/entrybrowser.h"
+#include "ui/entries/failuresummary.h"
 #include "ui/entries/recentlydeleteddialog.h"
-#include "ui/importexport/importexportcontroller.h"
 #include "ui/mainwindow/mainwindow.h"
+#include "ui/overview/overviewpage.h"
+#include "ui/pages/entrypage.h"
+#include "ui/pages/pagearea.h"
+#include "ui/presentation/entrytext.h"
 #include "ui/presentation/errortext.h"
+#include "ui/widgets/inlinemessage.h"
 
+#include <QAction>
+
+#include <algorithm>
 #include <utility>
 
 namespace daybook {
@@ -14,136 +27,214 @@ namespace {
 
 constexpr int maxLabelSuggestions = 50;
 
+/// Describes the effect of reverting \p changes, which must not be empty.
+QString revertedText(const QList<RecordChange> &changes, const TrackerList &trackers, const QLocale &locale)
+{
+    const auto isEntry = [](const RecordChange &change) {
+        return change.collection == entryCollection().name;
+    };
+    const auto count = static_cast<int>(std::ranges::count_if(changes, isEntry));
+    if (count == 0) {
+        const RecordChange &change = changes.first();
+        const auto tracker = Tracker::from(change.before.value_or(Fields()));
+        if (change.collection != trackerCollection().name || !tracker)
+            return EntryController::tr("The settings were changed back.");
+        const bool isRemoved = tracker->isHidden && !trackers.forCategory(tracker->key).latestEntryAt;
+        return (isRemoved ? EntryController::tr("The tracker “%1” was removed.")
+                          : EntryController::tr("The previous state of the tracker “%1” was restored."))
+            .arg(tracker->title());
+    }
+    const RecordChange &change = *std::ranges::find_if(changes, isEntry);
+    if (count > 1)
+        return !change.before ? EntryController::tr("%Ln entry(s) moved to Recently Deleted.", nullptr, count)
+               : !change.after ? EntryController::tr("%Ln entry(s) restored.", nullptr, count)
+                               : EntryController::tr("%Ln entry(s) changed back.", nullptr, count);
+    const Fields &fields = change.before ? *change.before : *change.after;
+    const QString text = !change.before  ? EntryController::tr("“%1” (%2) was moved to Recently Deleted.")
+                         : !change.after ? EntryController::tr("“%1” (%2) was restored.")
+                                         : EntryController::tr("The entry was changed back to “%1” (%2).");
+    return text.arg(headlineText(entryCollection(), fields, trackers, locale),
+                    recordedAtText(entryCollection(), fields, locale));
+}
+
 } // namespace
 
-EntryController::EntryController(const ProfilePaths &paths, MainWindow &window, QObject *parent)
+EntryController::EntryController(AccountSession &session, MainWindow &window, QObject *parent)
     : QObject(parent),
+      m_session(session),
       m_window(window),
-      m_importExport(paths),
-      m_bulkEdit(paths.database()),
-      m_database(paths.database())
+      m_entryActions(window.windowActions(), window.browser(), this)
 {
-    connectCommands();
+    window.setEntryModel(&session.model());
+    window.pages().setLookup(this);
+    connect(&session, &AccountSession::recordsChanged, this, &EntryController::handleEntriesChanged);
+    connect(&session.database(), &Database::reloaded, this, &EntryController::updateDetails);
+    connect(&window.state(), &AccountState::statusChanged, this, &EntryController::handleStatus);
+    connect(&window.browser(), &EntryBrowser::detailsRequested, this,
+            [this](const std::optional<RecordId> &id) {
+                m_detailsId = id;
+                updateDetails();
+            });
+    connectForms();
+    connectEntryActions();
+    connectWindowActions();
     connectBulkEdit();
-    connectImportExport();
 }
 
-void EntryController::setSession(AccountSession *session)
+EntryController::~EntryController()
 {
-    if (m_session) {
-        m_window.setEntryLookup(nullptr);
-        m_window.setEntryModel(nullptr);
-        m_session->disconnect(this);
-    }
-    m_importExport.abandon();
-    m_bulkEdit.abandon();
-    m_historyBeforeImport = {};
-    m_bulkEditHandlers.clear();
-    m_detailsId.reset();
-    m_deletedEntryJobs.abandonAll();
-    delete m_deletedDialog;
-
-    m_session = session;
-    if (!session)
-        return;
-    connect(session, &AccountSession::recordsChanged, this, &EntryController::handleEntriesChanged);
-    connect(&session->database(), &Database::reloaded, session, [this] {
-        updateDetails();
-        Q_EMIT reloaded();
-    });
-    m_window.setEntryModel(&session->model());
-    m_window.setEntryLookup(this);
+    m_editor.reset(); // It uses this object as its EntryLookup.
+    m_conflictDialog.reset();
+    m_window.pages().setLookup(nullptr);
+    m_window.setEntryModel(nullptr);
 }
 
-void EntryController::connectCommands()
+bool EntryController::hasUnsavedEdit() const
 {
-    connect(&m_window, &MainWindow::addEntryRequested, this, &EntryController::addEntry);
-    connect(&m_window, &MainWindow::editEntryRequested, this, &EntryController::editEntry);
-    connect(&m_window, &MainWindow::resolveRequested, this, &EntryController::resolveConflict);
-    connect(&m_window, &MainWindow::resolveAllRequested, this, &EntryController::resolveAllConflicts);
-    connect(&m_window, &MainWindow::deleteEntriesRequested, this, &EntryController::deleteEntries);
-    connect(&m_window, &MainWindow::moveEntriesRequested, this, &EntryController::moveEntries);
-    connect(&m_window, &MainWindow::labelChangeRequested, this,
+    return m_editor && m_editor->isVisible() && m_editor->hasUnsavedChanges();
+}
+
+/// Returns true on success. Otherwise shows the error in \p view, which keeps the user's input.
+template<typename Value, typename View>
+bool EntryController::reportIfFailed(const Result<Value> &result, View &view)
+{
+    if (result)
+        return true;
+    view.showError(errorText(result.error()));
+    Q_EMIT storeFailed(result.error());
+    return false;
+}
+
+bool EntryController::reportIfFailed(const Result<void> &result)
+{
+    return reportIfFailed(result, m_window.message());
+}
+
+void EntryController::connectForms()
+{
+    PageArea &pages = m_window.pages();
+    connect(&pages.entryPage().form(), &EntryForm::saveRequested, this, &EntryController::addFromForm);
+    connect(&pages, &PageArea::quickAddRequested, this, &EntryController::addFromOverview);
+    connect(&m_window.browser().detailsPanel(), &SyncDetailsPanel::restoreRequested, this,
+            [this](const RecordEdit &edit) {
+                if (reportIfFailed(store().update(edit)))
+                    m_window.message().clear();
+            });
+    const FailureSummary *failures = &m_window.browser().failureSummary();
+    connect(failures, &FailureSummary::retryCauseRequested, this, &EntryController::retryRejectedChanges);
+    connect(failures, &FailureSummary::discardCauseRequested, this, &EntryController::discardRejectedChanges);
+}
+
+void EntryController::connectEntryActions()
+{
+    const EntryActions *actions = &m_entryActions;
+    connect(actions, &EntryActions::editorRequested, this, &EntryController::openEditor);
+    connect(actions, &EntryActions::conflictDialogRequested, this, &EntryController::openConflictDialog);
+    connect(actions, &EntryActions::deleteRequested, this, &EntryController::deleteEntries);
+    connect(actions, &EntryActions::moveRequested, this, &EntryController::moveEntries);
+    connect(actions, &EntryActions::labelChangeRequested, this,
             [this](const QList<RecordId> &ids, const QString &label) {
                 applyEdit(ids.size(),
                           [ids, label](EntryStore &target) { return target.setLabel(ids, label); });
             });
-    connect(&m_window, &MainWindow::retryRequested, this, &EntryController::retryEntry);
-    connect(&m_window, &MainWindow::retryCauseRequested, this, &EntryController::retryRejectedChanges);
-    connect(&m_window, &MainWindow::discardCauseRequested, this, &EntryController::discardRejectedChanges);
-    connect(&m_window, &MainWindow::undoDeletionRequested, this,
+    connect(actions, &EntryActions::retryRequested, this, &EntryController::retry);
+    connect(actions, &EntryActions::undoDeletionRequested, this,
             [this](const RecordId &id) { reportIfFailed(store().undoDeletion(id)); });
-    connect(&m_window, &MainWindow::sendAsNewRequested, this,
+    connect(actions, &EntryActions::sendAsNewRequested, this,
             [this](const RecordId &id) { reportIfFailed(store().sendAsNew(id)); });
-    connect(&m_window, &MainWindow::discardRequested, this,
+    connect(actions, &EntryActions::discardRequested, this,
             [this](const RecordId &id) { reportIfFailed(store().discardChange(id)); });
-    connect(&m_window, &MainWindow::undoRequested, this, [this] { revert(UndoHistory::Direction::Undo); });
-    connect(&m_window, &MainWindow::redoRequested, this, [this] { revert(UndoHistory::Direction::Redo); });
-    connect(&m_window, &MainWindow::recentlyDeletedRequested, this, &EntryController::openRecentlyDeleted);
-    connect(&m_window, &MainWindow::detailsRequested, this, [this](const std::optional<RecordId> &id) {
-        m_detailsId = id;
-        updateDetails();
-    });
+    connect(actions, &EntryActions::failed, &m_window.message(), &InlineMessage::showError);
+}
+
+void EntryController::connectWindowActions()
+{
+    const MainWindowActions &actions = m_window.windowActions();
+    connect(actions.undo, &QAction::triggered, this, [this] { revert(UndoHistory::Direction::Undo); });
+    connect(actions.redo, &QAction::triggered, this, [this] { revert(UndoHistory::Direction::Redo); });
+    connect(&m_window.message(), &InlineMessage::suggestionChosen, this,
+            [redo = actions.redo] { redo->trigger(); });
+    connect(actions.recentlyDeleted, &QAction::triggered, this, &EntryController::openRecentlyDeleted);
 }
 
 void EntryController::connectBulkEdit()
 {
-    connect(&m_bulkEdit, &BulkEditJob::recordsChanged, this, &EntryController::reloadAfterJob);
+    connect(&m_bulkEdit, &BulkEditJob::recordsChanged, this,
+            [this] { m_session.database().reloadRecords(); });
     connect(&m_bulkEdit, &BulkEditJob::finished, this,
             [this](const Result<void> &result, const UndoHistory &history) {
-                Q_EMIT bulkEditStateChanged();
+                m_session.updateViewState();
                 store().restoreUndoHistory(history);
-                reloadAfterJob();
+                m_session.database().reloadRecords();
                 m_bulkEditHandlers.takeFirst()(result);
             });
 }
 
-void EntryController::connectImportExport()
+void EntryController::addFromForm(const EntryFields &fields)
 {
-    using Dialogs = ImportExportController;
-    Dialogs *dialogs = &m_window.importExport();
-    connect(dialogs, &Dialogs::importRequested, this, &EntryController::startImport);
-    connect(dialogs, &Dialogs::exportRequested, this, [this](const QString &path, const ExportScope &scope) {
-        m_importExport.startExport(m_session->account().id, path, scope);
-    });
-    connect(dialogs, &Dialogs::stopRequested, &m_importExport, &ImportExportJob::cancel);
-    connect(&m_importExport, &ImportExportJob::importProgressed, dialogs, &Dialogs::setImportProgress);
-    connect(&m_importExport, &ImportExportJob::imported, dialogs, &Dialogs::setImportReport);
-    connect(&m_importExport, &ImportExportJob::imported, this, &EntryController::finishImport);
-    connect(&m_importExport, &ImportExportJob::exportProgressed, dialogs, &Dialogs::setExportProgress);
-    connect(&m_importExport, &ImportExportJob::exported, dialogs, &Dialogs::handleExportFinished);
-    connect(&m_importExport, &ImportExportJob::exportFailed, dialogs, &Dialogs::handleExportFailed);
-    connect(&m_importExport, &ImportExportJob::recordsChanged, this, &EntryController::reloadAfterJob);
-}
-
-void EntryController::addEntry(const EntryFields &fields)
-{
+    EntryPage &page = m_window.pages().entryPage();
     const auto id = store().addEntry(fields);
-    if (!id) {
-        Q_EMIT failed(id.error());
+    if (!reportIfFailed(id, page.form()))
         return;
-    }
-    m_window.entryAdded(*id);
+    m_window.message().clear();
+    if (!page.finishAdding(*id))
+        m_window.showSuccess(tr("The entry was saved, but the current filter hides it."));
 }
 
-void EntryController::editEntry(const RecordEdit &edit)
+void EntryController::addFromOverview(const EntryFields &fields)
 {
-    if (reportIfFailed(store().update(edit)))
-        m_window.entryEdited(edit.id);
+    OverviewPage &page = *m_window.pages().overviewPage();
+    if (!reportIfFailed(store().addEntry(fields), page))
+        return;
+    m_window.message().clear();
+    page.entryAdded();
+}
+
+void EntryController::openEditor(const Entry &entry)
+{
+    if (m_editor)
+        return;
+    auto *editor =
+        new EntryEditDialog(entry, m_window.state().trackers(), this, *store().handle().clock, &m_window);
+    m_editor.reset(editor);
+    connect(editor, &EntryEditDialog::saveRequested, this, [this, editor](const RecordEdit &edit) {
+        if (!reportIfFailed(store().update(edit), *editor))
+            return;
+        m_window.message().clear();
+        editor->accept();
+    });
+    editor->open();
+}
+
+void EntryController::openConflictDialog(const RecordConflict &conflict)
+{
+    if (m_conflictDialog)
+        return;
+    auto *dialog = new ConflictDialog(conflict, m_window.state().trackers(), &m_window);
+    m_conflictDialog.reset(dialog);
+    connect(dialog, &ConflictDialog::resolveRequested, this, &EntryController::resolveConflict);
+    connect(dialog, &ConflictDialog::resolveAllRequested, this, &EntryController::resolveAllConflicts);
+    dialog->open();
+    dialog->setConflictCount(m_window.state().status().entryCounts.conflicts);
 }
 
 void EntryController::resolveConflict(const ConflictResolution &resolution)
 {
-    if (!reportIfFailed(store().resolveConflict(resolution))) {
+    m_isResolving = true;
+    const Result<void> result = store().resolveConflict(resolution);
+    m_isResolving = false;
+    if (!reportIfFailed(result, *m_conflictDialog.get())) {
         updateDetails(); // Another process may have changed the entry.
         return;
     }
-    m_window.conflictResolved(resolution.id);
+    m_window.message().clear();
+    m_conflictDialog->accept();
 }
 
 void EntryController::resolveAllConflicts(KeptVersion kept)
 {
-    applyEdit(m_session->viewState().entryCounts.conflicts, [kept](EntryStore &target) -> Result<void> {
+    m_window.message().clear();
+    applyEdit(m_session.viewState().entryCounts.conflicts, [kept](EntryStore &target) -> Result<void> {
         TRY(target.resolveAllConflicts(kept));
         return {};
     });
@@ -172,16 +263,26 @@ void EntryController::revert(UndoHistory::Direction direction)
               isUndo ? &EntryStore::undo : &EntryStore::redo,
               [this, isUndo, changes = store().changesToRevert(direction)](const Result<void> &result) {
                   if (reportIfFailed(result))
-                      m_window.showReverted(changes, isUndo);
+                      showReverted(changes, isUndo);
               });
+}
+
+/// Names the effect of reverting \p changes, which must not be empty. Offers Redo if \p isUndo is true.
+void EntryController::showReverted(const QList<RecordChange> &changes, bool isUndo)
+{
+    m_session.updateViewState();
+    m_undoState = store().undoState();
+    m_revertedText = revertedText(changes, m_window.state().trackers(), m_window.locale());
+    if (isUndo && m_undoState.redo)
+        m_window.message().showOffer(m_revertedText, tr("Redo"));
+    else
+        m_window.showSuccess(m_revertedText);
 }
 
 void EntryController::openRecentlyDeleted()
 {
-    delete m_deletedDialog;
-    m_deletedDialog = new RecentlyDeletedDialog(&m_window);
-    m_deletedDialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(m_deletedDialog, &RecentlyDeletedDialog::restoreRequested, this,
+    m_deletedDialog.reset(new RecentlyDeletedDialog(&m_window));
+    connect(m_deletedDialog.get(), &RecentlyDeletedDialog::restoreRequested, this,
             &EntryController::restoreEntries);
     m_deletedDialog->open();
     loadDeletedEntries();
@@ -192,8 +293,8 @@ void EntryController::loadDeletedEntries()
     using Contents = std::pair<QList<DeletedRecord>, TrackerList>;
     m_deletedEntryJobs.abandonAll();
     m_deletedEntryJobs.run(
-        [database = m_database, account = store().account().id](const Progress &) -> Result<Contents> {
-            TRY_ASSIGN(const auto reader, EntryStore::open(database.withAccount(account)));
+        [database = store().handle()](const Progress &) -> Result<Contents> {
+            TRY_ASSIGN(const auto reader, EntryStore::open(database));
             TRY_ASSIGN(const auto entries, reader->deletedRecords(entryCollection().name));
             TRY_ASSIGN(const auto trackers, reader->trackers());
             return Contents(entries, trackers);
@@ -223,20 +324,27 @@ void EntryController::restoreEntries(const QList<RecordId> &ids)
         });
 }
 
-/// Requeues the record's change if it was rejected, then syncs immediately, ignoring any backoff.
-void EntryController::retryEntry(const RecordId &id)
+void EntryController::confirmDiscard(const RecordId &id)
+{
+    if (const auto record = store().record(id))
+        m_entryActions.confirmDiscard(*record);
+    else
+        m_window.showError(record.error());
+}
+
+void EntryController::retry(const RecordId &id)
 {
     const auto record = store().record(id);
     const bool isQueued =
         record && isUnsynced(record->sync.state) && record->sync.state != SyncState::NeedsAttention;
     if (!isQueued)
         reportIfFailed(store().retryChange(id));
-    m_session->database().syncNow();
+    m_session.database().syncNow();
 }
 
 void EntryController::retryRejectedChanges(const QString &errorCode)
 {
-    applyEdit(m_session->viewState().entryCounts.needAttention,
+    applyEdit(m_session.viewState().entryCounts.needAttention,
               [errorCode](EntryStore &target) -> Result<void> {
                   TRY(target.retryRejectedChanges(errorCode));
                   return {};
@@ -245,7 +353,7 @@ void EntryController::retryRejectedChanges(const QString &errorCode)
 
 void EntryController::discardRejectedChanges(const QString &errorCode)
 {
-    applyEdit(m_session->viewState().entryCounts.needAttention,
+    applyEdit(m_session.viewState().entryCounts.needAttention,
               [errorCode](EntryStore &target) -> Result<void> {
                   TRY(target.discardRejectedChanges(errorCode));
                   return {};
@@ -262,39 +370,20 @@ void EntryController::applyEdit(qsizetype entryCount, const BulkEditJob::Edit &e
     }
     m_bulkEditHandlers += onFinished;
     m_bulkEdit.start(store(), edit);
-    Q_EMIT bulkEditStateChanged();
+    m_session.updateViewState();
 }
 
 QStringList EntryController::labels(const QString &key) const
 {
-    const auto found = m_session ? store().labels(key, maxLabelSuggestions) : QStringList();
+    const auto found = store().labels(key, maxLabelSuggestions);
     return found ? *found : QStringList();
 }
 
 AdjacentEntries EntryController::adjacentEntries(const Tracker &tracker, const OffsetDateTime &time,
                                                  const RecordId &excludedId) const
 {
-    const auto found = m_session ? store().adjacentEntries(tracker, time, excludedId) : AdjacentEntries();
+    const auto found = store().adjacentEntries(tracker, time, excludedId);
     return found ? *found : AdjacentEntries();
-}
-
-void EntryController::startImport(const ImportRequest &request)
-{
-    if (request.writeEntries)
-        m_historyBeforeImport = store().takeUndoHistory();
-    m_importExport.startImport(m_session->account().id, request);
-}
-
-void EntryController::finishImport(const ImportReport &report)
-{
-    if (!report.isWriteRequested)
-        return;
-    UndoHistory history = std::exchange(m_historyBeforeImport, {});
-    if (report.changes.size() > UndoHistory::maxChanges) // The list is incomplete.
-        history = {};
-    else if (!report.changes.isEmpty())
-        history.record(MutationKind::Import, report.changes);
-    store().restoreUndoHistory(history);
 }
 
 void EntryController::handleEntriesChanged(const QList<RecordId> &ids)
@@ -303,34 +392,34 @@ void EntryController::handleEntriesChanged(const QList<RecordId> &ids)
         updateDetails();
 }
 
-/// Reloads the entries. A job writes through its own connection, so the session's store emits no signals for
-/// its changes.
-void EntryController::reloadAfterJob()
+void EntryController::handleStatus(const ViewState &status)
 {
-    if (m_session)
-        m_session->database().reloadRecords();
+    if (status.undo != m_undoState && m_window.message().text() == m_revertedText)
+        m_window.message().clear(); // Its Redo button would refer to another step.
+    if (m_conflictDialog)
+        m_conflictDialog->setConflictCount(status.entryCounts.conflicts);
 }
 
 void EntryController::updateDetails()
 {
     if (!m_detailsId) {
-        m_window.setDetails(std::nullopt);
+        showDetails(std::nullopt);
         return;
     }
     if (const auto details = store().details(*m_detailsId))
-        m_window.setDetails(*details);
+        showDetails(*details);
     else if (details.error().kind == ErrorKind::NotFound)
-        m_window.setDetails(std::nullopt);
+        showDetails(std::nullopt);
 }
 
-/// Returns true on success. Otherwise emits failed() and returns false.
-bool EntryController::reportIfFailed(const Result<void> &result)
+void EntryController::showDetails(const std::optional<RecordDetails> &details)
 {
-    if (!result)
-        Q_EMIT failed(result.error());
-    return result.has_value();
+    m_window.browser().setDetails(details);
+    // If the user's own resolution ended the conflict, the dialog must not report it as an outside change.
+    if (m_conflictDialog && !m_isResolving)
+        m_conflictDialog->setConflict(m_window.browser().conflict());
 }
 
-EntryStore &EntryController::store() const { return m_session->store(); }
+EntryStore &EntryController::store() const { return m_session.store(); }
 
 } // namespace daybook

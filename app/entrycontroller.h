@@ -1,26 +1,29 @@
 #pragma once
 
 #include "app/jobs/bulkeditjob.h"
-#include "app/jobs/importexportjob.h"
 #include "sync/store/databasehandle.h"
 #include "ui/editor/entrylookup.h"
+#include "ui/entries/entryactions.h"
+#include "ui/widgets/dialogpointer.h"
 
 #include <QObject>
-#include <QPointer>
 
 #include <optional>
 
 namespace daybook {
 
 class AccountSession;
+class ConflictDialog;
+class EntryEditDialog;
 class MainWindow;
 class RecentlyDeletedDialog;
+struct ViewState;
 
-/// Carries out the main window's entry commands on the current session: editing, undo, retry, conflict
-/// resolution, import and export. Also keeps the window's entry model and sync details current, and supplies
-/// the editors with suggestions.
+/// Shows the entries of one account in the main window, and carries out the commands for them: adding,
+/// editing, undo, retry and conflict resolution. Also keeps the sync details current, and supplies the
+/// editors with suggestions.
 ///
-/// Large edits and file transfers run in the background. Lives on the GUI thread.
+/// Large edits run in the background. Lives on the GUI thread.
 class EntryController final : public QObject, public EntryLookup
 {
     Q_OBJECT
@@ -28,72 +31,77 @@ class EntryController final : public QObject, public EntryLookup
 public:
     using ResultHandler = std::function<void(const Result<void> &)>;
 
-    /// \p window must outlive the controller.
-    EntryController(const ProfilePaths &paths, MainWindow &window, QObject *parent = nullptr);
+    /// \p session and \p window must outlive the controller.
+    EntryController(AccountSession &session, MainWindow &window, QObject *parent = nullptr);
+    /// Removes the account from the window. See MainWindow::setEntryModel().
+    ~EntryController() override;
 
-    /// Shows the entries of \p session in the window and abandons the jobs of the previous session.
-    ///
-    /// Pass null before the session is destroyed.
-    void setSession(AccountSession *session);
+    /// Returns true if the editor is open and has unsaved input.
+    bool hasUnsavedEdit() const;
     bool isBulkEditRunning() const { return m_bulkEdit.isBusy(); }
     /// Runs \p edit immediately, or in the background if \p entryCount exceeds
-    /// BulkEditJob::maxSynchronousEntries. Requires a session.
+    /// BulkEditJob::maxSynchronousEntries.
     ///
-    /// Afterwards calls \p onFinished on the GUI thread, unless the session has changed. Without \p
-    /// onFinished, a failure is reported through failed().
+    /// Afterwards calls \p onFinished on the GUI thread, unless the controller has been destroyed. Without \p
+    /// onFinished, the window shows a failure.
     void applyEdit(qsizetype entryCount, const BulkEditJob::Edit &edit, ResultHandler onFinished = {});
+
+    /// Requeues the record's change if it was rejected, then syncs immediately, ignoring any backoff.
+    void retry(const RecordId &id);
+    /// Asks whether to discard the unsynced changes of the record \p id, and then discards them.
+    void confirmDiscard(const RecordId &id);
 
     QStringList labels(const QString &key) const override;
     AdjacentEntries adjacentEntries(const Tracker &tracker, const OffsetDateTime &time,
                                     const RecordId &excludedId) const override;
 
 Q_SIGNALS:
-    /// Emitted when a bulk edit starts or finishes.
-    void bulkEditStateChanged();
-    /// Emitted after a job or another process has changed the database. The session emits no signals for
-    /// these changes.
-    void reloaded();
-    /// Emitted if a command fails.
-    void failed(const daybook::Error &error);
+    /// Emitted after the user has been shown \p error, so that the application can offer recovery.
+    void storeFailed(const daybook::Error &error);
 
 private:
-    void connectCommands();
+    void connectForms();
+    void connectEntryActions();
+    void connectWindowActions();
     void connectBulkEdit();
-    void connectImportExport();
 
-    void addEntry(const EntryFields &fields);
-    void editEntry(const RecordEdit &edit);
+    void addFromForm(const EntryFields &fields);
+    void addFromOverview(const EntryFields &fields);
+    void openEditor(const Entry &entry);
+    void openConflictDialog(const RecordConflict &conflict);
     void resolveConflict(const ConflictResolution &resolution);
     void resolveAllConflicts(KeptVersion kept);
     void deleteEntries(const QList<RecordId> &ids);
     void moveEntries(const QList<RecordId> &ids, const Tracker &target);
     void revert(UndoHistory::Direction direction);
+    void showReverted(const QList<RecordChange> &changes, bool isUndo);
     void openRecentlyDeleted();
     void loadDeletedEntries();
     void restoreEntries(const QList<RecordId> &ids);
-    void retryEntry(const RecordId &id);
     void retryRejectedChanges(const QString &errorCode);
     void discardRejectedChanges(const QString &errorCode);
-    void startImport(const ImportRequest &request);
-    void finishImport(const ImportReport &report);
 
     void handleEntriesChanged(const QList<RecordId> &ids);
-    void reloadAfterJob();
+    void handleStatus(const ViewState &status);
     void updateDetails();
+    void showDetails(const std::optional<RecordDetails> &details);
+    template<typename Value, typename View>
+    bool reportIfFailed(const Result<Value> &result, View &view);
     bool reportIfFailed(const Result<void> &result);
     EntryStore &store() const;
 
+    AccountSession &m_session;
     MainWindow &m_window;
-    AccountSession *m_session = nullptr;
+    EntryActions m_entryActions;
     std::optional<RecordId> m_detailsId;     ///< The record that the Sync Details panel shows.
     QList<ResultHandler> m_bulkEditHandlers; ///< One for each queued bulk edit, oldest first.
-    /// The undo history from before the running import. Keeping it apart lets finishImport() record the
-    /// import before any edit that the user made in the meantime.
-    UndoHistory m_historyBeforeImport;
-    ImportExportJob m_importExport;
+    QString m_revertedText;                  ///< The last message of showReverted().
+    UndoState m_undoState;                   ///< The state to which that message refers.
+    bool m_isResolving = false;              ///< The resolution from the conflict dialog is being stored.
+    DialogPointer<EntryEditDialog> m_editor;
+    DialogPointer<ConflictDialog> m_conflictDialog;
+    DialogPointer<RecentlyDeletedDialog> m_deletedDialog;
     BulkEditJob m_bulkEdit;
-    DatabaseHandle m_database;
-    QPointer<RecentlyDeletedDialog> m_deletedDialog;
     JobQueue m_deletedEntryJobs;
 };
 

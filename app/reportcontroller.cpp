@@ -3,57 +3,57 @@
 #include "app/io/exporter.h"
 #include "app/jobs/reportloader.h"
 #include "models/store/entrystore.h"
+#include "ui/mainwindow/mainwindow.h"
+#include "ui/pages/entrypage.h"
+#include "ui/pages/pagearea.h"
 #include "ui/report/reportdialog.h"
 
+#include <QAction>
 #include <QDir>
 
 namespace daybook {
 
-ReportController::ReportController(DatabaseHandle database, const Clock &clock, QWidget &window,
-                                   QObject *parent)
+ReportController::ReportController(const EntryStore &store, MainWindow &window, QObject *parent)
     : QObject(parent),
-      m_database(std::move(database)),
-      m_clock(clock),
+      m_store(store),
       m_window(window)
 {
-}
-
-void ReportController::setStore(const EntryStore *store)
-{
-    m_store = store;
-    if (m_dialog)
-        m_dialog->reject();
+    connect(window.windowActions().report, &QAction::triggered, this, [this] {
+        openDialog(m_window.pages().currentTrackerKey(), m_window.pages().entryPage().period());
+    });
 }
 
 void ReportController::openDialog(const std::optional<QString> &trackerKey, const Period &period)
 {
-    if (!m_store || m_dialog)
+    if (m_dialog)
         return;
-    const Result<TrackerList> trackers = m_store->trackers();
-    const Result<AccountSettings> settings = m_store->settings();
+    const Result<TrackerList> trackers = m_store.trackers();
+    const Result<AccountSettings> settings = m_store.settings();
     if (!trackers || !settings) {
-        Q_EMIT failed(trackers ? settings.error() : trackers.error());
+        const Error error = trackers ? settings.error() : trackers.error();
+        m_window.showError(error);
+        Q_EMIT storeFailed(error);
         return;
     }
     const Calendar calendar(*settings);
     const QList<Tracker> listed = trackers->listed();
     ReportRequest request{
-        .range = period.range, .name = m_store->account().displayName, .paperSize = defaultPaperSize()};
+        .range = period.range, .name = m_store.account().displayName, .paperSize = defaultPaperSize()};
     for (const Tracker &tracker : listed) {
         if (trackerKey ? foldCategory(tracker.key) == foldCategory(*trackerKey)
                        : tracker.latestEntryAt && !tracker.isArchived)
             request.trackerKeys += tracker.key;
     }
 
-    m_dialog = new ReportDialog(listed, calendar, calendar.dayAt(m_clock.now()), request, &m_window);
-    connect(m_dialog, &ReportDialog::documentRequested, this,
+    m_dialog.reset(new ReportDialog(listed, calendar, calendar.dayAt(m_store.handle().clock->now()), request,
+                                    &m_window));
+    connect(m_dialog.get(), &ReportDialog::documentRequested, this,
             [this, calendar](const ReportRequest &changed) { load(changed, calendar); });
-    connect(m_dialog, &ReportDialog::saveRequested, this, &ReportController::save);
-    connect(m_dialog, &ReportDialog::printRequested, this, &ReportController::print);
-    connect(m_dialog, &QDialog::finished, this, [this] {
+    connect(m_dialog.get(), &ReportDialog::saveRequested, this, &ReportController::save);
+    connect(m_dialog.get(), &ReportDialog::printRequested, this, &ReportController::print);
+    connect(m_dialog.get(), &QDialog::finished, this, [this] {
         m_jobs.abandonAll();
-        m_dialog->disconnect(this);
-        std::exchange(m_dialog, nullptr)->deleteLater();
+        m_dialog.reset();
     });
     m_dialog->open();
 }
@@ -62,10 +62,8 @@ void ReportController::load(const ReportRequest &request, const Calendar &calend
 {
     m_jobs.abandonAll();
     m_jobs.run(
-        [database = m_database, account = m_store->account().id, request, calendar,
-         now = m_clock.now()](const Progress &progress) {
-            return loadReport(database.withAccount(account), request, calendar, now, progress);
-        },
+        [database = m_store.handle(), request, calendar, now = m_store.handle().clock->now()](
+            const Progress &progress) { return loadReport(database, request, calendar, now, progress); },
         [this, request](const Result<Document> &document, bool) {
             m_dialog->setDocument(request, document);
         });
@@ -99,7 +97,7 @@ void ReportController::finish(const Result<void> &result, const QString &success
         return;
     }
     m_dialog->accept();
-    Q_EMIT succeeded(successText);
+    m_window.showSuccess(successText);
 }
 
 } // namespace daybook

@@ -2,40 +2,37 @@
 
 #include "app/jobs/jobqueue.h"
 #include "models/tracker/calendar.h"
-#include "sync/store/databasehandle.h"
+#include "ui/widgets/dialogpointer.h"
 
 #include <memory>
 
 class QPrinter;
-class QWidget;
 
 namespace daybook {
 
 class EntryStore;
+class MainWindow;
 class ReportDialog;
 class ReportDocument;
 struct ReportRequest;
 
-/// Opens the report dialog, and loads and saves its reports in the background. Lives on the GUI thread.
+/// Opens the report dialog for one account, and loads and saves its reports in the background. Lives on the
+/// GUI thread.
 class ReportController final : public QObject
 {
     Q_OBJECT
 
 public:
-    /// \p clock and \p window, the parent of the dialog, must outlive the controller.
-    ReportController(DatabaseHandle database, const Clock &clock, QWidget &window, QObject *parent = nullptr);
+    /// \p store and \p window must outlive the controller.
+    ReportController(const EntryStore &store, MainWindow &window, QObject *parent = nullptr);
 
-    /// Sets the store of the current account, or null. Closes the dialog and abandons the jobs of the
-    /// previous account.
-    void setStore(const EntryStore *store);
     /// Opens the dialog for \p period. It selects the tracker \p trackerKey, or else all trackers that have
     /// entries and are not archived.
     void openDialog(const std::optional<QString> &trackerKey, const Period &period);
 
 Q_SIGNALS:
-    void failed(const daybook::Error &error); ///< Emitted if the dialog cannot be opened.
-    /// Emitted with a translated \p message after a report has been saved or printed.
-    void succeeded(const QString &message);
+    /// Emitted after the user has been shown \p error, so that the application can offer recovery.
+    void storeFailed(const daybook::Error &error);
 
 private:
     using Document = std::shared_ptr<const ReportDocument>;
@@ -45,11 +42,9 @@ private:
     void print(const Document &document, const std::shared_ptr<QPrinter> &printer);
     void finish(const Result<void> &result, const QString &successText);
 
-    DatabaseHandle m_database;
-    const Clock &m_clock;
-    QWidget &m_window;
-    const EntryStore *m_store = nullptr;
-    ReportDialog *m_dialog = nullptr; ///< not null while there are jobs
+    const EntryStore &m_store;
+    MainWindow &m_window;
+    DialogPointer<ReportDialog> m_dialog; ///< not null while there are jobs
     JobQueue m_jobs;
 };
 

@@ -2,7 +2,10 @@
 
 #include "app/accountsession.h"
 #include "app/entrycontroller.h"
+#include "ui/mainwindow/bannerarea.h"
 #include "ui/mainwindow/mainwindow.h"
+#include "ui/pages/entrypage.h"
+#include "ui/pages/pagearea.h"
 #include "ui/presentation/errortext.h"
 #include "ui/trackers/trackeractions.h"
 
@@ -15,60 +18,43 @@ constexpr std::chrono::seconds firstReminderDelay(3);
 
 } // namespace
 
-TrackerController::TrackerController(const DatabaseHandle &database, const Clock &clock,
-                                     Preferences &preferences, MainWindow &window, EntryController &entries,
-                                     QObject *parent)
+TrackerController::TrackerController(AccountSession &session, MainWindow &window, EntryController &entries,
+                                     Preferences &preferences, QObject *parent)
     : QObject(parent),
-      m_clock(clock),
+      m_clock(*session.store().handle().clock),
+      m_session(session),
       m_window(window),
       m_entries(entries),
-      m_loader(database, clock),
-      m_reminders(clock, preferences)
+      m_loader(session.store().handle()),
+      m_reminders(m_clock, preferences)
 {
+    EntryPage *page = &window.pages().entryPage();
+    connect(page, &EntryPage::statisticsRequested, &m_loader, &StatisticsLoader::setRequest);
+    connect(&m_loader, &StatisticsLoader::statisticsLoaded, page, &EntryPage::setStatistics);
+    connect(&m_loader, &StatisticsLoader::overviewLoaded, this, &TrackerController::showOverview);
+    connect(&m_loader, &StatisticsLoader::loadFailed, this, &TrackerController::showReadError);
+    connect(&session.database(), &Database::reloaded, &m_loader, &StatisticsLoader::scheduleReload);
+    connect(&session, &AccountSession::recordsChanged, &m_loader, &StatisticsLoader::scheduleReload);
+    // The store reports only the user's own changes, which must appear without the cooldown.
+    connect(&session.store(), &EntryStore::recordsChanged, &m_loader, &StatisticsLoader::reload);
+    connect(&m_reminders, &ReminderScheduler::reminderChanged, &window, &MainWindow::setReminder);
+    connect(&window.banners(), &BannerArea::reminderDismissed, &m_reminders, &ReminderScheduler::dismiss);
+    connect(&m_minuteTimer, &QTimer::timeout, this, &TrackerController::checkTime);
+    connectCommands();
+
+    m_reminders.setAccount(session.account().id, &session.store());
+    readTrackers();
+    m_today = window.state().calendar().dayAt(m_clock.now());
     m_minuteTimer.setSingleShot(true);
     m_minuteTimer.setTimerType(Qt::PreciseTimer);
-    connect(&m_minuteTimer, &QTimer::timeout, this, &TrackerController::checkTime);
-    connect(&m_loader, &StatisticsLoader::overviewLoaded, this, &TrackerController::showOverview);
-    connect(&m_loader, &StatisticsLoader::statisticsLoaded, &window, &MainWindow::setStatistics);
-    connect(&m_loader, &StatisticsLoader::loadFailed, this, &TrackerController::showReadError);
-    connect(&entries, &EntryController::reloaded, &m_loader, &StatisticsLoader::scheduleReload);
-    connect(&m_reminders, &ReminderScheduler::reminderChanged, &window, &MainWindow::setReminder);
-    connect(&window, &MainWindow::reminderDismissed, &m_reminders, &ReminderScheduler::dismiss);
-    connectCommands();
-}
-
-void TrackerController::setSession(AccountSession *session)
-{
-    if (m_session) {
-        m_session->disconnect(&m_loader);
-        m_session->store().disconnect(&m_loader);
-    }
-    m_session = session;
-    m_areRemindersStarted = false;
-    if (!session) {
-        m_minuteTimer.stop();
-        m_loader.setAccount(std::nullopt);
-        m_reminders.setAccount({}, nullptr);
-        showOverview({});
-        return;
-    }
-    connect(session, &AccountSession::recordsChanged, &m_loader, &StatisticsLoader::scheduleReload);
-    // The store reports only the user's own changes, which must appear without the cooldown.
-    connect(&session->store(), &EntryStore::recordsChanged, &m_loader, &StatisticsLoader::reload);
-    m_reminders.setAccount(session->account().id, &session->store());
-    readTrackers();
-    m_today = m_calendar.dayAt(m_clock.now());
-    m_loader.setAccount(session->account().id);
     m_minuteTimer.start(firstReminderDelay);
 }
 
 void TrackerController::connectCommands()
 {
-    connect(&m_window, &MainWindow::statisticsRequested, &m_loader, &StatisticsLoader::setRequest);
-    connect(&m_window, &MainWindow::settingsSaveRequested, this, &TrackerController::saveSettings);
     const TrackerActions *actions = &m_window.trackerActions();
     connect(actions, &TrackerActions::saveRequested, this,
-            [this](const Tracker &tracker) { finishRequest(m_session->store().saveTracker(tracker)); });
+            [this](const Tracker &tracker) { finishRequest(m_session.store().saveTracker(tracker)); });
     connect(actions, &TrackerActions::mergeRequested, this,
             [this](const Tracker &source, const Tracker &target) {
                 applyToEntries(source, [source, target](EntryStore &store) {
@@ -84,7 +70,7 @@ void TrackerController::connectCommands()
 void TrackerController::applyToEntries(const Tracker &tracker, const BulkEditJob::Edit &edit)
 {
     const auto ids =
-        m_session->store().entryIds({.category = tracker.key}, {}, BulkEditJob::maxSynchronousEntries + 1);
+        m_session.store().entryIds({.category = tracker.key}, {}, BulkEditJob::maxSynchronousEntries + 1);
     if (!ids)
         return finishRequest(ids.error());
     m_entries.applyEdit(ids->size(), edit, [this](const Result<void> &result) {
@@ -104,30 +90,19 @@ void TrackerController::finishRequest(const Result<void> &result)
     m_window.trackerActions().requestSucceeded();
 }
 
-void TrackerController::saveSettings(const AccountSettings &settings)
-{
-    if (const auto result = m_session->store().saveSettings(settings))
-        readTrackers();
-    else
-        Q_EMIT failed(result.error());
-}
-
-/// Updates the window's trackers and calendar without waiting for the loader.
 void TrackerController::readTrackers()
 {
-    const auto trackers = m_session->store().trackers();
-    const auto settings = m_session->store().settings();
+    const auto trackers = m_session.store().trackers();
+    const auto settings = m_session.store().settings();
     if (trackers && settings) // Otherwise the loader reports the error.
         showTrackers(*trackers, *settings);
 }
 
 void TrackerController::showTrackers(const TrackerList &trackers, const AccountSettings &settings)
 {
-    if (m_calendar.settings() != settings) {
-        m_calendar = Calendar(settings);
-        m_window.setCalendar(m_calendar);
-    }
-    m_window.setTrackers(trackers);
+    if (m_window.state().calendar().settings() != settings)
+        m_window.state().setCalendar(Calendar(settings));
+    m_window.state().setTrackers(trackers);
     m_reminders.setTrackers(trackers, settings.dayStartHour);
     if (m_areRemindersStarted)
         m_reminders.check();
@@ -136,8 +111,8 @@ void TrackerController::showTrackers(const TrackerList &trackers, const AccountS
 void TrackerController::showOverview(const TrackerOverview &overview)
 {
     showTrackers(overview.trackers, overview.settings);
-    m_window.setSummaries(overview.summaries);
-    m_window.setUnsyncedRecords(overview.unsyncedRecords);
+    m_window.state().setSummaries(overview.summaries);
+    m_window.state().setUnsyncedRecords(overview.unsyncedRecords);
 }
 
 void TrackerController::showReadError(const Error &error)
@@ -153,7 +128,8 @@ void TrackerController::checkTime()
     constexpr Milliseconds minute = std::chrono::minutes(1);
     const Instant now = m_clock.now();
     m_minuteTimer.start(minute - now.time_since_epoch() % minute);
-    if (std::exchange(m_today, m_calendar.dayAt(now)) != m_calendar.dayAt(now))
+    const QDate today = m_window.state().calendar().dayAt(now);
+    if (std::exchange(m_today, today) != today)
         m_loader.reload();
     m_areRemindersStarted = true;
     m_reminders.check();

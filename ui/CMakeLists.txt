@@ -56,7 +56,6 @@ add_library(daybook_ui STATIC
   importexport/csvmappingview.cpp importexport/csvmappingview.h
   importexport/exportscopedialog.cpp importexport/exportscopedialog.h
   importexport/importdialog.cpp importexport/importdialog.h
-  importexport/importexportcontroller.cpp importexport/importexportcontroller.h
   importexport/importresultview.cpp importexport/importresultview.h
   inspector/diagnosticsview.cpp inspector/diagnosticsview.h inspector/diagnosticsview.ui
   inspector/faultbanner.cpp inspector/faultbanner.h
@@ -87,6 +86,7 @@ add_library(daybook_ui STATIC
   pages/pagearea.cpp pages/pagearea.h
   pages/periodselector.cpp pages/periodselector.h
   pages/sidebardrawer.cpp pages/sidebardrawer.h
+  presentation/accountstate.cpp presentation/accountstate.h
   presentation/entrytext.cpp presentation/entrytext.h
   presentation/errortext.cpp presentation/errortext.h
   presentation/flatstyle.cpp presentation/flatstyle.h
@@ -114,6 +114,7 @@ add_library(daybook_ui STATIC
   widgets/accessibility.cpp widgets/accessibility.h
   widgets/activationguard.cpp widgets/activationguard.h
   widgets/banner.cpp widgets/banner.h
+  widgets/dialogpointer.h
   widgets/dialogsize.cpp widgets/dialogsize.h
   widgets/elidedlabel.cpp widgets/elidedlabel.h
   widgets/flowlayout.cpp widgets/flowlayout.h
@@ -121,6 +122,7 @@ add_library(daybook_ui STATIC
   widgets/inlinemessage.cpp widgets/inlinemessage.h
   widgets/painting.cpp widgets/painting.h
   widgets/placeholderlabel.cpp widgets/placeholderlabel.h
+  widgets/prompts.cpp widgets/prompts.h
   widgets/savefiledialog.cpp widgets/savefiledialog.h
   widgets/screenfitter.cpp widgets/screenfitter.h
   widgets/secondarytextdelegate.cpp widgets/secondarytextdelegate.h

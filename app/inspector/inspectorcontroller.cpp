@@ -1,27 +1,26 @@
 #include "app/inspector/inspectorcontroller.h"
 
 #include "app/accountsession.h"
+#include "app/entrycontroller.h"
 #include "app/io/exporter.h"
-#include "app/scenarios/scenarios.h"
 #include "sync/store/recordreader.h"
 #include "ui/inspector/faultsview.h"
 #include "ui/inspector/queueview.h"
 #include "ui/inspector/syncinspector.h"
 #include "ui/inspector/trafficview.h"
+#include "ui/mainwindow/bannerarea.h"
 #include "ui/mainwindow/mainwindow.h"
 #include "ui/presentation/errortext.h"
 
 #include <QDir>
-#include <QElapsedTimer>
 
 namespace daybook {
 
 namespace {
 
 constexpr int shownFinishedOperations = 50;
-/// The cooldown is this multiple of the duration of the last refresh, so refreshing uses a fifth of one core.
-constexpr int refreshCooldownFactor = 4;
-constexpr Milliseconds minRefreshCooldown(100);
+/// With this factor, refreshing uses a fifth of one core.
+constexpr RefreshScheduler::Policy inspectorPolicy{.cooldownFactor = 4, .minCooldown = Milliseconds(100)};
 
 struct QueuePage
 {
@@ -29,10 +28,9 @@ struct QueuePage
     bool hasMore = false;
 };
 
-Result<QueuePage> readQueuePage(const DatabaseHandle &database, AccountId account,
-                                const QueueRequest &request)
+Result<QueuePage> readQueuePage(const DatabaseHandle &database, const QueueRequest &request)
 {
-    TRY_ASSIGN(const auto snapshot, RecordReader::open(database.withAccount(account)));
+    TRY_ASSIGN(const auto snapshot, RecordReader::open(database));
     QueuePage page;
     TRY_ASSIGN(page.operations, snapshot->unfinishedOperations(request.limit, request.state));
     page.hasMore = page.operations.size() == request.limit;
@@ -54,63 +52,52 @@ Result<QueuePage> readQueuePage(const DatabaseHandle &database, AccountId accoun
 
 } // namespace
 
-InspectorController::InspectorController(ProfilePaths paths, Database &database, MainWindow &window,
-                                         QObject *parent)
+InspectorController::InspectorController(AccountSession &session, MainWindow &window,
+                                         EntryController &entries, Diagnostics &diagnostics, QObject *parent)
     : QObject(parent),
-      m_paths(std::move(paths)),
-      m_database(database),
+      m_session(session),
       m_window(window),
-      m_diagnostics(m_paths.database()),
-      m_scenarios(m_paths.path())
+      m_entries(entries),
+      m_database(session.database()),
+      m_diagnostics(diagnostics),
+      m_refresh(inspectorPolicy)
 {
-    m_cooldown.setSingleShot(true);
-    connect(&m_cooldown, &QTimer::timeout, this, &InspectorController::refresh);
+    connect(&m_refresh, &RefreshScheduler::due, this, &InspectorController::refresh);
     connect(&window, &MainWindow::inspectorCreated, this, &InspectorController::connectInspector);
-    connect(&window, &MainWindow::inspectorResetRequested, this, [this] {
+    connect(&window.banners(), &BannerArea::inspectorResetRequested, this, [this] {
         m_database.setFaults({});
         m_database.setSingleStepping(false);
     });
-}
-
-void InspectorController::setSession(AccountSession *session)
-{
-    m_refreshQueue.abandonAll();
-    m_diagnostics.abandonAccountJobs();
-    if (m_session)
-        m_session->disconnect(this);
-    m_session = session;
-    if (!session)
+    if (!window.hasInspector())
         return;
-    connect(session, &AccountSession::viewStateChanged, this, &InspectorController::scheduleRefresh);
-    scheduleRefresh();
-    if (m_inspector && m_inspector->diagnostics().isVisible())
+    connectInspector();
+    m_refresh.schedule();
+    if (m_inspector->diagnostics().isVisible())
         m_diagnostics.loadMetrics(diagnosticsContext());
 }
+
+InspectorController::~InspectorController() { m_diagnostics.abandonAccountJobs(); }
 
 void InspectorController::connectInspector()
 {
     m_inspector = &m_window.inspector();
-    connect(m_inspector, &SyncInspector::shown, this, &InspectorController::scheduleRefresh);
+    connect(&m_session, &AccountSession::viewStateChanged, &m_refresh, &RefreshScheduler::schedule);
+    connect(m_inspector, &SyncInspector::shown, &m_refresh, &RefreshScheduler::schedule);
     connect(m_inspector, &SyncInspector::secondDeviceRequested, this,
             &InspectorController::secondDeviceRequested);
-    connect(m_inspector, &SyncInspector::singleSteppingRequested, &m_database, &Database::setSingleStepping);
-    connect(m_inspector, &SyncInspector::stepRequested, &m_database, &Database::step);
-    connect(&m_inspector->queue(), &QueueView::requestChanged, this, &InspectorController::scheduleRefresh);
-    connect(&m_inspector->queue(), &QueueView::discardRequested, this, [this](const RecordId &id) {
-        if (const auto record = m_session->store().record(id))
-            m_window.confirmDiscard(*record);
-        else
-            m_window.requestFailed(record.error());
-    });
-    connect(&m_database, &Database::trafficChanged, this, &InspectorController::scheduleRefresh);
-    connect(&m_inspector->traffic(), &TrafficView::clearRequested, &m_database, &Database::clearTraffic);
+    connect(m_inspector, &SyncInspector::singleSteppingRequested, this,
+            [this](bool enabled) { m_database.setSingleStepping(enabled); });
+    connect(m_inspector, &SyncInspector::stepRequested, this, [this] { m_database.step(); });
+    connect(&m_inspector->queue(), &QueueView::requestChanged, &m_refresh, &RefreshScheduler::schedule);
+    connect(&m_inspector->queue(), &QueueView::discardRequested, &m_entries,
+            &EntryController::confirmDiscard);
+    connect(&m_inspector->queue(), &QueueView::retryRequested, &m_entries, &EntryController::retry);
+    connect(&m_database, &Database::trafficChanged, &m_refresh, &RefreshScheduler::schedule);
+    connect(&m_inspector->traffic(), &TrafficView::clearRequested, this,
+            [this] { m_database.clearTraffic(); });
     connect(&m_inspector->traffic(), &TrafficView::exportRequested, this,
             &InspectorController::exportTraffic);
 
-    ScenariosView &scenarios = m_inspector->scenarios();
-    scenarios.setScenarios(scenarioInfos());
-    connect(&scenarios, &ScenariosView::runRequested, &m_scenarios, &ScenarioLauncher::start);
-    connect(&m_scenarios, &ScenarioLauncher::runChanged, &scenarios, &ScenariosView::setRun);
     connectFaults();
     connectDiagnostics();
 }
@@ -138,42 +125,23 @@ void InspectorController::connectDiagnostics()
     DiagnosticsView &view = m_inspector->diagnostics();
     connect(&view, &DiagnosticsView::metricsRequested, this,
             [this] { m_diagnostics.loadMetrics(diagnosticsContext()); });
-    connect(&view, &DiagnosticsView::verifyRequested, &m_diagnostics, &Diagnostics::verify);
     connect(&view, &DiagnosticsView::saveReportRequested, this,
             [this](const QString &path) { m_diagnostics.saveReport(diagnosticsContext(), path); });
-    connect(&m_diagnostics, &Diagnostics::metricsLoaded, &view, &DiagnosticsView::setMetrics);
-    connect(&m_diagnostics, &Diagnostics::verified, &view, &DiagnosticsView::setVerificationResult);
-    connect(&m_diagnostics, &Diagnostics::corruptionDetected, this, &InspectorController::corruptionDetected);
-    connect(&m_diagnostics, &Diagnostics::reportSaved, &view, &DiagnosticsView::showReportSaved);
-    connect(&m_diagnostics, &Diagnostics::failed, &view,
-            [&view](const Error &error) { view.showError(diagnosticsErrorText(error)); });
-}
-
-void InspectorController::scheduleRefresh()
-{
-    m_isOutdated = true;
-    if (m_inspector && !m_refreshQueue.isBusy() && !m_cooldown.isActive())
-        m_cooldown.start(0);
 }
 
 void InspectorController::refresh()
 {
-    if (!m_session || !m_inspector->isVisible() || !std::exchange(m_isOutdated, false))
+    if (!m_inspector->isVisible())
         return;
     m_inspector->traffic().setExchanges(m_database.traffic());
-    QElapsedTimer timer;
-    timer.start();
-    m_refreshQueue.run([database = m_paths.database(), account = m_session->account().id,
-                        request = m_inspector->queue().request()](
-                           const Progress &) { return readQueuePage(database, account, request); },
-                       [this, timer](const Result<QueuePage> &page, bool) {
-                           m_cooldown.start(std::max(Milliseconds(timer.elapsed()) * refreshCooldownFactor,
-                                                     minRefreshCooldown));
-                           if (page)
-                               m_inspector->queue().setOperations(page->operations, page->hasMore);
-                           else
-                               m_window.showWarning(diagnosticsErrorText(page.error()));
-                       });
+    m_refresh.run([database = m_session.store().handle(), request = m_inspector->queue().request()](
+                      const Progress &) { return readQueuePage(database, request); },
+                  [this](const Result<QueuePage> &page) {
+                      if (page)
+                          m_inspector->queue().setOperations(page->operations, page->hasMore);
+                      else
+                          m_window.showWarning(diagnosticsErrorText(page.error()));
+                  });
 }
 
 void InspectorController::exportTraffic(const QString &path, HarContent content)
@@ -193,7 +161,7 @@ void InspectorController::exportTraffic(const QString &path, HarContent content)
 
 Diagnostics::Context InspectorController::diagnosticsContext() const
 {
-    return {m_session->account().id, m_database.status().clockOffset};
+    return {m_session.account().id, m_database.status().clockOffset};
 }
 
 } // namespace daybook

@@ -1,7 +1,6 @@
 #include "app/jobs/accounttransferjob.h"
 
 #include "app/io/exporter.h"
-#include "app/jobs/reloadthrottle.h"
 #include "app/profile/accountregistry.h"
 #include "models/store/daybookschema.h"
 #include "sync/core/logging.h"
@@ -13,6 +12,7 @@ AccountTransferJob::AccountTransferJob(ProfilePaths paths, QObject *parent)
     : QObject(parent),
       m_paths(std::move(paths))
 {
+    connect(&m_reload, &RefreshScheduler::due, this, &AccountTransferJob::entriesMoved);
 }
 
 AccountTransferJob::~AccountTransferJob()
@@ -79,14 +79,12 @@ void AccountTransferJob::moveLocalEntries(AccountId account, std::optional<Accou
             return daybook::moveLocalEntries(paths, account, progress, onlySource);
         },
         [this](const Result<qint64> &count, bool isCanceled) {
+            m_reload.cancel();
             if (!count && !isCanceled)
                 Q_EMIT failed(count.error());
             Q_EMIT entriesMoved();
         },
-        [this, throttle = ReloadThrottle()](const Progress::Value &) mutable {
-            if (throttle.tryAcquire())
-                Q_EMIT entriesMoved();
-        });
+        [this](const Progress::Value &) { m_reload.schedule(); });
 }
 
 void AccountTransferJob::purgeExpiredData()

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "app/jobs/jobqueue.h"
+#include "app/jobs/refreshscheduler.h"
 #include "app/profile/profilepaths.h"
 #include "models/entry/entry.h"
 
@@ -63,6 +63,7 @@ private:
     AccountId m_moveTarget;
     std::optional<AccountId> m_moveSource;
     JobFuture m_retentionPurge;
+    RefreshScheduler m_reload{RefreshScheduler::duringJob()};
     JobQueue m_queue;
 };
 

@@ -1,7 +1,5 @@
 #include "app/jobs/bulkeditjob.h"
 
-#include "app/jobs/reloadthrottle.h"
-
 #include <QElapsedTimer>
 #include <QThread>
 
@@ -32,10 +30,9 @@ Result<void> runBulkEdit(EntryStore &store, const BulkEditJob::Edit &edit, const
 
 } // namespace
 
-BulkEditJob::BulkEditJob(DatabaseHandle database, QObject *parent)
-    : QObject(parent),
-      m_database(std::move(database))
+BulkEditJob::BulkEditJob(QObject *parent) : QObject(parent), m_reload(RefreshScheduler::duringJob())
 {
+    connect(&m_reload, &RefreshScheduler::due, this, &BulkEditJob::recordsChanged);
 }
 
 void BulkEditJob::start(EntryStore &store, const Edit &edit)
@@ -43,28 +40,19 @@ void BulkEditJob::start(EntryStore &store, const Edit &edit)
     // Shared with the handler instead of returned, because the history must also survive an error.
     const auto history = std::make_shared<UndoHistory>(store.takeUndoHistory());
     m_queue.run(
-        [database = m_database, account = store.account().id, edit,
-         history](const Progress &progress) -> Result<void> {
-            TRY_ASSIGN(const auto workerStore, EntryStore::open(database.withAccount(account)));
+        [database = store.handle(), edit, history](const Progress &progress) -> Result<void> {
+            TRY_ASSIGN(const auto workerStore, EntryStore::open(database));
             workerStore->restoreUndoHistory(*history);
             const Result<void> result = runBulkEdit(*workerStore, edit, progress);
             *history = workerStore->takeUndoHistory();
             return result;
         },
         [this, history](const Result<void> &result, bool) {
+            m_reload.cancel();
             m_history.append(*history);
             Q_EMIT finished(result, isBusy() ? UndoHistory() : std::exchange(m_history, {}));
         },
-        [this, throttle = ReloadThrottle()](const Progress::Value &) mutable {
-            if (throttle.tryAcquire())
-                Q_EMIT recordsChanged();
-        });
-}
-
-void BulkEditJob::abandon()
-{
-    m_queue.abandonAll();
-    m_history = {};
+        [this](const Progress::Value &) { m_reload.schedule(); });
 }
 
 } // namespace daybook

@@ -1,8 +1,7 @@
 #pragma once
 
-#include "app/jobs/jobqueue.h"
+#include "app/jobs/refreshscheduler.h"
 #include "models/store/entrystore.h"
-#include "sync/store/databasehandle.h"
 
 #include <QObject>
 
@@ -24,15 +23,13 @@ public:
     /// An edit of at most this many entries is fast enough for the GUI thread.
     static constexpr qsizetype maxSynchronousEntries = 200;
 
-    explicit BulkEditJob(DatabaseHandle database, QObject *parent = nullptr);
+    explicit BulkEditJob(QObject *parent = nullptr);
 
     /// Runs \p edit on a worker thread, with a second store for the account of \p store.
     ///
-    /// Removes the undo history from \p store and passes it back through finished(). Call abandon() before
-    /// passing the store of another account.
+    /// Removes the undo history from \p store and passes it back through finished(). All edits must be for
+    /// the same account.
     void start(EntryStore &store, const Edit &edit);
-    /// Cancels all edits and emits no further signals for them. Committed batches are not rolled back.
-    void abandon();
     bool isBusy() const { return m_queue.isBusy(); }
 
 Q_SIGNALS:
@@ -43,8 +40,8 @@ Q_SIGNALS:
     void finished(const daybook::Result<void> &result, const daybook::UndoHistory &history);
 
 private:
-    DatabaseHandle m_database;
     UndoHistory m_history; ///< Collects the history of finished edits until the queue is empty.
+    RefreshScheduler m_reload;
     JobQueue m_queue;
 };
 

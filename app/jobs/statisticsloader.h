@@ -1,11 +1,10 @@
 #pragma once
 
-#include "app/jobs/jobqueue.h"
+#include "app/jobs/refreshscheduler.h"
 #include "models/store/readingquery.h"
 #include "sync/store/databasehandle.h"
 
 #include <QObject>
-#include <QTimer>
 
 #include <variant>
 
@@ -13,18 +12,16 @@ namespace daybook {
 
 /// Loads the TrackerOverview and the statistics of the open page in the background.
 ///
-/// Changing the account or the request abandons the affected loads, so the signals always refer to the
-/// current values. Lives on the GUI thread.
+/// Changing the request abandons its load, so the statistics always refer to the current request. Lives on
+/// the GUI thread.
 class StatisticsLoader final : public QObject
 {
     Q_OBJECT
 
 public:
-    /// \p clock must outlive the loader.
-    StatisticsLoader(DatabaseHandle database, const Clock &clock, QObject *parent = nullptr);
+    /// Starts loading the overview for the account of \p database.
+    explicit StatisticsLoader(DatabaseHandle database, QObject *parent = nullptr);
 
-    /// Starts loading for \p account, or stops if it is empty. The request stays.
-    void setAccount(const std::optional<AccountId> &account);
     /// Starts loading the statistics for \p request. Pass an empty value if no tracker page is open.
     void setRequest(const std::optional<StatisticsRequest> &request);
     /// Loads everything again without delay. Call it after the user's own changes and when the date changes.
@@ -44,20 +41,16 @@ private:
     /// The state of one kind of load. The kinds run in parallel, so that neither delays the other.
     struct Channel
     {
-        QTimer cooldown;
-        bool isOutdated = false; ///< scheduleReload() was called after the last load started
-        std::variant<std::monostate, TrackerOverview, TrackerStatistics> lastResult;
-        JobQueue queue;
+        RefreshScheduler scheduler;
+        std::variant<std::monostate, TrackerOverview, TrackerStatistics> lastResult = {};
     };
 
     void loadOverview();
     void loadStatistics();
     template<typename Value, typename Read>
-    void load(Channel &channel, bool isWanted, Read read, void (StatisticsLoader::*loaded)(const Value &));
+    void load(Channel &channel, Read read, void (StatisticsLoader::*loaded)(const Value &));
 
     DatabaseHandle m_database;
-    const Clock &m_clock;
-    std::optional<AccountId> m_account;
     std::optional<StatisticsRequest> m_request;
     Channel m_overview;
     Channel m_statistics;

@@ -70,7 +70,7 @@ Result<QStringList> offlineAndReconnect(ScenarioRun &run)
     TRY(run.expect(Scenario::tr("The window reports the outage, and all three entries wait in the queue."),
                    [&] {
                        const ViewState state = run.session().viewState();
-                       return state.connection == ViewState::Connection::Offline &&
+                       return state.service.connection == ServiceStatus::Connection::NotReachable &&
                               state.queue.queued() == values.size();
                    }));
     TRY(run.announce(Scenario::tr("The network comes back.")));
@@ -259,7 +259,7 @@ Result<QStringList> serverRollback(ScenarioRun &run)
     TRY(run.announce(Scenario::tr("Syncing resumes.")));
     run.database().setSingleStepping(false);
     TRY(run.expect(Scenario::tr("The client detects the rollback and uploads the lost entry again."),
-                   [&] { return run.session().viewState().reuploadedCount == 1; }));
+                   [&] { return run.session().viewState().service.reuploadedCount == 1; }));
     return QStringList{u"72.1"_s, u"72.4"_s};
 }
 

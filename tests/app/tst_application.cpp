@@ -15,7 +15,6 @@
 #include "ui/account/signoutdialog.h"
 #include "ui/entries/entrytableview.h"
 #include "ui/importexport/importdialog.h"
-#include "ui/importexport/importexportcontroller.h"
 #include "ui/mainwindow/syncstatusbar.h"
 #include "ui/presentation/errortext.h"
 #include "ui/widgets/inlinemessage.h"
@@ -364,7 +363,7 @@ void TestApplication::importsInBackground()
     for (int i = 0; i < count; ++i)
         file.write("2026-04-03;" + QByteArray::number(i) + ";Food;row\n");
     file.close();
-    window().importExport().importFile(file.fileName());
+    m_application->workspace().importExport().importFile(file.fileName());
     auto *dialog = window().findChild<ImportDialog *>();
     const auto button = [dialog] { return dialog->findChild<QPushButton *>(QStringLiteral("importButton")); };
     WAIT_VERIFY(button()->isEnabled());
@@ -384,7 +383,8 @@ void TestApplication::importsInBackground()
                 QVERIFY(attempt.trigger != AttemptTrigger::ExternalChange); // No other process was involved.
     }
 
-    window().importExport().importFile(QString()); // Switching accounts must close an open import dialog.
+    m_application->workspace().importExport().importFile(
+        QString()); // Switching accounts must close an open import dialog.
     signIn(QStringLiteral("bob"));
     WAIT_VERIFY(window().findChildren<ImportDialog *>().isEmpty());
 }
@@ -396,7 +396,7 @@ void TestApplication::importResultDoesNotReachNextAccount()
         const QString path = m_folder->filePath(QStringLiteral("rows.csv"));
         if (!overwriteFile(path, rows))
             return nullptr;
-        window().importExport().importFile(path);
+        m_application->workspace().importExport().importFile(path);
         auto *button = childNamed<QPushButton>(*driver().dialog<ImportDialog>(), "importButton");
         return QTest::qWaitFor([button] { return button->isEnabled(); }, testTimeoutMs) ? button : nullptr;
     };

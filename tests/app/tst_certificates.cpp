@@ -139,10 +139,10 @@ void TestCertificates::windowPromptsOncePerCertificate()
     driver.trigger("syncNowAction");
     WAIT_VERIFY(driver.action("certificateAction").isVisible());
     ViewState state = application.session()->viewState();
-    QVERIFY(state.untrustedCertificate && state.untrustedCertificate->hasChanged);
+    QVERIFY(state.service.untrustedCertificate && state.service.untrustedCertificate->hasChanged);
     const QString untrustedStatus = statusSummary(state).section(u'\n', 0, 0);
     QVERIFY(driver.showsText(untrustedStatus));
-    state.untrustedCertificate.reset();
+    state.service.untrustedCertificate.reset();
     QVERIFY(statusSummary(state).section(u'\n', 0, 0) != untrustedStatus);
     QSignalSpy idleSpy(&application.database(), &Database::idle);
     for (int i = 0; i < 10; ++i) {

@@ -128,7 +128,7 @@ private Q_SLOTS:
     void dialogValidatesChoicesAndSavesPdf()
     {
         const WindowDriver driver(*m_application);
-        Q_EMIT m_application->window().reportRequested(u"Pressure"_s, {m_march});
+        m_application->workspace().reports().openDialog(u"Pressure"_s, {m_march});
         auto *dialog = driver.dialog<ReportDialog>();
         QVERIFY(dialog);
         QCOMPARE(dialog->request(), (ReportRequest{{u"Pressure"_s}, m_march, {}, true, PaperSize::Letter}));
@@ -174,7 +174,7 @@ private Q_SLOTS:
 
     void accountChangeClosesDialog()
     {
-        Q_EMIT m_application->window().reportRequested({}, {});
+        m_application->workspace().reports().openDialog({}, {});
         const QPointer dialog = WindowDriver(*m_application).dialog<ReportDialog>();
         QCOMPARE(dialog->request().trackerKeys.size(), 2);
         Q_EMIT m_application->database().accountAboutToChange();

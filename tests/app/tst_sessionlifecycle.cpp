@@ -33,7 +33,7 @@ private Q_SLOTS:
         QVERIFY(m_server->addAccount(u"ana"_s, m_password) && m_server->start());
         QVERIFY(restart());
         QVERIFY(signIn());
-        WAIT_COMPARE(viewState().connection, ViewState::Connection::Online);
+        WAIT_COMPARE(viewState().service.connection, ServiceStatus::Connection::Online);
     }
 
     void cleanup()
@@ -45,7 +45,7 @@ private Q_SLOTS:
     void offlineModeSurvivesRestart()
     {
         setWorkingOffline(true);
-        WAIT_COMPARE(viewState().connection, ViewState::Connection::WorkingOffline);
+        WAIT_COMPARE(viewState().service.connection, ServiceStatus::Connection::WorkingOffline);
         addEntry(*m_application, u"unsent"_s);
         m_application.reset();
         m_server->kill();
@@ -54,7 +54,7 @@ private Q_SLOTS:
 
         QVERIFY(restart());
         WAIT_VERIFY(listener.hasPendingConnections() ||
-                    viewState().connection == ViewState::Connection::WorkingOffline);
+                    viewState().service.connection == ServiceStatus::Connection::WorkingOffline);
         QCOMPARE(viewState().queue.pending, 1);
         m_application.reset();
         QVERIFY(!listener.hasPendingConnections() && !listener.waitForNewConnection(0));
@@ -65,7 +65,7 @@ private Q_SLOTS:
         setWorkingOffline(false);
         WAIT_COMPARE(viewState().queue.unfinished(), 0);
         QVERIFY(restart());
-        WAIT_COMPARE(viewState().connection, ViewState::Connection::Online);
+        WAIT_COMPARE(viewState().service.connection, ServiceStatus::Connection::Online);
     }
 
     void offlineModeDefersInterruptedSignOut()
@@ -93,7 +93,7 @@ private Q_SLOTS:
         QVERIFY(m_application->database().signOut());
         QVERIFY(signIn());
         QVERIFY(restart());
-        WAIT_COMPARE(viewState().connection, ViewState::Connection::Online);
+        WAIT_COMPARE(viewState().service.connection, ServiceStatus::Connection::Online);
     }
 
     void signOutWarnsOnlyIfRevocationFails_data()

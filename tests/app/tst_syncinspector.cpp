@@ -219,7 +219,8 @@ private Q_SLOTS:
         QCOMPARE(traffic().rowCount(), 0);
         QVERIFY(database().traffic().isEmpty() && database().faults().isEmpty());
         QVERIFY(!window().findChild<FaultBanner *>()->isVisible());
-        QVERIFY(!m_application->secondDevice().application() && !QFile::exists(secondDeviceFolder()));
+        QVERIFY(!m_application->workspace().secondDevice().application() &&
+                !QFile::exists(secondDeviceFolder()));
     }
 
     void outageAlsoAffectsSignOut()
@@ -239,8 +240,8 @@ private Q_SLOTS:
         m_application.reset();
         m_application = std::make_unique<Application>(paths());
         QVERIFY(m_application->start());
-        WAIT_VERIFY(m_application->secondDevice().application());
-        WindowDriver(*m_application->secondDevice().application()).setWorkingOffline(false);
+        WAIT_VERIFY(m_application->workspace().secondDevice().application());
+        WindowDriver(*m_application->workspace().secondDevice().application()).setWorkingOffline(false);
         WAIT_COMPARE(storedNotes(*m_application), QStringList{u"unsynced"_s});
     }
 
@@ -249,7 +250,8 @@ private Q_SLOTS:
         addUnsyncedEntryOnSecondDevice();
         QVERIFY(m_application->database().signOut());
         QCoreApplication::processEvents();
-        QVERIFY(!m_application->secondDevice().application() && QFile::exists(secondDeviceFolder()));
+        QVERIFY(!m_application->workspace().secondDevice().application() &&
+                QFile::exists(secondDeviceFolder()));
         m_application.reset();
         QVERIFY(AccountManager(paths().database()).scheduleRemoval(m_account, true) &&
                 finishRemovals(paths()));
@@ -261,7 +263,7 @@ private Q_SLOTS:
         const RecordId id = add(u"original"_s);
         pause();
         driver().trigger("secondDeviceAction");
-        Application &second = *m_application->secondDevice().application();
+        Application &second = *m_application->workspace().secondDevice().application();
         QVERIFY(second.window().windowTitle() != window().windowTitle());
         QVERIFY(!WindowDriver(second).action("signOutAction").isEnabled());
         WAIT_COMPARE(storedNotes(second), QStringList{u"original"_s});
@@ -275,13 +277,13 @@ private Q_SLOTS:
         QVERIFY(QFile::exists(secondDeviceFolder()));
         second.window().close();
         WAIT_VERIFY(!QFile::exists(secondDeviceFolder()));
-        QVERIFY(session().viewState().connection != ViewState::Connection::SignInNeeded);
+        QVERIFY(session().viewState().service.connection != ServiceStatus::Connection::SignInNeeded);
     }
 
     void asksBeforeLosingChangesOfSecondDevice()
     {
         driver().trigger("secondDeviceAction");
-        Application &second = *m_application->secondDevice().application();
+        Application &second = *m_application->workspace().secondDevice().application();
         WindowDriver(second).setWorkingOffline(true);
         for (Application *application : {m_application.get(), &second}) {
             // The question must not depend on the throttled update of the window.
@@ -316,7 +318,7 @@ private:
     void addUnsyncedEntryOnSecondDevice()
     {
         driver().trigger("secondDeviceAction");
-        Application &second = *m_application->secondDevice().application();
+        Application &second = *m_application->workspace().secondDevice().application();
         WindowDriver(second).setWorkingOffline(true);
         addEntry(second, u"unsynced"_s);
     }

@@ -82,7 +82,7 @@ public:
     bool showsSessionExpired()
     {
         const ViewState state = m_application.session()->viewState();
-        return state.connection == ViewState::Connection::SignInNeeded &&
+        return state.service.connection == ServiceStatus::Connection::SignInNeeded &&
                driver().showsText(statusSummary(state).section(u'\n', 0, 0));
     }
 

@@ -6,6 +6,7 @@
 #include "ui/account/signindialog.h"
 #include "ui/account/signoutdialog.h"
 #include "ui/editor/entryeditdialog.h"
+#include "ui/editor/entryform.h"
 #include "ui/entries/entrytableview.h"
 
 #include <QAction>
@@ -88,7 +89,7 @@ public:
         childNamed<QLineEdit>(window(), "quickEntryCategory")->setText(category);
         childNamed<QLineEdit>(window(), "quickEntryValue")->setText(value);
         childNamed<QLineEdit>(window(), "quickEntryNote")->setText(note);
-        const QSignalSpy addSpy(&window(), &MainWindow::addEntryRequested);
+        const QSignalSpy addSpy(window().findChild<EntryForm *>(), &EntryForm::saveRequested);
         click(window(), "quickEntrySaveButton");
         if (addSpy.isEmpty()) // Confirms a value that the form considers implausible.
             click(window(), "quickEntrySaveButton");
@@ -132,7 +133,8 @@ public:
     {
         WAIT_COMPARE(action("workOfflineAction").isChecked(), !offline);
         trigger("workOfflineAction");
-        WAIT_COMPARE(session().viewState().connection == ViewState::Connection::WorkingOffline, offline);
+        WAIT_COMPARE(session().viewState().service.connection == ServiceStatus::Connection::WorkingOffline,
+                     offline);
     }
 
     /// Opens the sign-in dialog, fills it in and submits it. Switches accounts if a user is signed in.

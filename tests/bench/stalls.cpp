@@ -5,7 +5,6 @@
 // Drives the main window and prints the median, 99th percentile and maximum event loop stall in milliseconds.
 
 #include "app/application.h"
-#include "app/jobs/importexportjob.h"
 #include "app/jobs/statisticsloader.h"
 #include "app/profile/profilepaths.h"
 #include "models/store/daybookschema.h"
@@ -13,12 +12,16 @@
 #include "sync/core/clock.h"
 #include "tests/bench/eventloopmonitor.h"
 #include "tests/bench/syncrunner.h"
+#include "ui/importexport/importdialog.h"
 #include "ui/inspector/inspectortable.h"
 #include "ui/mainwindow/mainwindow.h"
+#include "ui/pages/entrypage.h"
+#include "ui/pages/pagearea.h"
 #include "ui/pages/periodselector.h"
 
 #include <QApplication>
 #include <QFile>
+#include <QPushButton>
 #include <QScrollBar>
 #include <QTableView>
 #include <QTextStream>
@@ -40,18 +43,7 @@ constexpr Milliseconds saveInterval(200);
 class WindowFixture final : public QObject
 {
 public:
-    explicit WindowFixture(const QString &dataFolder)
-        : m_folder(dataFolder),
-          m_window(m_clock),
-          m_loader(m_folder.database(), m_clock)
-    {
-        connect(&m_window, &MainWindow::statisticsRequested, &m_loader, &StatisticsLoader::setRequest);
-        connect(&m_loader, &StatisticsLoader::statisticsLoaded, &m_window, &MainWindow::setStatistics);
-        connect(&m_loader, &StatisticsLoader::overviewLoaded, this, [this](const TrackerOverview &overview) {
-            m_window.setTrackers(overview.trackers);
-            m_window.setSummaries(overview.summaries);
-        });
-    }
+    explicit WindowFixture(const QString &dataFolder) : m_folder(dataFolder), m_window(m_clock) {}
 
     Result<void> showCurrent()
     {
@@ -60,12 +52,20 @@ public:
                                 : m_database.open(m_folder.databasePath(), daybookSchema(),
                                                   {.storeFactory = AccountSession::openStore}));
         m_session = std::make_unique<AccountSession>(m_database, m_clock);
-        connect(m_session.get(), &AccountSession::viewStateChanged, &m_window, &MainWindow::setViewState);
-        connect(m_session.get(), &AccountSession::recordsChanged, &m_loader,
+        m_loader = std::make_unique<StatisticsLoader>(m_session->store().handle());
+        EntryPage *page = &m_window.pages().entryPage();
+        connect(page, &EntryPage::statisticsRequested, &loader(), &StatisticsLoader::setRequest);
+        connect(&loader(), &StatisticsLoader::statisticsLoaded, page, &EntryPage::setStatistics);
+        connect(&loader(), &StatisticsLoader::overviewLoaded, this, [this](const TrackerOverview &overview) {
+            m_window.state().setTrackers(overview.trackers);
+            m_window.state().setSummaries(overview.summaries);
+        });
+        connect(m_session.get(), &AccountSession::viewStateChanged, &m_window.state(),
+                &AccountState::setStatus);
+        connect(m_session.get(), &AccountSession::recordsChanged, &loader(),
                 &StatisticsLoader::scheduleReload);
-        m_loader.setAccount(m_database.account().id);
         m_window.setEntryModel(&model());
-        m_window.setViewState(m_session->viewState());
+        m_window.state().setStatus(m_session->viewState());
         m_window.showPage({Destination::Page::AllEntries});
         m_window.resize(windowSize);
         m_window.show();
@@ -73,7 +73,7 @@ public:
     }
 
     EntryTableModel &model() { return m_session->model(); }
-    StatisticsLoader &loader() { return m_loader; }
+    StatisticsLoader &loader() { return *m_loader; }
     MainWindow &window() { return m_window; }
     AccountSession &session() { return *m_session; }
     QTableView &table() { return *m_window.findChild<QTableView *>(); }
@@ -83,7 +83,7 @@ private:
     SystemClock m_clock;
     Database m_database;
     MainWindow m_window;
-    StatisticsLoader m_loader;
+    std::unique_ptr<StatisticsLoader> m_loader;
     std::unique_ptr<AccountSession> m_session;
 };
 
@@ -197,7 +197,7 @@ int runStatistics(WindowFixture &fixture)
                      [&] { QTimer::singleShot(keyInterval, &fixture, showNext); });
     QObject::connect(&fixture.loader(), &StatisticsLoader::loadFailed, &fixture,
                      [](const Error &error) { QApplication::exit(fail(error)); });
-    fixture.window().setTrackers(*trackers);
+    fixture.window().state().setTrackers(*trackers);
     QTimer::singleShot(startupDelay, &fixture, [&] {
         monitor.start();
         showNext();
@@ -206,30 +206,37 @@ int runStatistics(WindowFixture &fixture)
     return exitCode != 0 ? exitCode : printResult(monitor);
 }
 
-/// Imports a file while saving an entry at regular intervals.
-int runImport(WindowFixture &fixture, const QStringList &arguments)
+/// Imports a file in the whole application while saving an entry at regular intervals.
+int runImport(const QStringList &arguments)
 {
+    Application application{ProfilePaths(arguments.at(2))};
+    if (const auto started = application.start(); !started)
+        return fail(started.error());
+    MainWindow &window = application.window();
+    window.resize(windowSize);
+    window.showPage({Destination::Page::AllEntries});
+    application.workspace().importExport().importFile(arguments.at(3));
+    auto *dialog = window.findChild<ImportDialog *>();
+
     EventLoopMonitor monitor;
-    ImportExportJob job{ProfilePaths(arguments.at(2))};
-    EntryStore &store = fixture.session().store();
-    QObject::connect(&job, &ImportExportJob::recordsChanged, &fixture, [&] {
-        fixture.session().database().reloadRecords();
-        fixture.loader().scheduleReload();
-    });
-    QObject::connect(&job, &ImportExportJob::imported, &fixture, [&store](const ImportReport &report) {
-        store.recordUndo(MutationKind::Import, report.changes);
-        QApplication::exit(report.error ? fail(*report.error) : EXIT_SUCCESS);
-    });
     QTimer saves;
-    QObject::connect(&saves, &QTimer::timeout, &fixture, [&store] {
-        if (const auto saved = store.addEntry({}); !saved)
+    QObject::connect(&saves, &QTimer::timeout, &application, [&] {
+        if (const auto saved = application.session()->store().addEntry({}); !saved)
             QApplication::exit(fail(saved.error()));
+        else if (!dialog->isImporting())
+            QApplication::exit(dialog->isFinished() ? EXIT_SUCCESS : EXIT_FAILURE);
     });
-    QTimer::singleShot(startupDelay, &fixture, [&] {
+    QTimer preview;
+    QObject::connect(&preview, &QTimer::timeout, &application, [&] {
+        auto *button = dialog->findChild<QPushButton *>(QStringLiteral("importButton"));
+        if (!button->isEnabled())
+            return;
+        preview.stop();
         monitor.start();
         saves.start(saveInterval);
-        job.startImport(store.account().id, {arguments.at(3), {}, true, true});
+        button->click();
     });
+    preview.start(startupDelay);
     const int exitCode = QApplication::exec();
     return exitCode != 0 ? exitCode : printResult(monitor);
 }
@@ -306,21 +313,21 @@ int main(int argc, char **argv)
     const QString command = arguments.value(1);
     if (command == QLatin1String("inspect") && arguments.size() == 5)
         return runInspect(arguments);
+    if (command == QLatin1String("import") && arguments.size() == 4)
+        return runImport(arguments);
     WindowFixture fixture(arguments.value(2));
     if (command == QLatin1String("drain") && arguments.size() == 5)
         return runDrain(fixture, arguments);
-    const bool isImport = command == QLatin1String("import") && arguments.size() == 4;
-    if (!isImport && (arguments.size() != 3 ||
-                      (command != QLatin1String("search") && command != QLatin1String("sort") &&
-                       command != QLatin1String("scroll") && command != QLatin1String("statistics"))))
+    if (arguments.size() != 3 ||
+        (command != QLatin1String("search") && command != QLatin1String("sort") &&
+         command != QLatin1String("scroll") && command != QLatin1String("statistics")))
         return fail({ErrorKind::InvalidArgument,
                      QStringLiteral("usage: daybook-bench-stalls search|sort|scroll|statistics "
                                     "FOLDER | import FOLDER FILE | drain|inspect FOLDER URL "
                                     "USERNAME")});
     if (const auto shown = fixture.showCurrent(); !shown)
         return fail(shown.error());
-    if (isImport)
-        return runImport(fixture, arguments);
+
     if (command == QLatin1String("statistics"))
         return runStatistics(fixture);
     if (command == QLatin1String("sort"))

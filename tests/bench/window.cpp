@@ -80,10 +80,10 @@ int showEntries(const ProfilePaths &folder)
     const auto trackers = (*store)->trackers();
     if (!trackers)
         return fail(trackers.error().detail);
-    window.setTrackers(*trackers);
+    window.state().setTrackers(*trackers);
     ViewState state;
     state.account = *account;
-    window.setViewState(state);
+    window.state().setStatus(state);
     window.showPage({Destination::Page::AllEntries});
     auto *table = window.findChild<QTableView *>();
     if (table == nullptr || model.rowCount() == 0)

@@ -17,7 +17,6 @@
 #include "ui/help/userguidewindow.h"
 #include "ui/importexport/exportscopedialog.h"
 #include "ui/importexport/importdialog.h"
-#include "ui/importexport/importexportcontroller.h"
 #include "ui/inspector/diagnosticsview.h"
 #include "ui/inspector/scenariosview.h"
 #include "ui/inspector/syncinspector.h"
@@ -238,7 +237,7 @@ private Q_SLOTS:
         add("main window", MainWindow::staticMetaObject, [](WindowFixture &) {});
         add("tracker page", MainWindow::staticMetaObject, [](WindowFixture &f) {
             const QString key = SyntheticEntrySource::entry(0).fields.category;
-            f.window.setViewState(WindowFixture::signedInState());
+            f.window.state().setStatus(WindowFixture::signedInState());
             f.setTrackers({key});
             f.window.showTracker(key);
         });
@@ -247,7 +246,7 @@ private Q_SLOTS:
             f.window.showPage({});
         });
         add("docked sync inspector", MainWindow::staticMetaObject, [](WindowFixture &f) {
-            f.window.setViewState(WindowFixture::signedInState());
+            f.window.state().setStatus(WindowFixture::signedInState());
             f.action("syncInspectorAction").trigger();
         });
         add("recently deleted", RecentlyDeletedDialog::staticMetaObject, [](WindowFixture &f) {
@@ -271,16 +270,21 @@ private Q_SLOTS:
             report.series = {{QStringLiteral("Amount"), Tracker::forCategory(QStringLiteral("Amount"))}};
             report.question = {ImportQuestion::Topic::DecimalPoint, QStringLiteral("1.234")};
             report.invalidRows = {{5, SkippedRow::Reason::InvalidTime, QStringLiteral("31/02/2026")}};
-            f.window.importExport().importFile(QStringLiteral("bank.csv"));
-            f.window.importExport().setImportReport(report);
+            auto *dialog = new ImportDialog(QStringLiteral("bank.csv"), {}, &f.window);
+            dialog->show();
+            dialog->requestPreview();
+            dialog->setReport(report);
         });
-        add("editor", EntryEditDialog::staticMetaObject,
-            [](WindowFixture &f) { dialogs(f).openEditor(SyntheticEntrySource::entry(1), f.clock); });
+        add("editor", EntryEditDialog::staticMetaObject, [](WindowFixture &f) {
+            (new EntryEditDialog(SyntheticEntrySource::entry(1), {}, nullptr, f.clock, &f.window))->open();
+        });
         add("conflict", ConflictDialog::staticMetaObject, [](WindowFixture &f) {
             EntryFields local = SyntheticEntrySource::entry(1).fields;
             local.note = QStringLiteral("local");
-            dialogs(f).openConflict({SyntheticEntrySource::idAt(1), SyntheticEntrySource::entry(2).fields,
-                                     local, SyntheticEntrySource::entry(1).fields, 4});
+            (new ConflictDialog({SyntheticEntrySource::idAt(1), SyntheticEntrySource::entry(2).fields, local,
+                                 SyntheticEntrySource::entry(1).fields, 4},
+                                {}, &f.window))
+                ->open();
         });
         add("sign in", SignInDialog::staticMetaObject, [](WindowFixture &f) { openSignIn(f); });
         add("sign in with a deleted account", SignInDialog::staticMetaObject, [](WindowFixture &f) {
@@ -392,11 +396,11 @@ private Q_SLOTS:
         }
         WindowFixture fixture(std::move(entries));
         fixture.window.restoreUiState({}); // Fits the window to the screen, as at startup.
-        fixture.window.setViewState(fixture.crowdedState());
+        fixture.window.state().setStatus(fixture.crowdedState());
         QTest::keyClick(&fixture.window, Qt::Key_3, Qt::ControlModifier);
         fixture.action("syncDetailsAction").trigger();
         fixture.select(0);
-        fixture.window.requestFailed({ErrorKind::StoreBusy, {}});
+        fixture.window.showError({ErrorKind::StoreBusy, {}});
         open(fixture);
         const QList<QWidget *> opened = visibleWindows(fixture.window);
         QWidget &window = opened.isEmpty() ? static_cast<QWidget &>(fixture.window) : *opened.first();

@@ -31,23 +31,24 @@ private Q_SLOTS:
     {
         m_state.account.serverOrigin = u"https://example.org"_s;
         m_state.account.signedIn = true;
-        m_state.account.username = m_state.account.displayName = m_state.lastErrorCode = m_markup;
-        m_state.connection = ViewState::Connection::ServerNotResponding;
+        m_state.account.username = m_state.account.displayName = m_state.service.lastErrorCode = m_markup;
+        m_state.service.connection = ServiceStatus::Connection::NotResponding;
         m_state.queue.pending = 1;
     }
 
     void statusBarShowsServerTextLiterally()
     {
-        SyncStatusBar bar(m_clock);
-        bar.setViewState(m_state);
+        AccountState state;
+        SyncStatusBar bar(m_clock, state);
+        state.setStatus(m_state);
         verifyLiteral(bar);
     }
 
     void mainWindowShowsTrackerNameLiterally()
     {
         MainWindow window(m_clock);
-        window.setTrackers(TrackerList({}, {{m_markup, m_clock.now()}}));
-        window.setViewState(m_state);
+        window.state().setTrackers(TrackerList({}, {{m_markup, m_clock.now()}}));
+        window.state().setStatus(m_state);
         window.showTracker(m_markup);
         window.setReminder(m_markup, m_markup);
         verifyLiteral(window);

@@ -6,8 +6,12 @@
 #include "tests/support/syntheticentrysource.h"
 #include "tests/support/testing.h"
 #include "tests/ui/widgetlookup.h"
+#include "ui/entries/entryactions.h"
+#include "ui/entries/entrybrowser.h"
 #include "ui/entries/entrytableview.h"
 #include "ui/mainwindow/mainwindow.h"
+#include "ui/pages/entrypage.h"
+#include "ui/pages/pagearea.h"
 #include "ui/widgets/inlinemessage.h"
 
 #include <QAbstractButton>
@@ -33,15 +37,16 @@ public:
     explicit WindowFixture(std::unique_ptr<RecordSource> entries, QSize size = {1000, 640})
         : source(std::move(entries)),
           model(*source, clock),
-          window(clock)
+          window(clock),
+          entryActions(window.windowActions(), window.browser(), nullptr)
     {
-        QObject::connect(&window, &MainWindow::detailsRequested, &window,
+        QObject::connect(&window.browser(), &EntryBrowser::detailsRequested, &window,
                          [this](const std::optional<RecordId> &id) {
                              detailsEntryId = id;
                              sendDetails();
                          });
         window.setEntryModel(&model);
-        window.setViewState(signedInState());
+        window.state().setStatus(signedInState());
         window.showPage({Destination::Page::AllEntries});
         window.resize(size);
         window.show();
@@ -63,7 +68,7 @@ public:
         viewState.account.serverOrigin = QStringLiteral("http://127.0.0.1:8640");
         viewState.account.username = QStringLiteral("demo");
         viewState.account.signedIn = true;
-        viewState.connection = ViewState::Connection::Online;
+        viewState.service.connection = ServiceStatus::Connection::Online;
         return viewState;
     }
 
@@ -72,15 +77,15 @@ public:
     {
         using namespace std::chrono_literals;
         ViewState viewState = signedInState();
-        viewState.isBusy = true;
+        viewState.service.isBusy = true;
         viewState.faults = {{Fault::Kind::LoseReply}, {Fault::Kind::Latency, 1000ms}};
         viewState.queue.pending = viewState.queue.conflict = 99;
         viewState.queue.oldestQueuedAt = clock.now() - 5min;
         viewState.entryCounts = {9999, 999, 99};
         viewState.failureGroups = {{QStringLiteral("VALIDATION_FAILED"), 99},
                                    {QStringLiteral("FORBIDDEN"), 900}};
-        viewState.nextAttemptAt = clock.now() + 30s;
-        viewState.lastSyncedAt = clock.now();
+        viewState.service.nextAttemptAt = clock.now() + 30s;
+        viewState.service.lastSyncedAt = clock.now();
         viewState.undo = {MutationKind::Delete, MutationKind::Delete};
         return viewState;
     }
@@ -116,7 +121,8 @@ public:
     {
         const auto entries =
             detailsEntryId ? readEntries(*source, {*detailsEntryId}) : Result<QList<Entry>>(QList<Entry>());
-        window.setDetails(entries->isEmpty() ? std::nullopt : std::optional(detailsOf(entries->first())));
+        window.browser().setDetails(entries->isEmpty() ? std::nullopt
+                                                       : std::optional(detailsOf(entries->first())));
     }
 
     /// Stores \p entry in \p list and notifies the model and the window, as the application would.
@@ -135,7 +141,7 @@ public:
         QMap<QString, Instant> categories;
         for (const QString &key : keys)
             categories.insert(key, latestEntryAt);
-        window.setTrackers(TrackerList({}, categories));
+        window.state().setTrackers(TrackerList({}, categories));
     }
 
     void waitUntilLoaded() const { WAIT_VERIFY(!model.isLoading()); }
@@ -177,6 +183,7 @@ public:
     EntryTableModel model;
     std::optional<RecordId> detailsEntryId;
     MainWindow window;
+    EntryActions entryActions;
 };
 
 } // namespace daybook

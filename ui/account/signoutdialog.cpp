@@ -114,9 +114,9 @@ QString SignOutDialog::syncStatusText(bool isSyncing) const
         return tr("Not syncing: %1.").arg(reason);
     if (!isSyncing)
         return tr("Some changes are still pending.");
-    if (m_viewState.isBusy || m_viewState.lastErrorCode.isEmpty())
+    if (m_viewState.service.isBusy || m_viewState.service.lastErrorCode.isEmpty())
         return tr("Syncing…");
-    return tr("Not syncing: %1.").arg(problemText(m_viewState.lastErrorCode).reason);
+    return tr("Not syncing: %1.").arg(problemText(m_viewState.service.lastErrorCode).reason);
 }
 
 QString SignOutDialog::countsText() const

@@ -6,10 +6,10 @@
 #include "ui/editor/suggestionedit.h"
 #include "ui/entries/entrybrowser.h"
 #include "ui/entries/entrytableview.h"
-#include "ui/mainwindow/dialogcontroller.h"
 #include "ui/mainwindow/mainwindowactions.h"
 #include "ui/presentation/entrytext.h"
 #include "ui/trackers/trackerdialog.h"
+#include "ui/widgets/prompts.h"
 #include "ui/widgets/widgetutils.h"
 
 #include <QAction>
@@ -55,11 +55,11 @@ QStringList unmatchedFieldNames(const QList<Tracker> &sources, const Tracker &ta
 
 } // namespace
 
-EntryActions::EntryActions(const MainWindowActions &actions, EntryBrowser &browser, DialogController &dialogs,
+EntryActions::EntryActions(const MainWindowActions &actions, EntryBrowser &browser, const EntryLookup *lookup,
                            QObject *parent)
     : QObject(parent),
       m_browser(browser),
-      m_dialogs(dialogs)
+      m_lookup(lookup)
 {
     const auto connectAction = [this](const QAction *action, const auto &handler) {
         connect(action, &QAction::triggered, this, handler);
@@ -80,6 +80,15 @@ EntryActions::EntryActions(const MainWindowActions &actions, EntryBrowser &brows
     connect(panel, &SyncDetailsPanel::editRequested, this, &EntryActions::edit);
     connect(panel, &SyncDetailsPanel::resolveRequested, this, &EntryActions::resolveConflict);
     connect(panel, &SyncDetailsPanel::discardRequested, this, &EntryActions::discard);
+    connect(panel, &SyncDetailsPanel::undoDeletionRequested, this, &EntryActions::undoDeletionRequested);
+    connect(panel, &SyncDetailsPanel::retryRequested, this, &EntryActions::retryRequested);
+    connect(panel, &SyncDetailsPanel::sendAsNewRequested, this, &EntryActions::sendAsNewRequested);
+    connect(&browser, &EntryBrowser::badgeActivated, this, [this, showDetails = actions.syncDetails] {
+        if (m_browser.conflict())
+            resolveConflict();
+        else
+            showDetails->setChecked(true);
+    });
 }
 
 void EntryActions::emitForShownRecord(void (EntryActions::*signal)(const RecordId &))
@@ -100,7 +109,7 @@ void EntryActions::askForText(const TextPrompt &prompt, const std::function<QStr
 {
     auto *dialog = new TrackerDialog(prompt.title, prompt.acceptText, m_browser.window());
     dialog->setObjectName(QStringLiteral("bulkEditDialog"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    m_dialog.reset(dialog);
     auto *edit = new SuggestionEdit;
     edit->setObjectName(QStringLiteral("textEdit"));
     edit->setSuggestions(prompt.suggestions);
@@ -123,8 +132,6 @@ void EntryActions::askForText(const TextPrompt &prompt, const std::function<QStr
         dialog->showMessage(problem);
         edit->setFocus();
     });
-    // The model is reset only if the account changes.
-    connect(m_browser.table().model(), &QAbstractItemModel::modelReset, dialog, &QDialog::reject);
     edit->setFocus();
     dialog->open();
 }
@@ -233,14 +240,14 @@ void EntryActions::remove()
     for (const Entry &entry : entries)
         ids.append(entry.id);
     const bool isSingle = ids.size() == 1;
-    m_dialogs.confirm(tr("Delete %Ln entry(s)?", nullptr, static_cast<int>(ids.size())),
-                      isSingle ? confirmationSummary(entryCollection(), entries.first().fields, trackers())
-                               : QString(),
-                      tr("&Delete"), [this, ids] {
-                          const int row = m_browser.table().firstSelectedRow();
-                          Q_EMIT deleteRequested(ids);
-                          m_browser.table().selectNearestRow(row);
-                      });
+    openConfirmation(m_browser.window(), tr("Delete %Ln entry(s)?", nullptr, static_cast<int>(ids.size())),
+                     isSingle ? confirmationSummary(entryCollection(), entries.first().fields, trackers())
+                              : QString(),
+                     tr("&Delete"), [this, ids] {
+                         const int row = m_browser.table().firstSelectedRow();
+                         Q_EMIT deleteRequested(ids);
+                         m_browser.table().selectNearestRow(row);
+                     });
 }
 
 void EntryActions::discard()
@@ -266,10 +273,10 @@ void EntryActions::confirmDiscard(const Record &record)
     else if (existsOnServer)
         outcome = record.deleted ? tr("The deletion will be discarded, and the entry will be kept.")
                                  : tr("The entry will be reverted to the version on the server.");
-    m_dialogs.confirm(tr("Discard this change?"),
-                      confirmationSummary(record.collection, record.fields, trackers()) + QLatin1Char('\n') +
-                          outcome,
-                      tr("&Discard"), [this, id = record.id] { Q_EMIT discardRequested(id); });
+    openConfirmation(m_browser.window(), tr("Discard this change?"),
+                     confirmationSummary(record.collection, record.fields, trackers()) + QLatin1Char('\n') +
+                         outcome,
+                     tr("&Discard"), [this, id = record.id] { Q_EMIT discardRequested(id); });
 }
 
 void EntryActions::copyEntries()

@@ -2,6 +2,7 @@
 
 #include "models/tracker/trackerlist.h"
 #include "sync/record/conflict.h"
+#include "ui/widgets/dialogpointer.h"
 
 #include <QObject>
 
@@ -11,25 +12,23 @@ namespace daybook {
 
 class EntryBrowser;
 class EntryLookup;
-class DialogController;
 struct MainWindowActions;
 
 /// Performs the actions on the selected entries, whether they come from a menu, a shortcut or the Sync
 /// Details panel. The sync actions also apply to a tracker or setting that the panel shows.
 ///
 /// Asks for confirmation before deleting or discarding. The constructor's arguments must outlive this object.
+/// Call dismissPrompt() before destroying it.
 class EntryActions final : public QObject
 {
     Q_OBJECT
 
 public:
-    EntryActions(const MainWindowActions &actions, EntryBrowser &browser, DialogController &dialogs,
-                 QObject *parent);
-    void resolveConflict(); ///< Requests the conflict dialog if the selected record has a conflict.
+    /// \p lookup is the source of label suggestions, and may be null.
+    EntryActions(const MainWindowActions &actions, EntryBrowser &browser, const EntryLookup *lookup,
+                 QObject *parent = nullptr);
     /// Asks whether to discard the unsynced changes of \p record, and then emits discardRequested().
     void confirmDiscard(const Record &record);
-    /// Sets the source of label suggestions. \p lookup may be null and is not owned.
-    void setLookup(const EntryLookup *lookup) { m_lookup = lookup; }
 
 Q_SIGNALS:
     void deleteRequested(const QList<daybook::RecordId> &ids);
@@ -61,6 +60,7 @@ private:
     void changeLabel();
     void emitForShownRecord(void (EntryActions::*signal)(const RecordId &));
     void edit();
+    void resolveConflict();
     QList<Entry> selectedEntries();
     void remove();
     void discard();
@@ -68,8 +68,8 @@ private:
     void copyDetails();
 
     EntryBrowser &m_browser;
-    DialogController &m_dialogs;
-    const EntryLookup *m_lookup = nullptr;
+    const EntryLookup *m_lookup;
+    DialogPointer<QDialog> m_dialog; ///< See askForText().
 };
 
 } // namespace daybook

@@ -34,8 +34,9 @@ QLabel *createSectionHeading(const QString &text)
 
 } // namespace
 
-EntryBrowser::EntryBrowser(const Clock &clock, QWidget *parent)
+EntryBrowser::EntryBrowser(const Clock &clock, const AccountState &state, QWidget *parent)
     : QWidget(parent),
+      m_state(state),
       m_proxyModel(new SyncBadgeProxyModel(clock, this)),
       m_busyLabel(new QLabel(tr("Loading…"))),
       m_searchField(new SearchField),
@@ -51,6 +52,10 @@ EntryBrowser::EntryBrowser(const Clock &clock, QWidget *parent)
     m_busyTimer.setSingleShot(true);
     m_busyTimer.setInterval(std::chrono::milliseconds(200));
 
+    connect(&state, &AccountState::statusChanged, this, &EntryBrowser::updateStatus);
+    connect(&state, &AccountState::trackersChanged, this, &EntryBrowser::updateTrackers);
+    connect(&state, &AccountState::calendarChanged, this, &EntryBrowser::updateCalendar);
+    connect(&state, &AccountState::unsyncedRecordsChanged, this, &EntryBrowser::updateUnsyncedRecords);
     connect(&m_busyTimer, &QTimer::timeout, m_busyLabel, &QWidget::show);
     connect(m_searchField, &SearchField::searchChanged, this, &EntryBrowser::applyFilter);
     connect(m_searchField, &SearchField::tableFocusRequested, m_table, qOverload<>(&QWidget::setFocus));
@@ -156,8 +161,8 @@ void EntryBrowser::setEntryModel(EntryTableModel *model)
         connect(model, &EntryTableModel::readFailed, this, &EntryBrowser::endBusyState);
         connect(model, &EntryTableModel::loaded, this, &EntryBrowser::endBusyState);
         connect(model, &EntryTableModel::loaded, this, &EntryBrowser::finishReveal);
-        model->setTrackers(m_trackers);
-        model->setCalendar(m_calendar);
+        model->setTrackers(m_state.trackers());
+        model->setCalendar(m_state.calendar());
         m_proxyModel->setSourceModel(model);
         m_table->sortByColumn(EntryTableModel::Day, Qt::DescendingOrder);
     }
@@ -165,26 +170,23 @@ void EntryBrowser::setEntryModel(EntryTableModel *model)
     applyFilter();
 }
 
-void EntryBrowser::setTrackers(const TrackerList &trackers)
+void EntryBrowser::updateTrackers(const TrackerList &trackers)
 {
-    m_trackers = trackers;
     m_detailsPanel->setTrackers(trackers);
     if (m_model)
         m_model->setTrackers(trackers);
     updatePlaceholderText();
 }
 
-void EntryBrowser::setCalendar(const Calendar &calendar)
+void EntryBrowser::updateCalendar(const Calendar &calendar)
 {
-    m_calendar = calendar;
     if (m_model)
         m_model->setCalendar(calendar);
     applyFilter();
 }
 
-void EntryBrowser::setUnsyncedRecords(const QList<Record> &records)
+void EntryBrowser::updateUnsyncedRecords()
 {
-    m_unsyncedRecords = records;
     const bool wasHidden = m_recordList->isHidden();
     updateRecordList();
     updatePlaceholderText();
@@ -206,7 +208,7 @@ EntryFilter EntryBrowser::filter() const
     if (result.sync == EntryFilter::Sync::NeedsAttention)
         result.errorCode = m_failureSummary->selectedCause();
     if (result.from.isValid())
-        result.dayStartHour = m_calendar.dayStartHour();
+        result.dayStartHour = m_state.calendar().dayStartHour();
     return result;
 }
 
@@ -236,14 +238,11 @@ void EntryBrowser::focusList()
         m_recordList->setCurrentRow(0, QItemSelectionModel::ClearAndSelect);
 }
 
-void EntryBrowser::setViewState(const ViewState &viewState)
+void EntryBrowser::updateStatus(const ViewState &viewState)
 {
     m_blocker = syncBlockerFor(viewState);
     m_proxyModel->setBlocker(m_blocker);
     m_detailsPanel->setBlocker(m_blocker);
-    m_hasAccount = !viewState.account.isLocalOnly();
-    m_hasPulled = viewState.hasPulled;
-    m_localEntryCount = viewState.localEntryCount;
     m_failureSummary->setCauses(viewState.failureGroups);
     m_failureSummary->setConflictCount(viewState.entryCounts.conflicts);
     m_hasFailures = !viewState.failureGroups.isEmpty() || viewState.entryCounts.conflicts > 0;
@@ -389,7 +388,10 @@ void EntryBrowser::applyFilter()
     updatePlaceholderText();
 }
 
-void EntryBrowser::updateRecordList() { m_recordList->setRecords(m_unsyncedRecords, filter(), m_blocker); }
+void EntryBrowser::updateRecordList()
+{
+    m_recordList->setRecords(m_state.unsyncedRecords(), filter(), m_blocker);
+}
 
 /// Indicates a query that the user has started. Reloads after background changes are not indicated.
 void EntryBrowser::startBusyState()
@@ -433,25 +435,27 @@ QString EntryBrowser::placeholderText() const
     }
     if (mayHideEntries())
         return tr("No entries in this period.");
+    const ViewState &status = m_state.status();
+    const bool hasAccount = !status.account.isLocalOnly();
     QString text = tr("No entries yet.\nType a value above and press Enter.");
-    if (m_hasAccount && !m_hasPulled)
+    if (hasAccount && !status.hasPulled)
         text = (tr("The entries of this account have not been downloaded yet.") + u'\n' + m_blocker.advice)
                    .trimmed();
-    else if (!m_hasAccount && !m_scope.category)
+    else if (!hasAccount && !m_scope.category)
         text = tr("No entries yet.\nType a value above and press Enter.\n\nSign in to sync your entries "
                   "with other devices.");
-    if (m_localEntryCount > 0 && !m_scope.category)
+    if (status.localEntryCount > 0 && !m_scope.category)
         text +=
             QStringLiteral("\n\n") + tr("This device has %Ln local entry(s) outside this account. To sync "
                                         "local entries, choose Account > Move Local Entries to Account.",
-                                        nullptr, static_cast<int>(m_localEntryCount));
+                                        nullptr, static_cast<int>(status.localEntryCount));
     return text;
 }
 
 /// Returns true if removing the search, the period and the sync filter can reveal entries.
 bool EntryBrowser::mayHideEntries() const
 {
-    if (m_scope.category && !m_trackers.forCategory(*m_scope.category).latestEntryAt)
+    if (m_scope.category && !m_state.trackers().forCategory(*m_scope.category).latestEntryAt)
         return false;
     return filter() != EntryFilter{.category = m_scope.category};
 }

@@ -1,12 +1,11 @@
 #pragma once
 
 #include "models/entry/entryfilter.h"
-#include "models/tracker/trackerlist.h"
 #include "sync/core/clock.h"
 #include "sync/record/conflict.h"
 #include "sync/record/recorddetails.h"
 #include "ui/details/availableactions.h"
-#include "ui/presentation/viewstate.h"
+#include "ui/presentation/accountstate.h"
 
 #include <QPointer>
 #include <QTimer>
@@ -35,15 +34,11 @@ class EntryBrowser final : public QWidget
     Q_OBJECT
 
 public:
-    /// \p clock must outlive the widget.
-    explicit EntryBrowser(const Clock &clock, QWidget *parent = nullptr);
+    /// \p clock and \p state must outlive the widget.
+    EntryBrowser(const Clock &clock, const AccountState &state, QWidget *parent = nullptr);
 
     /// Shows \p model and resets the search, order and selection. \p model may be null and is not owned.
     void setEntryModel(EntryTableModel *model);
-    void setViewState(const ViewState &viewState);
-    void setTrackers(const TrackerList &trackers);
-    void setCalendar(const Calendar &calendar);
-    void setUnsyncedRecords(const QList<Record> &records); ///< See MainWindow::setUnsyncedRecords().
     /// Sets the sync state, the tracker and the days to list. The browser adds the other members of the
     /// filter.
     void setScope(const EntryFilter &scope);
@@ -100,6 +95,10 @@ protected:
     void showEvent(QShowEvent *event) override;
 
 private:
+    void updateStatus(const ViewState &viewState);
+    void updateTrackers(const TrackerList &trackers);
+    void updateCalendar(const Calendar &calendar);
+    void updateUnsyncedRecords();
     void applyFilter();
     void updateFailureSummary();
     void handleSelectionChange();
@@ -114,6 +113,7 @@ private:
     void setupDetailsPane();
     void initSplitterSizes();
 
+    const AccountState &m_state;
     SyncBadgeProxyModel *m_proxyModel;
     QLabel *m_busyLabel;
     SearchField *m_searchField;
@@ -125,13 +125,7 @@ private:
     QSplitter *m_detailsSplitter;
     QTimer m_busyTimer; ///< Delays m_busyLabel, so that fast queries do not flash it.
     EntryFilter m_scope;
-    TrackerList m_trackers;
-    Calendar m_calendar;
-    QList<Record> m_unsyncedRecords;
     std::optional<RecordId> m_entryToReveal; ///< The entry to select once the model has its row.
-    bool m_hasAccount = false;
-    qint64 m_localEntryCount = 0;
-    bool m_hasPulled = true;
     bool m_hasFailures = false;
     bool m_hasSplitterSizes = false;
     QPointer<EntryTableModel> m_model;

@@ -141,7 +141,7 @@ void SyncInspector::showTab(Tab tab) { m_tabs->setCurrentIndex(static_cast<int>(
 
 void SyncInspector::setViewState(const ViewState &viewState)
 {
-    using enum ViewState::Connection;
+    using enum ServiceStatus::Connection;
     const bool hasServer = !viewState.account.isLocalOnly();
     m_queue->setSummary(viewState.queue);
     m_faults->setFaults(viewState.faults);
@@ -149,8 +149,8 @@ void SyncInspector::setViewState(const ViewState &viewState)
     m_faults->setToolTip(hasServer ? QString() : tr("Sign in to simulate network faults."));
     m_pauseAction->setEnabled(hasServer);
     m_pauseAction->setChecked(viewState.isSingleStepping);
-    m_stepAction->setEnabled(viewState.isSingleStepping && viewState.connection != WorkingOffline &&
-                             viewState.connection != SignInNeeded);
+    m_stepAction->setEnabled(viewState.isSingleStepping && viewState.service.connection != WorkingOffline &&
+                             viewState.service.connection != SignInNeeded);
     m_secondDeviceAction->setEnabled(hasServer && !viewState.isTemporaryProfile);
 }
 

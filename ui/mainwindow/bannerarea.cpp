@@ -17,7 +17,7 @@
 
 namespace daybook {
 
-BannerArea::BannerArea(const MainWindowActions &actions, QWidget *parent)
+BannerArea::BannerArea(const AccountState &state, const MainWindowActions &actions, QWidget *parent)
     : QWidget(parent),
       m_profileLabel(createWrappingLabel()),
       m_problemLabel(createWrappingLabel()),
@@ -64,6 +64,7 @@ BannerArea::BannerArea(const MainWindowActions &actions, QWidget *parent)
     connect(m_faultBanner, &FaultBanner::resetRequested, this, &BannerArea::inspectorResetRequested);
     connect(m_invalidRecordsBanner, &InvalidRecordsBanner::detailsRequested, this,
             &BannerArea::diagnosticsRequested);
+    connect(&state, &AccountState::statusChanged, this, &BannerArea::updateStatus);
 }
 
 Banner *BannerArea::addBanner(const char *name, const char *icon, QLabel *label, QWidget *button)
@@ -105,13 +106,13 @@ QWidget *BannerArea::createReminderButtons()
     return buttons;
 }
 
-void BannerArea::setViewState(const ViewState &viewState)
+void BannerArea::updateStatus(const ViewState &viewState)
 {
-    m_signInBanner->setVisible(viewState.connection == ViewState::Connection::SignInNeeded &&
-                               !viewState.isKeychainLocked);
-    m_keychainBanner->setVisible(viewState.isKeychainLocked);
-    m_accountDisabledBanner->setVisible(viewState.isAccountDisabled);
-    m_certificateBanner->setVisible(viewState.untrustedCertificate.has_value());
+    m_signInBanner->setVisible(viewState.service.connection == ServiceStatus::Connection::SignInNeeded &&
+                               !viewState.service.isKeychainLocked);
+    m_keychainBanner->setVisible(viewState.service.isKeychainLocked);
+    m_accountDisabledBanner->setVisible(viewState.service.isAccountDisabled);
+    m_certificateBanner->setVisible(viewState.service.untrustedCertificate.has_value());
     m_faultBanner->setViewState(viewState);
     m_invalidRecordsBanner->setCount(viewState.invalidRecordCount);
     m_counts = viewState.entryCounts;

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/presentation/viewstate.h"
+#include "ui/presentation/accountstate.h"
 #include "ui/sidebar/destination.h"
 
 #include <QWidget>
@@ -26,9 +26,8 @@ class BannerArea final : public QWidget
 
 public:
     /// The buttons trigger \p actions, which must outlive the widget.
-    explicit BannerArea(const MainWindowActions &actions, QWidget *parent = nullptr);
+    BannerArea(const AccountState &state, const MainWindowActions &actions, QWidget *parent = nullptr);
 
-    void setViewState(const ViewState &viewState);
     /// Hides the banner about errors and conflicts while \p destination is one of their pages.
     void setCurrentPage(const Destination &destination);
     /// Shows a reminder whose button opens the tracker \p trackerKey, or hides it if \p text is empty.
@@ -48,6 +47,7 @@ protected:
     bool event(QEvent *event) override;
 
 private:
+    void updateStatus(const ViewState &viewState);
     Banner *addBanner(const char *name, const char *icon, QLabel *label, QWidget *button);
     Banner *addActionBanner(const char *name, const char *icon, const QString &text,
                             const QString &buttonText, QAction *action);

@@ -2,55 +2,18 @@
 
 #include "ui/account/signindialog.h"
 #include "ui/account/signoutdialog.h"
-#include "ui/conflict/conflictdialog.h"
-#include "ui/editor/entryeditdialog.h"
-#include "ui/widgets/widgetutils.h"
+#include "ui/widgets/dialogpointer.h"
+#include "ui/widgets/prompts.h"
 
 #include <QPushButton>
 
 namespace daybook {
 
-namespace {
-
-/// Hides \p dialog and deletes it later, because the call may come from one of the dialog's own signals.
-template<typename Dialog>
-void dismissDialog(QPointer<Dialog> &dialog, const QObject *receiver)
-{
-    if (!dialog)
-        return;
-    dialog->disconnect(receiver); // Keep Qt's own connections: the accessibility cache needs destroyed().
-    dialog->hide();
-    dialog->deleteLater();
-    dialog.clear();
-}
-
-} // namespace
-
 DialogController::DialogController(QWidget *window) : QObject(window), m_window(window) {}
-
-EntryEditDialog *DialogController::editor() const { return m_editor; }
-
-ConflictDialog *DialogController::conflictDialog() const { return m_conflictDialog; }
 
 SignInDialog *DialogController::signInDialog() const { return m_signInDialog; }
 
 SignOutDialog *DialogController::signOutDialog() const { return m_signOutDialog; }
-
-EntryEditDialog *DialogController::openEditor(const Entry &entry, const Clock &clock)
-{
-    m_editor = new EntryEditDialog(entry, m_trackers, m_lookup, clock, m_window);
-    m_editor->setAttribute(Qt::WA_DeleteOnClose);
-    m_editor->open();
-    return m_editor;
-}
-
-ConflictDialog *DialogController::openConflict(const RecordConflict &conflict)
-{
-    m_conflictDialog = new ConflictDialog(conflict, m_trackers, m_window);
-    m_conflictDialog->setAttribute(Qt::WA_DeleteOnClose);
-    m_conflictDialog->open();
-    return m_conflictDialog;
-}
 
 SignOutDialog *DialogController::openSignOut(const ViewState &viewState)
 {
@@ -65,27 +28,6 @@ SignInDialog *DialogController::createSignIn(const Account &account, bool hasLoc
     m_signInDialog = new SignInDialog(account, hasLocalEntries, m_window);
     m_signInDialog->setAttribute(Qt::WA_DeleteOnClose);
     return m_signInDialog;
-}
-
-void DialogController::openMessageBox(QMessageBox *box)
-{
-    dismissDialog(m_messageBox, m_window);
-    m_messageBox = box;
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    disableRichText(*box);
-    box->open();
-}
-
-QDialog *DialogController::confirm(const QString &question, const QString &details, const QString &acceptText,
-                                   const std::function<void()> &onAccepted)
-{
-    // Use one text, because QMessageBox wraps informative text even if there is enough space.
-    const QString text = details.isEmpty() ? question : question + QStringLiteral("\n\n") + details;
-    auto *box = new QMessageBox(QMessageBox::Question, m_window->windowTitle(), text, {}, m_window);
-    connect(box->addButton(acceptText, QMessageBox::AcceptRole), &QPushButton::clicked, this, onAccepted);
-    box->setDefaultButton(box->addButton(QMessageBox::Cancel));
-    openMessageBox(box);
-    return box;
 }
 
 void DialogController::askAboutCertificate(const ServerCertificate &certificate)
@@ -109,7 +51,7 @@ void DialogController::askAboutCertificate(const ServerCertificate &certificate)
                     m_signInDialog->submit();
             });
     box->setDefaultButton(box->addButton(QMessageBox::Cancel));
-    openMessageBox(box);
+    openPrompt(box);
 }
 
 void DialogController::askAboutLocalEntries(const Account &account, qint64 count, bool movesByDefault,
@@ -136,15 +78,14 @@ void DialogController::askAboutLocalEntries(const Account &account, qint64 count
     box->setDefaultButton(movesByDefault ? moveButton : laterButton);
     box->setEscapeButton(laterButton);
     box->setObjectName(QStringLiteral("localEntriesMessageBox"));
-    openMessageBox(box);
+    openPrompt(box);
 }
 
 void DialogController::dismissAll()
 {
-    dismissDialog(m_editor, m_window);
-    dismissDialog(m_conflictDialog, m_window);
-    dismissDialog(m_messageBox, m_window);
-    dismissDialog(m_signOutDialog, m_window);
+    if (m_signOutDialog)
+        dismissDialog(*m_signOutDialog);
+    m_signOutDialog.clear();
 }
 
 } // namespace daybook

@@ -1,21 +1,14 @@
 #pragma once
 
-#include "models/tracker/trackerlist.h"
 #include "sync/core/account.h"
 #include "sync/core/servercertificate.h"
-#include "sync/record/conflict.h"
 
 #include <QMessageBox>
 #include <QObject>
 #include <QPointer>
 
-#include <functional>
-
 namespace daybook {
 
-class ConflictDialog;
-class EntryEditDialog;
-class EntryLookup;
 class SignInDialog;
 class SignOutDialog;
 struct ViewState;
@@ -30,29 +23,16 @@ class DialogController final : public QObject
 public:
     explicit DialogController(QWidget *window);
 
-    /// Sets the trackers for the dialogs that open later.
-    void setTrackers(const TrackerList &trackers) { m_trackers = trackers; }
-    /// Sets the source of suggestions for the editor. \p lookup may be null and is not owned.
-    void setLookup(const EntryLookup *lookup) { m_lookup = lookup; }
-
     // These functions return null if the dialog is not open.
-    EntryEditDialog *editor() const;
-    ConflictDialog *conflictDialog() const;
     SignInDialog *signInDialog() const;
     SignOutDialog *signOutDialog() const;
 
     // These functions return the new dialog, so that the window can connect to its signals. A dialog of the
     // same kind must not be open.
-    EntryEditDialog *openEditor(const Entry &entry, const Clock &clock);
-    ConflictDialog *openConflict(const RecordConflict &conflict);
     SignOutDialog *openSignOut(const ViewState &viewState);
     /// Creates the sign-in dialog with the server and username of \p account. The caller opens it.
     SignInDialog *createSignIn(const Account &account, bool hasLocalEntries);
 
-    /// Opens a confirmation with the buttons \p acceptText and Cancel, and returns it. Calls \p onAccepted if
-    /// the user accepts.
-    QDialog *confirm(const QString &question, const QString &details, const QString &acceptText,
-                     const std::function<void()> &onAccepted);
     /// Asks whether to trust \p certificate. If the user agrees while the sign-in dialog is open, the sign-in
     /// is retried.
     void askAboutCertificate(const ServerCertificate &certificate);
@@ -69,14 +49,7 @@ Q_SIGNALS:
     void keepLocalEntriesRequested();
 
 private:
-    void openMessageBox(QMessageBox *box);
-
     QWidget *m_window;
-    TrackerList m_trackers;
-    const EntryLookup *m_lookup = nullptr;
-    QPointer<EntryEditDialog> m_editor;
-    QPointer<ConflictDialog> m_conflictDialog;
-    QPointer<QMessageBox> m_messageBox;
     QPointer<SignInDialog> m_signInDialog;
     QPointer<SignOutDialog> m_signOutDialog;
 };

@@ -2,19 +2,13 @@
 
 #include "ui/account/signindialog.h"
 #include "ui/account/signoutdialog.h"
-#include "ui/conflict/conflictdialog.h"
-#include "ui/details/syncdetailspanel.h"
-#include "ui/editor/entryeditdialog.h"
 #include "ui/editor/entryform.h"
 #include "ui/entries/columnlayout.h"
-#include "ui/entries/entryactions.h"
 #include "ui/entries/entrybrowser.h"
 #include "ui/entries/entrytableview.h"
-#include "ui/entries/failuresummary.h"
 #include "ui/entries/unsyncedrecordlist.h"
 #include "ui/help/aboutdialog.h"
 #include "ui/help/userguidewindow.h"
-#include "ui/importexport/importexportcontroller.h"
 #include "ui/inspector/queueview.h"
 #include "ui/inspector/syncinspector.h"
 #include "ui/mainwindow/bannerarea.h"
@@ -22,24 +16,24 @@
 #include "ui/mainwindow/statusbarbuttons.h"
 #include "ui/mainwindow/syncstatusbar.h"
 #include "ui/mainwindow/trayicon.h"
-#include "ui/overview/overviewpage.h"
 #include "ui/pages/entrypage.h"
 #include "ui/pages/pagearea.h"
-#include "ui/presentation/entrytext.h"
 #include "ui/presentation/errortext.h"
 #include "ui/presentation/themedicon.h"
 #include "ui/sidebar/sidebar.h"
 #include "ui/trackers/trackeractions.h"
 #include "ui/widgets/activationguard.h"
 #include "ui/widgets/inlinemessage.h"
+#include "ui/widgets/prompts.h"
+#include "ui/widgets/savefiledialog.h"
 #include "ui/widgets/screenfitter.h"
 
 #include <QAction>
-#include <QClipboard>
 #include <QCloseEvent>
 #include <QGuiApplication>
 #include <QKeyEvent>
 #include <QMenuBar>
+#include <QMessageBox>
 #include <QStatusBar>
 #include <QTimer>
 #include <QToolButton>
@@ -56,39 +50,9 @@ constexpr QLatin1StringView columnsKey("columns");
 constexpr QLatin1StringView keepRunningKey("keeps-running");
 constexpr QLatin1StringView notificationsKey("notifies");
 
-/// Describes the effect of reverting \p changes, which must not be empty.
-QString revertedText(const QList<RecordChange> &changes, const TrackerList &trackers, const QLocale &locale)
-{
-    const auto isEntry = [](const RecordChange &change) {
-        return change.collection == entryCollection().name;
-    };
-    const auto count = static_cast<int>(std::ranges::count_if(changes, isEntry));
-    if (count == 0) {
-        const RecordChange &change = changes.first();
-        const auto tracker = Tracker::from(change.before.value_or(Fields()));
-        if (change.collection != trackerCollection().name || !tracker)
-            return MainWindow::tr("The settings were changed back.");
-        const bool isRemoved = tracker->isHidden && !trackers.forCategory(tracker->key).latestEntryAt;
-        return (isRemoved ? MainWindow::tr("The tracker “%1” was removed.")
-                          : MainWindow::tr("The previous state of the tracker “%1” was restored."))
-            .arg(tracker->title());
-    }
-    const RecordChange &change = *std::ranges::find_if(changes, isEntry);
-    if (count > 1)
-        return !change.before  ? MainWindow::tr("%Ln entry(s) moved to Recently Deleted.", nullptr, count)
-               : !change.after ? MainWindow::tr("%Ln entry(s) restored.", nullptr, count)
-                               : MainWindow::tr("%Ln entry(s) changed back.", nullptr, count);
-    const Fields &fields = change.before ? *change.before : *change.after;
-    const QString text = !change.before  ? MainWindow::tr("“%1” (%2) was moved to Recently Deleted.")
-                         : !change.after ? MainWindow::tr("“%1” (%2) was restored.")
-                                         : MainWindow::tr("The entry was changed back to “%1” (%2).");
-    return text.arg(headlineText(entryCollection(), fields, trackers, locale),
-                    recordedAtText(entryCollection(), fields, locale));
-}
-
 QString serverRestoredText(const ViewState &viewState)
 {
-    const auto uploaded = static_cast<int>(viewState.reuploadedCount);
+    const auto uploaded = static_cast<int>(viewState.service.reuploadedCount);
     QString text =
         uploaded > 0
             ? MainWindow::tr("The server was restored from a backup. %Ln change(s) were uploaded again.",
@@ -113,18 +77,14 @@ MainWindow::MainWindow(const Clock &clock, QWidget *parent)
 
     new ScreenFitter(this);
     new ActivationGuard(this);
-    m_trackerActions = new TrackerActions(this);
+    m_trackerActions = new TrackerActions(m_state, this);
     m_dialogs = new DialogController(this);
-    m_importExport = new ImportExportController(this);
-    m_banners = new BannerArea(m_actions);
+    m_banners = new BannerArea(m_state, m_actions);
     m_message = &m_banners->message();
-    m_pages = new PageArea(clock, m_actions, m_banners);
+    m_pages = new PageArea(clock, m_state, m_actions, m_banners);
     m_browser = &m_pages->entryPage().browser();
-    m_entryActions = new EntryActions(m_actions, *m_browser, *m_dialogs, this);
-    m_syncStatusBar = new SyncStatusBar(clock);
-    m_statusBarButtons = new StatusBarButtons(m_actions);
-    m_trayIcon = new TrayIcon(m_actions, this);
-    m_notificationPolicy = new NotificationPolicy(this);
+    m_trayIcon = new TrayIcon(m_state, m_actions, this);
+    m_notificationPolicy = new NotificationPolicy(m_state, this);
 
     setupUi();
     connectActions();
@@ -132,93 +92,43 @@ MainWindow::MainWindow(const Clock &clock, QWidget *parent)
     connectTrackerActions();
     connectWidgets();
     connectDesktopIntegration();
-    connectEntryActions();
-    setViewState({});
+    connect(&m_state, &AccountState::statusChanged, this, &MainWindow::updateStatus);
+    m_state.setStatus({});
 }
 
-MainWindow::~MainWindow() = default;
+MainWindow::~MainWindow()
+{
+    delete m_pages; // QWidget would delete the pages after m_state, to which they refer.
+}
 
 void MainWindow::setEntryModel(EntryTableModel *model)
 {
     m_dialogs->dismissAll();
-    m_importExport->closeDialogs();
-    m_trackerActions->closeDialogs();
-    if (m_settingsDialog)
-        m_settingsDialog->reject();
-    m_banners->setReminder({}, {});
+    dismissPrompt(*this);
+    closeFileDialogs(*this);
+    setReminder({}, {});
     m_message->clear();
     if (!m_viewState.account.isLocalOnly())
         m_pages->entryPage().form().reset(); // The input belongs to the previous account.
-    if (m_inspector)
-        m_inspector->reset();
     m_browser->setEntryModel(nullptr);
+    m_state.reset();
     m_pages->reset();
-    setTrackers({});
     m_browser->setEntryModel(model);
 }
 
-void MainWindow::setEntryLookup(const EntryLookup *lookup)
+void MainWindow::updateStatus(const ViewState &status)
 {
-    m_pages->setLookup(lookup);
-    m_entryActions->setLookup(lookup);
-    m_dialogs->setLookup(lookup);
-}
-
-void MainWindow::setViewState(const ViewState &viewState)
-{
-    using enum ViewState::Connection;
-    const ViewState previous = std::exchange(m_viewState, viewState);
-    if (previous.connection == Paused && viewState.connection != Paused &&
+    using enum ServiceStatus::Connection;
+    const ViewState previous = std::exchange(m_viewState, status);
+    if (previous.service.connection == Paused && status.service.connection != Paused &&
         m_message->text() == m_syncErrorText)
         m_message->clear();
-    if (viewState.undo != previous.undo && m_message->text() == m_revertedText)
-        m_message->clear(); // Its Redo button would refer to another step.
-    if (viewState.repairCount > previous.repairCount)
-        m_message->showSuccess(serverRestoredText(viewState));
-    m_actions.updateForState(viewState);
-    m_pages->setViewState(viewState);
-    m_banners->setViewState(viewState);
-    m_statusBarButtons->setViewState(viewState);
-    m_syncStatusBar->setViewState(viewState);
-    m_trayIcon->setViewState(viewState);
-    m_notificationPolicy->setViewState(viewState);
-    if (m_inspector)
-        m_inspector->setViewState(viewState);
+    if (status.service.repairCount > previous.service.repairCount)
+        m_message->showSuccess(serverRestoredText(status));
+    m_actions.updateForState(status);
     dismissOutdatedConfirmation();
     if (SignOutDialog *dialog = m_dialogs->signOutDialog())
-        dialog->setViewState(viewState);
-    if (ConflictDialog *dialog = m_dialogs->conflictDialog())
-        dialog->setConflictCount(viewState.entryCounts.conflicts);
-}
-
-void MainWindow::setTrackers(const TrackerList &trackers)
-{
-    m_importExport->setTrackers(trackers);
-    m_trackerActions->setTrackers(trackers);
-    m_dialogs->setTrackers(trackers);
-    m_pages->setTrackers(trackers);
-    if (m_inspector)
-        m_inspector->queue().setTrackers(trackers);
-}
-
-void MainWindow::setCalendar(const Calendar &calendar)
-{
-    m_calendar = calendar;
-    m_pages->entryPage().setCalendar(calendar);
-    if (m_settingsDialog)
-        m_settingsDialog->setAccountSettings(calendar.settings());
-}
-
-void MainWindow::setSummaries(const TrackerSummaries &summaries) { m_pages->setSummaries(summaries); }
-
-void MainWindow::setStatistics(const TrackerStatistics &statistics)
-{
-    m_pages->entryPage().setStatistics(statistics);
-}
-
-void MainWindow::setUnsyncedRecords(const QList<Record> &records)
-{
-    m_pages->entryPage().setUnsyncedRecords(records);
+        dialog->setViewState(status);
 }
 
 void MainWindow::setReminder(const QString &text, const QString &trackerKey)
@@ -230,15 +140,6 @@ void MainWindow::setReminder(const QString &text, const QString &trackerKey)
 Destination MainWindow::currentPage() const { return m_pages->currentPage(); }
 
 void MainWindow::showPage(const Destination &destination) { m_pages->activatePage(destination); }
-
-void MainWindow::setDetails(const std::optional<RecordDetails> &details)
-{
-    m_browser->setDetails(details);
-    // If the user's own resolution ended the conflict, the dialog must not report it as an outside change.
-    if (ConflictDialog *dialog = m_dialogs->conflictDialog();
-        dialog && m_pendingRequest != PendingRequest::Resolve)
-        dialog->setConflict(m_browser->conflict());
-}
 
 bool MainWindow::isSigningOut() const { return m_dialogs->signOutDialog() != nullptr; }
 
@@ -261,15 +162,16 @@ void MainWindow::askAboutLocalEntries(qint64 count, bool isNewAccount)
 
 void MainWindow::askAboutReplacedAccount(const SignedOutAccountSummary &summary)
 {
-    m_dialogs->confirm(tr("Does this account replace “%1” at %2?")
-                           .arg(summary.account.username, summary.account.serverOrigin),
-                       tr("If that server lost its database, you can upload the %Ln entry(s) on this device "
-                          "to %1. Otherwise, "
-                          "cancel to keep the accounts separate.",
-                          nullptr, static_cast<int>(summary.recordCount))
-                           .arg(m_viewState.account.serverOrigin),
-                       tr("Upload Entries"),
-                       [this, source = summary.account.id] { Q_EMIT replaceAccountRequested(source); });
+    openConfirmation(this,
+                     tr("Does this account replace “%1” at %2?")
+                         .arg(summary.account.username, summary.account.serverOrigin),
+                     tr("If that server lost its database, you can upload the %Ln entry(s) on this device "
+                        "to %1. Otherwise, "
+                        "cancel to keep the accounts separate.",
+                        nullptr, static_cast<int>(summary.recordCount))
+                         .arg(m_viewState.account.serverOrigin),
+                     tr("Upload Entries"),
+                     [this, source = summary.account.id] { Q_EMIT replaceAccountRequested(source); });
 }
 
 void MainWindow::showOrphanedAccountWarning(const SignedOutAccountSummary &summary)
@@ -296,8 +198,8 @@ QVariantMap MainWindow::saveUiState() const
     m_pages->saveState(state);
     state[geometryKey] = saveGeometry();
     state[columnsKey] = m_browser->table().columnLayout().saveState();
-    state[keepRunningKey] = m_deviceSettings.keepsRunning;
-    state[notificationsKey] = m_deviceSettings.showsNotifications;
+    state[keepRunningKey] = m_keepsRunning;
+    state[notificationsKey] = m_showsNotifications;
     return state;
 }
 
@@ -307,9 +209,15 @@ void MainWindow::restoreUiState(const QVariantMap &state)
     fitToScreen(*this);
     m_browser->table().columnLayout().restoreState(state.value(columnsKey).toStringList());
     m_pages->restoreState(state);
-    m_deviceSettings.keepsRunning = state.value(keepRunningKey, false).toBool();
-    m_deviceSettings.showsNotifications = state.value(notificationsKey, true).toBool();
-    m_notificationPolicy->setEnabled(m_deviceSettings.showsNotifications);
+    setDesktopOptions(state.value(notificationsKey, true).toBool(),
+                      state.value(keepRunningKey, false).toBool());
+}
+
+void MainWindow::setDesktopOptions(bool showsNotifications, bool keepsRunning)
+{
+    m_showsNotifications = showsNotifications;
+    m_keepsRunning = keepsRunning;
+    m_notificationPolicy->setEnabled(showsNotifications);
 }
 
 void MainWindow::showAndActivate()
@@ -334,14 +242,16 @@ SyncInspector &MainWindow::inspector()
     m_inspector->hide();
     addDockWidget(Qt::BottomDockWidgetArea, m_inspector);
     m_inspector->setViewState(m_viewState);
-    m_inspector->queue().setTrackers(m_pages->trackers());
+    m_inspector->queue().setTrackers(m_state.trackers());
     if (const auto entry = m_browser->selectedEntry())
         m_inspector->setSelectedRecord(entry->id);
     connect(m_inspector->toggleViewAction(), &QAction::toggled, m_actions.syncInspector,
             &QAction::setChecked);
     connect(m_browser, &EntryBrowser::detailsRequested, m_inspector, &SyncInspector::setSelectedRecord);
     connect(m_inspector, &SyncInspector::recordsSelected, this, &MainWindow::selectEntries);
-    connect(&m_inspector->queue(), &QueueView::retryRequested, this, &MainWindow::retryRequested);
+    connect(&m_state, &AccountState::statusChanged, m_inspector, &SyncInspector::setViewState);
+    connect(&m_state, &AccountState::trackersChanged, &m_inspector->queue(), &QueueView::setTrackers);
+    connect(&m_state, &AccountState::aboutToReset, m_inspector, &SyncInspector::reset);
     Q_EMIT inspectorCreated();
     return *m_inspector;
 }
@@ -350,10 +260,6 @@ void MainWindow::setInspectorVisible(bool visible) { inspector().setVisible(visi
 
 void MainWindow::setProfileNotice(const QString &text) { m_banners->setProfileNotice(text); }
 
-BackupBanners &MainWindow::backupBanners() { return m_banners->backupBanners(); }
-
-void MainWindow::confirmDiscard(const Record &record) { m_entryActions->confirmDiscard(record); }
-
 void MainWindow::selectEntries(const QList<RecordId> &ids)
 {
     if (!ids.isEmpty() && currentPage().page == Destination::Page::Overview)
@@ -361,62 +267,9 @@ void MainWindow::selectEntries(const QList<RecordId> &ids)
     m_browser->table().selectEntries(ids);
 }
 
-ImportExportController &MainWindow::importExport() { return *m_importExport; }
-
-void MainWindow::entryAdded(const RecordId &id)
-{
-    m_message->clear();
-    if (std::exchange(m_pendingRequest, PendingRequest::None) == PendingRequest::QuickAdd)
-        m_pages->overviewPage()->entryAdded();
-    else if (!m_pages->entryPage().finishAdding(id))
-        m_message->showSuccess(tr("The entry was saved, but the current filter hides it."));
-}
-
-void MainWindow::entryEdited(const RecordId &id)
-{
-    m_pendingRequest = PendingRequest::None;
-    m_message->clear();
-    if (EntryEditDialog *editor = m_dialogs->editor(); editor && editor->entryId() == id)
-        editor->accept();
-}
-
-void MainWindow::conflictResolved(const RecordId &id)
-{
-    m_pendingRequest = PendingRequest::None;
-    m_message->clear();
-    if (ConflictDialog *dialog = m_dialogs->conflictDialog(); dialog && dialog->entryId() == id)
-        dialog->accept();
-}
-
-void MainWindow::requestFailed(const Error &error)
-{
-    const PendingRequest request = std::exchange(m_pendingRequest, PendingRequest::None);
-    if (EntryEditDialog *editor = m_dialogs->editor(); request == PendingRequest::Edit && editor)
-        editor->showError(errorText(error));
-    else if (ConflictDialog *dialog = m_dialogs->conflictDialog();
-             request == PendingRequest::Resolve && dialog)
-        dialog->showError(errorText(error));
-    else if (request == PendingRequest::Add)
-        m_pages->entryPage().form().showError(errorText(error));
-    else if (request == PendingRequest::QuickAdd)
-        m_pages->overviewPage()->showError(errorText(error));
-    else if (request == PendingRequest::Settings && m_settingsDialog)
-        m_settingsDialog->showError(errorText(error));
-    else
-        m_message->showError(errorText(error));
-}
+void MainWindow::showError(const Error &error) { m_message->showError(errorText(error)); }
 
 void MainWindow::showSuccess(const QString &text) { m_message->showSuccess(text); }
-
-void MainWindow::showReverted(const QList<RecordChange> &changes, bool isUndo)
-{
-    Q_EMIT viewStateRequested();
-    m_revertedText = revertedText(changes, m_pages->trackers(), locale());
-    if (isUndo && m_actions.redo->isEnabled())
-        m_message->showOffer(m_revertedText, tr("Redo"));
-    else
-        m_message->showSuccess(m_revertedText);
-}
 
 void MainWindow::showWarning(const QString &text) { m_message->appendError(text); }
 
@@ -492,7 +345,7 @@ void MainWindow::showRevocationWarning()
 
 void MainWindow::closeEvent(QCloseEvent *event)
 {
-    if (m_deviceSettings.keepsRunning && m_trayIcon->isVisible() && !m_isSessionEnding) {
+    if (m_keepsRunning && m_trayIcon->isVisible() && !m_isSessionEnding) {
         Q_EMIT uiStateChanged();
         event->ignore();
         hide();
@@ -530,8 +383,8 @@ void MainWindow::setupUi()
     setWindowIcon(applicationIcon());
     setCentralWidget(m_pages);
     statusBar()->setSizeGripEnabled(false);
-    statusBar()->addWidget(m_syncStatusBar);
-    statusBar()->addWidget(m_statusBarButtons, 1);
+    statusBar()->addWidget(new SyncStatusBar(m_clock, m_state));
+    statusBar()->addWidget(new StatusBarButtons(m_state, m_actions), 1);
     auto *sidebarButton = new QToolButton;
     sidebarButton->setObjectName(QStringLiteral("sidebarButton"));
     sidebarButton->setDefaultAction(m_actions.sidebar);
@@ -566,29 +419,15 @@ void MainWindow::setupUi()
 
 void MainWindow::connectActions()
 {
-    connect(m_actions.importEntries, &QAction::triggered, m_importExport,
-            &ImportExportController::chooseImportFile);
-    connect(m_actions.pasteEntries, &QAction::triggered, this,
-            [this] { m_importExport->importText(QGuiApplication::clipboard()->text()); });
-    connect(m_actions.backUp, &QAction::triggered, this, &MainWindow::backupRequested);
-    connect(m_actions.restore, &QAction::triggered, this, &MainWindow::restoreRequested);
-    connect(m_actions.exportEntries, &QAction::triggered, this, &MainWindow::exportEntries);
-    connect(m_actions.report, &QAction::triggered, this,
-            [this] { Q_EMIT reportRequested(m_pages->currentTrackerKey(), m_pages->entryPage().period()); });
-    connect(m_actions.settings, &QAction::triggered, this, &MainWindow::openSettingsDialog);
     connect(m_actions.quit, &QAction::triggered, this, &MainWindow::confirmQuit);
-    connect(m_actions.undo, &QAction::triggered, this, &MainWindow::undoRequested);
-    connect(m_actions.redo, &QAction::triggered, this, &MainWindow::redoRequested);
-    connect(m_message, &InlineMessage::suggestionChosen, m_actions.redo, &QAction::trigger);
-    connect(m_actions.recentlyDeleted, &QAction::triggered, this, &MainWindow::recentlyDeletedRequested);
     connect(m_actions.syncNow, &QAction::triggered, this, [this] {
-        if (m_viewState.connection == ViewState::Connection::SignInNeeded && !m_viewState.isKeychainLocked)
+        if (m_viewState.service.connection == ServiceStatus::Connection::SignInNeeded &&
+            !m_viewState.service.isKeychainLocked)
             signIn(m_viewState.account);
         else
             Q_EMIT syncNowRequested();
     });
     connect(m_actions.workOffline, &QAction::triggered, this, &MainWindow::workOfflineRequested);
-    connect(m_actions.compareWithServer, &QAction::triggered, this, &MainWindow::comparisonRequested);
     connect(m_actions.syncInspector, &QAction::triggered, this, &MainWindow::setInspectorVisible);
     connect(m_actions.signIn, &QAction::triggered, this, [this] { signIn(m_viewState.account); });
     connect(m_actions.switchAccount, &QAction::triggered, this, [this] { signIn({}); });
@@ -604,7 +443,7 @@ void MainWindow::connectActions()
                                         m_viewState.hasReplacedEntries);
     });
     connect(m_actions.certificate, &QAction::triggered, this,
-            [this] { m_dialogs->askAboutCertificate(m_viewState.untrustedCertificate.value()); });
+            [this] { m_dialogs->askAboutCertificate(m_viewState.service.untrustedCertificate.value()); });
     connect(m_actions.userGuide, &QAction::triggered, this, [this] {
         if (!m_userGuide)
             m_userGuide = new UserGuideWindow(this);
@@ -621,22 +460,11 @@ void MainWindow::connectActions()
 
 void MainWindow::connectPages()
 {
-    const auto addEntryFrom = [this](PendingRequest source) {
-        return [this, source](const EntryFields &fields) {
-            m_pendingRequest = source;
-            Q_EMIT addEntryRequested(fields);
-        };
-    };
-    EntryPage *page = &m_pages->entryPage();
-    connect(&page->form(), &EntryForm::saveRequested, this, addEntryFrom(PendingRequest::Add));
-    connect(m_pages, &PageArea::quickAddRequested, this, addEntryFrom(PendingRequest::QuickAdd));
-    connect(page, &EntryPage::statisticsRequested, this, &MainWindow::statisticsRequested);
     connect(m_pages, &PageArea::currentPageChanged, this, [this](const Destination &destination) {
         m_banners->setCurrentPage(destination);
         m_trackerActions->setCurrentTracker(m_pages->currentTrackerKey());
     });
     connect(&m_pages->sidebar(), &Sidebar::destinationChanged, this, &MainWindow::clearTransientMessage);
-    connect(m_banners, &BannerArea::reminderDismissed, this, &MainWindow::reminderDismissed);
     connect(m_banners, &BannerArea::trackerRequested, this, &MainWindow::showTracker);
 }
 
@@ -656,15 +484,11 @@ void MainWindow::connectTrackerActions()
 
 void MainWindow::connectWidgets()
 {
-    connect(m_importExport, &ImportExportController::idle, this, &MainWindow::dismissOutdatedConfirmation);
-    connect(m_importExport, &ImportExportController::succeeded, m_message, &InlineMessage::showSuccess);
-    connect(m_importExport, &ImportExportController::failed, m_message, &InlineMessage::showError);
     connect(m_dialogs, &DialogController::trustRequested, this, &MainWindow::trustRequested);
     connect(m_dialogs, &DialogController::moveLocalEntriesRequested, this,
             &MainWindow::moveLocalEntriesRequested);
     connect(m_dialogs, &DialogController::keepLocalEntriesRequested, this,
             &MainWindow::keepLocalEntriesRequested);
-    connect(m_banners, &BannerArea::inspectorResetRequested, this, &MainWindow::inspectorResetRequested);
     connect(m_banners, &BannerArea::diagnosticsRequested, this, [this] {
         inspector().showTab(SyncInspector::Tab::Diagnostics);
         setInspectorVisible(true);
@@ -672,77 +496,17 @@ void MainWindow::connectWidgets()
     connect(m_browser, &EntryBrowser::selectionChangedOrUpdated, this, [this] {
         m_actions.updateForSelection(m_browser->table().selectedCount(), m_browser->availableActions());
     });
-    connect(m_browser, &EntryBrowser::detailsRequested, this, &MainWindow::detailsRequested);
     connect(m_browser, &EntryBrowser::readFailed, this,
             [this](const Error &error) { m_message->showError(readErrorText(error)); });
-    connect(&m_browser->failureSummary(), &FailureSummary::retryCauseRequested, this,
-            &MainWindow::retryCauseRequested);
-    connect(&m_browser->failureSummary(), &FailureSummary::discardCauseRequested, this,
-            &MainWindow::discardCauseRequested);
-    connect(m_browser, &EntryBrowser::badgeActivated, this, [this] {
-        if (m_browser->conflict())
-            m_entryActions->resolveConflict();
-        else
-            m_actions.syncDetails->setChecked(true);
-    });
 }
 
 void MainWindow::connectDesktopIntegration()
 {
     connect(m_trayIcon, &TrayIcon::openRequested, this, &MainWindow::showAndActivate);
-    connect(m_notificationPolicy, &NotificationPolicy::notificationChanged, this,
-            &MainWindow::notificationChanged);
     connect(qGuiApp, &QGuiApplication::commitDataRequest, this, [this] {
         m_isSessionEnding = true;
         // Qt does not report if the logout is canceled, so reset the flag after a while.
         QTimer::singleShot(std::chrono::minutes(1), this, [this] { m_isSessionEnding = false; });
-    });
-}
-
-void MainWindow::connectEntryActions()
-{
-    connect(m_entryActions, &EntryActions::editorRequested, this, &MainWindow::openEditor);
-    connect(m_entryActions, &EntryActions::conflictDialogRequested, this, &MainWindow::openConflictDialog);
-    connect(m_entryActions, &EntryActions::deleteRequested, this, &MainWindow::deleteEntriesRequested);
-    connect(m_entryActions, &EntryActions::moveRequested, this, &MainWindow::moveEntriesRequested);
-    connect(m_entryActions, &EntryActions::labelChangeRequested, this, &MainWindow::labelChangeRequested);
-    connect(m_entryActions, &EntryActions::retryRequested, this, &MainWindow::retryRequested);
-    connect(m_entryActions, &EntryActions::undoDeletionRequested, this, &MainWindow::undoDeletionRequested);
-    connect(m_entryActions, &EntryActions::sendAsNewRequested, this, &MainWindow::sendAsNewRequested);
-    connect(m_entryActions, &EntryActions::discardRequested, this, &MainWindow::discardRequested);
-    connect(m_entryActions, &EntryActions::failed, m_message, &InlineMessage::showError);
-
-    const SyncDetailsPanel *panel = &m_browser->detailsPanel();
-    connect(panel, &SyncDetailsPanel::restoreRequested, this, &MainWindow::editEntryRequested);
-    connect(panel, &SyncDetailsPanel::undoDeletionRequested, this, &MainWindow::undoDeletionRequested);
-    connect(panel, &SyncDetailsPanel::retryRequested, this, &MainWindow::retryRequested);
-    connect(panel, &SyncDetailsPanel::sendAsNewRequested, this, &MainWindow::sendAsNewRequested);
-}
-
-void MainWindow::openEditor(const Entry &entry)
-{
-    if (m_dialogs->editor())
-        return;
-    const EntryEditDialog *dialog = m_dialogs->openEditor(entry, m_clock);
-    connect(dialog, &EntryEditDialog::saveRequested, this, [this](const RecordEdit &edit) {
-        m_pendingRequest = PendingRequest::Edit;
-        Q_EMIT editEntryRequested(edit);
-    });
-}
-
-void MainWindow::openConflictDialog(const RecordConflict &conflict)
-{
-    if (m_dialogs->conflictDialog())
-        return;
-    ConflictDialog *dialog = m_dialogs->openConflict(conflict);
-    dialog->setConflictCount(m_viewState.entryCounts.conflicts);
-    connect(dialog, &ConflictDialog::resolveAllRequested, this, [this](KeptVersion kept) {
-        m_message->clear();
-        Q_EMIT resolveAllRequested(kept);
-    });
-    connect(dialog, &ConflictDialog::resolveRequested, this, [this](const ConflictResolution &resolution) {
-        m_pendingRequest = PendingRequest::Resolve;
-        Q_EMIT resolveRequested(resolution);
     });
 }
 
@@ -774,49 +538,16 @@ void MainWindow::openSignOutDialog()
     connect(dialog, &SignOutDialog::removeDataRequested, this, &MainWindow::removeDataRequested);
 }
 
-void MainWindow::openSettingsDialog()
-{
-    m_settingsDialog = new SettingsDialog(m_deviceSettings, m_calendar.settings(), this);
-    m_settingsDialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(m_settingsDialog, &SettingsDialog::deviceSettingsChanged, this, &MainWindow::setDeviceSettings);
-    connect(m_settingsDialog, &SettingsDialog::accountSettingsSaveRequested, this,
-            [this](const AccountSettings &settings) {
-                m_pendingRequest = PendingRequest::Settings;
-                Q_EMIT settingsSaveRequested(settings);
-                m_pendingRequest = PendingRequest::None;
-            });
-    Q_EMIT settingsAboutToOpen(m_settingsDialog);
-    m_settingsDialog->open();
-}
-
-void MainWindow::setDeviceSettings(const DeviceSettings &settings)
-{
-    const DeviceSettings previous = std::exchange(m_deviceSettings, settings);
-    m_notificationPolicy->setEnabled(settings.showsNotifications);
-    if (settings.theme != previous.theme)
-        Q_EMIT themeSelected(settings.theme);
-    if (settings.language != previous.language)
-        Q_EMIT languageSelected(settings.language);
-    Q_EMIT uiStateChanged();
-}
-
-void MainWindow::exportEntries()
-{
-    m_importExport->chooseExportFile(m_viewState.account.username, m_browser->filter(), m_browser->order(),
-                                     m_browser->table().selectedIds());
-}
-
 bool MainWindow::confirmLeave(const QString &question, const QString &acceptText,
                               const std::function<void()> &onAccepted, bool discardsInput)
 {
-    Q_EMIT viewStateRequested(); // Updates are throttled, so the last state may be outdated.
     const QString warning = m_isSessionEnding ? QString() : pendingWorkWarning(discardsInput);
     if (warning.isEmpty()) {
         onAccepted();
         return true;
     }
     showAndActivate();
-    m_leaveConfirmation = m_dialogs->confirm(question, warning, acceptText, onAccepted);
+    m_leaveConfirmation = openConfirmation(this, question, warning, acceptText, onAccepted);
     m_isWarningOutdated = [this, warning, discardsInput] {
         return pendingWorkWarning(discardsInput) != warning;
     };
@@ -825,17 +556,8 @@ bool MainWindow::confirmLeave(const QString &question, const QString &acceptText
 
 QString MainWindow::pendingWorkWarning(bool discardsInput) const
 {
-    QStringList warnings;
-    if (m_viewState.isBulkEditRunning)
-        warnings << tr("A bulk change is still running. The remaining entries will not be changed.");
-    warnings << m_importExport->pendingWorkWarning();
-    if (const auto count = static_cast<int>(m_viewState.secondDeviceUnsyncedCount); count > 0)
-        warnings << tr("The second device has %Ln unsynced change(s).", nullptr, count);
-    if (const auto count = static_cast<int>(m_viewState.queue.unfinished());
-        m_viewState.isTemporaryProfile && count > 0)
-        warnings << tr("%Ln unsynced change(s) in a temporary profile will be lost.", nullptr, count);
-    if (discardsInput &&
-        (m_pages->hasUnsavedChanges() || (m_dialogs->editor() && m_dialogs->editor()->hasUnsavedChanges())))
+    auto [warnings, hasUnsavedEdit] = m_pendingWork ? m_pendingWork() : PendingWork();
+    if (discardsInput && (hasUnsavedEdit || m_pages->hasUnsavedChanges()))
         warnings << tr("The entry that you are adding or editing has not been saved.");
     if (discardsInput && m_trackerActions->hasUnsavedChanges())
         warnings << tr("The tracker that you are editing has not been saved.");
@@ -845,7 +567,7 @@ QString MainWindow::pendingWorkWarning(bool discardsInput) const
 
 void MainWindow::dismissOutdatedConfirmation()
 {
-    if (m_leaveConfirmation && m_isWarningOutdated())
+    if (m_leaveConfirmation && m_leaveConfirmation->isVisible() && m_isWarningOutdated())
         m_leaveConfirmation->reject();
 }
 
@@ -861,7 +583,7 @@ void MainWindow::signIn(const Account &account)
     const bool isLocalOnly = m_viewState.account.isLocalOnly();
     const auto openDialog = [this, account, isLocalOnly] {
         const bool hasEntries = m_browser->table().model()->rowCount() > 0 ||
-                                std::ranges::any_of(m_pages->trackers().listed(), [](const Tracker &tracker) {
+                                std::ranges::any_of(m_state.trackers().listed(), [](const Tracker &tracker) {
                                     return tracker.latestEntryAt.has_value();
                                 });
         openSignInDialog(account, isLocalOnly && hasEntries);

@@ -283,8 +283,8 @@ void MainWindowActions::addMenus(QMainWindow *window)
 void MainWindowActions::updateForState(const ViewState &viewState)
 {
     const bool hasServer = !viewState.account.isLocalOnly();
-    const bool isOffline = viewState.connection == ViewState::Connection::WorkingOffline;
-    const bool needsSignIn = viewState.connection == ViewState::Connection::SignInNeeded;
+    const bool isOffline = viewState.service.connection == ServiceStatus::Connection::WorkingOffline;
+    const bool needsSignIn = viewState.service.connection == ServiceStatus::Connection::SignInNeeded;
     syncNow->setEnabled(hasServer && !isOffline);
     workOffline->setEnabled(hasServer);
     workOffline->setChecked(isOffline);
@@ -297,7 +297,7 @@ void MainWindowActions::updateForState(const ViewState &viewState)
         action->setVisible(hasServer);
     for (QAction *action : {signIn, signOut, switchAccount, changePassword, credentials, changeServer})
         action->setEnabled(!viewState.isTemporaryProfile);
-    certificate->setVisible(viewState.untrustedCertificate.has_value());
+    certificate->setVisible(viewState.service.untrustedCertificate.has_value());
     moveLocalEntries->setVisible(hasServer && viewState.localEntryCount > 0);
     undo->setEnabled(viewState.undo.undo.has_value());
     undo->setText(undoText(viewState.undo.undo, viewState.undo.undoCollection));

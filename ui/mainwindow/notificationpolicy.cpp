@@ -10,7 +10,8 @@ namespace {
 bool hasNotificationCause(Notification notification, const ViewState &viewState)
 {
     switch (notification) {
-    case Notification::SignInAgain: return viewState.connection == ViewState::Connection::SignInNeeded;
+    case Notification::SignInAgain:
+        return viewState.service.connection == ServiceStatus::Connection::SignInNeeded;
     case Notification::NeedsAttention: return viewState.queue.needAttention() > 0;
     case Notification::Conflict: return viewState.queue.conflict > 0;
     case Notification::Reminder: break;
@@ -22,7 +23,7 @@ QString notificationText(Notification notification, const ViewState &viewState)
 {
     switch (notification) {
     case Notification::SignInAgain:
-        return viewState.isKeychainLocked
+        return viewState.service.isKeychainLocked
                    ? NotificationPolicy::tr("Unlock the keychain to sync your entries.")
                    : NotificationPolicy::tr("Sign in again to sync your entries.");
     case Notification::NeedsAttention:
@@ -36,15 +37,16 @@ QString notificationText(Notification notification, const ViewState &viewState)
 
 } // namespace
 
-NotificationPolicy::NotificationPolicy(QObject *parent) : QObject(parent)
+NotificationPolicy::NotificationPolicy(const AccountState &state, QObject *parent) : QObject(parent)
 {
     connect(qGuiApp, &QGuiApplication::focusWindowChanged, this, [this](const QWindow *window) {
         if (window)
             withdrawAll();
     });
+    connect(&state, &AccountState::statusChanged, this, &NotificationPolicy::updateStatus);
 }
 
-void NotificationPolicy::setViewState(const ViewState &viewState)
+void NotificationPolicy::updateStatus(const ViewState &viewState)
 {
     // Problems that already exist when an account is opened are not new.
     const bool isSuppressed = QApplication::activeWindow() || viewState.account.id != m_accountId;

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/presentation/viewstate.h"
+#include "ui/presentation/accountstate.h"
 
 #include <QObject>
 
@@ -21,9 +21,8 @@ class NotificationPolicy final : public QObject
     Q_OBJECT
 
 public:
-    explicit NotificationPolicy(QObject *parent = nullptr);
+    explicit NotificationPolicy(const AccountState &state, QObject *parent = nullptr);
 
-    void setViewState(const ViewState &viewState);
     /// Shows the reminder \p text unless Daybook is active. An empty \p text withdraws the reminder.
     void setReminder(const QString &text);
     void setEnabled(bool enabled);
@@ -33,6 +32,7 @@ Q_SIGNALS:
     void notificationChanged(daybook::Notification notification, const QString &text);
 
 private:
+    void updateStatus(const ViewState &viewState);
     void withdrawAll();
 
     AccountId m_accountId;

@@ -36,7 +36,8 @@ QCheckBox *createStatusCheckBox(QAction *action)
 
 } // namespace
 
-StatusBarButtons::StatusBarButtons(const MainWindowActions &actions, QWidget *parent)
+StatusBarButtons::StatusBarButtons(const AccountState &state, const MainWindowActions &actions,
+                                   QWidget *parent)
     : QWidget(parent),
       m_signInButton(createStatusButton(actions.signIn)),
       m_accountButton(createStatusButton(nullptr)),
@@ -58,9 +59,10 @@ StatusBarButtons::StatusBarButtons(const MainWindowActions &actions, QWidget *pa
     }
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     setMinimumHeight(m_signInButton->sizeHint().height());
+    connect(&state, &AccountState::statusChanged, this, &StatusBarButtons::updateStatus);
 }
 
-void StatusBarButtons::setViewState(const ViewState &viewState)
+void StatusBarButtons::updateStatus(const ViewState &viewState)
 {
     m_hasAccount = !viewState.account.isLocalOnly();
     QString username = fontMetrics().elidedText(viewState.account.username, Qt::ElideRight,

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/presentation/viewstate.h"
+#include "ui/presentation/accountstate.h"
 
 #include <QWidget>
 
@@ -20,13 +20,13 @@ class StatusBarButtons final : public QWidget
     Q_OBJECT
 
 public:
-    explicit StatusBarButtons(const MainWindowActions &actions, QWidget *parent = nullptr);
-    void setViewState(const ViewState &viewState);
+    StatusBarButtons(const AccountState &state, const MainWindowActions &actions, QWidget *parent = nullptr);
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
 
 private:
+    void updateStatus(const ViewState &viewState);
     void updateVisibility();
 
     QToolButton *m_signInButton;

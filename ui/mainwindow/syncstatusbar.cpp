@@ -21,32 +21,32 @@ using namespace std::chrono_literals;
 
 namespace {
 
-QString connectionText(ViewState::Connection connection)
+QString connectionText(ServiceStatus::Connection connection)
 {
     switch (connection) {
-    case ViewState::Connection::Online: return SyncStatusBar::tr("Online");
-    case ViewState::Connection::Offline: return SyncStatusBar::tr("Offline");
-    case ViewState::Connection::ServerNotResponding: return SyncStatusBar::tr("Server not responding");
-    case ViewState::Connection::SignInNeeded: return SyncStatusBar::tr("Sign-in required");
-    case ViewState::Connection::Paused: return SyncStatusBar::tr("Paused");
-    case ViewState::Connection::WorkingOffline: return SyncStatusBar::tr("Working offline");
-    case ViewState::Connection::Unknown: // No request has been sent yet.
-    case ViewState::Connection::NoAccount: break;
+    case ServiceStatus::Connection::Online: return SyncStatusBar::tr("Online");
+    case ServiceStatus::Connection::NotReachable: return SyncStatusBar::tr("Offline");
+    case ServiceStatus::Connection::NotResponding: return SyncStatusBar::tr("Server not responding");
+    case ServiceStatus::Connection::SignInNeeded: return SyncStatusBar::tr("Sign-in required");
+    case ServiceStatus::Connection::Paused: return SyncStatusBar::tr("Paused");
+    case ServiceStatus::Connection::WorkingOffline: return SyncStatusBar::tr("Working offline");
+    case ServiceStatus::Connection::Unknown: break; // No request has been sent yet.
     }
     return {};
 }
 
 QString connectionText(const ViewState &viewState)
 {
-    if (viewState.isKeychainLocked)
+    if (viewState.service.isKeychainLocked)
         return SyncStatusBar::tr("Keychain locked");
-    if (viewState.isAccountDisabled)
+    if (viewState.service.isAccountDisabled)
         return SyncStatusBar::tr("Account disabled");
-    if (viewState.isSingleStepping && viewState.connection != ViewState::Connection::WorkingOffline &&
-        viewState.connection != ViewState::Connection::SignInNeeded)
-        return connectionText(ViewState::Connection::Paused);
-    return viewState.untrustedCertificate ? SyncStatusBar::tr("Certificate not trusted")
-                                          : connectionText(viewState.connection);
+    if (viewState.isSingleStepping &&
+        viewState.service.connection != ServiceStatus::Connection::WorkingOffline &&
+        viewState.service.connection != ServiceStatus::Connection::SignInNeeded)
+        return connectionText(ServiceStatus::Connection::Paused);
+    return viewState.service.untrustedCertificate ? SyncStatusBar::tr("Certificate not trusted")
+                                                  : connectionText(viewState.service.connection);
 }
 
 /// Explains why syncing is blocked or last failed. Returns an empty string if there is no problem.
@@ -57,30 +57,32 @@ QString connectionToolTip(const ViewState &viewState)
     };
     if (const SyncBlocker blocker = syncBlockerFor(viewState); !blocker.reason.isEmpty())
         return withAdvice(SyncStatusBar::tr("Not syncing: %1.").arg(blocker.reason), blocker.advice);
-    if (viewState.lastErrorCode.isEmpty())
+    if (viewState.service.lastErrorCode.isEmpty())
         return {};
-    const ProblemText error = problemText(viewState.lastErrorCode);
+    const ProblemText error = problemText(viewState.service.lastErrorCode);
     return withAdvice(SyncStatusBar::tr("Last error: %1.").arg(error.reason), error.advice);
 }
 
 QColor connectionColor(const ViewState &viewState, const QPalette &palette)
 {
-    using enum ViewState::Connection;
-    if (viewState.untrustedCertificate || viewState.isAccountDisabled ||
-        viewState.connection == SignInNeeded || viewState.connection == Paused)
+    using enum ServiceStatus::Connection;
+    if (viewState.service.untrustedCertificate || viewState.service.isAccountDisabled ||
+        viewState.service.connection == SignInNeeded || viewState.service.connection == Paused)
         return severityColor(Severity::Error, palette);
-    if (viewState.connection == Offline || viewState.connection == ServerNotResponding)
+    if (viewState.service.connection == NotReachable || viewState.service.connection == NotResponding)
         return severityColor(Severity::Warning, palette);
-    return viewState.connection == Online ? accentColor(palette) : severityColor(Severity::Muted, palette);
+    return viewState.service.connection == Online ? accentColor(palette)
+                                                  : severityColor(Severity::Muted, palette);
 }
 
 QString activityText(const ViewState &viewState)
 {
-    if (viewState.isRepairing)
+    if (viewState.service.isRepairing)
         return SyncStatusBar::tr("Repairing…");
-    if (viewState.receivedCount > 0)
-        return SyncStatusBar::tr("%Ln entry(s) checked", nullptr, static_cast<int>(viewState.receivedCount));
-    return viewState.isBusy ? SyncStatusBar::tr("Syncing…") : QString();
+    if (viewState.service.receivedCount > 0)
+        return SyncStatusBar::tr("%Ln entry(s) checked", nullptr,
+                                 static_cast<int>(viewState.service.receivedCount));
+    return viewState.service.isBusy ? SyncStatusBar::tr("Syncing…") : QString();
 }
 
 /// Counts pending operations. One entry can have several.
@@ -136,12 +138,12 @@ QString attentionToolTip(const ViewState &viewState)
 /// Returns the connection and account changes to announce to screen readers.
 QStringList announcementsFor(const ViewState &previous, const ViewState &current)
 {
-    using enum ViewState::Connection;
+    using enum ServiceStatus::Connection;
     QStringList announcements;
-    if (current.connection == SignInNeeded && previous.connection != SignInNeeded)
+    if (current.service.connection == SignInNeeded && previous.service.connection != SignInNeeded)
         announcements << connectionText(current);
-    if ((current.untrustedCertificate && !previous.untrustedCertificate) ||
-        (current.isAccountDisabled && !previous.isAccountDisabled))
+    if ((current.service.untrustedCertificate && !previous.service.untrustedCertificate) ||
+        (current.service.isAccountDisabled && !previous.service.isAccountDisabled))
         announcements << connectionText(current);
     if (current.account.isLocalOnly() && !previous.account.isLocalOnly())
         announcements << accountText(current.account);
@@ -170,14 +172,14 @@ QString statusSummary(const ViewState &viewState)
          {connectionText(viewState), attentionText(viewState.entryCounts), pendingText(queue, {})})
         if (!line.isEmpty())
             lines << line;
-    if (viewState.isRepairing)
+    if (viewState.service.isRepairing)
         lines << activityText(viewState);
     else if (queue.unfinished() == 0 && viewState.isQueueKnown)
         lines << SyncStatusBar::tr("All changes synced");
     return lines.join(QLatin1Char('\n'));
 }
 
-SyncStatusBar::SyncStatusBar(const Clock &clock, QWidget *parent)
+SyncStatusBar::SyncStatusBar(const Clock &clock, const AccountState &state, QWidget *parent)
     : QWidget(parent),
       m_clock(clock),
       m_refreshTimer(new QTimer(this))
@@ -203,6 +205,7 @@ SyncStatusBar::SyncStatusBar(const Clock &clock, QWidget *parent)
     m_lastSyncedLabel->setObjectName(QStringLiteral("lastSyncedLabel"));
     connect(m_refreshTimer, &QTimer::timeout, this, &SyncStatusBar::refresh);
     connect(new DateWatcher(clock, this), &DateWatcher::dateChanged, this, &SyncStatusBar::refresh);
+    connect(&state, &AccountState::statusChanged, this, &SyncStatusBar::updateStatus);
 }
 
 QLabel *SyncStatusBar::addLabel(const QString &name, QLabel *label)
@@ -223,7 +226,7 @@ void SyncStatusBar::updateLabel(QLabel *label, const QString &text, const QStrin
     label->setToolTip(plainToolTip(toolTip.isEmpty() ? text : toolTip));
 }
 
-void SyncStatusBar::setViewState(const ViewState &viewState)
+void SyncStatusBar::updateStatus(const ViewState &viewState)
 {
     const ViewState previous = std::exchange(m_viewState, viewState);
     refresh();
@@ -231,7 +234,7 @@ void SyncStatusBar::setViewState(const ViewState &viewState)
     const qint64 failureCount = viewState.queue.needAttention() + viewState.queue.conflict;
     const bool hasIncreased = failureCount > m_announcedFailureCount;
     // While syncing, announce only the first failure.
-    const bool shouldAnnounce = hasIncreased && (m_announcedFailureCount == 0 || !viewState.isBusy);
+    const bool shouldAnnounce = hasIncreased && (m_announcedFailureCount == 0 || !viewState.service.isBusy);
     if (shouldAnnounce)
         announcements.prepend(attentionText(viewState.entryCounts));
     if (shouldAnnounce || !hasIncreased)
@@ -268,7 +271,7 @@ void SyncStatusBar::refresh()
                 m_viewState.account.isLocalOnly() ? accountText(m_viewState.account) : QString());
     updateLabel(m_connectionLabel, connectionText(m_viewState), connectionToolTip(m_viewState));
     updateLabel(m_activityLabel, activityText(m_viewState),
-                m_viewState.isRepairing
+                m_viewState.service.isRepairing
                     ? tr("Daybook is comparing all entries with the server and repairing the differences.")
                     : QString());
 
@@ -276,17 +279,19 @@ void SyncStatusBar::refresh()
 
     updateLabel(m_attentionLabel, attentionText(m_viewState.entryCounts), attentionToolTip(m_viewState));
 
-    const bool hasCountdown =
-        !m_viewState.isBusy && m_viewState.nextAttemptAt && *m_viewState.nextAttemptAt > now;
+    const bool hasCountdown = !m_viewState.service.isBusy && m_viewState.service.nextAttemptAt &&
+                              *m_viewState.service.nextAttemptAt > now;
     QString nextAttemptText;
-    if (hasCountdown && *m_viewState.nextAttemptAt - now < 60s)
-        nextAttemptText = tr("Retry in %1").arg(durationText(*m_viewState.nextAttemptAt - now + 999ms));
+    if (hasCountdown && *m_viewState.service.nextAttemptAt - now < 60s)
+        nextAttemptText =
+            tr("Retry in %1").arg(durationText(*m_viewState.service.nextAttemptAt - now + 999ms));
     else if (hasCountdown)
-        nextAttemptText = tr("Retry at %1").arg(timeText(*m_viewState.nextAttemptAt, now));
+        nextAttemptText = tr("Retry at %1").arg(timeText(*m_viewState.service.nextAttemptAt, now));
     updateLabel(m_nextAttemptLabel, nextAttemptText);
-    updateLabel(m_lastSyncedLabel, m_viewState.lastSyncedAt
-                                       ? tr("Last synced %1").arg(timeText(*m_viewState.lastSyncedAt, now))
-                                       : QString());
+    updateLabel(m_lastSyncedLabel,
+                m_viewState.service.lastSyncedAt
+                    ? tr("Last synced %1").arg(timeText(*m_viewState.service.lastSyncedAt, now))
+                    : QString());
 
     if (hasCountdown || queue.queued() > 0)
         m_refreshTimer->start(hasCountdown ? 1s : 10s);

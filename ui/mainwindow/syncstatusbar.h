@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/presentation/viewstate.h"
+#include "ui/presentation/accountstate.h"
 
 #include <QWidget>
 
@@ -19,13 +19,13 @@ class SyncStatusBar final : public QWidget
 
 public:
     /// \p clock must outlive the bar.
-    explicit SyncStatusBar(const Clock &clock, QWidget *parent = nullptr);
-    void setViewState(const ViewState &viewState);
+    SyncStatusBar(const Clock &clock, const AccountState &state, QWidget *parent = nullptr);
 
 protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
+    void updateStatus(const ViewState &viewState);
     QLabel *addLabel(const QString &name, QLabel *label);
     static void updateLabel(QLabel *label, const QString &text, const QString &toolTip = {});
     void refresh();

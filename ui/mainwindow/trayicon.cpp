@@ -17,9 +17,10 @@ constexpr QLatin1StringView pendingEmblem("waiting");
 /// Returns the icon name for the most urgent condition, or an empty string if there is none.
 QLatin1StringView emblemFor(const ViewState &viewState)
 {
-    if (viewState.connection == ViewState::Connection::SignInNeeded || viewState.untrustedCertificate)
+    if (viewState.service.connection == ServiceStatus::Connection::SignInNeeded ||
+        viewState.service.untrustedCertificate)
         return QLatin1StringView("sign-in");
-    if (viewState.isAccountDisabled ||
+    if (viewState.service.isAccountDisabled ||
         viewState.entryCounts.needAttention + viewState.entryCounts.conflicts > 0)
         return QLatin1StringView("needs-attention");
     return viewState.queue.queued() > 0 ? pendingEmblem : QLatin1StringView();
@@ -50,7 +51,7 @@ QIcon iconWithEmblem(QLatin1StringView emblem)
 
 } // namespace
 
-TrayIcon::TrayIcon(const MainWindowActions &actions, QObject *parent)
+TrayIcon::TrayIcon(const AccountState &state, const MainWindowActions &actions, QObject *parent)
     : QObject(parent),
       m_icon(applicationIcon())
 {
@@ -65,9 +66,10 @@ TrayIcon::TrayIcon(const MainWindowActions &actions, QObject *parent)
         if (reason == QSystemTrayIcon::Trigger)
             Q_EMIT openRequested();
     });
+    connect(&state, &AccountState::statusChanged, this, &TrayIcon::updateStatus);
 }
 
-void TrayIcon::setViewState(const ViewState &viewState)
+void TrayIcon::updateStatus(const ViewState &viewState)
 {
     m_icon.setToolTip(tr("Daybook") + QLatin1Char('\n') + statusSummary(viewState));
     if (const QLatin1StringView emblem = emblemFor(viewState); m_emblem != emblem) {

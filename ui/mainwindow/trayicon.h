@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/presentation/viewstate.h"
+#include "ui/presentation/accountstate.h"
 
 #include <QMenu>
 #include <QSystemTrayIcon>
@@ -16,9 +16,8 @@ class TrayIcon final : public QObject
 
 public:
     /// \p actions must outlive the icon.
-    explicit TrayIcon(const MainWindowActions &actions, QObject *parent = nullptr);
+    TrayIcon(const AccountState &state, const MainWindowActions &actions, QObject *parent = nullptr);
 
-    void setViewState(const ViewState &viewState);
     QString toolTip() const { return m_icon.toolTip(); }
     bool isVisible() const { return m_icon.isVisible(); }
 
@@ -26,6 +25,8 @@ Q_SIGNALS:
     void openRequested();
 
 private:
+    void updateStatus(const ViewState &viewState);
+
     QMenu m_menu;
     QSystemTrayIcon m_icon;
     QLatin1StringView m_emblem; ///< The icon name of the current emblem; may be empty.

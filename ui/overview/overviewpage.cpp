@@ -39,9 +39,10 @@ QList<const Tracker *> recentTrackers(const QList<Tracker> &listed)
 
 } // namespace
 
-OverviewPage::OverviewPage(const Clock &clock, QWidget *parent)
+OverviewPage::OverviewPage(const Clock &clock, const AccountState &state, QWidget *parent)
     : QScrollArea(parent),
       m_clock(clock),
+      m_state(state),
       m_welcomePage(new WelcomePage),
       m_cardPage(new QWidget),
       m_cardLayout(new TileLayout(TileLayout::Columns::Fixed, fontInfo().pixelSize() * 22)),
@@ -71,34 +72,26 @@ OverviewPage::OverviewPage(const Clock &clock, QWidget *parent)
     column->addWidget(m_cardPage);
     column->addStretch(1);
     setWidget(contents);
+    m_welcomePage->setViewState(state.status());
     updateCards(false);
 
     connect(m_welcomePage, &WelcomePage::templateChosen, this, &OverviewPage::templateChosen);
     connect(m_welcomePage, &WelcomePage::importRequested, this, &OverviewPage::importRequested);
     connect(m_welcomePage, &WelcomePage::signInRequested, this, &OverviewPage::signInRequested);
+    connect(&state, &AccountState::statusChanged, m_welcomePage, &WelcomePage::setViewState);
+    connect(&state, &AccountState::trackersChanged, this, &OverviewPage::updateVisibleCards);
+    connect(&state, &AccountState::summariesChanged, this, &OverviewPage::updateVisibleCards);
 }
 
-void OverviewPage::setTrackers(const TrackerList &trackers)
+void OverviewPage::updateVisibleCards()
 {
-    m_trackers = trackers;
     if (isVisible())
         updateCards(true);
 }
-
-void OverviewPage::setSummaries(const TrackerSummaries &summaries)
-{
-    m_summaries = summaries;
-    if (isVisible())
-        updateCards(true);
-}
-
-void OverviewPage::setViewState(const ViewState &viewState) { m_welcomePage->setViewState(viewState); }
 
 void OverviewPage::reset()
 {
     qDeleteAll(std::exchange(m_cards, {}));
-    m_trackers = {};
-    m_summaries = {};
     updateCards(false);
 }
 
@@ -139,7 +132,7 @@ void OverviewPage::showEvent(QShowEvent *event)
 /// removed only if its tracker is gone or archived. A card with input is never removed.
 void OverviewPage::updateCards(bool keepsPositions)
 {
-    const QList<Tracker> listed = m_trackers.listed();
+    const QList<Tracker> listed = m_state.trackers().listed();
     QList<TrackerCard *> unused = m_cards;
     QList<TrackerCard *> cards;
     const auto place = [&](const Tracker &tracker) {
@@ -150,13 +143,13 @@ void OverviewPage::updateCards(bool keepsPositions)
             return;
         const auto found = std::ranges::find_if(unused, hasTracker);
         cards.append(found == unused.end() ? createCard() : unused.takeAt(found - unused.begin()));
-        const auto summary = m_summaries.constFind(tracker.key);
-        cards.last()->setTracker(tracker,
-                                 summary == m_summaries.cend() ? std::nullopt : std::optional(*summary));
+        const auto summary = m_state.summaries().constFind(tracker.key);
+        cards.last()->setTracker(tracker, summary == m_state.summaries().cend() ? std::nullopt
+                                                                                : std::optional(*summary));
     };
     const auto placeExistingCards = [&] {
         for (const TrackerCard *card : std::as_const(m_cards)) {
-            const Tracker tracker = m_trackers.forCategory(card->tracker().key);
+            const Tracker tracker = m_state.trackers().forCategory(card->tracker().key);
             const bool exists = (tracker.record || tracker.latestEntryAt) && tracker.isListed();
             if (!card->text().isEmpty() || (keepsPositions && exists && !tracker.isArchived))
                 place(tracker);

@@ -1,8 +1,6 @@
 #pragma once
 
-#include "models/statistics/statistics.h"
-#include "models/tracker/trackerlist.h"
-#include "ui/presentation/viewstate.h"
+#include "ui/presentation/accountstate.h"
 
 #include <QPointer>
 #include <QScrollArea>
@@ -27,15 +25,12 @@ class OverviewPage final : public QScrollArea
 public:
     static constexpr int maxCards = 24;
 
-    /// \p clock must outlive the page.
-    explicit OverviewPage(const Clock &clock, QWidget *parent = nullptr);
+    /// \p clock and \p state must outlive the page.
+    OverviewPage(const Clock &clock, const AccountState &state, QWidget *parent = nullptr);
 
     /// Sets the source of earlier values for the plausibility check. \p lookup may be null and is not owned.
     void setLookup(const EntryLookup *lookup) { m_lookup = lookup; }
-    void setTrackers(const TrackerList &trackers);
-    void setSummaries(const TrackerSummaries &summaries);
-    void setViewState(const ViewState &viewState);
-    /// Removes all cards with their input. Call this when the account changes.
+    /// Removes all cards with their input. Call this after AccountState::reset().
     void reset();
 
     /// Completes addEntryRequested(): clears the input of the card.
@@ -61,11 +56,13 @@ protected:
     void showEvent(QShowEvent *event) override;
 
 private:
+    void updateVisibleCards();
     void updateCards(bool keepsPositions);
     TrackerCard *createCard();
     void addEntry(TrackerCard *card, EntryFields fields);
 
     const Clock &m_clock;
+    const AccountState &m_state;
     const EntryLookup *m_lookup = nullptr;
     WelcomePage *m_welcomePage;
     QWidget *m_cardPage;
@@ -73,8 +70,6 @@ private:
     QLabel *m_moreLabel;
     QList<TrackerCard *> m_cards;        ///< in display order
     QPointer<TrackerCard> m_pendingCard; ///< the source of the last addEntryRequested()
-    TrackerList m_trackers;
-    TrackerSummaries m_summaries;
 };
 
 } // namespace daybook

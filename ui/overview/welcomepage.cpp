@@ -136,7 +136,7 @@ WelcomePage::WelcomePage(QWidget *parent)
 void WelcomePage::setViewState(const ViewState &viewState)
 {
     const bool hasAccount = !viewState.account.isLocalOnly();
-    const bool isIncomplete = hasAccount && (!viewState.hasPulled || viewState.receivedCount > 0);
+    const bool isIncomplete = hasAccount && (!viewState.hasPulled || viewState.service.receivedCount > 0);
     const SyncBlocker blocker = syncBlockerFor(viewState);
     QString text;
     if (!hasAccount)

@@ -53,9 +53,11 @@ int preferredHeight(const QWidget &widget, int width)
 
 } // namespace
 
-EntryPage::EntryPage(const Clock &clock, const MainWindowActions &actions, QWidget *parent)
+EntryPage::EntryPage(const Clock &clock, const AccountState &state, const MainWindowActions &actions,
+                     QWidget *parent)
     : QWidget(parent),
       m_clock(clock),
+      m_state(state),
       m_actions(actions),
       m_title(new ElidedLabel),
       m_badgeButton(new QToolButton),
@@ -67,17 +69,20 @@ EntryPage::EntryPage(const Clock &clock, const MainWindowActions &actions, QWidg
       m_tiles(new FigureTiles),
       m_splitter(new QSplitter(Qt::Vertical)),
       m_chart(new TrackerChart),
-      m_browser(new EntryBrowser(clock))
+      m_browser(new EntryBrowser(clock, state))
 {
     setupUi();
     connectActions();
+    connect(&state, &AccountState::trackersChanged, this, &EntryPage::updateTrackers);
+    connect(&state, &AccountState::calendarChanged, m_periodSelector, &PeriodSelector::setCalendar);
+    connect(&state, &AccountState::unsyncedRecordsChanged, this, &EntryPage::updateHeader);
     connect(m_periodSelector, &PeriodSelector::periodChanged, this, &EntryPage::applyPeriod);
     connect(m_badgeButton, &QToolButton::clicked, this, [this] {
         if (const auto record = unsyncedTrackerRecord())
             Q_EMIT trackerBadgeClicked(*record);
     });
     connect(m_form, &EntryForm::saveRequested, this,
-            [this](const EntryFields &fields) { m_savedDay = m_calendar.dayOf(fields.recordedAt); });
+            [this](const EntryFields &fields) { m_savedDay = m_state.calendar().dayOf(fields.recordedAt); });
     connect(m_chart, &TrackerChart::entryActivated, this, [this](const RecordId &id) {
         if (!m_hasRoomForBoth)
             setChartShown(false);
@@ -158,7 +163,7 @@ void EntryPage::setDestination(const Destination &destination)
     m_destination = destination;
     m_tracker.reset();
     if (destination.page == Destination::Page::Tracker)
-        m_tracker = m_trackers.forCategory(destination.trackerKey);
+        m_tracker = m_state.trackers().forCategory(destination.trackerKey);
     m_isChartReplacingTable = false;
     m_chart->clear();
     // Blank tiles reserve their space, so that the table does not move when the statistics arrive.
@@ -176,24 +181,14 @@ void EntryPage::setDestination(const Destination &destination)
     updateSections();
 }
 
-void EntryPage::setTrackers(const TrackerList &trackers)
+void EntryPage::updateTrackers(const TrackerList &trackers)
 {
-    m_trackers = trackers;
     m_form->setTrackers(trackers);
-    m_browser->setTrackers(trackers);
     if (!m_tracker)
         return;
     m_tracker = trackers.forCategory(m_tracker->key);
     m_form->setTracker(m_tracker);
     updateHeader();
-}
-
-void EntryPage::setCalendar(const Calendar &calendar)
-{
-    if (std::exchange(m_calendar, calendar) == calendar)
-        return;
-    m_browser->setCalendar(calendar);
-    m_periodSelector->setCalendar(calendar);
 }
 
 void EntryPage::setStatistics(const TrackerStatistics &statistics)
@@ -203,13 +198,6 @@ void EntryPage::setStatistics(const TrackerStatistics &statistics)
     m_tiles->setFigures(summaryFigures(statistics));
     m_chart->setStatistics(statistics);
     updateSections(); // The figures determine the height of the tiles.
-}
-
-void EntryPage::setUnsyncedRecords(const QList<Record> &records)
-{
-    m_unsyncedRecords = records;
-    m_browser->setUnsyncedRecords(records);
-    updateHeader();
 }
 
 bool EntryPage::finishAdding(const RecordId &id)
@@ -281,15 +269,16 @@ Period EntryPage::initialPeriod() const
     const PeriodUnit defaultUnit =
         m_tracker->kind == TrackerKind::Meter ? PeriodUnit::Year : PeriodUnit::Month;
     const Instant instant = std::min(m_clock.now(), m_tracker->latestEntryAt.value_or(m_clock.now()));
-    return m_calendar.period(m_lastUnits.value(m_tracker->id(), defaultUnit), m_calendar.dayAt(instant));
+    return m_state.calendar().period(m_lastUnits.value(m_tracker->id(), defaultUnit),
+                                     m_state.calendar().dayAt(instant));
 }
 
 std::optional<Record> EntryPage::unsyncedTrackerRecord() const
 {
     if (!m_tracker)
         return {};
-    const auto record = std::ranges::find(m_unsyncedRecords, m_tracker->id(), &Record::id);
-    return record == m_unsyncedRecords.end() ? std::nullopt : std::optional(*record);
+    const auto record = std::ranges::find(m_state.unsyncedRecords(), m_tracker->id(), &Record::id);
+    return record == m_state.unsyncedRecords().end() ? std::nullopt : std::optional(*record);
 }
 
 void EntryPage::applyPeriod()

@@ -1,7 +1,6 @@
 #pragma once
 
-#include "models/statistics/statistics.h"
-#include "models/tracker/trackerlist.h"
+#include "ui/presentation/accountstate.h"
 #include "ui/sidebar/destination.h"
 
 #include <QWidget>
@@ -29,18 +28,15 @@ class EntryPage final : public QWidget
     Q_OBJECT
 
 public:
-    /// \p clock and \p actions must outlive the page.
-    EntryPage(const Clock &clock, const MainWindowActions &actions, QWidget *parent = nullptr);
+    /// \p clock, \p state and \p actions must outlive the page.
+    EntryPage(const Clock &clock, const AccountState &state, const MainWindowActions &actions,
+              QWidget *parent = nullptr);
 
     /// Shows \p destination and clears the search and the selection. A tracker opens on the current period,
     /// or on the period of its latest entry if that is earlier. The other pages open on all days.
     void setDestination(const Destination &destination);
-    void setTrackers(const TrackerList &trackers);
-    void setCalendar(const Calendar &calendar);
     /// Ignores \p statistics unless they belong to the current tracker and period.
     void setStatistics(const TrackerStatistics &statistics);
-    /// Updates the sync badge of the tracker and the browser. See MainWindow::setUnsyncedRecords().
-    void setUnsyncedRecords(const QList<Record> &records);
     /// Clears the form, and shows the period and the row of the entry \p id that the form has saved.
     /// \returns false if the search hides the entry.
     bool finishAdding(const RecordId &id);
@@ -61,7 +57,7 @@ public:
     int heightForWidth(int width) const override;
 
 Q_SIGNALS:
-    /// See MainWindow::statisticsRequested().
+    /// Requests setStatistics(), now and after each change. \p request is empty if no tracker page is open.
     void statisticsRequested(const std::optional<daybook::StatisticsRequest> &request);
     /// Emitted when the user clicks the sync badge of the tracker, whose state is \p record.
     void trackerBadgeClicked(const daybook::Record &record);
@@ -70,6 +66,7 @@ protected:
     void resizeEvent(QResizeEvent *event) override;
 
 private:
+    void updateTrackers(const TrackerList &trackers);
     void setupUi();
     void connectActions();
     QString title() const;
@@ -82,6 +79,7 @@ private:
     void setChartShown(bool shown);
 
     const Clock &m_clock;
+    const AccountState &m_state;
     const MainWindowActions &m_actions;
     QLabel *m_title;
     QToolButton *m_badgeButton;
@@ -97,9 +95,6 @@ private:
 
     Destination m_destination;
     std::optional<Tracker> m_tracker;
-    TrackerList m_trackers;
-    Calendar m_calendar;
-    QList<Record> m_unsyncedRecords;
     QHash<RecordId, PeriodUnit> m_lastUnits; ///< the last period unit of each tracker
     QDate m_savedDay;                        ///< the day of the entry that the form is saving
     bool m_prefersChart = true;              ///< applies if there is room for the chart and the table

@@ -35,14 +35,16 @@ bool requiresAccount(Destination::Page page)
 
 } // namespace
 
-PageArea::PageArea(const Clock &clock, const MainWindowActions &actions, QWidget *banners, QWidget *parent)
+PageArea::PageArea(const Clock &clock, const AccountState &state, const MainWindowActions &actions,
+                   QWidget *banners, QWidget *parent)
     : QWidget(parent),
       m_clock(clock),
+      m_state(state),
       m_actions(actions),
-      m_sidebar(new Sidebar(clock)),
+      m_sidebar(new Sidebar(clock, state)),
       m_drawer(new SidebarDrawer(m_sidebar, this)),
       m_stack(new QStackedWidget),
-      m_entryPage(new EntryPage(clock, actions))
+      m_entryPage(new EntryPage(clock, state, actions))
 {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
@@ -57,6 +59,9 @@ PageArea::PageArea(const Clock &clock, const MainWindowActions &actions, QWidget
     m_drawer->raise();
     openPage({});
 
+    connect(&state, &AccountState::aboutToReset, this, [this] { m_lastPageKey.clear(); });
+    connect(&state, &AccountState::statusChanged, this, &PageArea::followStatus);
+    connect(&state, &AccountState::trackersChanged, this, &PageArea::followTrackers);
     connect(m_sidebar, &Sidebar::destinationChanged, this, &PageArea::showPage);
     connect(m_sidebar, &Sidebar::destinationActivated, this, &PageArea::activatePage);
     connect(m_drawer, &SidebarDrawer::collapsedChanged, this, &PageArea::sidebarCollapsedChanged);
@@ -98,7 +103,7 @@ void PageArea::showPage(const Destination &destination)
         return;
     const auto key = currentTrackerKey();
     m_lastPages[m_lastPageKey] =
-        key ? m_trackers.forCategory(*key).id().toString()
+        key ? m_state.trackers().forCategory(*key).id().toString()
             : QLatin1StringView(storedPageNames[static_cast<size_t>(m_destination.page)]);
 }
 
@@ -110,36 +115,23 @@ void PageArea::activatePage(const Destination &destination)
 
 void PageArea::reset()
 {
-    m_lastPageKey.clear();
     openPage(m_destination.page == Destination::Page::AllEntries ? m_destination : Destination());
-    setTrackers({});
-    setSummaries({});
-    m_entryPage->setUnsyncedRecords({});
     if (m_overviewPage)
         m_overviewPage->reset();
 }
 
-void PageArea::setViewState(const ViewState &viewState)
+void PageArea::followStatus(const ViewState &status)
 {
-    m_viewState = viewState;
-    m_sidebar->setViewState(viewState);
-    m_entryPage->browser().setViewState(viewState);
-    if (m_overviewPage)
-        m_overviewPage->setViewState(viewState);
-    const QString key = lastPageKeyPrefix + QString::number(viewState.account.id.key());
+    const QString key = lastPageKeyPrefix + QString::number(status.account.id.key());
     if (std::exchange(m_lastPageKey, key) != key)
         restoreLastPage();
-    if (viewState.account.isLocalOnly() && requiresAccount(m_destination.page))
+    if (status.account.isLocalOnly() && requiresAccount(m_destination.page))
         showPage({});
 }
 
-void PageArea::setTrackers(const TrackerList &trackers)
+/// Opens the Overview if the current tracker is no longer listed, unless the user is typing an entry for it.
+void PageArea::followTrackers(const TrackerList &trackers)
 {
-    m_trackers = trackers;
-    m_sidebar->setTrackers(trackers);
-    m_entryPage->setTrackers(trackers);
-    if (m_overviewPage)
-        m_overviewPage->setTrackers(trackers);
     const auto key = currentTrackerKey();
     if (!key)
         return;
@@ -154,14 +146,6 @@ void PageArea::setTrackers(const TrackerList &trackers)
         m_destination.trackerKey = tracker->key;
         m_sidebar->setDestination(m_destination);
     }
-}
-
-void PageArea::setSummaries(const TrackerSummaries &summaries)
-{
-    m_summaries = summaries;
-    m_sidebar->setSummaries(summaries);
-    if (m_overviewPage)
-        m_overviewPage->setSummaries(summaries);
 }
 
 void PageArea::setLookup(const EntryLookup *lookup)
@@ -233,7 +217,7 @@ void PageArea::restoreLastPage()
         if (stored == QLatin1StringView(storedPageNames[page]))
             showPage({static_cast<Destination::Page>(page)});
     }
-    for (const Tracker &tracker : m_trackers.listed()) {
+    for (const Tracker &tracker : m_state.trackers().listed()) {
         if (stored == tracker.id().toString())
             showPage(Destination::forTracker(tracker.key));
     }
@@ -250,11 +234,8 @@ void PageArea::updateStack()
 
 void PageArea::createOverviewPage()
 {
-    m_overviewPage = new OverviewPage(m_clock);
+    m_overviewPage = new OverviewPage(m_clock, m_state);
     m_overviewPage->setLookup(m_lookup);
-    m_overviewPage->setViewState(m_viewState);
-    m_overviewPage->setTrackers(m_trackers);
-    m_overviewPage->setSummaries(m_summaries);
     m_stack->addWidget(m_overviewPage);
     connect(m_overviewPage, &OverviewPage::addEntryRequested, this, &PageArea::quickAddRequested);
     connect(m_overviewPage, &OverviewPage::templateChosen, this, &PageArea::templateChosen);

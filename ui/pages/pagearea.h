@@ -1,8 +1,6 @@
 #pragma once
 
-#include "models/statistics/statistics.h"
-#include "models/tracker/trackerlist.h"
-#include "ui/presentation/viewstate.h"
+#include "ui/presentation/accountstate.h"
 #include "ui/sidebar/destination.h"
 
 #include <QWidget>
@@ -24,10 +22,10 @@ class PageArea final : public QWidget
     Q_OBJECT
 
 public:
-    /// Places \p banners above the pages and takes ownership of it. \p clock and \p actions must outlive the
+    /// Places \p banners above the pages and takes ownership of it. The other arguments must outlive the
     /// widget.
-    PageArea(const Clock &clock, const MainWindowActions &actions, QWidget *banners,
-             QWidget *parent = nullptr);
+    PageArea(const Clock &clock, const AccountState &state, const MainWindowActions &actions,
+             QWidget *banners, QWidget *parent = nullptr);
 
     const Destination &currentPage() const { return m_destination; }
     /// Returns the key of the tracker whose page is open.
@@ -36,15 +34,10 @@ public:
     /// Opens \p destination and focuses its first input.
     void activatePage(const Destination &destination);
 
-    /// Removes the trackers of the previous account. The next setViewState() opens the last page of its
-    /// account.
+    /// Leaves the pages of the previous account. Call this after AccountState::reset(). The next status opens
+    /// the last page of its account.
     void reset();
-    void setViewState(const ViewState &viewState);
-    /// Opens the Overview if the current tracker is no longer listed, unless the user is typing an entry for
-    /// it.
-    void setTrackers(const TrackerList &trackers);
-    const TrackerList &trackers() const { return m_trackers; }
-    void setSummaries(const TrackerSummaries &summaries);
+    /// Sets the source of labels and earlier values for the forms. \p lookup may be null and is not owned.
     void setLookup(const EntryLookup *lookup);
     /// Returns true if a form on any page has unsaved input.
     bool hasUnsavedChanges() const;
@@ -71,6 +64,8 @@ protected:
     void resizeEvent(QResizeEvent *event) override;
 
 private:
+    void followStatus(const ViewState &status);
+    void followTrackers(const TrackerList &trackers);
     void openPage(const Destination &destination);
     void restoreLastPage();
     void updateStack();
@@ -78,6 +73,7 @@ private:
     void focusFirstInput();
 
     const Clock &m_clock;
+    const AccountState &m_state;
     const MainWindowActions &m_actions;
     Sidebar *m_sidebar;
     SidebarDrawer *m_drawer;
@@ -86,11 +82,8 @@ private:
     OverviewPage *m_overviewPage = nullptr;
 
     Destination m_destination;
-    TrackerList m_trackers;
-    TrackerSummaries m_summaries;
-    ViewState m_viewState;
     const EntryLookup *m_lookup = nullptr;
-    QString m_lastPageKey; ///< the key of the current account in m_lastPages; empty after reset()
+    QString m_lastPageKey; ///< the key of the current account in m_lastPages; empty between accounts
     QVariantMap m_lastPages;
 };
 

@@ -91,43 +91,42 @@ QString stateSentence(const SyncStatus &status)
 
 SyncBlocker connectionBlocker(const ViewState &viewState, QLatin1StringView fallbackCode)
 {
-    const ProblemText description =
-        problemText(viewState.lastErrorCode.isEmpty() ? QString(fallbackCode) : viewState.lastErrorCode);
-    return {description.reason, description.advice, viewState.nextAttemptAt, false};
+    const ProblemText description = problemText(
+        viewState.service.lastErrorCode.isEmpty() ? QString(fallbackCode) : viewState.service.lastErrorCode);
+    return {description.reason, description.advice, viewState.service.nextAttemptAt, false};
 }
 
 /// Describes why the sync service is paused: a database error, which is retried automatically, or an account
 /// mismatch, which requires a new sign-in.
 SyncBlocker pauseBlocker(const ViewState &viewState)
 {
-    const bool isAccountMismatch = viewState.lastErrorCode == QLatin1StringView("ACCOUNT_MISMATCH");
+    const bool isAccountMismatch = viewState.service.lastErrorCode == QLatin1StringView("ACCOUNT_MISMATCH");
     const ProblemText description =
-        problemText(isAccountMismatch ? viewState.lastErrorCode : QStringLiteral("STORE_FAILED"));
-    return {description.reason, description.advice, viewState.nextAttemptAt, isAccountMismatch};
+        problemText(isAccountMismatch ? viewState.service.lastErrorCode : QStringLiteral("STORE_FAILED"));
+    return {description.reason, description.advice, viewState.service.nextAttemptAt, isAccountMismatch};
 }
 
 } // namespace
 
 SyncBlocker syncBlockerFor(const ViewState &viewState)
 {
-    using enum ViewState::Connection;
-    switch (viewState.connection) {
+    using enum ServiceStatus::Connection;
+    switch (viewState.service.connection) {
     case WorkingOffline:
         return {SyncBadge::tr("you are working offline"),
                 SyncBadge::tr("Turn off Work Offline to resume syncing."),
                 {},
                 true};
     case SignInNeeded:
-        return {viewState.isKeychainLocked ? SyncBadge::tr("the keychain is locked")
-                                           : SyncBadge::tr("you need to sign in again"),
+        return {viewState.service.isKeychainLocked ? SyncBadge::tr("the keychain is locked")
+                                                   : SyncBadge::tr("you need to sign in again"),
                 {},
                 {},
                 true};
     case Paused: return pauseBlocker(viewState);
-    case NoAccount: return {};
     default: break;
     }
-    if (viewState.isAccountDisabled) {
+    if (viewState.service.isAccountDisabled) {
         const ProblemText description = problemText(QStringLiteral("ACCOUNT_DISABLED"));
         return {description.reason, description.advice, {}, true};
     }
@@ -138,9 +137,9 @@ SyncBlocker syncBlockerFor(const ViewState &viewState)
                 true};
     if (viewState.queue.throttledUntil)
         return {SyncBadge::tr("the server requested a delay"), {}, viewState.queue.throttledUntil, false};
-    if (viewState.connection == Offline)
+    if (viewState.service.connection == NotReachable)
         return connectionBlocker(viewState, clientcode::notReachable);
-    if (viewState.connection == ServerNotResponding)
+    if (viewState.service.connection == NotResponding)
         return connectionBlocker(viewState, clientcode::noReply);
     return {};
 }

@@ -1,42 +1,21 @@
 #pragma once
 
 #include "sync/core/account.h"
-#include "sync/core/servercertificate.h"
 #include "sync/inspection/fault.h"
 #include "sync/record/recorddetails.h"
+#include "sync/record/servicestatus.h"
 
 #include <QStringList>
 
 #include <algorithm>
-#include <optional>
 
 namespace daybook {
 
-/// A snapshot of the account and sync status. The application fills it in, and the main window presents it.
+/// A snapshot of the account and sync status. See AccountState::status().
 struct ViewState
 {
-    enum class Connection {
-        Unknown,
-        Online,
-        Offline, ///< The server cannot be reached.
-        ServerNotResponding,
-        SignInNeeded,
-        Paused,
-        WorkingOffline,
-        NoAccount, ///< Local-only use, without a server.
-    };
-
     Account account;
-    Connection connection = Connection::Unknown;
-    std::optional<ServerCertificate> untrustedCertificate; ///< Set if this certificate blocks syncing.
-    bool isKeychainLocked = false;  ///< The connection is SignInNeeded, but unlocking may suffice.
-    bool isAccountDisabled = false; ///< The server rejects all requests until the account is enabled.
-    bool isBusy = false;
-    bool isBulkEditRunning = false; ///< Quitting would interrupt a bulk edit.
-    qint64 receivedCount = 0;       ///< Entries received so far by a pull that has more pages; otherwise 0.
-    bool isRepairing = false;       ///< The sync service is comparing all entries with the server.
-    qint64 repairCount = 0;     ///< Finished repairs after a server restore, since the account was opened.
-    qint64 reuploadedCount = 0; ///< Changes that the latest of these repairs uploaded again.
+    ServiceStatus service; ///< Has default values for the local-only account.
     QueueSummary queue;
     bool isQueueKnown = true;        ///< False if \c queue could not be read; its counts are then 0.
     qint64 unacknowledgedCount = 0;  ///< Changes sent without a response. Counted only during sign-out.
@@ -47,13 +26,9 @@ struct ViewState
     QList<FailureGroup> failureGroups; ///< The errors of the entries that need attention.
     qsizetype invalidRecordCount = 0;  ///< Records on the server that this client cannot read.
     UndoState undo;
-    std::optional<Instant> lastSyncedAt;
-    std::optional<Instant> nextAttemptAt;
-    QString lastErrorCode;                ///< Empty after a success.
-    QList<Fault> faults;                  ///< The active simulated faults.
-    bool isSingleStepping = false;        ///< Syncing is paused in the Sync Inspector.
-    bool isTemporaryProfile = false;      ///< The window is a second device or runs a scenario.
-    qint64 secondDeviceUnsyncedCount = 0; ///< Unfinished operations in the window of the second device.
+    QList<Fault> faults;             ///< The active simulated faults.
+    bool isSingleStepping = false;   ///< Syncing is paused in the Sync Inspector.
+    bool isTemporaryProfile = false; ///< The window is a second device or runs a scenario.
 
     /// Returns the number of deleted entries that a server restore has brought back.
     qint64 lostDeletionCount() const

@@ -9,7 +9,7 @@
 
 namespace daybook {
 
-Sidebar::Sidebar(const Clock &clock, QWidget *parent)
+Sidebar::Sidebar(const Clock &clock, const AccountState &state, QWidget *parent)
     : QListView(parent),
       m_model(new SidebarModel(clock, this))
 {
@@ -27,9 +27,14 @@ Sidebar::Sidebar(const Clock &clock, QWidget *parent)
     setItemDelegate(new SidebarDelegate(*m_model, this));
     setModel(m_model);
     selectDestination();
+
+    connect(&state, &AccountState::trackersChanged, this, &Sidebar::updateTrackers);
+    connect(&state, &AccountState::summariesChanged, m_model, &SidebarModel::setSummaries);
+    connect(&state, &AccountState::statusChanged, this,
+            [this](const ViewState &status) { updateModel([&] { m_model->setViewState(status); }); });
 }
 
-void Sidebar::setTrackers(const TrackerList &trackers)
+void Sidebar::updateTrackers(const TrackerList &trackers)
 {
     // The key of a tracker without a record can change its case.
     if (m_destination.page == Destination::Page::Tracker)
@@ -40,13 +45,6 @@ void Sidebar::setTrackers(const TrackerList &trackers)
         if (!wasArchived && m_model->isArchived(m_destination))
             m_model->setArchiveExpanded(true);
     });
-}
-
-void Sidebar::setSummaries(const TrackerSummaries &summaries) { m_model->setSummaries(summaries); }
-
-void Sidebar::setViewState(const ViewState &viewState)
-{
-    updateModel([&] { m_model->setViewState(viewState); });
 }
 
 void Sidebar::setDestination(const Destination &destination)

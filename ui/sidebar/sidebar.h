@@ -1,8 +1,6 @@
 #pragma once
 
-#include "models/statistics/statistics.h"
-#include "models/tracker/trackerlist.h"
-#include "ui/presentation/viewstate.h"
+#include "ui/presentation/accountstate.h"
 #include "ui/sidebar/destination.h"
 
 #include <QListView>
@@ -16,20 +14,14 @@ class SidebarModel;
 /// Lists the pages of the main window: Overview, the entry lists and the trackers.
 ///
 /// The context menu of a tracker consists of QWidget::actions(). Updates keep the selection and the scroll
-/// position. The object name is `sidebar`.
+/// position. The row of destination() stays until the user leaves it. The object name is `sidebar`.
 class Sidebar final : public QListView
 {
     Q_OBJECT
 
 public:
     /// \p clock must outlive the sidebar.
-    explicit Sidebar(const Clock &clock, QWidget *parent = nullptr);
-
-    void setTrackers(const TrackerList &trackers);
-    void setSummaries(const TrackerSummaries &summaries);
-    /// Updates the counts, and shows or hides Not Synced, Errors and Conflicts. The row of destination()
-    /// stays until the user leaves it.
-    void setViewState(const ViewState &viewState);
+    Sidebar(const Clock &clock, const AccountState &state, QWidget *parent = nullptr);
 
     Destination destination() const { return m_destination; }
     /// Selects \p destination and scrolls to it. Expands the archived trackers if necessary. Emits no signal.
@@ -53,6 +45,7 @@ protected:
     void contextMenuEvent(QContextMenuEvent *event) override;
 
 private:
+    void updateTrackers(const TrackerList &trackers);
     void activate(const QModelIndex &index);
     void releasePreviousPage();
     void updateModel(const std::function<void()> &change);

@@ -38,10 +38,11 @@ QString joinFirstNames(const QStringList &names)
 
 } // namespace
 
-TrackerActions::TrackerActions(QWidget *window)
+TrackerActions::TrackerActions(const AccountState &state, QWidget *window)
     : QObject(window),
       m_window(window),
-      m_separator(new QAction(this))
+      m_separator(new QAction(this)),
+      m_state(state)
 {
     const auto createAction = [this](const QString &objectName, const QString &text,
                                      void (TrackerActions::*slot)()) {
@@ -64,17 +65,13 @@ TrackerActions::TrackerActions(QWidget *window)
     m_deleteAction->setIcon(themedIcon("delete"_L1));
     m_separator->setSeparator(true);
     updateActions();
+    connect(&state, &AccountState::trackersChanged, this, &TrackerActions::updateActions);
+    connect(&state, &AccountState::aboutToReset, this, &TrackerActions::closeDialogs);
 }
 
 QList<QAction *> TrackerActions::currentTrackerActions() const
 {
     return {m_editAction, m_renameAction, m_separator, m_mergeAction, m_archiveAction, m_deleteAction};
-}
-
-void TrackerActions::setTrackers(const TrackerList &trackers)
-{
-    m_trackers = trackers;
-    updateActions();
 }
 
 void TrackerActions::setCurrentTracker(const std::optional<QString> &key)
@@ -85,7 +82,7 @@ void TrackerActions::setCurrentTracker(const std::optional<QString> &key)
 
 Tracker TrackerActions::currentTracker() const
 {
-    return m_trackers.forCategory(m_currentKey.value_or(QString()));
+    return m_state.trackers().forCategory(m_currentKey.value_or(QString()));
 }
 
 void TrackerActions::updateActions()
@@ -97,32 +94,19 @@ void TrackerActions::updateActions()
 
 bool TrackerActions::hasUnsavedChanges() const
 {
-    const auto *editor = qobject_cast<TrackerEditDialog *>(m_dialog);
+    const auto *editor = qobject_cast<TrackerEditDialog *>(m_dialog.get());
     return editor && editor->isVisible() && editor->hasUnsavedChanges();
 }
 
 void TrackerActions::openDialog(QDialog *dialog)
 {
-    dismissDialog();
-    m_dialog = dialog;
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    m_dialog.reset(dialog);
     dialog->open();
-}
-
-/// Hides the dialog and deletes it later, because the call may come from one of the dialog's own signals.
-void TrackerActions::dismissDialog()
-{
-    if (!m_dialog)
-        return;
-    m_dialog->disconnect(this);
-    m_dialog->hide();
-    m_dialog->deleteLater();
-    m_dialog.clear();
 }
 
 void TrackerActions::closeDialogs()
 {
-    dismissDialog();
+    m_dialog.reset();
     m_completion.reset();
 }
 
@@ -131,7 +115,7 @@ void TrackerActions::requestSucceeded()
     const std::optional<Completion> completion = std::exchange(m_completion, std::nullopt);
     if (!completion)
         return;
-    dismissDialog();
+    m_dialog.reset();
     if (completion->keyToShow)
         Q_EMIT showTrackerRequested(*completion->keyToShow);
     if (!completion->text.isEmpty())
@@ -141,7 +125,7 @@ void TrackerActions::requestSucceeded()
 void TrackerActions::requestFailed(const Error &error)
 {
     m_completion.reset();
-    if (auto *dialog = qobject_cast<TrackerDialog *>(m_dialog); dialog && dialog->isVisible())
+    if (auto *dialog = qobject_cast<TrackerDialog *>(m_dialog.get()); dialog && dialog->isVisible())
         dialog->showError(error);
     else
         Q_EMIT failed(TrackerDialog::describe(error));
@@ -165,7 +149,7 @@ void TrackerActions::createFromTemplate(const QString &templateId)
     for (const TrackerTemplate &item : trackerTemplates()) {
         if (item.id != templateId)
             continue;
-        if (templateId == customTemplateId || m_trackers.findByName(item.tracker.name))
+        if (templateId == customTemplateId || m_state.trackers().findByName(item.tracker.name))
             editTemplate(templateId, item.tracker);
         else
             create(item.tracker);
@@ -176,7 +160,7 @@ void TrackerActions::editTemplate(const QString &templateId, Tracker definition)
 {
     if (templateId == customTemplateId) {
         definition.name.clear();
-        definition.color = trackerColors()[m_trackers.listed().size() % trackerColors().size()];
+        definition.color = trackerColors()[m_state.trackers().listed().size() % trackerColors().size()];
     }
     auto *dialog = new TrackerEditDialog(definition, true, m_window);
     connect(dialog, &TrackerEditDialog::saveRequested, this, &TrackerActions::create);
@@ -205,7 +189,7 @@ void TrackerActions::rename()
     dialog->addWidget(nameEdit);
     nameEdit->setFocus();
     connect(dialog, &TrackerDialog::submitted, this, [this, dialog, nameEdit, key = tracker.key] {
-        Tracker renamed = m_trackers.forCategory(key);
+        Tracker renamed = m_state.trackers().forCategory(key);
         renamed.name = TrackerDialog::cleanText(*nameEdit);
         nameEdit->setFocus();
         if (const QString problem = TrackerDialog::nameProblem(renamed.name); !problem.isEmpty())
@@ -222,7 +206,7 @@ void TrackerActions::merge()
     QList<TrackerChoiceDialog::Choice> choices;
     QStringList otherKind;
     QStringList otherUnits;
-    for (const Tracker &target : m_trackers.listed()) {
+    for (const Tracker &target : m_state.trackers().listed()) {
         if (target.id() == source.id())
             continue;
         if (source.canMergeInto(target))
@@ -244,8 +228,8 @@ void TrackerActions::merge()
             tr("Not offered because the fields or units differ: %1").arg(joinFirstNames(otherUnits)));
     connect(dialog, &TrackerDialog::submitted, this, [this, dialog, key = source.key] {
         // Another device may have changed the trackers since the dialog was opened.
-        const Tracker from = m_trackers.forCategory(key);
-        const Tracker to = m_trackers.forCategory(dialog->choice().id);
+        const Tracker from = m_state.trackers().forCategory(key);
+        const Tracker to = m_state.trackers().forCategory(dialog->choice().id);
         m_completion = {tr("“%1” was merged into “%2”.").arg(from.title(), to.title()), to.key};
         Q_EMIT mergeRequested(from, to);
     });
@@ -277,7 +261,7 @@ void TrackerActions::confirmDeletion()
             [this, deleteButton, key = tracker.key](QAbstractButton *button) {
                 if (button != deleteButton)
                     return;
-                const Tracker deleted = m_trackers.forCategory(key);
+                const Tracker deleted = m_state.trackers().forCategory(key);
                 m_completion = {
                     tr("“%1” was deleted. To restore it, choose Edit > Undo.").arg(deleted.title())};
                 Q_EMIT deleteRequested(deleted);
@@ -288,11 +272,11 @@ void TrackerActions::confirmDeletion()
 void TrackerActions::create(const Tracker &definition)
 {
     // The store would accept the name of a category that has no record yet, and redefine that tracker.
-    if (m_trackers.findByName(definition.name)) {
+    if (m_state.trackers().findByName(definition.name)) {
         requestFailed({ErrorKind::InvalidArgument, definition.name, duplicateTrackerName});
         return;
     }
-    const Tracker tracker = m_trackers.prepareNew(definition);
+    const Tracker tracker = m_state.trackers().prepareNew(definition);
     save(tracker, {.keyToShow = tracker.key});
 }
 

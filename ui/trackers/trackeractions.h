@@ -1,12 +1,11 @@
 #pragma once
 
-#include "models/tracker/trackerlist.h"
+#include "ui/presentation/accountstate.h"
+#include "ui/widgets/dialogpointer.h"
 
 #include <QObject>
-#include <QPointer>
 
 class QAction;
-class QDialog;
 
 namespace daybook {
 
@@ -19,14 +18,13 @@ class TrackerActions final : public QObject
     Q_OBJECT
 
 public:
-    /// \p window becomes the parent of this object and of the dialogs.
-    explicit TrackerActions(QWidget *window);
+    /// \p window becomes the parent of this object and of the dialogs. \p state must outlive this object.
+    TrackerActions(const AccountState &state, QWidget *window);
 
     QAction *newAction() const { return m_newAction; }
     /// Returns the actions that apply to the current tracker, in menu order and with separators.
     QList<QAction *> currentTrackerActions() const;
 
-    void setTrackers(const TrackerList &trackers);
     /// Selects the tracker to which the actions apply. Without \p key, only newAction() is enabled.
     void setCurrentTracker(const std::optional<QString> &key);
 
@@ -36,12 +34,12 @@ public:
 
     /// Returns true if the editor is open and has input that has not been saved.
     bool hasUnsavedChanges() const;
-    /// Closes the open dialog without a request. Call this function when the account changes.
+    /// Closes the open dialog without a request. Also called when the AccountState is reset.
     void closeDialogs();
 
 public Q_SLOTS:
     /// Closes the dialog that made the request, and emits showTrackerRequested() and succeeded() as needed.
-    /// Call setTrackers() with the new state first.
+    /// Update AccountState::trackers() first.
     void requestSucceeded();
     /// Shows \p error in the dialog that made the request. Emits failed() if no dialog is open.
     void requestFailed(const daybook::Error &error);
@@ -68,7 +66,6 @@ private:
     Tracker currentTracker() const;
     void updateActions();
     void openDialog(QDialog *dialog);
-    void dismissDialog();
     void chooseTemplate();
     void editTemplate(const QString &templateId, Tracker definition);
     void edit();
@@ -88,9 +85,9 @@ private:
     QAction *m_deleteAction = nullptr;
     QAction *m_separator;
 
-    TrackerList m_trackers;
+    const AccountState &m_state;
     std::optional<QString> m_currentKey;
-    QPointer<QDialog> m_dialog;
+    DialogPointer<QDialog> m_dialog;
     std::optional<Completion> m_completion; ///< set while a request is pending
 };
 

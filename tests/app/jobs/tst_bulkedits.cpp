@@ -9,7 +9,6 @@
 #include "tests/support/testing.h"
 #include "ui/entries/entrytableview.h"
 #include "ui/importexport/importdialog.h"
-#include "ui/importexport/importexportcontroller.h"
 #include "ui/mainwindow/mainwindowactions.h"
 
 #include <QAction>
@@ -87,7 +86,7 @@ void TestBulkEdits::startImport(int count)
     for (int i = 0; i < count; ++i)
         file.write("2026-04-03;" + QByteArray::number(i) + ";Food;row\n");
     file.close();
-    window().importExport().importFile(file.fileName());
+    m_application->workspace().importExport().importFile(file.fileName());
     auto *button = dialog()->findChild<QPushButton *>(QStringLiteral("importButton"));
     QTRY_VERIFY_WITH_TIMEOUT(button->isEnabled(), longTimeoutMs);
     button->click();
@@ -231,7 +230,8 @@ void TestBulkEdits::quitDuringImportPrompts()
     QSignalSpy closedSpy(&window(), &MainWindow::closed);
     startImport(testSize(1'500, 20'000));
     QVERIFY(!window().close());
-    QVERIFY(messageBox() && messageBox()->text().contains(window().importExport().pendingWorkWarning()));
+    QVERIFY(messageBox() &&
+            messageBox()->text().contains(m_application->workspace().importExport().pendingWorkWarning()));
     messageBox()->reject();
     WAIT_VERIFY(!messageBox());
     QVERIFY(dialog()->isImporting() && closedSpy.isEmpty());

@@ -17,25 +17,23 @@ private Q_SLOTS:
         m_summaryCounts.clear();
         m_fixture = std::make_unique<StoreFixture>();
         m_fixture->add(1);
-        m_loader = std::make_unique<StatisticsLoader>(m_fixture->handle(), m_fixture->clock);
+        m_loader = std::make_unique<StatisticsLoader>(m_fixture->handle());
         connect(m_loader.get(), &StatisticsLoader::statisticsLoaded, this,
                 [this](const TrackerStatistics &statistics) { m_counts.append(statistics.overall.count); });
         connect(
             m_loader.get(), &StatisticsLoader::overviewLoaded, this,
             [this](const TrackerOverview &overview) { m_summaryCounts.append(overview.summaries.size()); });
         m_loader->setRequest(StatisticsRequest());
-        m_loader->setAccount(m_fixture->account.id);
     }
 
     void cleanup() { m_loader.reset(); }
 
-    void dropsResultsOfPreviousAccount()
+    void dropsResultOfPreviousRequest()
     {
-        QThread::msleep(50); // Lets the loads finish without delivering their results.
-        m_loader->setAccount(m_fixture->signIn(QStringLiteral("a-2")).id);
-        WAIT_VERIFY(!m_counts.isEmpty() && !m_summaryCounts.isEmpty());
+        QThread::msleep(50); // Lets the load finish without delivering its result.
+        m_loader->setRequest(StatisticsRequest{{}, {{QDate(2001, 1, 1), QDate(2001, 1, 31)}}});
+        WAIT_VERIFY(!m_counts.isEmpty());
         QCOMPARE(m_counts, QList<qint64>{0});
-        QCOMPARE(m_summaryCounts, QList<qint64>{0});
     }
 
     void reloadShowsNewEntry()

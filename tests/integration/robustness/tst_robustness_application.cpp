@@ -13,7 +13,6 @@
 #include "tests/support/testing.h"
 #include "ui/diagnostics/databaseerrordialog.h"
 #include "ui/importexport/importdialog.h"
-#include "ui/importexport/importexportcontroller.h"
 #include "ui/presentation/errortext.h"
 
 #include <QLineEdit>
@@ -316,7 +315,7 @@ void TestRobustnessApplication::quitNeverHangs()
         for (int i = 0; i < importRows; ++i)
             file.write("2026-04-03;" + QByteArray::number(i) + ";Food;row\n");
         file.close();
-        window().importExport().importFile(file.fileName());
+        m_application->workspace().importExport().importFile(file.fileName());
         auto *import =
             window().findChild<ImportDialog *>()->findChild<QPushButton *>(QStringLiteral("importButton"));
         WAIT_VERIFY(import->isEnabled());

@@ -1,8 +1,6 @@
-#include "models/items/entrytablemodel.h"
-#include "tests/support/storefixture.h"
+#include "tests/app/applicationfixture.h"
 #include "tests/support/testing.h"
 #include "ui/entries/entrytableview.h"
-#include "ui/mainwindow/mainwindow.h"
 
 #include <QClipboard>
 #include <QDialog>
@@ -17,17 +15,17 @@ namespace daybook::tst_robustness_window {
 
 using namespace std::chrono_literals;
 
-/// Tests the main window with a real store and model.
+/// Tests the main window of the application.
 class TestRobustnessWindow : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
     void initTestCase() { qputenv("TZ", "UTC"); }
-    void init() { m_fixture = std::make_unique<StoreFixture>(); }
+    void init() { m_fixture = std::make_unique<ApplicationFixture>(); }
     void cleanup()
     {
-        close();
+        m_fixture->application.reset();
         QCOMPARE(m_fixture->integrityViolations(), QString());
         m_fixture.reset();
     }
@@ -37,41 +35,20 @@ private Q_SLOTS:
     void r23_syncPreservesFocusAndSelection();
 
 private:
-    /// Creates a new store, model and window, as on application startup.
+    /// Starts the application, or restarts it.
     void open()
     {
-        close();
-        m_fixture->store = unwrap(EntryStore::open(m_fixture->handle()));
-        EntryStore *store = m_fixture->store.get();
-        m_model = std::make_unique<EntryTableModel>(*store, m_fixture->clock);
-        m_window = std::make_unique<MainWindow>(m_fixture->clock);
-        QObject::connect(store, &EntryStore::recordsChanged, m_model.get(), &EntryTableModel::recordsChanged);
-        QObject::connect(
-            m_window.get(), &MainWindow::addEntryRequested, store,
-            [=, this](const EntryFields &fields) { m_window->entryAdded(unwrap(store->addEntry(fields))); });
-        QObject::connect(m_window.get(), &MainWindow::editEntryRequested, store,
-                         [=, this](const RecordEdit &edit) {
-                             unwrap(store->update(edit));
-                             m_window->entryEdited(edit.id);
-                         });
-        m_window->setEntryModel(m_model.get());
-        m_window->showPage({Destination::Page::AllEntries});
+        m_fixture->application.reset();
+        m_fixture->start();
+        m_window = &m_fixture->window();
+        m_model = &m_fixture->application->session()->model();
         m_window->resize(1000, 640);
-        m_window->show();
-        activate();
     }
     /// Activates the window explicitly, because the test has no window manager.
     void activate() const
     {
         m_window->activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
-    }
-    void close()
-    {
-        if (m_window)
-            m_window->setEntryModel(nullptr);
-        m_window.reset();
-        m_model.reset();
+        QVERIFY(QTest::qWaitForWindowActive(m_window));
     }
 
     EntryTableView &table() const { return *m_window->findChild<EntryTableView *>(); }
@@ -93,9 +70,9 @@ private:
         return ids;
     }
 
-    std::unique_ptr<StoreFixture> m_fixture;
-    std::unique_ptr<EntryTableModel> m_model;
-    std::unique_ptr<MainWindow> m_window;
+    std::unique_ptr<ApplicationFixture> m_fixture;
+    EntryTableModel *m_model = nullptr;
+    MainWindow *m_window = nullptr;
 };
 
 void TestRobustnessWindow::r13_acceptsDecimalComma_data()

@@ -32,9 +32,9 @@ private Q_SLOTS:
         QVERIFY(!button->isVisible());
 
         ViewState state = WindowFixture::signedInState();
-        state.connection = ViewState::Connection::SignInNeeded;
+        state.service.connection = ServiceStatus::Connection::SignInNeeded;
         const QWidget *focus = fixture.window.focusWidget();
-        fixture.window.setViewState(state);
+        fixture.window.state().setStatus(state);
         QVERIFY(button->isVisible());
         QVERIFY(fixture.window.focusWidget() == focus);
         button->click();
@@ -43,7 +43,7 @@ private Q_SLOTS:
         dialog->reject();
         QVERIFY(button->isVisible());
 
-        fixture.window.setViewState(WindowFixture::signedInState());
+        fixture.window.state().setStatus(WindowFixture::signedInState());
         QVERIFY(!button->isVisible());
     }
 
@@ -53,8 +53,8 @@ private Q_SLOTS:
         const auto *banner = childNamed<QWidget>(fixture.window, "accountDisabledBanner");
         const QSignalSpy syncRequests(&fixture.window, &MainWindow::syncNowRequested);
         ViewState state = WindowFixture::signedInState();
-        state.isAccountDisabled = true;
-        fixture.window.setViewState(state);
+        state.service.isAccountDisabled = true;
+        fixture.window.state().setStatus(state);
         QVERIFY(banner->isVisible());
         const auto *label = childNamed<QLabel>(fixture.window, "connectionLabel");
         QCOMPARE(label->text(), SyncStatusBar::tr("Account disabled"));
@@ -62,7 +62,7 @@ private Q_SLOTS:
         childNamed<QPushButton>(*banner, "accountDisabledButton")->click();
         QCOMPARE(syncRequests.size(), 1);
 
-        fixture.window.setViewState(WindowFixture::signedInState());
+        fixture.window.state().setStatus(WindowFixture::signedInState());
         QVERIFY(!banner->isVisible());
     }
 

@@ -27,7 +27,7 @@ private Q_SLOTS:
         ViewState state;
         state.account.serverOrigin = QStringLiteral("https://sync.example");
         state.account.username = QStringLiteral("ana");
-        state.connection = ViewState::Connection::Online;
+        state.service.connection = ServiceStatus::Connection::Online;
         state.queue.pending = 3;
         state.queue.retryWaiting = 1;
         state.queue.permanentFailed = 1;
@@ -174,12 +174,12 @@ private Q_SLOTS:
 
     void signsOutWithoutConnection()
     {
-        m_state.connection = ViewState::Connection::ServerNotResponding;
+        m_state.service.connection = ServiceStatus::Connection::NotResponding;
         m_dialog->setViewState(m_state);
         VERIFY_CONTAINS(visibleText(*m_dialog, "syncStatusLabel"), syncBlockerFor(m_state).reason);
         QVERIFY(!progress()->isVisible());
         QVERIFY(button("signOutButton")->isEnabled());
-        m_state.connection = ViewState::Connection::WorkingOffline;
+        m_state.service.connection = ServiceStatus::Connection::WorkingOffline;
         m_dialog->setViewState(m_state);
         QVERIFY(!button("syncRadioButton")->isEnabled());
         submit();

@@ -174,11 +174,11 @@ private Q_SLOTS:
         WindowFixture fixture(std::make_unique<SyntheticEntrySource>(count), {1200, 900});
         const Entry entry = SyntheticEntrySource::entry(4);
         fixture.setTrackers({entry.fields.category});
-        QSignalSpy requests(&fixture.window, &MainWindow::statisticsRequested);
+        QSignalSpy requests(&fixture.window.pages().entryPage(), &EntryPage::statisticsRequested);
         fixture.window.showTracker(entry.fields.category);
         const auto request = requests.last().first().value<std::optional<StatisticsRequest>>();
         QVERIFY(request);
-        fixture.window.setStatistics(
+        fixture.window.pages().entryPage().setStatistics(
             statistics(Tracker::forCategory(entry.fields.category), {entry}, request->period));
         WAIT_COMPARE(fixture.model.rowCount(), count);
 

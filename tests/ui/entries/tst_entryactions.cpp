@@ -1,8 +1,6 @@
 #include "tests/support/testing.h"
 #include "tests/support/testtrackers.h"
 #include "tests/ui/windowfixture.h"
-#include "ui/conflict/conflictdialog.h"
-#include "ui/conflict/wrappingradiobutton.h"
 #include "ui/details/syncdetailspanel.h"
 #include "ui/widgets/inlinemessage.h"
 
@@ -32,7 +30,7 @@ private Q_SLOTS:
     }
     void cleanup() { m_fixture.reset(); }
 
-    void opensConflictDialog_data()
+    void requestsConflictDialog_data()
     {
         using Trigger = std::function<void(WindowFixture &)>;
         QTest::addColumn<Trigger>("trigger");
@@ -57,44 +55,13 @@ private Q_SLOTS:
         });
     }
 
-    void opensConflictDialog()
+    void requestsConflictDialog()
     {
         QFETCH(std::function<void(WindowFixture &)>, trigger);
-        QSignalSpy resolveSpy(&window(), &MainWindow::resolveRequested);
+        const QSignalSpy requests(&m_fixture->entryActions, &EntryActions::conflictDialogRequested);
         trigger(*m_fixture);
-        const QPointer<ConflictDialog> dialog = window().findChild<ConflictDialog *>();
-        QVERIFY(dialog);
-        dialog->findChild<WrappingRadioButton *>()->click();
-        const ConflictResolution resolution{SyntheticEntrySource::idAt(1), 4, {}, {}};
-        Q_EMIT dialog->resolveRequested(resolution);
-        QCOMPARE(resolveSpy.size(), 1);
-        QCOMPARE(resolveSpy.first().first().value<ConflictResolution>(), resolution);
-        window().conflictResolved(SyntheticEntrySource::idAt(1));
-        WAIT_VERIFY(!dialog);
-    }
-
-    void conflictDialogStaysOpenAfterFailure()
-    {
-        m_fixture->action("resolveConflictAction").trigger();
-        const QPointer<ConflictDialog> dialog = window().findChild<ConflictDialog *>();
-        Q_EMIT dialog->resolveRequested({SyntheticEntrySource::idAt(1), 4, {}, {}});
-        window().requestFailed({ErrorKind::DiskFull, {}});
-        auto *message = dialog->findChild<InlineMessage *>();
-        QVERIFY(message->isVisible());
-        QStringList texts{message->text()};
-        // The open dialog follows changes from other devices.
-        Entry entry = SyntheticEntrySource::entry(1);
-        entry.sync = {SyncState::Conflict, QStringLiteral("VERSION_CONFLICT"), {}};
-        entry.server = ServerState{QStringLiteral("s"), 5, entry.fields, false};
-        put(entry);
-        texts << message->text();
-        QVERIFY(childNamed<QAbstractButton>(*dialog, "keepLocalButton")->isEnabled());
-        put(SyntheticEntrySource::entry(1));
-        texts << message->text();
-        QVERIFY(!childNamed<QAbstractButton>(*dialog, "keepLocalButton")->isEnabled());
-        QVERIFY(!texts.contains(QString()));
-        QCOMPARE(texts.removeDuplicates(), 0);
-        QVERIFY(dialog && dialog->isVisible());
+        QCOMPARE(requests.size(), 1);
+        QCOMPARE(requests.first().first().value<RecordConflict>().id, SyntheticEntrySource::idAt(1));
     }
 
     void skipsConflictDialogWithoutConflict()
@@ -102,14 +69,15 @@ private Q_SLOTS:
         QVERIFY(m_fixture->action("resolveConflictAction").isEnabled());
         put(SyntheticEntrySource::entry(1));
         QVERIFY(!m_fixture->action("resolveConflictAction").isEnabled());
+        const QSignalSpy requests(&m_fixture->entryActions, &EntryActions::conflictDialogRequested);
         QTest::keyClick(&m_fixture->table(), Qt::Key_Return);
-        QVERIFY(!window().findChild<ConflictDialog *>());
+        QVERIFY(requests.isEmpty());
     }
 
     void requestsBulkChanges()
     {
         put(SyntheticEntrySource::entry(2));
-        window().setTrackers(testtrackers::listOf({testtrackers::bloodPressure()}));
+        window().state().setTrackers(testtrackers::listOf({testtrackers::bloodPressure()}));
         m_fixture->table().selectAll();
         const QList<RecordId> ids{SyntheticEntrySource::idAt(1), SyntheticEntrySource::idAt(2)};
         const auto submit = [this](const char *action, const QString &invalidText, const QString &text) {
@@ -122,12 +90,12 @@ private Q_SLOTS:
             }
             WAIT_VERIFY(!dialog);
         };
-        QSignalSpy moveSpy(&window(), &MainWindow::moveEntriesRequested);
+        QSignalSpy moveSpy(&m_fixture->entryActions, &EntryActions::moveRequested);
         submit("moveToTrackerAction", {}, QStringLiteral("blood pressure"));
         QCOMPARE(moveSpy.size(), 1);
         QCOMPARE(moveSpy[0][0].value<QList<RecordId>>(), ids);
         QCOMPARE(moveSpy[0][1].value<Tracker>().key, QStringLiteral("bp"));
-        QSignalSpy labelSpy(&window(), &MainWindow::labelChangeRequested);
+        QSignalSpy labelSpy(&m_fixture->entryActions, &EntryActions::labelChangeRequested);
         submit("changeLabelAction", QString(65, u'x'), QStringLiteral(" left "));
         QCOMPARE(labelSpy.size(), 1);
         QCOMPARE(labelSpy[0][1].toString(), QStringLiteral("left"));
@@ -138,9 +106,9 @@ private Q_SLOTS:
         Entry entry = SyntheticEntrySource::entry(1);
         entry.fields.category = QStringLiteral("bp");
         put(entry);
-        window().setTrackers(
+        window().state().setTrackers(
             testtrackers::listOf({testtrackers::bloodPressure(), testtrackers::simple("Weight")}));
-        QSignalSpy moveSpy(&window(), &MainWindow::moveEntriesRequested);
+        QSignalSpy moveSpy(&m_fixture->entryActions, &EntryActions::moveRequested);
         m_fixture->action("moveToTrackerAction").trigger();
         auto *dialog = childNamed<QDialog>(window(), "bulkEditDialog");
         childNamed<QLineEdit>(*dialog, "textEdit")->setText(QStringLiteral("Weight"));
@@ -157,7 +125,7 @@ private Q_SLOTS:
         entry.fields.category = QStringLiteral("bp");
         entry.fields.values[QStringLiteral("pulse")] = testtrackers::number("64");
         put(entry);
-        window().setTrackers(testtrackers::listOf({testtrackers::bloodPressure()}));
+        window().state().setTrackers(testtrackers::listOf({testtrackers::bloodPressure()}));
         m_fixture->action("copyEntriesAction").trigger();
         const QString text = QGuiApplication::clipboard()->text();
         QVERIFY(text.contains(u"\tvalues.pulse\t"));

@@ -38,7 +38,7 @@ private Q_SLOTS:
     {
         ViewState viewState = WindowFixture::signedInState();
         viewState.failureGroups = {{QStringLiteral("VALIDATION_FAILED"), 1}};
-        window().setViewState(viewState);
+        window().state().setStatus(viewState);
         QTest::keyClick(&window(), Qt::Key_2, Qt::ControlModifier);
         QCOMPARE(loadedRowCount(), 3);
         QTest::keyClick(&window(), Qt::Key_3, Qt::ControlModifier);
@@ -97,9 +97,10 @@ private Q_SLOTS:
 
     void revealsAddedEntry()
     {
-        const auto save = [this](const Entry &saved) {
+        bool isRevealed = false;
+        const auto save = [this, &isRevealed](const Entry &saved) {
             m_fixture->putEntry(entrySource(), saved);
-            window().entryAdded(saved.id);
+            isRevealed = window().pages().entryPage().finishAdding(saved.id);
         };
         const EntryTableView &table = m_fixture->table();
         save(entry(-1));
@@ -112,9 +113,9 @@ private Q_SLOTS:
 
         searchEdit()->setText(QStringLiteral("note 17"));
         WAIT_COMPARE(rowCount(), 1);
-        QVERIFY(messages().isEmpty());
+        QVERIFY(isRevealed);
         save(entry(31));
-        QVERIFY(!messages().isEmpty()); // The search hides the new entry.
+        QVERIFY(!isRevealed); // The search hides the new entry.
         QCOMPARE(loadedRowCount(), 1);
     }
 
@@ -267,12 +268,12 @@ private Q_SLOTS:
             QTest::keyClick(showAllButton, Qt::Key_Space);
             QCOMPARE(label->text(), unfilteredText);
         }
-        window().setViewState({});
+        window().state().setStatus({});
         QVERIFY(!label->text().isEmpty() && label->text() != unfilteredText);
         ViewState beforeFirstPull = WindowFixture::signedInState();
         beforeFirstPull.hasPulled = false;
-        beforeFirstPull.connection = ViewState::Connection::WorkingOffline;
-        window().setViewState(beforeFirstPull);
+        beforeFirstPull.service.connection = ServiceStatus::Connection::WorkingOffline;
+        window().state().setStatus(beforeFirstPull);
         QVERIFY(!syncBlockerFor(beforeFirstPull).advice.isEmpty());
         QVERIFY(label->text().endsWith(u'\n' + syncBlockerFor(beforeFirstPull).advice));
         m_fixture->putEntry(entrySource(), entry(0));
@@ -299,7 +300,7 @@ private Q_SLOTS:
 
     void requestsDetailsForSingleSelection()
     {
-        QSignalSpy detailsSpy(&window(), &MainWindow::detailsRequested);
+        QSignalSpy detailsSpy(&window().browser(), &EntryBrowser::detailsRequested);
         const auto lastRequestedId = [&detailsSpy] {
             return detailsSpy.last().first().value<std::optional<RecordId>>();
         };
@@ -319,9 +320,9 @@ private Q_SLOTS:
 
     void enablesActionsForRejectedEntry()
     {
-        QSignalSpy retrySpy(&window(), &MainWindow::retryRequested);
-        QSignalSpy sendAsNewSpy(&window(), &MainWindow::sendAsNewRequested);
-        QSignalSpy discardSpy(&window(), &MainWindow::discardRequested);
+        QSignalSpy retrySpy(&m_fixture->entryActions, &EntryActions::retryRequested);
+        QSignalSpy sendAsNewSpy(&m_fixture->entryActions, &EntryActions::sendAsNewRequested);
+        QSignalSpy discardSpy(&m_fixture->entryActions, &EntryActions::discardRequested);
         m_fixture->select(5);
         for (const char *name : {"retryAction", "sendAsNewAction", "discardAction"})
             QVERIFY(!m_fixture->action(name).isEnabled());
@@ -359,9 +360,9 @@ private Q_SLOTS:
 
     void detailsPanelButtonsTriggerActions()
     {
-        QSignalSpy retrySpy(&window(), &MainWindow::retryRequested);
-        QSignalSpy sendAsNewSpy(&window(), &MainWindow::sendAsNewRequested);
-        QSignalSpy discardSpy(&window(), &MainWindow::discardRequested);
+        QSignalSpy retrySpy(&m_fixture->entryActions, &EntryActions::retryRequested);
+        QSignalSpy sendAsNewSpy(&m_fixture->entryActions, &EntryActions::sendAsNewRequested);
+        QSignalSpy discardSpy(&m_fixture->entryActions, &EntryActions::discardRequested);
         m_fixture->select(1);
         QTest::keyClick(&window(), Qt::Key_F4);
         auto *panel = window().findChild<SyncDetailsPanel *>();
@@ -373,8 +374,9 @@ private Q_SLOTS:
         QCOMPARE(discardSpy.size(), 0);
         m_fixture->clickMessageBoxButton(QDialogButtonBox::RejectRole);
         QCOMPARE(discardSpy.size(), 0);
+        const QSignalSpy editSpy(&m_fixture->entryActions, &EntryActions::editorRequested);
         childNamed<QPushButton>(*panel, "editButton")->click();
-        QVERIFY(window().findChild<QDialog *>());
+        QCOMPARE(editSpy.size(), 1);
     }
 
     void copiesDetailsWithoutContents()
@@ -427,7 +429,6 @@ private Q_SLOTS:
 
     void filtersByFailureCause()
     {
-        QSignalSpy retrySpy(&window(), &MainWindow::retryCauseRequested);
         Entry other = entry(5);
         other.sync = {SyncState::NeedsAttention, QStringLiteral("FORBIDDEN"), {}};
         m_fixture->putEntry(entrySource(), other);
@@ -435,7 +436,7 @@ private Q_SLOTS:
         viewState.entryCounts = {4, 2, 1};
         viewState.failureGroups = {{QStringLiteral("FORBIDDEN"), 1},
                                    {QStringLiteral("VALIDATION_FAILED"), 1}};
-        window().setViewState(viewState);
+        window().state().setStatus(viewState);
         QTest::keyClick(&window(), Qt::Key_3, Qt::ControlModifier);
         QCOMPARE(loadedRowCount(), 2);
         auto *summary = window().findChild<FailureSummary *>();
@@ -446,8 +447,6 @@ private Q_SLOTS:
         summary->selectCause(QStringLiteral("FORBIDDEN"));
         QTest::keyClick(&window(), Qt::Key_2, Qt::ControlModifier); // The cause applies only to Errors.
         QCOMPARE(loadedRowCount(), 4);
-        Q_EMIT summary->retryCauseRequested(QStringLiteral("FORBIDDEN"));
-        QCOMPARE(retrySpy.size(), 1);
     }
 
     void badgeHidesCountdownWhileWorkingOffline()
@@ -461,11 +460,11 @@ private Q_SLOTS:
         QVERIFY(countdown.contains(QStringLiteral("40")));
         QVERIFY(badge.data(Qt::ToolTipRole).toString().contains(countdown));
         ViewState viewState = WindowFixture::signedInState();
-        viewState.connection = ViewState::Connection::WorkingOffline;
-        window().setViewState(viewState);
+        viewState.service.connection = ServiceStatus::Connection::WorkingOffline;
+        window().state().setStatus(viewState);
         QVERIFY(badge.data(Qt::ToolTipRole).toString().contains(syncBlockerFor(viewState).reason));
         QVERIFY(!badge.data(Qt::ToolTipRole).toString().contains(countdown));
-        window().setViewState(WindowFixture::signedInState());
+        window().state().setStatus(WindowFixture::signedInState());
         QVERIFY(badge.data(Qt::ToolTipRole).toString().contains(countdown));
     }
 
@@ -492,14 +491,6 @@ private:
         else if (number == 2)
             result.sync = {SyncState::Conflict, QStringLiteral("VERSION_CONFLICT"), {}};
         return result;
-    }
-
-    QString messages() const
-    {
-        QString texts;
-        for (const InlineMessage *line : window().findChildren<InlineMessage *>())
-            texts += line->isVisible() ? line->text() : QString();
-        return texts;
     }
 
     MainWindow &window() const { return m_fixture->window; }

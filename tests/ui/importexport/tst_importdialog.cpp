@@ -3,7 +3,6 @@
 #include "tests/support/testing.h"
 #include "tests/ui/textchecks.h"
 #include "tests/ui/widgetlookup.h"
-#include "ui/importexport/importexportcontroller.h"
 #include "ui/presentation/errortext.h"
 #include "ui/widgets/inlinemessage.h"
 #include "ui/widgets/savefiledialog.h"
@@ -11,16 +10,13 @@
 #include <QAbstractButton>
 #include <QClipboard>
 #include <QComboBox>
-#include <QDragEnterEvent>
 #include <QFile>
 #include <QFileDialog>
 #include <QGuiApplication>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMessageBox>
-#include <QMimeData>
 #include <QProgressBar>
-#include <QProgressDialog>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTabWidget>
@@ -30,7 +26,7 @@
 
 namespace daybook::tst_importdialog {
 
-/// Tests ImportDialog, ImportExportController and the save file dialog.
+/// Tests ImportDialog and the save file dialog.
 class TestImportDialog : public QObject
 {
     Q_OBJECT
@@ -228,94 +224,6 @@ private Q_SLOTS:
         QVERIFY(prompt->text().contains(QStringLiteral("daybook-ana.csv")));
         button("replaceButton")->click();
         QCOMPARE(paths.size(), 2);
-    }
-
-    void reportsExportResult()
-    {
-        QWidget window;
-        ImportExportController controller(&window);
-        QSignalSpy succeeded(&controller, &ImportExportController::succeeded);
-        QSignalSpy failed(&controller, &ImportExportController::failed);
-        QSignalSpy requested(&controller, &ImportExportController::exportRequested);
-        QSignalSpy stopped(&controller, &ImportExportController::stopRequested);
-        controller.chooseExportFile(QStringLiteral("ana"));
-        Q_EMIT window.findChild<QFileDialog *>()->fileSelected(QStringLiteral("/no/such/a.csv"));
-        QCOMPARE(requested.size(), 1);
-        controller.handleExportFinished(1200, QStringLiteral("/no/such/a.csv"));
-        VERIFY_CONTAINS(succeeded.first().first().toString(), "1,200", "/no/such/a.csv");
-        controller.handleExportFailed({ErrorKind::Canceled, {}});
-        QCOMPARE(failed.size(), 0);
-        controller.handleExportFailed({ErrorKind::InvalidArgument, QStringLiteral("no")});
-        QCOMPARE(failed.size(), 1);
-        QCOMPARE(stopped.size(), 0);
-    }
-
-    void exportsChosenScope_data()
-    {
-        QTest::addColumn<QString>("buttonName");
-        QTest::addColumn<ExportScope>("scope");
-        QTest::newRow("selection") << QStringLiteral("exportSelectionButton")
-                                   << ExportScope{.ids = {RecordId()}};
-        QTest::newRow("view") << QStringLiteral("exportViewButton")
-                              << ExportScope{EntryFilter{.category = QStringLiteral("Food")}};
-        QTest::newRow("everything") << QStringLiteral("exportEverythingButton") << ExportScope();
-    }
-
-    void exportsChosenScope()
-    {
-        QFETCH(QString, buttonName);
-        QFETCH(ExportScope, scope);
-        QWidget window;
-        ImportExportController controller(&window);
-        QSignalSpy requested(&controller, &ImportExportController::exportRequested);
-        controller.chooseExportFile({}, {.category = QStringLiteral("Food")}, {}, {RecordId()});
-        window.findChild<QAbstractButton *>(buttonName)->click();
-        QTest::keyClick(window.findChild<QDialog *>(), Qt::Key_Return);
-        Q_EMIT window.findChild<QFileDialog *>()->fileSelected(QStringLiteral("/no/such/a.csv"));
-        QCOMPARE(requested.size(), 1);
-        QVERIFY(requested.first().last().value<ExportScope>() == scope);
-    }
-
-    void importsDroppedFile()
-    {
-        QWidget window;
-        ImportExportController controller(&window);
-        QMimeData dragged;
-        for (const auto &[url, isFile] :
-             {std::pair("https://sync.example/a.csv", false), std::pair("file:///tmp/a.csv", true)}) {
-            dragged.setUrls({QUrl(QString::fromLatin1(url))});
-            // Newer Qt versions deprecate the QPoint overload, and Qt 6.4 has no other.
-            const std::conditional_t<(QT_VERSION >= QT_VERSION_CHECK(6, 12, 0)), QPointF, QPoint> position;
-            QDragEnterEvent enter(position, Qt::CopyAction, &dragged, Qt::LeftButton, Qt::NoModifier);
-            QCoreApplication::sendEvent(&window, &enter);
-            QCOMPARE(enter.isAccepted(), isFile);
-            QDropEvent drop({}, Qt::CopyAction, &dragged, Qt::LeftButton, Qt::NoModifier);
-            QCoreApplication::sendEvent(&window, &drop);
-            QCOMPARE(window.findChild<ImportDialog *>() != nullptr, isFile);
-        }
-    }
-
-    void nextImportReplacesFinishedDialog()
-    {
-        QWidget window;
-        ImportExportController controller(&window);
-        QSignalSpy requests(&controller, &ImportExportController::importRequested);
-        const auto preview = [&] {
-            controller.importFile(QStringLiteral("/tmp/a.csv"));
-            controller.setImportReport(report(1, 0));
-        };
-        preview();
-        QCOMPARE(requests.size(), 1);
-        controller.importFile(QStringLiteral("/tmp/b.csv"));
-        QCOMPARE(requests.size(), 1); // The first import is not finished.
-        controller.chooseImportFile();
-        QVERIFY(!window.findChild<QFileDialog *>());
-        window.findChild<QPushButton *>(QStringLiteral("importButton"))->click();
-        controller.setImportReport(written(report(1, 0)));
-        QCOMPARE(requests.size(), 2);
-        preview();
-        QCOMPARE(requests.size(), 3);
-        QCOMPARE(requests.last().first().value<ImportRequest>().path, QStringLiteral("/tmp/a.csv"));
     }
 
 private:

@@ -51,7 +51,7 @@ private Q_SLOTS:
         WindowFixture f(std::make_unique<ListEntrySource>());
         ViewState viewState = WindowFixture::signedInState();
         viewState.isSingleStepping = true;
-        f.window.setViewState(viewState);
+        f.window.state().setStatus(viewState);
         SyncInspector &inspector = f.window.inspector();
         inspector.setFloating(true);
         inspector.show();

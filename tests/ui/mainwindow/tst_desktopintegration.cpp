@@ -3,7 +3,6 @@
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/entries/columnlayout.h"
-#include "ui/importexport/importexportcontroller.h"
 #include "ui/mainwindow/syncstatusbar.h"
 #include "ui/mainwindow/trayicon.h"
 
@@ -122,24 +121,24 @@ private Q_SLOTS:
 
     void notifiesOncePerCauseWhileInactive()
     {
-        QSignalSpy notificationSpy(&window(), &MainWindow::notificationChanged);
+        QSignalSpy notificationSpy(&window().notificationPolicy(), &NotificationPolicy::notificationChanged);
         ViewState viewState = WindowFixture::signedInState();
         viewState.queue.permanentFailed = 1;
-        window().setViewState(viewState); // The window is active.
+        window().state().setStatus(viewState); // The window is active.
         QCOMPARE(notificationSpy.size(), 0);
         hideAllWindows();
         for (const int conflicts : {1, 2, 3}) {
             viewState.queue.conflict = conflicts;
             viewState.queue.pending = conflicts; // Pending changes cause no notification.
-            window().setViewState(viewState);
+            window().state().setStatus(viewState);
         }
         QCOMPARE(notificationSpy.size(), 1);
         QCOMPARE(notificationSpy.first().first().value<Notification>(), Notification::Conflict);
-        viewState.connection = ViewState::Connection::SignInNeeded;
-        window().setViewState(viewState);
+        viewState.service.connection = ServiceStatus::Connection::SignInNeeded;
+        window().state().setStatus(viewState);
         QCOMPARE(notificationSpy.size(), 2);
         viewState.queue.conflict = 0;
-        window().setViewState(viewState);
+        window().state().setStatus(viewState);
         QCOMPARE(notificationSpy.size(), 3);
         QVERIFY(notificationSpy.last().first().value<Notification>() == Notification::Conflict &&
                 notificationSpy.last()[1] == QString());
@@ -154,7 +153,7 @@ private Q_SLOTS:
         other.hide();
         hideAllWindows();
         viewState.queue.conflict = 1;
-        window().setViewState(viewState);
+        window().state().setStatus(viewState);
         QCOMPARE(notificationSpy.size(), 4);
     }
 
@@ -163,7 +162,7 @@ private Q_SLOTS:
         ViewState viewState = WindowFixture::signedInState();
         const auto *icon = window().findChild<TrayIcon *>();
         const auto toolTipLines = [&] {
-            window().setViewState(viewState);
+            window().state().setStatus(viewState);
             return icon->toolTip().split(QLatin1Char('\n')).mid(1);
         };
         const auto status = [this](const char *name) {
@@ -176,7 +175,7 @@ private Q_SLOTS:
         const QStringList pending = toolTipLines();
         QCOMPARE(pending, (QStringList{synced.first(), status("queueLabel")}));
         QVERIFY(pending.last().contains(u'2') && pending.last() != synced.last());
-        viewState.connection = ViewState::Connection::SignInNeeded;
+        viewState.service.connection = ServiceStatus::Connection::SignInNeeded;
         viewState.queue = {};
         viewState.queue.conflict = viewState.entryCounts.conflicts = 1;
         const QStringList expired = toolTipLines();
@@ -218,22 +217,6 @@ private Q_SLOTS:
         QVERIFY(
             rows.contains(QStringLiteral("2026-05-28 20:27\t72.5\tWeight\t\"two\nlines, \"\"quoted\"\"\"")));
         QVERIFY(rows.contains(QStringLiteral("2026-05-29T05:27:00+09:00\t72.5\tWeight\t'=1+1")));
-    }
-
-    void pasteRequestsImportPreview()
-    {
-        QSignalSpy importSpy(&window().importExport(), &ImportExportController::importRequested);
-        QGuiApplication::clipboard()->setText(QStringLiteral("2026-04-03\t5\n"));
-        table().setFocus();
-        QTest::keyClick(&table(), Qt::Key_V, Qt::ControlModifier);
-        QCOMPARE(importSpy.size(), 1);
-        const auto request = importSpy.first().first().value<ImportRequest>();
-        QVERIFY(request.path.isEmpty() && !request.writeEntries);
-        QCOMPARE(request.pastedText, "2026-04-03\t5\n");
-        window().importExport().closeDialogs();
-        QGuiApplication::clipboard()->clear();
-        QTest::keyClick(&table(), Qt::Key_V, Qt::ControlModifier);
-        QCOMPARE(importSpy.size(), 1);
     }
 
 private:

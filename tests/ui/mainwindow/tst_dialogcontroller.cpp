@@ -5,15 +5,11 @@
 #include "ui/account/signindialog.h"
 #include "ui/account/signoutdialog.h"
 #include "ui/diagnostics/databaseerrordialog.h"
-#include "ui/editor/entryeditdialog.h"
 #include "ui/help/aboutdialog.h"
 #include "ui/help/userguidewindow.h"
-#include "ui/importexport/importdialog.h"
-#include "ui/importexport/importexportcontroller.h"
 #include "ui/presentation/errortext.h"
 #include "ui/widgets/inlinemessage.h"
 
-#include <QAccessible>
 #include <QLabel>
 #include <QPointer>
 #include <QPushButton>
@@ -36,7 +32,7 @@ private Q_SLOTS:
 
     void signInDialogStaysOpenUntilSuccess()
     {
-        window().setViewState({});
+        window().state().setStatus({});
         QSignalSpy signInSpy(&window(), &MainWindow::signInRequested);
         m_fixture->action("signInAction").trigger();
         const QPointer<SignInDialog> dialog = signInDialog();
@@ -64,7 +60,7 @@ private Q_SLOTS:
             signInDialog()->reject();
             return hasHint;
         };
-        window().setViewState({});
+        window().state().setStatus({});
         QVERIFY(!showsHint());
         WAIT_VERIFY(!signInDialog());
         m_fixture->putEntry(static_cast<ListEntrySource &>(*m_fixture->source),
@@ -74,7 +70,7 @@ private Q_SLOTS:
 
     void closingSignInDialogCancelsRequest()
     {
-        window().setViewState({});
+        window().state().setStatus({});
         QSignalSpy cancelSpy(&window(), &MainWindow::signInCanceled);
         m_fixture->action("signInAction").trigger();
         signInDialog()->reject();
@@ -91,7 +87,7 @@ private Q_SLOTS:
         QSignalSpy syncSpy(&window(), &MainWindow::syncNowRequested);
         ViewState viewState = WindowFixture::signedInState();
         viewState.queue.pending = 2;
-        window().setViewState(viewState);
+        window().state().setStatus(viewState);
         m_fixture->action("signOutAction").trigger();
         QVERIFY(window().isSigningOut());
         QCOMPARE(syncSpy.size(), 1); // The dialog starts a sync.
@@ -99,7 +95,7 @@ private Q_SLOTS:
         WAIT_VERIFY(!window().isSigningOut());
         QCOMPARE(signOutSpy.size(), 0);
 
-        window().setViewState(WindowFixture::signedInState()); // The queue is now empty.
+        window().state().setStatus(WindowFixture::signedInState()); // The queue is now empty.
         m_fixture->action("signOutAction").trigger();
         QCOMPARE(signOutSpy.size(), 0);
         childNamed<QPushButton>(*signOutDialog(), "signOutButton")->click();
@@ -108,9 +104,8 @@ private Q_SLOTS:
 
     void warnsAboutPendingWorkBeforeLeavingAccount()
     {
-        ViewState viewState = WindowFixture::signedInState();
-        viewState.isBulkEditRunning = true;
-        window().setViewState(viewState);
+        const auto runningJob = [] { return PendingWork{{QStringLiteral("A job is running.")}}; };
+        window().setPendingWorkSource(runningJob);
         m_fixture->action("switchAccountAction").trigger();
         QVERIFY(m_fixture->messageBox() && !signInDialog());
         const QString bulkChangeWarning = confirmationDetails();
@@ -120,9 +115,10 @@ private Q_SLOTS:
         signInDialog()->reject();
         WAIT_VERIFY(!signInDialog());
 
+        window().setPendingWorkSource({});
         ViewState sessionExpired = WindowFixture::signedInState();
-        sessionExpired.connection = ViewState::Connection::SignInNeeded;
-        window().setViewState(sessionExpired);
+        sessionExpired.service.connection = ServiceStatus::Connection::SignInNeeded;
+        window().state().setStatus(sessionExpired);
         // The user may sign in to another account.
         QTest::keyClicks(&m_fixture->valueEdit(), QStringLiteral("12"));
         m_fixture->action("signInAction").trigger();
@@ -131,7 +127,7 @@ private Q_SLOTS:
         m_fixture->clickMessageBoxButton(QDialogButtonBox::RejectRole);
         QVERIFY(!signInDialog());
 
-        window().setViewState(viewState);
+        window().setPendingWorkSource(runningJob);
         m_fixture->action("signOutAction").trigger();
         QVERIFY(confirmationDetails().contains(bulkChangeWarning));
         m_fixture->clickMessageBoxButton(QDialogButtonBox::RejectRole);
@@ -149,29 +145,12 @@ private Q_SLOTS:
                 [this] { window().setEntryModel(nullptr); });
         ViewState viewState = WindowFixture::signedInState();
         viewState.queue.pending = 1;
-        window().setViewState(viewState);
+        window().state().setStatus(viewState);
         m_fixture->action("signOutAction").trigger();
         const QPointer<SignOutDialog> dialog = signOutDialog();
         childNamed<QPushButton>(*dialog, "signOutButton")->click();
         QVERIFY(!window().isSigningOut());
         WAIT_VERIFY(!dialog);
-    }
-
-    /// A stale cache entry would let a screen reader access a deleted widget.
-    void dismissedDialogsLeaveAccessibilityCache()
-    {
-        QList<QAccessible::Id> ids;
-        const auto recordId = [&ids](QWidget *dialog) {
-            ids += QAccessible::uniqueId(QAccessible::queryAccessibleInterface(dialog));
-        };
-        window().findChild<DialogController *>()->openEditor(SyntheticEntrySource::entry(1),
-                                                             m_fixture->clock);
-        recordId(window().findChild<EntryEditDialog *>());
-        window().importExport().importFile(QStringLiteral("bank.csv"));
-        recordId(window().findChild<ImportDialog *>());
-        window().setEntryModel(nullptr);
-        for (const QAccessible::Id id : ids)
-            WAIT_VERIFY(!QAccessible::accessibleInterface(id));
     }
 
     void offersToMoveLocalEntries()
@@ -181,7 +160,7 @@ private Q_SLOTS:
         ViewState viewState = WindowFixture::signedInState();
         QVERIFY(!m_fixture->action("moveLocalEntriesAction").isVisible());
         viewState.localEntryCount = 12;
-        window().setViewState(viewState);
+        window().state().setStatus(viewState);
         for (const int role : {QDialogButtonBox::RejectRole, QDialogButtonBox::DestructiveRole,
                                QDialogButtonBox::AcceptRole}) {
             m_fixture->action("moveLocalEntriesAction").trigger();
@@ -252,7 +231,7 @@ private Q_SLOTS:
             summary.account.username = QStringLiteral("ana");
             window().setSignedOutAccounts({summary});
         });
-        window().setViewState({});
+        window().state().setStatus({});
         m_fixture->action("signInAction").trigger();
         auto *button = childNamed<QPushButton>(*signInDialog(), "signedOutAccountButton");
         QVERIFY(button->text().contains(u'2') && button->text().contains(QStringLiteral("ana")));

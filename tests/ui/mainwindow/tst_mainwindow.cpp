@@ -4,11 +4,10 @@
 #include "tests/ui/windowfixture.h"
 #include "ui/account/signindialog.h"
 #include "ui/details/syncdetailspanel.h"
-#include "ui/editor/entryeditdialog.h"
-#include "ui/editor/entryform.h"
 #include "ui/inspector/faultbanner.h"
 #include "ui/inspector/faulttext.h"
 #include "ui/inspector/syncinspector.h"
+#include "ui/mainwindow/bannerarea.h"
 #include "ui/mainwindow/mainwindowactions.h"
 #include "ui/presentation/errortext.h"
 #include "ui/widgets/inlinemessage.h"
@@ -36,65 +35,9 @@ private Q_SLOTS:
     void init() { createWindow(1000); }
     void cleanup() { m_fixture.reset(); }
 
-    void addsEntryByKeyboard()
-    {
-        QSignalSpy addSpy(&window(), &MainWindow::addEntryRequested);
-        QVERIFY(valueEdit().hasFocus());
-        QTest::keyClicks(&valueEdit(), QStringLiteral("72.5"));
-        QTest::keyClick(&valueEdit(), Qt::Key_Return);
-        QCOMPARE(addSpy.size(), 1);
-        QCOMPARE(addSpy.first().first().value<EntryFields>().value.thousandths(), 72'500);
-
-        window().requestFailed({ErrorKind::DiskFull, {}});
-        auto *error = window().findChild<EntryForm *>()->findChild<InlineMessage *>();
-        QVERIFY(error->isVisible());
-        QCOMPARE(valueEdit().text(), QStringLiteral("72.5"));
-        QTest::keyClick(&valueEdit(), Qt::Key_Return);
-        window().entryAdded(RecordId(QUuid::createUuid()));
-        QVERIFY(!error->isVisible());
-        QCOMPARE(valueEdit().text(), QString());
-        QVERIFY(valueEdit().hasFocus());
-    }
-
-    void editsByKeyAndDoubleClick_data()
-    {
-        QTest::addColumn<int>("key");
-        QTest::newRow("F2") << int(Qt::Key_F2);
-        QTest::newRow("Enter") << int(Qt::Key_Return);
-        QTest::newRow("double click") << 0;
-    }
-
-    void editsByKeyAndDoubleClick()
-    {
-        QFETCH(int, key);
-        QSignalSpy editSpy(&window(), &MainWindow::editEntryRequested);
-        m_fixture->select(3);
-        if (key != 0) {
-            QTest::keyClick(&table(), Qt::Key(key));
-        } else {
-            const QPoint cell = table().visualRect(table().currentIndex()).center();
-            QTest::mouseClick(table().viewport(), Qt::LeftButton, {}, cell);
-            QTest::mouseDClick(table().viewport(), Qt::LeftButton, {}, cell);
-        }
-        QPointer<EntryEditDialog> editor = window().findChild<EntryEditDialog *>();
-        QVERIFY(editor);
-        QVERIFY(editor->entryId() == SyntheticEntrySource::idAt(3));
-        childNamed<QLineEdit>(*editor, "editorValue")->setText(QStringLiteral("9"));
-        editor->findChild<QDialogButtonBox *>()->button(QDialogButtonBox::Save)->click();
-        QCOMPARE(editSpy.size(), 1);
-        QCOMPARE(EntryFields::from(editSpy.first().first().value<RecordEdit>().fields).value.thousandths(),
-                 9000);
-
-        window().requestFailed({ErrorKind::NotFound, {}});
-        QVERIFY(editor->findChild<InlineMessage *>()->isVisible());
-        QCOMPARE(childNamed<QLineEdit>(*editor, "editorValue")->text(), QStringLiteral("9"));
-        window().entryEdited(SyntheticEntrySource::idAt(3));
-        WAIT_VERIFY(!editor);
-    }
-
     void deletesOnlyWhenConfirmed()
     {
-        QSignalSpy deleteSpy(&window(), &MainWindow::deleteEntriesRequested);
+        QSignalSpy deleteSpy(&m_fixture->entryActions, &EntryActions::deleteRequested);
         m_fixture->select(1);
         QTest::keyClick(&table(), Qt::Key_Down, Qt::ShiftModifier);
         QTest::keyClick(&table(), Qt::Key_Delete);
@@ -111,10 +54,11 @@ private Q_SLOTS:
     void selectsNextEntryAfterDeletion()
     {
         auto &source = static_cast<SyntheticEntrySource &>(*m_fixture->source);
-        connect(&window(), &MainWindow::deleteEntriesRequested, &window(), [&](const QList<RecordId> &ids) {
-            source.remove(ids.first());
-            m_fixture->model.recordsChanged(ids);
-        });
+        connect(&m_fixture->entryActions, &EntryActions::deleteRequested, &window(),
+                [&](const QList<RecordId> &ids) {
+                    source.remove(ids.first());
+                    m_fixture->model.recordsChanged(ids);
+                });
         m_fixture->select(1);
         QTest::keyClick(&table(), Qt::Key_Delete);
         m_fixture->clickMessageBoxButton(QDialogButtonBox::AcceptRole);
@@ -148,8 +92,8 @@ private Q_SLOTS:
 
     void undoAndRedoTextsNameLastChange()
     {
-        QSignalSpy undoSpy(&window(), &MainWindow::undoRequested);
-        QSignalSpy redoSpy(&window(), &MainWindow::redoRequested);
+        QSignalSpy undoSpy(&m_fixture->action("undoAction"), &QAction::triggered);
+        QSignalSpy redoSpy(&m_fixture->action("redoAction"), &QAction::triggered);
         const QAction &undo = m_fixture->action("undoAction");
         const QAction &redo = m_fixture->action("redoAction");
         QVERIFY(!undo.isEnabled() && !redo.isEnabled());
@@ -157,7 +101,7 @@ private Q_SLOTS:
         QCOMPARE(redo.text(), redoText({}));
         ViewState viewState = WindowFixture::signedInState();
         viewState.undo = {MutationKind::Delete, MutationKind::Edit};
-        window().setViewState(viewState);
+        window().state().setStatus(viewState);
         QVERIFY(undo.isEnabled() && redo.isEnabled());
         QCOMPARE(undo.text(), undoText(MutationKind::Delete));
         QCOMPARE(redo.text(), redoText(MutationKind::Edit));
@@ -167,7 +111,7 @@ private Q_SLOTS:
         QTest::keyClick(&table(), Qt::Key_Z, Qt::ControlModifier | Qt::ShiftModifier);
         QCOMPARE(redoSpy.size(), 1);
         viewState.undo = {MutationKind::Add, {}};
-        window().setViewState(viewState);
+        window().state().setStatus(viewState);
         QVERIFY(undo.isEnabled() && !redo.isEnabled());
         QCOMPARE(undo.text(), undoText(MutationKind::Add));
         QCOMPARE(redo.text(), redoText({}));
@@ -186,11 +130,11 @@ private Q_SLOTS:
 
     void textUndoNeverChangesEntries()
     {
-        const QSignalSpy undoSpy(&window(), &MainWindow::undoRequested);
-        const QSignalSpy redoSpy(&window(), &MainWindow::redoRequested);
+        const QSignalSpy undoSpy(&m_fixture->action("undoAction"), &QAction::triggered);
+        const QSignalSpy redoSpy(&m_fixture->action("redoAction"), &QAction::triggered);
         ViewState viewState = WindowFixture::signedInState();
         viewState.undo = {MutationKind::Add, MutationKind::Delete};
-        window().setViewState(viewState);
+        window().state().setStatus(viewState);
         QTest::keyClicks(&valueEdit(), QStringLiteral("45"));
         QTest::keyClick(&valueEdit(), Qt::Key_Z, Qt::ControlModifier);
         QCOMPARE(valueEdit().text(), QString());
@@ -230,10 +174,10 @@ private Q_SLOTS:
             changed.sync.state = i % 4 < 2 ? SyncState::Sending : SyncState::Synced;
             m_fixture->putEntry(static_cast<SyntheticEntrySource &>(*m_fixture->source), changed);
             ViewState viewState = WindowFixture::signedInState();
-            viewState.isBusy = i % 2 == 0;
+            viewState.service.isBusy = i % 2 == 0;
             viewState.entryCounts.notSynced = 200 - i;
-            viewState.lastErrorCode = i % 3 == 0 ? QStringLiteral("NO_REPLY") : QString();
-            window().setViewState(viewState);
+            viewState.service.lastErrorCode = i % 3 == 0 ? QStringLiteral("NO_REPLY") : QString();
+            window().state().setStatus(viewState);
             m_fixture->setTrackers({QStringLiteral("c%1").arg(i)});
         }
         QVERIFY(valueEdit().hasFocus());
@@ -245,19 +189,19 @@ private Q_SLOTS:
 
     void faultBannerListsAndClearsFaults()
     {
-        QSignalSpy faultsSpy(&window(), &MainWindow::inspectorResetRequested);
+        QSignalSpy faultsSpy(&window().banners(), &BannerArea::inspectorResetRequested);
         auto *banner = window().findChild<FaultBanner *>();
         QVERIFY(!banner->isVisible());
         ViewState viewState = WindowFixture::signedInState();
         viewState.faults = m_fixture->crowdedState().faults;
-        window().setViewState(viewState);
+        window().state().setStatus(viewState);
         QVERIFY(banner->isVisible());
         for (const Fault &fault : std::as_const(viewState.faults))
             QVERIFY(banner->findChild<QLabel *>()->text().contains(faultDescription(fault)));
         banner->findChild<QAbstractButton *>()->click();
         QCOMPARE(faultsSpy.size(), 1);
         QVERIFY(banner->isVisible()); // The banner stays until the view state changes.
-        window().setViewState(WindowFixture::signedInState());
+        window().state().setStatus(WindowFixture::signedInState());
         QVERIFY(!banner->isVisible());
     }
 
@@ -271,30 +215,6 @@ private Q_SLOTS:
         QVERIFY(!m_fixture->action("syncInspectorAction").isChecked());
     }
 
-    void forwardsChangedSettings()
-    {
-        QSignalSpy themeSpy(&window(), &MainWindow::themeSelected);
-        QSignalSpy languageSpy(&window(), &MainWindow::languageSelected);
-        window().setTheme(Theme::Light);
-        window().setLanguage(QStringLiteral("ko"));
-        m_fixture->action("settingsAction").trigger();
-        auto *dialog = window().findChild<SettingsDialog *>();
-        Q_EMIT dialog->deviceSettingsChanged({Theme::Dark, QStringLiteral("ko")});
-        QCOMPARE(themeSpy.size(), 1);
-        QCOMPARE(themeSpy.first().first().value<Theme>(), Theme::Dark);
-        QCOMPARE(languageSpy.size(), 0);
-        Q_EMIT dialog->deviceSettingsChanged({Theme::Dark, QStringLiteral("en")});
-        QCOMPARE(languageSpy.value(0).value(0).toString(), QStringLiteral("en"));
-
-        const Error diskFull{ErrorKind::DiskFull, {}};
-        connect(&window(), &MainWindow::settingsSaveRequested, &window(),
-                [&] { window().requestFailed(diskFull); });
-        Q_EMIT dialog->accountSettingsSaveRequested({.dayStartHour = 4});
-        QCOMPARE(dialog->findChild<InlineMessage *>()->text(), errorText(diskFull));
-        window().setEntryModel(nullptr); // The settings belong to the previous account.
-        QVERIFY(!dialog->isVisible());
-    }
-
     void switchAccountWarnsThatDataRemains()
     {
         m_fixture->action("switchAccountAction").trigger();
@@ -306,8 +226,8 @@ private Q_SLOTS:
     void accountSwitchResetsWindow()
     {
         m_fixture->select(4);
-        QTest::keyClick(&table(), Qt::Key_F2);
-        QVERIFY(window().findChild<EntryEditDialog *>());
+        QTest::keyClick(&table(), Qt::Key_Delete);
+        QVERIFY(m_fixture->messageBox());
         window().syncFailed({ErrorKind::DiskFull, {}});
         window().showPage({Destination::Page::Errors});
         auto *search = childNamed<QLineEdit>(window(), "searchEdit");
@@ -316,7 +236,7 @@ private Q_SLOTS:
         SyntheticEntrySource other(3);
         EntryTableModel model(other, m_fixture->clock);
         window().setEntryModel(&model);
-        WAIT_VERIFY(!window().findChild<EntryEditDialog *>());
+        WAIT_VERIFY(!m_fixture->messageBox());
         QCOMPARE(table().model()->rowCount(), 3);
         QCOMPARE(table().selectedCount(), 0);
         QVERIFY(!m_fixture->detailsEntryId);
@@ -332,11 +252,11 @@ private Q_SLOTS:
 
     void accountSwitchClearsInputUnlessLocalOnly()
     {
-        window().setViewState({}); // No account.
+        window().state().setStatus({}); // No account.
         valueEdit().setText(QStringLiteral("72"));
         window().setEntryModel(&m_fixture->model);
         QCOMPARE(valueEdit().text(), QStringLiteral("72"));
-        window().setViewState(WindowFixture::signedInState());
+        window().state().setStatus(WindowFixture::signedInState());
         window().setEntryModel(nullptr);
         QCOMPARE(valueEdit().text(), QString());
     }
@@ -345,20 +265,20 @@ private Q_SLOTS:
     {
         QSignalSpy syncSpy(&window(), &MainWindow::syncNowRequested);
         QSignalSpy offlineSpy(&window(), &MainWindow::workOfflineRequested);
-        window().setViewState({});
+        window().state().setStatus({});
         QTest::keyClick(&window(), Qt::Key_F5);
         QCOMPARE(syncSpy.size(), 0); // There is no account to sync.
-        window().setViewState(WindowFixture::signedInState());
+        window().state().setStatus(WindowFixture::signedInState());
         QTest::keyClick(&window(), Qt::Key_F5);
         QCOMPARE(syncSpy.size(), 1);
         QTest::keyClick(&window(), Qt::Key_O, Qt::ControlModifier | Qt::ShiftModifier);
         QCOMPARE(offlineSpy.value(0).value(0).toBool(), true);
         ViewState viewState = WindowFixture::signedInState();
-        viewState.connection = ViewState::Connection::WorkingOffline;
-        window().setViewState(viewState);
+        viewState.service.connection = ServiceStatus::Connection::WorkingOffline;
+        window().state().setStatus(viewState);
         QCOMPARE(offlineSpy.size(), 1); // The setter does not emit the signal.
-        viewState.connection = ViewState::Connection::SignInNeeded;
-        window().setViewState(viewState);
+        viewState.service.connection = ServiceStatus::Connection::SignInNeeded;
+        window().state().setStatus(viewState);
         QTest::keyClick(&window(), Qt::Key_F5);
         QCOMPARE(syncSpy.size(), 1);
         // Sync Now asks to sign in.
@@ -367,8 +287,8 @@ private Q_SLOTS:
         dialog->reject();
         WAIT_VERIFY(!dialog);
         m_fixture->activate();
-        viewState.connection = ViewState::Connection::WorkingOffline;
-        window().setViewState(viewState);
+        viewState.service.connection = ServiceStatus::Connection::WorkingOffline;
+        window().state().setStatus(viewState);
         QVERIFY(m_fixture->action("workOfflineAction").isChecked());
         table().setFocus();
         QTest::keyClick(&window(), Qt::Key_N, Qt::ControlModifier);
@@ -377,7 +297,7 @@ private Q_SLOTS:
 
     void showsOtherErrorsInline()
     {
-        window().requestFailed({ErrorKind::StoreBusy, {}});
+        window().showError({ErrorKind::StoreBusy, {}});
         QVERIFY(message()->isVisible());
         QVERIFY(!QApplication::activeModalWidget());
         m_fixture->action("syncDetailsAction").trigger(); // Any action clears the message.
@@ -385,11 +305,11 @@ private Q_SLOTS:
         window().syncFailed({ErrorKind::DiskFull, {}});
         QCOMPARE(message()->text(), syncErrorText({ErrorKind::DiskFull, {}}));
         ViewState viewState = WindowFixture::signedInState();
-        viewState.connection = ViewState::Connection::Paused;
-        window().setViewState(viewState);
+        viewState.service.connection = ServiceStatus::Connection::Paused;
+        window().state().setStatus(viewState);
         m_fixture->action("syncDetailsAction").trigger();
         QVERIFY(message()->isVisible());
-        window().setViewState(WindowFixture::signedInState()); // Syncing resumes.
+        window().state().setStatus(WindowFixture::signedInState()); // Syncing resumes.
         QVERIFY(!message()->isVisible());
     }
 
@@ -404,7 +324,7 @@ private Q_SLOTS:
                                        [](const QPushButton *button) { return button->isVisible(); });
         QVERIFY(copy != buttons.end());
         (*copy)->setFocus();
-        window().setDetails({});
+        window().browser().setDetails({});
         QVERIFY(table().hasFocus());
     }
 

@@ -23,10 +23,10 @@ private Q_SLOTS:
     void init()
     {
         m_fixture = std::make_unique<WindowFixture>(std::make_unique<SyntheticEntrySource>(30));
-        window().setViewState(m_fixture->crowdedState());
+        window().state().setStatus(m_fixture->crowdedState());
         QTest::keyClick(&window(), Qt::Key_3, Qt::ControlModifier);
         m_fixture->select(0);
-        window().requestFailed({ErrorKind::StoreBusy, {}});
+        window().showError({ErrorKind::StoreBusy, {}});
     }
     void cleanup() { m_fixture.reset(); }
 
@@ -162,7 +162,7 @@ private:
     void showTracker()
     {
         const QString key = SyntheticEntrySource::entry(0).fields.category;
-        window().setViewState(WindowFixture::signedInState());
+        window().state().setStatus(WindowFixture::signedInState());
         m_fixture->message().clear();
         m_fixture->setTrackers({key});
         window().showTracker(key);

@@ -29,11 +29,11 @@ private Q_SLOTS:
 
     void init()
     {
-        m_bar = std::make_unique<SyncStatusBar>(m_clock);
+        m_bar = std::make_unique<SyncStatusBar>(m_clock, m_state);
         m_viewState = {};
         m_viewState.account.serverOrigin = QStringLiteral("http://127.0.0.1:8640");
         m_viewState.account.username = QStringLiteral("demo");
-        m_viewState.connection = ViewState::Connection::Online;
+        m_viewState.service.connection = ServiceStatus::Connection::Online;
     }
 
     void showsConnectionOrLocalUse()
@@ -41,7 +41,7 @@ private Q_SLOTS:
         QCOMPARE(applyState(), QStringList{QStringLiteral("connectionLabel")});
         VERIFY_CONTAINS(accountText(m_viewState.account), "demo", "127.0.0.1:8640");
         m_viewState.account = {};
-        m_viewState.connection = ViewState::Connection::NoAccount;
+        m_viewState.service = {};
         QCOMPARE(applyState(), QStringList{QStringLiteral("accountLabel")});
         QCOMPARE(labelText("accountLabel"), accountText({}));
     }
@@ -49,10 +49,10 @@ private Q_SLOTS:
     void everyConnectionStateHasDistinctText()
     {
         QSet<QString> texts;
-        const auto first = static_cast<int>(ViewState::Connection::Online);
-        const auto end = static_cast<int>(ViewState::Connection::NoAccount);
+        const auto first = static_cast<int>(ServiceStatus::Connection::Online);
+        const auto end = static_cast<int>(ServiceStatus::Connection::WorkingOffline) + 1;
         for (int state = first; state < end; ++state) {
-            m_viewState.connection = static_cast<ViewState::Connection>(state);
+            m_viewState.service.connection = static_cast<ServiceStatus::Connection>(state);
             applyState();
             texts.insert(labelText("connectionLabel"));
         }
@@ -62,10 +62,10 @@ private Q_SLOTS:
 
     void repairReplacesSyncingText()
     {
-        m_viewState.isBusy = true;
+        m_viewState.service.isBusy = true;
         applyState();
         const QString syncingText = labelText("activityLabel");
-        m_viewState.isRepairing = true;
+        m_viewState.service.isRepairing = true;
         QVERIFY(applyState().contains(QStringLiteral("activityLabel")));
         QVERIFY(labelText("activityLabel") != syncingText);
         VERIFY_CONTAINS(statusSummary(m_viewState), labelText("activityLabel"));
@@ -74,7 +74,7 @@ private Q_SLOTS:
     /// The state is unknown right after sign-in, before the first sync request.
     void hidesUnknownConnectionState()
     {
-        m_viewState.connection = ViewState::Connection::Unknown;
+        m_viewState.service.connection = ServiceStatus::Connection::Unknown;
         QCOMPARE(applyState(), QStringList());
     }
 
@@ -85,13 +85,13 @@ private Q_SLOTS:
             const auto *announcer = m_bar->findChild<QWidget *>(QStringLiteral("announcer"));
             return announcer ? announcer->accessibleName() : QString();
         };
-        m_viewState.isBusy = true;
+        m_viewState.service.isBusy = true;
         for (int rejected = 1; rejected <= 500; rejected += 100) {
             m_viewState.queue.permanentFailed = m_viewState.entryCounts.needAttention = rejected;
             applyState();
             QCOMPARE(numbersIn(lastAnnouncement()), QStringLiteral("1"));
         }
-        m_viewState.isBusy = false;
+        m_viewState.service.isBusy = false;
         applyState();
         QCOMPARE(numbersIn(lastAnnouncement()), QStringLiteral("401"));
     }
@@ -122,7 +122,7 @@ private Q_SLOTS:
 
     void countsDownToNextAttempt()
     {
-        m_viewState.nextAttemptAt = m_clock.now() + 2min;
+        m_viewState.service.nextAttemptAt = m_clock.now() + 2min;
         QCOMPARE(applyState().value(1), QStringLiteral("nextAttemptLabel"));
         QCOMPARE(numbersIn(labelText("nextAttemptLabel")), QStringLiteral("08:02"));
         m_clock.advance(80s);
@@ -134,39 +134,40 @@ private Q_SLOTS:
 
     void hidesNextAttemptWhileBusy()
     {
-        m_viewState.nextAttemptAt = m_clock.now() + 30s;
-        m_viewState.isBusy = true;
+        m_viewState.service.nextAttemptAt = m_clock.now() + 30s;
+        m_viewState.service.isBusy = true;
         QCOMPARE(applyState().mid(1), QStringList{QStringLiteral("activityLabel")});
     }
 
     void stopsTimerWhenIdle()
     {
-        m_viewState.lastSyncedAt = m_clock.now() - 1min;
+        m_viewState.service.lastSyncedAt = m_clock.now() - 1min;
         applyState();
-        VERIFY_CONTAINS(labelText("lastSyncedLabel"), timeText(*m_viewState.lastSyncedAt, m_clock.now()));
+        VERIFY_CONTAINS(labelText("lastSyncedLabel"),
+                        timeText(*m_viewState.service.lastSyncedAt, m_clock.now()));
         QVERIFY(!m_bar->findChild<QTimer *>()->isActive());
     }
 
     void clearsErrorToolTipAfterSuccess()
     {
-        m_viewState.lastErrorCode = QStringLiteral("NOT_REACHABLE");
+        m_viewState.service.lastErrorCode = QStringLiteral("NOT_REACHABLE");
         applyState();
-        const ProblemText description = problemText(m_viewState.lastErrorCode);
+        const ProblemText description = problemText(m_viewState.service.lastErrorCode);
         VERIFY_CONTAINS(label("connectionLabel")->toolTip().toLower(), description.reason.toLower(),
                         description.advice.toLower());
-        m_viewState.lastErrorCode.clear();
+        m_viewState.service.lastErrorCode.clear();
         applyState();
         QCOMPARE(label("connectionLabel")->toolTip(), labelText("connectionLabel"));
     }
 
     void toolTipExplainsSyncBlocker()
     {
-        m_viewState.connection = ViewState::Connection::WorkingOffline;
+        m_viewState.service.connection = ServiceStatus::Connection::WorkingOffline;
         applyState();
         const SyncBlocker offline = syncBlockerFor(m_viewState);
         VERIFY_CONTAINS(label("connectionLabel")->toolTip().toLower(), offline.reason.toLower(),
                         offline.advice.toLower());
-        m_viewState.connection = ViewState::Connection::Online;
+        m_viewState.service.connection = ServiceStatus::Connection::Online;
         m_viewState.queue.throttledUntil = m_clock.now() + 1min;
         applyState();
         VERIFY_CONTAINS(label("connectionLabel")->toolTip().toLower(),
@@ -194,12 +195,12 @@ private Q_SLOTS:
 
     void doesNotElideCountsWhenNarrow()
     {
-        m_viewState.connection = ViewState::Connection::ServerNotResponding;
+        m_viewState.service.connection = ServiceStatus::Connection::NotResponding;
         m_viewState.queue.pending = 1234;
         m_viewState.queue.oldestQueuedAt = m_clock.now() - 5min;
         m_viewState.entryCounts.conflicts = 12;
-        m_viewState.lastSyncedAt = m_clock.now();
-        m_viewState.nextAttemptAt = m_clock.now() + 30s;
+        m_viewState.service.lastSyncedAt = m_clock.now();
+        m_viewState.service.nextAttemptAt = m_clock.now() + 30s;
         applyState();
         m_bar->resize(640, m_bar->sizeHint().height());
         m_bar->show();
@@ -213,8 +214,8 @@ private Q_SLOTS:
     void labelsHaveAccessibleNames()
     {
         m_viewState.queue.pending = m_viewState.entryCounts.conflicts = 1;
-        m_viewState.lastSyncedAt = m_clock.now();
-        m_viewState.nextAttemptAt = m_clock.now() + 1h;
+        m_viewState.service.lastSyncedAt = m_clock.now();
+        m_viewState.service.nextAttemptAt = m_clock.now() + 1h;
         QCOMPARE(applyState().size(), 5);
         for (const QLabel *statusLabel : visibleChildren<QLabel>(*m_bar)) {
             VERIFY_CONTAINS(statusLabel->accessibleName(), statusLabel->text());
@@ -236,7 +237,7 @@ private Q_SLOTS:
         QCOMPARE(takeAnnouncement(), labelText("attentionLabel"));
         applyState();
         QCOMPARE(takeAnnouncement(), QString());
-        m_viewState.connection = ViewState::Connection::SignInNeeded;
+        m_viewState.service.connection = ServiceStatus::Connection::SignInNeeded;
         applyState();
         QVERIFY(label("connectionLabel")->isVisible());
         QCOMPARE(takeAnnouncement(), labelText("connectionLabel"));
@@ -250,7 +251,7 @@ private:
     /// Applies m_viewState and returns the object names of the visible labels.
     QStringList applyState()
     {
-        m_bar->setViewState(m_viewState);
+        m_state.setStatus(m_viewState);
         return visibleLabelNames();
     }
     QStringList visibleLabelNames() const
@@ -276,6 +277,7 @@ private:
 
     FakeClock m_clock;
     ViewState m_viewState;
+    AccountState m_state;
     std::unique_ptr<SyncStatusBar> m_bar;
 };
 

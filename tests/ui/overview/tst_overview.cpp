@@ -81,7 +81,8 @@ private Q_SLOTS:
 
     void sidebarListsSyncPagesOnlyWhenNeeded()
     {
-        Sidebar sidebar(m_clock);
+        AccountState accountState;
+        Sidebar sidebar(m_clock, accountState);
         const auto pages = [&sidebar] {
             sidebar.setDestination({});
             QList<Page> visited;
@@ -92,12 +93,12 @@ private Q_SLOTS:
             return visited.mid(2);
         };
         QCOMPARE(pages(), {});
-        sidebar.setViewState(signedInState());
+        accountState.setStatus(signedInState());
         QCOMPARE(pages(), {Page::NotSynced});
-        sidebar.setViewState(signedInState({3, 1, 2}));
+        accountState.setStatus(signedInState({3, 1, 2}));
         QCOMPARE(pages(), (QList{Page::NotSynced, Page::Errors, Page::Conflicts}));
 
-        sidebar.setViewState(signedInState());
+        accountState.setStatus(signedInState());
         QCOMPARE(sidebar.selectionModel()->selectedIndexes().size(), 1); // The open page keeps its row.
         QCOMPARE(pages(), {Page::NotSynced});
     }
@@ -106,9 +107,10 @@ private Q_SLOTS:
     {
         Tracker archived = Tracker::forCategory(u"Old"_s);
         archived.isArchived = true;
-        Sidebar sidebar(m_clock);
+        AccountState accountState;
+        Sidebar sidebar(m_clock, accountState);
         sidebar.addAction(u"Rename"_s);
-        sidebar.setTrackers({{recordOf(archived, SyncState::Pending)}, numberedCategories(1)});
+        accountState.setTrackers({{recordOf(archived, SyncState::Pending)}, numberedCategories(1)});
         sidebar.show();
         const QSignalSpy created(&sidebar, &Sidebar::newTrackerRequested);
         const QSignalSpy activated(&sidebar, &Sidebar::destinationActivated);
@@ -137,8 +139,9 @@ private Q_SLOTS:
     void sidebarUpdateKeepsSelectionAndScrollPosition()
     {
         QMap<QString, Instant> categories = numberedCategories(testSize(2'000, 20'000));
-        Sidebar sidebar(m_clock);
-        sidebar.setTrackers({{}, categories});
+        AccountState accountState;
+        Sidebar sidebar(m_clock, accountState);
+        accountState.setTrackers({{}, categories});
         sidebar.show();
         sidebar.setDestination(Destination::forTracker(u"T01500"_s));
         QVERIFY(sidebar.viewport()->rect().intersects(sidebar.visualRect(sidebar.currentIndex())));
@@ -146,8 +149,8 @@ private Q_SLOTS:
         const QSignalSpy changed(&sidebar, &Sidebar::destinationChanged);
 
         categories.insert(u"A"_s, {});
-        sidebar.setTrackers({{}, categories});
-        sidebar.setViewState(signedInState({1, 1, 0}));
+        accountState.setTrackers({{}, categories});
+        accountState.setStatus(signedInState({1, 1, 0}));
         QCoreApplication::processEvents();
 
         QCOMPARE(sidebar.selectionModel()->selectedIndexes().value(0).data().toString(), u"T01500"_s);
@@ -158,8 +161,9 @@ private Q_SLOTS:
     void reloadKeepsCardsAndInput()
     {
         QMap<QString, Instant> categories = numberedCategories(OverviewPage::maxCards + 1);
-        OverviewPage page(m_clock);
-        page.setTrackers({{}, categories});
+        AccountState accountState;
+        OverviewPage page(m_clock, accountState);
+        accountState.setTrackers({{}, categories});
         page.show();
         const QStringList keys = cardKeys(page);
         QCOMPARE(keys, categories.keys().mid(1));
@@ -167,8 +171,8 @@ private Q_SLOTS:
         QTest::keyClicks(input, u"12"_s);
 
         categories.insert(u"A"_s, m_clock.now());
-        page.setTrackers({{}, categories});
-        page.setSummaries({{u"A"_s, {}}});
+        accountState.setTrackers({{}, categories});
+        accountState.setSummaries({{u"A"_s, {}}});
         QCOMPARE(cardKeys(page), keys);
 
         page.hide();
@@ -176,6 +180,7 @@ private Q_SLOTS:
         QCOMPARE(cardKeys(page).first(), u"A"_s);
         QCOMPARE(input->text(), u"12"_s);
         QVERIFY(page.hasUnsavedChanges());
+        accountState.reset();
         page.reset();
         QVERIFY(!page.hasUnsavedChanges());
     }
@@ -207,9 +212,10 @@ private Q_SLOTS:
         previous.fields.value = *tracker.defaultValue;
         FixedLookup lookup;
         lookup.entries.fill(previous, 5);
-        OverviewPage page(m_clock);
+        AccountState accountState;
+        OverviewPage page(m_clock, accountState);
         page.setLookup(&lookup);
-        page.setTrackers({{recordOf(tracker)}, {}});
+        accountState.setTrackers({{recordOf(tracker)}, {}});
         page.show();
         QStringList outcome;
         connect(&page, &OverviewPage::addEntryRequested, this, [&](const EntryFields &fields) {
@@ -235,7 +241,8 @@ private Q_SLOTS:
 
     void templatesWaitForFirstDownload()
     {
-        OverviewPage page(m_clock);
+        AccountState accountState;
+        OverviewPage page(m_clock, accountState);
         const auto offers = [&page](const char *name) {
             return !visibleChildren<QAbstractButton>(page, name).isEmpty();
         };
@@ -243,11 +250,11 @@ private Q_SLOTS:
 
         ViewState state = signedInState();
         state.hasPulled = false;
-        page.setViewState(state);
+        accountState.setStatus(state);
         QVERIFY(!offers("weightTemplate"));
         QVERIFY(!visibleText(page, "welcomeText").isEmpty());
 
-        page.setViewState(signedInState());
+        accountState.setStatus(signedInState());
         QVERIFY(offers("weightTemplate") && !offers("welcomeSignInButton"));
     }
 

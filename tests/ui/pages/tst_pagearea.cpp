@@ -1,6 +1,5 @@
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
-#include "ui/conflict/conflictdialog.h"
 #include "ui/details/syncdetailspanel.h"
 
 #include <QListWidget>
@@ -28,7 +27,7 @@ private Q_SLOTS:
 
     void trackerOpensOnLatestEntryAndFollowsNewEntry()
     {
-        QSignalSpy statisticsSpy(&window(), &MainWindow::statisticsRequested);
+        QSignalSpy statisticsSpy(&window().pages().entryPage(), &EntryPage::statisticsRequested);
         m_fixture->setTrackers({m_key}, m_fixture->clock.now() - 24h * 60);
         window().showTracker(m_key);
         const Period november = Calendar().period(PeriodUnit::Month, {2025, 11, 1});
@@ -41,9 +40,8 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->model.filter().from, QDate(2025, 12, 1));
 
         QTest::keyClicks(&m_fixture->valueEdit(), QStringLiteral("72\r"));
-        window().entryAdded(SyntheticEntrySource::idAt(0));
+        QVERIFY(window().pages().entryPage().finishAdding(SyntheticEntrySource::idAt(0)));
         QCOMPARE(m_fixture->model.filter().from, QDate(2026, 1, 1));
-        QVERIFY(!m_fixture->message().isVisible());
     }
 
     void leavesRemovedTrackerUnlessTyping()
@@ -73,7 +71,7 @@ private Q_SLOTS:
             viewState.account.id = AccountId(id);
             window().setEntryModel(&m_fixture->model);
             m_fixture->setTrackers({m_key});
-            window().setViewState(viewState);
+            window().state().setStatus(viewState);
         };
         switchAccount(1);
         window().showTracker(m_key);
@@ -97,7 +95,7 @@ private Q_SLOTS:
         for (const auto page : {Page::Errors, Page::Conflicts}) {
             window().showPage({Page::AllEntries});
             viewState.entryCounts = {2, page == Page::Errors ? 1 : 0, 1};
-            window().setViewState(viewState);
+            window().state().setStatus(viewState);
             QVERIFY(button->isVisible());
             button->click();
             QCOMPARE(window().currentPage().page, page);
@@ -125,31 +123,32 @@ private Q_SLOTS:
         const ServerState server{{}, 2, tracker.toFields()};
         tracker.name = QStringLiteral("Mass");
         details.record = {trackerCollection(), entry.id, tracker.toFields(), false, server, entry.sync};
-        connect(&window(), &MainWindow::detailsRequested, &window(),
+        connect(&window().browser(), &EntryBrowser::detailsRequested, &window(),
                 [this, details](const std::optional<RecordId> &id) {
                     if (id == details.record.id)
-                        window().setDetails(details);
+                        window().browser().setDetails(details);
                 });
         window().showTracker(m_key);
         auto *badge = childNamed<QAbstractButton>(window(), "trackerBadgeButton");
         QVERIFY(!badge->isVisible());
-        window().setUnsyncedRecords({details.record});
+        window().state().setUnsyncedRecords({details.record});
         QVERIFY(badge->isVisible());
 
+        const QSignalSpy conflictSpy(&m_fixture->entryActions, &EntryActions::conflictDialogRequested);
         badge->click();
         QTEST(window().currentPage().page, "page");
         const auto *list = childNamed<QListWidget>(window(), "unsyncedRecordList");
         QVERIFY(list->isVisible() && list->item(0)->text().contains(tracker.name));
         QVERIFY(!m_fixture->action("removeAction").isEnabled());
         if (state == SyncState::Conflict) {
-            QVERIFY(window().findChild<ConflictDialog *>());
+            QCOMPARE(conflictSpy.size(), 1);
             return;
         }
         QVERIFY(window().findChild<SyncDetailsPanel *>()->isVisible());
-        QSignalSpy retrySpy(&window(), &MainWindow::retryRequested);
+        QSignalSpy retrySpy(&m_fixture->entryActions, &EntryActions::retryRequested);
         m_fixture->action("retryAction").trigger();
         QCOMPARE(retrySpy.value(0).value(0).value<RecordId>(), entry.id);
-        window().setUnsyncedRecords({});
+        window().state().setUnsyncedRecords({});
         QVERIFY(!list->isVisible() && !m_fixture->detailsEntryId);
     }
 

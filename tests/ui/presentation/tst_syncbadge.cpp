@@ -158,31 +158,30 @@ private Q_SLOTS:
         QTest::addColumn<QString>("cause"); // The error code whose text and advice are shown.
         QTest::addColumn<QString>("seconds");
         const Instant now = m_clock.now();
-        using enum ViewState::Connection;
-        const auto row = [](const char *name, ViewState::Connection connection,
+        using enum ServiceStatus::Connection;
+        const auto row = [](const char *name, ServiceStatus::Connection connection,
                             std::optional<Instant> nextAttemptAt, std::optional<Instant> throttledUntil,
                             const char *errorCode, bool isBlocked, const char *cause, const char *seconds) {
             ViewState viewState;
-            viewState.connection = connection;
-            viewState.nextAttemptAt = nextAttemptAt;
+            viewState.service.connection = connection;
+            viewState.service.nextAttemptAt = nextAttemptAt;
             viewState.queue.throttledUntil = throttledUntil;
-            viewState.lastErrorCode = QString::fromLatin1(errorCode);
+            viewState.service.lastErrorCode = QString::fromLatin1(errorCode);
             QTest::newRow(name) << viewState << isBlocked << QString::fromLatin1(cause)
                                 << QString::fromLatin1(seconds);
         };
         row("online", Online, now + 3s, {}, "", false, "", "");
-        row("local only", NoAccount, {}, {}, "", false, "", "");
+        row("local only", Unknown, {}, {}, "", false, "", "");
         row("working offline", WorkingOffline, {}, now + 4s, "", true, "", "");
         row("signed out", SignInNeeded, {}, {}, "TOKEN_EXPIRED", true, "", "");
         row("account mismatch", Paused, {}, {}, "ACCOUNT_MISMATCH", true, "ACCOUNT_MISMATCH", "");
         row("database error", Paused, now + 5s, {}, "RATE_LIMITED", true, "STORE_FAILED", "5");
         row("database error with requests in flight", Paused, {}, {}, "", true, "STORE_FAILED", "");
         row("blocked", Online, {}, now + 40s, "RATE_LIMITED", true, "", "40");
-        row("unreachable", Offline, now + 4s, {}, "NOT_REACHABLE", true, "NOT_REACHABLE", "4");
-        row("probing", Offline, {}, {}, "NOT_REACHABLE", true, "NOT_REACHABLE", "");
-        row("no response", ServerNotResponding, now + 2s, {}, "", true, "NO_REPLY", "2");
-        row("captive portal", ServerNotResponding, now + 2s, {}, "UNEXPECTED_REPLY", true, "UNEXPECTED_REPLY",
-            "2");
+        row("unreachable", NotReachable, now + 4s, {}, "NOT_REACHABLE", true, "NOT_REACHABLE", "4");
+        row("probing", NotReachable, {}, {}, "NOT_REACHABLE", true, "NOT_REACHABLE", "");
+        row("no response", NotResponding, now + 2s, {}, "", true, "NO_REPLY", "2");
+        row("captive portal", NotResponding, now + 2s, {}, "UNEXPECTED_REPLY", true, "UNEXPECTED_REPLY", "2");
     }
 
     void textExplainsSyncBlocker()
@@ -213,12 +212,12 @@ private Q_SLOTS:
 
     void blockersHaveDistinctReasons()
     {
-        using enum ViewState::Connection;
+        using enum ServiceStatus::Connection;
         ViewState viewState;
         viewState.queue.throttledUntil = m_clock.now() + 40s;
         QStringList reasons;
-        for (const ViewState::Connection connection : {Online, SignInNeeded, Paused, WorkingOffline}) {
-            viewState.connection = connection;
+        for (const ServiceStatus::Connection connection : {Online, SignInNeeded, Paused, WorkingOffline}) {
+            viewState.service.connection = connection;
             reasons << syncBlockerFor(viewState).reason;
         }
         QVERIFY(areDistinct(reasons));
@@ -242,7 +241,7 @@ private Q_SLOTS:
     void doesNotRepeatBlockerReason()
     {
         ViewState viewState;
-        viewState.connection = ViewState::Connection::Offline;
+        viewState.service.connection = ServiceStatus::Connection::NotReachable;
         const QString sentence = badgeToolTip({SyncState::Pending, QString(clientcode::notReachable), {}},
                                               m_clock.now(), syncBlockerFor(viewState));
         QCOMPARE(sentence.count(problemText(clientcode::notReachable).reason), 1);
@@ -254,8 +253,8 @@ private Q_SLOTS:
     void everyToolTipIsWellFormed()
     {
         ViewState viewState;
-        viewState.connection = ViewState::Connection::ServerNotResponding;
-        viewState.nextAttemptAt = m_clock.now() + 5s;
+        viewState.service.connection = ServiceStatus::Connection::NotResponding;
+        viewState.service.nextAttemptAt = m_clock.now() + 5s;
         const QStringList codes = allCodes() << QString();
         for (const SyncState state : allStates) {
             for (const QString &code : codes) {

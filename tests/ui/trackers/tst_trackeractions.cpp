@@ -39,7 +39,7 @@ struct Fixture
     {
         records.removeIf([&tracker](const Record &record) { return record.id == tracker.id(); });
         records.append({trackerCollection(), tracker.id(), tracker.toFields()});
-        actions->setTrackers(TrackerList(records, {{u"Scale"_s, Instant()}}));
+        state.setTrackers(TrackerList(records, {{u"Scale"_s, Instant()}}));
     }
 
     QAction *action(const char *name) const { return childNamed<QAction>(*actions, name); }
@@ -84,8 +84,9 @@ struct Fixture
         return names;
     }
 
+    AccountState state;
     QWidget window;
-    TrackerActions *actions = new TrackerActions(&window);
+    TrackerActions *actions = new TrackerActions(state, &window);
     QList<Record> records;
     QList<Tracker> saved;
 };

@@ -1,0 +1,63 @@
+#pragma once
+
+#include "app/jobs/jobqueue.h"
+#include "app/profile/profilepaths.h"
+#include "sync/core/account.h"
+#include "sync/record/backuptypes.h"
+
+#include <QTimer>
+
+namespace daybook {
+
+class BackupBanners;
+class MainWindow;
+
+/// Writes the daily snapshot and the automatic backup, and searches them for records that a recovery has
+/// lost. Shows the results in the window's BackupBanners.
+///
+/// All work runs in the background, and continues when the account changes. Lives on the GUI thread.
+class BackupScheduler final : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// \p clock and \p window must outlive the scheduler.
+    BackupScheduler(ProfilePaths paths, const Clock &clock, MainWindow &window, QObject *parent = nullptr);
+
+    /// Writes the daily snapshot and the automatic backup if they are due, now and at regular intervals.
+    void start();
+    bool isStarted() const { return m_snapshotTimer.isActive(); }
+    /// Writes them a last time if they are due, and blocks until they are complete.
+    void finish();
+    /// Sets the account for the automatic backup and the search, and hides the previous account's banners.
+    void setAccount(const Account &account);
+
+    AutomaticBackupStatus status() const;
+    /// Sets the folder for the automatic backup of the account. An empty \p folder turns the backup off.
+    void setFolder(const QString &folder);
+
+    /// Searches for lost records, and offers to restore them.
+    void updateLostRecords();
+    /// Returns the account of the offered records: the current or the local-only account.
+    const Account &lostRecordsOwner() const { return m_lostRecordsOwner; }
+
+private:
+    void startAccountJobs();
+    void updateSnapshot();
+    void updateAutomaticBackup();
+    void declineLost();
+
+    ProfilePaths m_paths;
+    DatabaseHandle m_database;
+    const Clock &m_clock;
+    MainWindow &m_window;
+    BackupBanners &m_banners;
+    Account m_account;
+    Account m_lostRecordsOwner;
+    QTimer m_snapshotTimer;
+    bool m_isSnapshotFailureReported = false;
+    JobQueue m_snapshotJobs;
+    JobQueue m_automaticJobs; ///< separate, because the chosen folder may be on a slow drive
+};
+
+} // namespace daybook

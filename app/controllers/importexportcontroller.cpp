@@ -1,0 +1,236 @@
+#include "app/controllers/importexportcontroller.h"
+
+#include "app/accountsession.h"
+#include "app/io/exporter.h"
+#include "app/io/importer.h"
+#include "ui/entries/entrybrowser.h"
+#include "ui/entries/entrytableview.h"
+#include "ui/importexport/exportscopedialog.h"
+#include "ui/importexport/importdialog.h"
+#include "ui/mainwindow/mainwindow.h"
+#include "ui/widgets/inlinemessage.h"
+#include "ui/widgets/savefiledialog.h"
+
+#include <QAction>
+#include <QClipboard>
+#include <QDragEnterEvent>
+#include <QFileDialog>
+#include <QGuiApplication>
+#include <QMimeData>
+#include <QProgressDialog>
+#include <QUrl>
+
+namespace daybook {
+
+namespace {
+
+constexpr int exportProgressDelayMs = 500; // Shorter exports show no progress dialog.
+
+/// Returns the dragged file's path, or an empty string unless exactly one local file is dragged.
+QString draggedFile(const QDropEvent &event)
+{
+    const QList<QUrl> urls = event.mimeData()->urls();
+    return urls.size() == 1 ? urls.first().toLocalFile() : QString();
+}
+
+} // namespace
+
+ImportExportController::ImportExportController(ProfilePaths paths, AccountSession &session,
+                                               MainWindow &window, QObject *parent)
+    : QObject(parent),
+      m_paths(std::move(paths)),
+      m_session(session),
+      m_window(window)
+{
+    window.setAcceptDrops(true);
+    window.installEventFilter(this);
+    const MainWindowActions &actions = window.windowActions();
+    connect(actions.importEntries, &QAction::triggered, this, &ImportExportController::chooseImportFile);
+    connect(actions.pasteEntries, &QAction::triggered, this, &ImportExportController::importClipboard);
+    connect(actions.exportEntries, &QAction::triggered, this, &ImportExportController::chooseExportScope);
+    connect(&m_reload, &RefreshScheduler::due, this, [this] { m_session.database().reloadRecords(); });
+}
+
+bool ImportExportController::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() != QEvent::DragEnter && event->type() != QEvent::Drop)
+        return QObject::eventFilter(watched, event);
+    auto *drop = static_cast<QDropEvent *>(event);
+    const QString path = draggedFile(*drop);
+    if (path.isEmpty())
+        return QObject::eventFilter(watched, event);
+    drop->acceptProposedAction();
+    if (event->type() == QEvent::Drop)
+        importFile(path);
+    return true;
+}
+
+void ImportExportController::chooseImportFile()
+{
+    if (activateBusyDialog())
+        return;
+    auto *dialog = new QFileDialog(&m_window, tr("Import Entries"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setFileMode(QFileDialog::ExistingFile);
+    dialog->setNameFilters({tr("CSV and JSON files (*.csv *.tsv *.txt *.json)"), tr("All files (*)")});
+    dialog->setDirectory(defaultFileDialogFolder());
+    connect(dialog, &QFileDialog::fileSelected, this, &ImportExportController::importFile);
+    dialog->open();
+}
+
+/// Activates the dialog of an unfinished import or export. Returns false if there is none.
+bool ImportExportController::activateBusyDialog()
+{
+    QDialog *busy = m_importDialog && !m_importDialog->isFinished()
+                        ? static_cast<QDialog *>(m_importDialog.get())
+                        : m_exportDialog.get();
+    if (busy) {
+        busy->raise();
+        busy->activateWindow();
+    }
+    return busy != nullptr;
+}
+
+void ImportExportController::importClipboard()
+{
+    const QString text = QGuiApplication::clipboard()->text();
+    if (text.trimmed().isEmpty())
+        m_window.message().showError(tr("The clipboard contains no text."));
+    else
+        openImportDialog({}, text);
+}
+
+void ImportExportController::openImportDialog(const QString &path, const QString &text)
+{
+    if (activateBusyDialog())
+        return;
+    auto *dialog = new ImportDialog(path, m_window.state().trackers(), &m_window);
+    m_importDialog.reset(dialog);
+    if (path.isEmpty())
+        dialog->setText(text);
+    connect(dialog, &ImportDialog::importRequested, this, &ImportExportController::startImport);
+    connect(dialog, &ImportDialog::stopRequested, &m_jobs, &JobQueue::cancelAll);
+    dialog->show();
+    dialog->requestPreview();
+}
+
+/// Starts an import or a preview. A canceled import keeps and reports the entries that it has added.
+void ImportExportController::startImport(const ImportRequest &request)
+{
+    if (request.writeEntries)
+        m_historyBeforeImport = m_session.store().takeUndoHistory();
+    m_jobs.cancelAll();
+    m_jobs.run(
+        [paths = m_paths, account = m_session.account().id,
+         request](const Progress &progress) -> Result<ImportReport> {
+            ImportReport report = daybook::importFile(paths, account, request, progress);
+            if (report.importedCount() + report.series.size() > UndoHistory::maxChanges)
+                report.notices +=
+                    tr("An import of more than %L1 entries cannot be undone.").arg(UndoHistory::maxChanges);
+            return report;
+        },
+        [this, isPreview = !request.writeEntries](const Result<ImportReport> &report, bool isCanceled) {
+            if (isPreview && isCanceled)
+                return;
+            if (!isPreview) {
+                m_reload.cancel();
+                m_session.database().reloadRecords();
+            }
+            ImportReport notStarted;
+            notStarted.isWriteRequested = notStarted.isCanceled = true;
+            finishImport(report ? *report : notStarted);
+        },
+        [this](const Progress::Value &progress) {
+            if (m_importDialog)
+                m_importDialog->setProgress(progress.count, progress.fraction);
+            if (progress.count > 0)
+                m_reload.schedule();
+        });
+}
+
+void ImportExportController::finishImport(const ImportReport &report)
+{
+    if (m_importDialog)
+        m_importDialog->setReport(report);
+    m_window.dismissOutdatedConfirmation();
+    if (report.isWriteRequested)
+        recordUndo(report);
+}
+
+void ImportExportController::recordUndo(const ImportReport &report)
+{
+    UndoHistory history = std::exchange(m_historyBeforeImport, {});
+    if (report.changes.size() > UndoHistory::maxChanges) // The list is incomplete.
+        history = {};
+    else if (!report.changes.isEmpty())
+        history.record(MutationKind::Import, report.changes);
+    m_session.store().restoreUndoHistory(history);
+}
+
+/// Asks which entries to export if the view is filtered or sorted, or has a selection.
+void ImportExportController::chooseExportScope()
+{
+    if (activateBusyDialog())
+        return;
+    EntryBrowser &browser = m_window.browser();
+    const EntryFilter filter = browser.filter();
+    const QList<RecordId> selectedIds = browser.table().selectedIds();
+    const bool isFiltered = filter != EntryFilter{.dayStartHour = filter.dayStartHour};
+    if (!isFiltered && selectedIds.isEmpty() && browser.order() == EntryOrder()) {
+        chooseExportFile({});
+        return;
+    }
+    auto *dialog =
+        new ExportScopeDialog({filter, browser.order()}, selectedIds, m_window.state().trackers(), &m_window);
+    m_scopeDialog.reset(dialog);
+    connect(dialog, &ExportScopeDialog::scopeChosen, this, &ImportExportController::chooseExportFile);
+    dialog->open();
+}
+
+void ImportExportController::chooseExportFile(const ExportScope &scope)
+{
+    const QString &username = m_session.account().username;
+    const QString name =
+        username.isEmpty() ? QStringLiteral("daybook") : QStringLiteral("daybook-") + username;
+    openSaveFileDialog(&m_window, tr("Export Entries"), {tr("CSV files (*.csv)"), tr("JSON files (*.json)")},
+                       name, [this, scope](const QString &path) { startExport(path, scope); });
+}
+
+void ImportExportController::startExport(const QString &path, const ExportScope &scope)
+{
+    m_exportDialog.reset(new QProgressDialog(tr("Exporting…"), tr("Stop"), 0, 0, &m_window));
+    m_exportDialog->setWindowTitle(tr("Export Entries"));
+    m_exportDialog->setMinimumDuration(exportProgressDelayMs);
+    m_exportDialog->setValue(0); // Starts the minimum duration.
+    connect(m_exportDialog.get(), &QProgressDialog::canceled, &m_jobs, &JobQueue::cancelAll);
+    m_jobs.cancelAll();
+    m_jobs.run(
+        [paths = m_paths, account = m_session.account().id, path, scope](const Progress &progress) {
+            return exportEntries(paths, account, scope, path, ExistingFile::Replace, progress);
+        },
+        [this, path](const Result<qint64> &count, bool) {
+            m_exportDialog.reset();
+            m_window.dismissOutdatedConfirmation();
+            if (count)
+                m_window.showSuccess(
+                    tr("%Ln entry(s) exported to %1.", nullptr, static_cast<int>(*count)).arg(path));
+            else if (count.error().kind != ErrorKind::Canceled)
+                m_window.showError(count.error());
+        },
+        [this](const Progress::Value &progress) {
+            if (m_exportDialog)
+                m_exportDialog->setLabelText(
+                    tr("%Ln entry(s) exported so far…", nullptr, static_cast<int>(progress.count)));
+        });
+}
+
+QString ImportExportController::pendingWorkWarning() const
+{
+    if (m_importDialog && m_importDialog->isImporting())
+        return tr("An import is in progress. Entries that were already added are kept. Import the file again "
+                  "to add the rest.");
+    return m_exportDialog ? tr("An export is in progress. The file is not saved until the export finishes.")
+                          : QString();
+}
+
+} // namespace daybook

@@ -1,0 +1,67 @@
+#pragma once
+
+#include "app/jobs/refreshscheduler.h"
+#include "app/profile/profilepaths.h"
+#include "models/io/exportscope.h"
+#include "models/io/importtypes.h"
+#include "sync/store/mutations/undohistory.h"
+#include "ui/widgets/dialogpointer.h"
+
+#include <QObject>
+
+class QProgressDialog;
+
+namespace daybook {
+
+class AccountSession;
+class ImportDialog;
+class MainWindow;
+
+/// Carries out Import, Paste and Export for one account, and imports files that are dropped on the window.
+///
+/// Only one import or export runs at a time, in the background. The destructor cancels it and waits for its
+/// current batch. Lives on the GUI thread.
+class ImportExportController final : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// \p session and \p window must outlive the controller.
+    ImportExportController(ProfilePaths paths, AccountSession &session, MainWindow &window,
+                           QObject *parent = nullptr);
+
+    /// Opens the import dialog with a preview of the file \p path.
+    void importFile(const QString &path) { openImportDialog(path, {}); }
+    /// Describes the effect of quitting during the running import or export. Returns an empty string if
+    /// neither is running.
+    QString pendingWorkWarning() const;
+
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
+private:
+    bool activateBusyDialog();
+    void chooseImportFile();
+    void importClipboard();
+    void openImportDialog(const QString &path, const QString &text);
+    void startImport(const ImportRequest &request);
+    void finishImport(const ImportReport &report);
+    void recordUndo(const ImportReport &report);
+    void chooseExportScope();
+    void chooseExportFile(const ExportScope &scope);
+    void startExport(const QString &path, const ExportScope &scope);
+
+    ProfilePaths m_paths;
+    AccountSession &m_session;
+    MainWindow &m_window;
+    /// The undo history from before the running import. Keeping it apart lets recordUndo() record the
+    /// import before any edit that the user made in the meantime.
+    UndoHistory m_historyBeforeImport;
+    DialogPointer<ImportDialog> m_importDialog;
+    DialogPointer<QDialog> m_scopeDialog;
+    DialogPointer<QProgressDialog> m_exportDialog;
+    RefreshScheduler m_reload{RefreshScheduler::duringJob()};
+    JobQueue m_jobs;
+};
+
+} // namespace daybook

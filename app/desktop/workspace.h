@@ -1,0 +1,75 @@
+#pragma once
+
+#include "app/accountsession.h"
+#include "app/backupcontroller.h"
+#include "app/comparisoncontroller.h"
+#include "app/controllers/importexportcontroller.h"
+#include "app/controllers/settingscontroller.h"
+#include "app/entrycontroller.h"
+#include "app/inspector/inspectorcontroller.h"
+#include "app/inspector/seconddevice.h"
+#include "app/reportcontroller.h"
+#include "app/trackercontroller.h"
+
+#include <QObject>
+
+namespace daybook {
+
+struct PendingWork;
+
+/// Owns the session and the controllers of one open account, and through them its dialogs and background
+/// jobs.
+///
+/// The constructor shows the account in the window. The destructor removes the account from the window,
+/// dismisses the dialogs, and cancels the jobs and waits for their current batch. No result can therefore
+/// reach the next account. Lives on the GUI thread.
+class Workspace final : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// The parts of the application that stay when the account changes. They must outlive the workspace.
+    struct Services
+    {
+        const ProfilePaths &paths;
+        const Clock &clock;
+        Database &database;
+        Preferences &preferences;
+        MainWindow &window;
+        BackupScheduler &backups;
+
+        Diagnostics &diagnostics;
+    };
+
+    /// Opens the current account of the database. A window has at most one workspace at a time.
+    explicit Workspace(const Services &services, QObject *parent = nullptr);
+    ~Workspace() override;
+
+    AccountSession &session() { return m_session; }
+    ImportExportController &importExport() { return m_importExport; }
+    ReportController &reports() { return m_reports; }
+    SecondDevice &secondDevice() { return m_secondDevice; }
+
+Q_SIGNALS:
+    /// Emitted after the user has been shown \p error, so that the application can offer recovery.
+    void storeFailed(const daybook::Error &error);
+    void localRecordsRestored(); ///< See BackupController::localRecordsRestored().
+
+private:
+    PendingWork pendingWork() const;
+    void openSecondDevice();
+
+    AccountSession m_session;
+    MainWindow &m_window;
+    EntryController m_entries; ///< First, because it resets the window.
+    TrackerController m_trackers;
+    SettingsController m_settings;
+    ImportExportController m_importExport;
+    ReportController m_reports;
+    BackupController m_backups;
+    ComparisonController m_comparison;
+    InspectorController m_inspector;
+    SecondDevice m_secondDevice;
+};
+
+} // namespace daybook

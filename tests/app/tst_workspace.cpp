@@ -1,0 +1,302 @@
+#include "tests/app/applicationfixture.h"
+#include "tests/support/files.h"
+#include "tests/support/fulldisk.h"
+#include "ui/conflict/conflictdialog.h"
+#include "ui/entries/failuresummary.h"
+#include "ui/importexport/exportscopedialog.h"
+#include "ui/importexport/importdialog.h"
+#include "ui/presentation/errortext.h"
+
+#include <QAccessible>
+#include <QClipboard>
+#include <QDragEnterEvent>
+#include <QMimeData>
+
+namespace daybook::tst_workspace {
+
+using namespace Qt::StringLiterals;
+
+/// Tests how the controllers of an account open their dialogs, store the input and report the result.
+class TestWorkspace : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase() { QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates)); }
+
+    void init()
+    {
+        m_fixture = std::make_unique<ApplicationFixture>();
+        m_id = m_fixture->addSynced(1);
+        m_fixture->start();
+    }
+    void cleanup() { m_fixture.reset(); }
+
+    void formKeepsInputUntilSaved()
+    {
+        auto *value = childNamed<QLineEdit>(window(), "quickEntryValue");
+        const auto *error = window().findChild<EntryForm *>()->findChild<InlineMessage *>();
+        QVERIFY(value->hasFocus());
+        QTest::keyClicks(value, u"1.5"_s);
+        withFullDisk([value] { QTest::keyClick(value, Qt::Key_Return); });
+        QCOMPARE(error->text(), m_diskFullText);
+        QCOMPARE(value->text(), u"1.5"_s);
+        QTest::keyClick(value, Qt::Key_Return);
+        QCOMPARE(allEntries(*m_fixture->store).first().fields.value.thousandths(), 1500);
+        QVERIFY(!error->isVisible() && value->text().isEmpty() && value->hasFocus());
+    }
+
+    void reportsThatFilterHidesNewEntry()
+    {
+        QTest::keyClicks(childNamed<QLineEdit>(window(), "searchEdit"), u"xylophone\r"_s);
+        driver().addEntry(u"1"_s);
+        QCOMPARE(window().message().text(), u"The entry was saved, but the current filter hides it."_s);
+    }
+
+    void editorKeepsInputUntilSaved_data()
+    {
+        QTest::addColumn<int>("key");
+        QTest::newRow("F2") << int(Qt::Key_F2);
+        QTest::newRow("Enter") << int(Qt::Key_Return);
+        QTest::newRow("double click") << 0;
+    }
+
+    void editorKeepsInputUntilSaved()
+    {
+        QFETCH(int, key);
+        EntryTableView &table = m_fixture->table();
+        driver().selectEntry(m_id);
+        table.setFocus();
+        if (key != 0) {
+            QTest::keyClick(&table, Qt::Key(key));
+        } else {
+            const QPoint cell = table.visualRect(table.model()->index(0, EntryTableModel::Time)).center();
+            QTest::mouseClick(table.viewport(), Qt::LeftButton, {}, cell);
+            QTest::mouseDClick(table.viewport(), Qt::LeftButton, {}, cell);
+        }
+        const QPointer editor = driver().dialog<EntryEditDialog>();
+        QVERIFY(editor);
+        auto *value = childNamed<QLineEdit>(*editor, "editorValue");
+        value->setText(u"1.5"_s);
+        QPushButton *save = editor->findChild<QDialogButtonBox *>()->button(QDialogButtonBox::Save);
+        withFullDisk([save] { save->click(); });
+        QCOMPARE(editor->findChild<InlineMessage *>()->text(), m_diskFullText);
+        QCOMPARE(value->text(), u"1.5"_s);
+        driver().trigger("quitAction");
+        driver().clickMessageBoxButton(QMessageBox::RejectRole);
+        save->click();
+        WAIT_VERIFY(!editor);
+        QCOMPARE(unwrap(m_fixture->store->entry(m_id)).fields.value.thousandths(), 1500);
+    }
+
+    void conflictDialogStaysOpenUntilResolved()
+    {
+        const QPointer dialog = openConflictDialog();
+        QVERIFY(dialog);
+        const auto *message = dialog->findChild<InlineMessage *>();
+        WindowDriver::click(*dialog, "keepServerButton");
+        withFullDisk([dialog] { WindowDriver::click(*dialog, "saveButton"); });
+        QCOMPARE(message->text(), m_diskFullText);
+        WindowDriver::click(*dialog, "saveButton");
+        QVERIFY(!message->text().contains(u"already")); // The user's own resolution is no outside change.
+        WAIT_VERIFY(!dialog);
+        QCOMPARE(unwrap(m_fixture->store->entry(m_id)).fields.value.thousandths(), 3000);
+    }
+
+    void conflictDialogFollowsOutsideChanges()
+    {
+        const ConflictDialog *dialog = openConflictDialog();
+        QVERIFY(dialog);
+        const auto *message = dialog->findChild<InlineMessage *>();
+        const auto *keepLocal = childNamed<QAbstractButton>(*dialog, "keepLocalButton");
+        unwrap(m_fixture->store->resolveConflict({m_id, 2, fieldsWith(4), {}}));
+        receiveConflict(3, 5);
+        const QString changedText = message->text();
+        QVERIFY(!changedText.isEmpty() && keepLocal->isEnabled());
+        unwrap(m_fixture->store->resolveConflict({m_id, 3, fieldsWith(5), {}}));
+        m_fixture->reload();
+        QVERIFY(!message->text().isEmpty() && message->text() != changedText);
+        QVERIFY(dialog->isVisible() && !keepLocal->isEnabled());
+    }
+
+    void retriesChangesWithOneCause()
+    {
+        unwrap(m_fixture->edit(m_id, fieldsWith(2)));
+        unwrap(m_fixture->syncStore->recordRejected(m_fixture->lease(),
+                                                    attemptOutcome(AttemptResult::Rejected, u"FORBIDDEN"_s)));
+        Q_EMIT window().findChild<FailureSummary *>()->retryCauseRequested(u"FORBIDDEN"_s);
+        QCOMPARE(unwrap(m_fixture->store->entry(m_id)).sync.state, SyncState::Pending);
+    }
+
+    void storesSettings()
+    {
+        driver().trigger("settingsAction");
+        auto *dialog = driver().dialog<SettingsDialog>();
+        Q_EMIT dialog->deviceSettingsChanged({Theme::System, u"ko"_s, false, true});
+        const Preferences preferences(ProfilePaths(m_fixture->folder.path()));
+        QCOMPARE(preferences.language(), u"ko"_s);
+        QCOMPARE(preferences.windowState().value(u"notifies"_s), QVariant(false));
+        QCOMPARE(preferences.windowState().value(u"keeps-running"_s), QVariant(true));
+        Q_EMIT dialog->deviceSettingsChanged({Theme::Dark, u"ko"_s});
+        QCOMPARE(preferences.theme(), Theme::Dark);
+        Q_EMIT dialog->deviceSettingsChanged({});
+
+        const auto save = [dialog] { Q_EMIT dialog->accountSettingsSaveRequested({.dayStartHour = 4}); };
+        withFullDisk(save);
+        QCOMPARE(dialog->findChild<InlineMessage *>()->text(), m_diskFullText);
+        save();
+        QCOMPARE(unwrap(m_fixture->store->settings()).dayStartHour, 4);
+        QCOMPARE(window().state().calendar().dayStartHour(), 4);
+    }
+
+    void accountChangeDeletesDialog_data()
+    {
+        QTest::addColumn<QByteArray>("action");
+        for (const char *action : {"edit", "remove", "changeLabel", "recentlyDeleted", "settings",
+                                   "newTracker", "pasteEntries", "exportEntries", "report", "restore"})
+            QTest::newRow(action) << QByteArray(action) + "Action";
+    }
+
+    void accountChangeDeletesDialog()
+    {
+        QFETCH(QByteArray, action);
+        QGuiApplication::clipboard()->setText(u"2026-04-03\t5\n"_s);
+        driver().selectEntry(m_id);
+        driver().trigger(action.constData());
+        const QPointer dialog = driver().dialog<QDialog>();
+        QVERIFY(dialog);
+        const QAccessible::Id id = QAccessible::uniqueId(QAccessible::queryAccessibleInterface(dialog));
+        m_fixture->switchAccount();
+        QVERIFY(!driver().dialog<QDialog>());
+        WAIT_VERIFY(!dialog);
+        QVERIFY(!QAccessible::accessibleInterface(id)); // A screen reader could access the deleted widget.
+    }
+
+    void pastePreviewsBeforeImporting()
+    {
+        m_fixture->table().setFocus();
+        QGuiApplication::clipboard()->clear();
+        QTest::keyClick(&m_fixture->table(), Qt::Key_V, Qt::ControlModifier);
+        QVERIFY(!driver().dialog<ImportDialog>() && window().message().isVisible());
+        QGuiApplication::clipboard()->setText(u"2026-04-03\t5\n"_s);
+        QTest::keyClick(&m_fixture->table(), Qt::Key_V, Qt::ControlModifier);
+        const auto *dialog = driver().dialog<ImportDialog>();
+        QVERIFY(dialog);
+        WAIT_VERIFY(childNamed<QPushButton>(*dialog, "importButton")->isEnabled());
+        QCOMPARE(liveEntryCount(*m_fixture->store), 1);
+
+        // Only a finished import is replaced by the next import.
+        driver().trigger("pasteEntriesAction");
+        driver().trigger("importEntriesAction");
+        QCOMPARE(visibleChildren<QDialog>(window()).size(), 1);
+        QCOMPARE(driver().dialog<ImportDialog>(), dialog);
+        WindowDriver::click(*dialog, "importButton");
+        WAIT_VERIFY(dialog->isFinished());
+        QCOMPARE(liveEntryCount(*m_fixture->store), 2);
+        driver().trigger("pasteEntriesAction");
+        QVERIFY(!dialog->isVisible() && driver().dialog<ImportDialog>());
+    }
+
+    void importsDroppedFile()
+    {
+        QMimeData dragged;
+        for (const auto &[url, isFile] :
+             {std::pair("https://sync.example/a.csv", false), std::pair("file:///tmp/a.csv", true)}) {
+            dragged.setUrls({QUrl(QString::fromLatin1(url))});
+            // Newer Qt versions deprecate the QPoint overload, and Qt 6.4 has no other.
+            const std::conditional_t<(QT_VERSION >= QT_VERSION_CHECK(6, 12, 0)), QPointF, QPoint> position;
+            QDragEnterEvent enter(position, Qt::CopyAction, &dragged, Qt::LeftButton, Qt::NoModifier);
+            QCoreApplication::sendEvent(&window(), &enter);
+            QCOMPARE(enter.isAccepted(), isFile);
+            QDropEvent drop({}, Qt::CopyAction, &dragged, Qt::LeftButton, Qt::NoModifier);
+            QCoreApplication::sendEvent(&window(), &drop);
+            QCOMPARE(driver().dialog<ImportDialog>() != nullptr, isFile);
+        }
+    }
+
+    void exportsChosenScope_data()
+    {
+        QTest::addColumn<QByteArray>("button");
+        QTest::addColumn<int>("count");
+        QTest::newRow("selection") << QByteArray("exportSelectionButton") << 1;
+        QTest::newRow("view") << QByteArray("exportViewButton") << 2;
+        QTest::newRow("everything") << QByteArray("exportEverythingButton") << 3;
+    }
+
+    void exportsChosenScope()
+    {
+        QFETCH(QByteArray, button);
+        QFETCH(int, count);
+        const RecordId unsynced = m_fixture->add(2);
+        m_fixture->add(3);
+        m_fixture->reload();
+        window().showPage({Destination::Page::NotSynced});
+        WAIT_COMPARE(m_fixture->table().model()->rowCount(), 2);
+        driver().selectEntry(unsynced);
+        driver().trigger("exportEntriesAction");
+        auto *dialog = driver().dialog<ExportScopeDialog>();
+        QVERIFY(dialog);
+        WindowDriver::click(*dialog, button.constData());
+        dialog->accept();
+        const QString path = m_fixture->folder.filePath(u"a.csv"_s);
+        exportTo(path);
+        QCOMPARE(window().message().text().section(u' ', 0, 0), QString::number(count));
+        QVERIFY(window().message().text().contains(path));
+        QCOMPARE(fileContents(path).count('\n'), count + 1);
+    }
+
+    void reportsFailedExport()
+    {
+        driver().trigger("exportEntriesAction");
+        exportTo(u"/no/such/a.csv"_s);
+        QVERIFY(!window().message().text().contains(u"exported"));
+    }
+
+private:
+    MainWindow &window() const { return m_fixture->window(); }
+    WindowDriver driver() const { return m_fixture->driver(); }
+
+    static void withFullDisk(const std::function<void()> &action)
+    {
+        const FullDisk fullDisk;
+        action();
+    }
+
+    /// Makes the server reject the pending change, because it has \p value in \p version.
+    void receiveConflict(qint64 version, qint64 value) const
+    {
+        unwrap(m_fixture->syncStore->recordConflict(m_fixture->lease(),
+                                                    attemptOutcome(AttemptResult::Conflict),
+                                                    makeServerState(version, fieldsWith(value))));
+        m_fixture->reload();
+    }
+
+    ConflictDialog *openConflictDialog() const
+    {
+        unwrap(m_fixture->edit(m_id, fieldsWith(2)));
+        receiveConflict(2, 3);
+        driver().selectEntry(m_id);
+        driver().trigger("resolveConflictAction");
+        return driver().dialog<ConflictDialog>();
+    }
+
+    /// Chooses \p path in the open file dialog, and waits for the result of the export.
+    void exportTo(const QString &path) const
+    {
+        auto *chooser = driver().dialog<QFileDialog>();
+        QVERIFY(chooser);
+        Q_EMIT chooser->fileSelected(path); // The file dialog may be native and have no widgets.
+        chooser->close();
+        WAIT_VERIFY(window().message().isVisible());
+    }
+
+    const QString m_diskFullText = errorText({ErrorKind::DiskFull, {}});
+    std::unique_ptr<ApplicationFixture> m_fixture;
+    RecordId m_id;
+};
+
+DAYBOOK_TEST(TestWorkspace)
+
+} // namespace daybook::tst_workspace
+
+#include "tst_workspace.moc"

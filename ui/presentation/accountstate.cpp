@@ -1,0 +1,46 @@
+#include "ui/presentation/accountstate.h"
+
+#include <utility>
+
+namespace daybook {
+
+void AccountState::setStatus(const ViewState &status)
+{
+    m_status = status;
+    Q_EMIT statusChanged(status);
+}
+
+void AccountState::setTrackers(const TrackerList &trackers)
+{
+    m_trackers = trackers;
+    Q_EMIT trackersChanged(trackers);
+}
+
+void AccountState::setCalendar(const Calendar &calendar)
+{
+    if (std::exchange(m_calendar, calendar) != calendar)
+        Q_EMIT calendarChanged(calendar);
+}
+
+void AccountState::setSummaries(const TrackerSummaries &summaries)
+{
+    m_summaries = summaries;
+    Q_EMIT summariesChanged(summaries);
+}
+
+void AccountState::setUnsyncedRecords(const QList<Record> &records)
+{
+    m_unsyncedRecords = records;
+    Q_EMIT unsyncedRecordsChanged(records);
+}
+
+void AccountState::reset()
+{
+    Q_EMIT aboutToReset();
+    setCalendar(Calendar());
+    setTrackers({});
+    setSummaries({});
+    setUnsyncedRecords({});
+}
+
+} // namespace daybook

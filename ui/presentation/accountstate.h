@@ -1,0 +1,61 @@
+#pragma once
+
+#include "models/statistics/statistics.h"
+#include "models/tracker/calendar.h"
+#include "models/tracker/trackerlist.h"
+#include "ui/presentation/viewstate.h"
+
+#include <QObject>
+
+namespace daybook {
+
+/// Holds the values of the current account that several widgets display. Controllers set the properties, and
+/// widgets observe them.
+///
+/// The object stays valid when the account changes. Except for setCalendar(), the setters also notify if the
+/// value is unchanged, because an observer may have postponed its update while the user was typing.
+class AccountState final : public QObject
+{
+    Q_OBJECT
+    Q_PROPERTY(daybook::ViewState status READ status WRITE setStatus NOTIFY statusChanged)
+    Q_PROPERTY(daybook::TrackerList trackers READ trackers WRITE setTrackers NOTIFY trackersChanged)
+    Q_PROPERTY(daybook::Calendar calendar READ calendar WRITE setCalendar NOTIFY calendarChanged)
+    Q_PROPERTY(daybook::TrackerSummaries summaries READ summaries WRITE setSummaries NOTIFY summariesChanged)
+    Q_PROPERTY(QList<daybook::Record> unsyncedRecords READ unsyncedRecords WRITE setUnsyncedRecords NOTIFY
+                   unsyncedRecordsChanged)
+
+public:
+    using QObject::QObject;
+
+    const ViewState &status() const { return m_status; }
+    void setStatus(const ViewState &status);
+    const TrackerList &trackers() const { return m_trackers; }
+    void setTrackers(const TrackerList &trackers);
+    const Calendar &calendar() const { return m_calendar; }
+    void setCalendar(const Calendar &calendar);
+    const TrackerSummaries &summaries() const { return m_summaries; }
+    void setSummaries(const TrackerSummaries &summaries);
+    /// Returns the records of trackers and settings that have unsynced changes.
+    const QList<Record> &unsyncedRecords() const { return m_unsyncedRecords; }
+    void setUnsyncedRecords(const QList<Record> &records);
+
+    /// Removes the data of the previous account. The status stays until the next account replaces it.
+    void reset();
+
+Q_SIGNALS:
+    void statusChanged(const daybook::ViewState &status);
+    void trackersChanged(const daybook::TrackerList &trackers);
+    void calendarChanged(const daybook::Calendar &calendar);
+    void summariesChanged(const daybook::TrackerSummaries &summaries);
+    void unsyncedRecordsChanged(const QList<daybook::Record> &records);
+    void aboutToReset();
+
+private:
+    ViewState m_status;
+    TrackerList m_trackers;
+    Calendar m_calendar;
+    TrackerSummaries m_summaries;
+    QList<Record> m_unsyncedRecords;
+};
+
+} // namespace daybook
