@@ -29,7 +29,9 @@ add_library(daybook_core STATIC
   record/collection.cpp record/collection.h
   record/conflict.cpp record/conflict.h
   record/field.cpp record/field.h
+  record/fieldjson.h
   record/fields.cpp record/fields.h
+  record/insertion.h
   record/merge.cpp record/merge.h
   record/operation.cpp record/operation.h
   record/query.cpp record/query.h

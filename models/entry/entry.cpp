@@ -1,7 +1,7 @@
 #include "models/entry/entry.h"
 
 #include "sync/core/textsearch.h"
-#include "sync/protocol/fieldcodec.h"
+#include "sync/record/fieldjson.h"
 #include "sync/record/recordsource.h"
 
 using namespace Qt::StringLiterals;

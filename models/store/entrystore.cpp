@@ -102,7 +102,7 @@ Result<void> EntryStore::mergeTracker(const Tracker &source, const Tracker &targ
                      incompatibleTrackers};
     TRY_ASSIGN(const auto ids, entryIds({.category = source.key}));
     TRY_ASSIGN(const auto edits, editsOf(ids, [&](EntryFields &fields) { target.adopt(fields, source); }));
-    return apply(MutationKind::Edit, changesToHide(source) + edits);
+    return applyInBatches(MutationKind::Edit, changesToHide(source) + edits);
 }
 
 Result<void> EntryStore::deleteTracker(const Tracker &tracker)
@@ -111,7 +111,7 @@ Result<void> EntryStore::deleteTracker(const Tracker &tracker)
     QList<RecordChange> changes = changesToHide(tracker);
     for (const RecordId &id : ids)
         changes.append({id, Fields(), std::nullopt, entryCollection().name});
-    return apply(MutationKind::Delete, changes);
+    return applyInBatches(MutationKind::Delete, changes);
 }
 
 Result<void> EntryStore::moveEntries(const QList<RecordId> &ids, const Tracker &target)
@@ -135,13 +135,13 @@ Result<void> EntryStore::moveEntries(const QList<RecordId> &ids, const Tracker &
     TRY_ASSIGN(const auto edits, editsOf(ids, [&](EntryFields &fields) {
                    destination.adopt(fields, all.forCategory(fields.category));
                }));
-    return apply(MutationKind::Edit, changes + edits);
+    return applyInBatches(MutationKind::Edit, changes + edits);
 }
 
 Result<void> EntryStore::setLabel(const QList<RecordId> &ids, const QString &label)
 {
     TRY_ASSIGN(const auto edits, editsOf(ids, [&label](EntryFields &fields) { fields.label = label; }));
-    return apply(MutationKind::Edit, edits);
+    return applyInBatches(MutationKind::Edit, edits);
 }
 
 /// Returns the changes that \p edit makes to the entries \p ids.

@@ -1,9 +1,7 @@
 #include "models/tracker/tracker.h"
 
 #include "models/entry/fieldtext.h"
-#include "sync/protocol/fieldcodec.h"
-#include "sync/protocol/json/jsonreader.h"
-#include "sync/record/merge.h"
+#include "sync/record/fieldjson.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -51,7 +49,7 @@ Result<int> numberInRange(const Fields &fields, const QString &name, int minimum
     return static_cast<int>(thousandths / 1000);
 }
 
-Result<TrackerField> decodeTrackerField(const JsonValue &object)
+Result<TrackerField> decodeTrackerField(const Fields &values)
 {
     static const Collection members{
         .name = {},
@@ -64,7 +62,6 @@ Result<TrackerField> decodeTrackerField(const JsonValue &object)
             {.name = u"minimum"_s, .type = Field::Decimal},
             {.name = u"maximum"_s, .type = Field::Decimal},
             {.name = u"hidden"_s, .type = Field::Boolean}}};
-    TRY_ASSIGN(const Fields values, fieldsFromJson(members, object));
     TRY(members.check(values));
     TrackerField field{.key = values.get<QString>(u"key"_s),
                        .name = values.get<QString>(u"name"_s),
@@ -83,13 +80,11 @@ Result<TrackerField> decodeTrackerField(const JsonValue &object)
 
 Result<QList<TrackerField>> decodeTrackerFields(const JsonText &text)
 {
-    const auto json = readJson(text.json);
-    const auto *value = std::get_if<JsonValue>(&json);
-    const JsonArray *objects = value ? std::get_if<JsonArray>(&value->content) : nullptr;
-    if (!objects || objects->empty())
+    const auto objects = decodeFieldsList({}, text.json);
+    if (!objects || objects->isEmpty())
         return trackerError(u"a tracker needs at least one field"_s);
     QList<TrackerField> fields;
-    for (const JsonValue &object : *objects) {
+    for (const Fields &object : *objects) {
         TRY_ASSIGN(const TrackerField field, decodeTrackerField(object));
         if (std::ranges::find(fields, field.key, &TrackerField::key) != fields.end())
             return trackerError(u"two fields have the same key"_s);
@@ -134,7 +129,7 @@ std::optional<Fields> mergeCreatedTrackers(const Fields &localFields, const Fiel
                             &TrackerField::unit))
         return std::nullopt;
     const Fields defaults = Tracker::forCategory(local->key).toFields();
-    Fields merged = mergeFields(trackerCollection(), defaults, remoteFields, localFields).fields;
+    Fields merged = trackerCollection().merge(defaults, remoteFields, localFields);
     merged.set(u"hidden"_s, trueOrAbsent(local->isHidden && remote->isHidden));
 
     // The targets are part of the definition, which merges as a unit.

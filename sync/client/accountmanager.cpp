@@ -21,7 +21,6 @@
 #include <QFileInfo>
 #include <QFutureWatcher>
 #include <QPromise>
-#include <QThread>
 
 #include <algorithm>
 
@@ -46,9 +45,6 @@ auto AccountManagerPrivate::write(const Work &work) const
 }
 
 namespace {
-
-/// The pause between the batches of a transfer, which lets other writers acquire the database lock.
-constexpr unsigned long transferPauseMs = 10;
 
 /// Holds the promise of an asynchronous function, and is the parent of the objects that do its work. Deletes
 /// itself after it has finished or was canceled. The destructor cancels an unfinished future.
@@ -513,7 +509,6 @@ Result<qint64> AccountManager::transferRecords(const DatabaseHandle &target,
         count += batchSize;
         if (batchSize == 0 || !progress.report({count}))
             return count;
-        QThread::msleep(transferPauseMs);
     }
 }
 

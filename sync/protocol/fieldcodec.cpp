@@ -129,6 +129,19 @@ Result<Fields> decodeFields(const Collection &collection, const QByteArray &json
     return fieldsFromJson(collection, object);
 }
 
+Result<QList<Fields>> decodeFieldsList(const Collection &collection, const QByteArray &json)
+{
+    TRY_ASSIGN(const JsonValue array, parseFieldJson(json));
+    const auto *objects = std::get_if<JsonArray>(&array.content);
+    if (!objects)
+        return Error{ErrorKind::InvalidArgument, u"the value must be a JSON array"_s};
+    QList<Fields> list;
+    for (const JsonValue &object : *objects) {
+        TRY_ASSIGN(list.emplaceBack(), fieldsFromJson(collection, object));
+    }
+    return list;
+}
+
 Result<void> checkFieldLimits(const Collection &collection, const Fields &fields)
 {
     if (!collection.hasNestedFields(fields))
@@ -141,7 +154,9 @@ Result<void> checkFieldLimits(const Collection &collection, const Fields &fields
     const qsizetype flatCount = collection.flatEndpoint ? collection.flatEndpoint->fields.size() : 0;
     if (nested.names().size() + flatCount > maximumFieldCount)
         return limitError(u"a record can have at most %1 fields"_s, maximumFieldCount);
-    if (!std::ranges::all_of(nested.names(), [](const QString &name) { return isValidFieldName(name); }))
+    if (!std::ranges::all_of(nested.names(), [&collection](const QString &name) {
+            return collection.field(name) || isValidFieldName(name);
+        }))
         return Error{ErrorKind::InvalidArgument, u"a field name must start with a letter and have at most 64 "
                                                  "ASCII letters, digits and underscores"_s};
     // The limits apply to all fields together. An error names the field that contributes most.

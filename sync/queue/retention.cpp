@@ -7,8 +7,6 @@
 #include "sync/store/opendatabase.h"
 #include "sync/testhooks/failpoint.h"
 
-#include <QThread>
-
 namespace daybook {
 
 namespace {
@@ -140,7 +138,6 @@ Result<bool> Retention::reclaimSpace()
 Result<void> purgeExpiredData(const DatabaseHandle &database, const Progress &progress)
 {
     constexpr int rowsPerTransaction = 200;
-    constexpr unsigned long pauseMilliseconds = 5;
     TRY_ASSIGN(auto connection, openDatabase(database.path, database.schema));
     TRY_ASSIGN(const auto accounts,
                selectAll(*connection, QStringLiteral("SELECT account_id FROM accounts"), readNumber));
@@ -153,7 +150,7 @@ Result<void> purgeExpiredData(const DatabaseHandle &database, const Progress &pr
             TRY_ASSIGN(const auto hasMore, retention.step(rowsPerTransaction));
             if (!hasMore)
                 break;
-            QThread::msleep(pauseMilliseconds);
+            context->connection->yieldWriteLock();
         }
         connection = std::move(context->connection); // Each new connection would parse the schema again.
     }

@@ -1,5 +1,7 @@
 #include "sync/record/collection.h"
 
+#include "sync/record/merge.h"
+
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -89,6 +91,11 @@ QStringList Collection::mergeUnit(const QString &fieldName) const
         if (spec.mergeGroup == member->mergeGroup)
             names.append(spec.name);
     return names;
+}
+
+Fields Collection::merge(const Fields &base, const Fields &preferred, const Fields &other) const
+{
+    return mergeFields(*this, base, preferred, other).fields;
 }
 
 Result<void> Collection::check(const Fields &values) const

@@ -54,6 +54,9 @@ struct Collection
     const Field *field(const QString &fieldName) const;
     /// Returns the names in the merge group of the field \p fieldName, or only that name if it has no group.
     QStringList mergeUnit(const QString &fieldName) const;
+    /// Merges the changes that \p preferred and \p other made to \p base. If they conflict, \p preferred
+    /// wins.
+    Fields merge(const Fields &base, const Fields &preferred, const Fields &other) const;
     /// Checks each described field of \p values and then calls `validate`. Ignores other fields.
     Result<void> check(const Fields &values) const;
 

@@ -1,8 +1,36 @@
 #include "sync/record/conflict.h"
 
+#include "sync/record/merge.h"
+
 #include <algorithm>
 
 namespace daybook {
+
+namespace {
+
+/// Merges both sides of \p conflict in favor of \p kept. Returns no value if only a whole side can be kept.
+std::optional<MergeResult> mergeSides(const RecordConflict &conflict, KeptVersion kept)
+{
+    if (!conflict.base || !conflict.isBaseReliable || !conflict.local || !conflict.remote)
+        return {};
+    const bool isLocal = kept == KeptVersion::Local;
+    const MergeResult merged =
+        mergeFields(conflict.collection, *conflict.base, isLocal ? *conflict.local : *conflict.remote,
+                    isLocal ? *conflict.remote : *conflict.local);
+    // If no field conflicts, the automatic merge has failed because its result was invalid or too large.
+    if (merged.isConflictFree() || !conflict.collection.check(merged.fields))
+        return {};
+    return merged;
+}
+
+} // namespace
+
+QStringList RecordConflict::conflictingFields() const
+{
+    if (const auto merged = mergeSides(*this, KeptVersion::Local))
+        return merged->conflicts;
+    return local && remote ? differingFields(*local, *remote) : QStringList();
+}
 
 std::optional<RecordConflict> findConflict(const RecordDetails &details)
 {
@@ -13,6 +41,8 @@ std::optional<RecordConflict> findConflict(const RecordDetails &details)
         return {};
     RecordConflict conflict{details.record.id, head->operation.base, {}, {}, {}, details.record.collection};
     conflict.isRaisedByRepair = head->operation.lastErrorCode == clientcode::lostByServer;
+    conflict.isBaseReliable =
+        !conflict.base || !(conflict.isRaisedByRepair || head->operation.mayExistOnServer);
     if (!details.record.deleted)
         conflict.local = details.record.fields;
     if (const std::optional<ServerState> &server = details.record.server) {
@@ -30,6 +60,8 @@ std::optional<ConflictResolution> makeResolution(const RecordConflict &conflict,
     // With a copy, restoring the deleted original would double the record.
     if (kept == KeptVersion::Both && !conflict.remote)
         kept = KeptVersion::Local;
+    if (const auto merged = kept == KeptVersion::Both ? std::nullopt : mergeSides(conflict, kept))
+        return ConflictResolution{conflict.id, conflict.serverVersion, merged->fields, {}};
     return ConflictResolution{conflict.id, conflict.serverVersion,
                               kept == KeptVersion::Local ? conflict.local : conflict.remote,
                               kept == KeptVersion::Both ? conflict.local : std::nullopt};

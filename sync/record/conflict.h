@@ -14,6 +14,11 @@ struct RecordConflict
     std::optional<qint64> serverVersion; ///< empty if the server has no version of the record
     Collection collection = {};
     bool isRaisedByRepair = false; ///< the server lost a state that this device had synced
+    /// False if `base` may not be an ancestor of both sides. Each difference is then a conflict.
+    bool isBaseReliable = true;
+
+    /// Returns the fields in which the user must choose a side, or an empty list if one side is a deletion.
+    QStringList conflictingFields() const;
 
     bool operator==(const RecordConflict &) const = default;
 };
@@ -41,6 +46,9 @@ enum class KeptVersion {
 };
 
 /// Returns the resolution of \p conflict that keeps the version \p kept.
+///
+/// KeptVersion::Local and KeptVersion::Remote apply only to the conflicting fields, and the other changes of
+/// both sides are merged. They apply to the whole record if the merged record would be invalid.
 ///
 /// Returns no value for KeptVersion::Both if the collection has Collection::mergeCreates, because a record
 /// with a natural key cannot exist twice.

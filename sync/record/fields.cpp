@@ -10,6 +10,13 @@ namespace {
 
 constexpr qsizetype typicalFieldCount = 6;
 
+bool isSameValue(const FieldValue &a, const FieldValue &b)
+{
+    const auto *timeA = std::get_if<OffsetDateTime>(&a);
+    const auto *timeB = std::get_if<OffsetDateTime>(&b);
+    return timeA && timeB ? timeA->instant == timeB->instant : a == b;
+}
+
 } // namespace
 
 Fields::Fields(std::initializer_list<std::pair<QString, FieldValue>> values)
@@ -60,6 +67,19 @@ QStringList Fields::names() const
 }
 
 bool operator==(const Fields &a, const Fields &b) { return a.m_values == b.m_values; }
+
+QStringList differingFields(const Fields &a, const Fields &b)
+{
+    QStringList differing;
+    for (const auto &[name, value] : a)
+        if (!isSameValue(value, b.value(name)))
+            differing.append(name);
+    for (const auto &[name, value] : b)
+        if (!a.contains(name))
+            differing.append(name);
+    differing.sort();
+    return differing;
+}
 
 QDebug operator<<(QDebug debug, const Fields &fields)
 {

@@ -66,6 +66,9 @@ private:
     QList<std::pair<QString, FieldValue>> m_values;
 };
 
+/// Returns the names of the fields in which \p a and \p b differ, ignoring UTC offsets, in ascending order.
+QStringList differingFields(const Fields &a, const Fields &b);
+
 QDebug operator<<(QDebug debug, const Fields &fields);
 
 } // namespace daybook

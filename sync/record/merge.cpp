@@ -9,13 +9,6 @@ namespace daybook {
 
 namespace {
 
-bool isSameValue(const FieldValue &a, const FieldValue &b)
-{
-    const auto *timeA = std::get_if<OffsetDateTime>(&a);
-    const auto *timeB = std::get_if<OffsetDateTime>(&b);
-    return timeA && timeB ? timeA->instant == timeB->instant : a == b;
-}
-
 /// The JSON text of each element of a TextSet or member of a Map, by its text or key.
 using Members = QMap<QString, QByteArray>;
 
@@ -106,19 +99,6 @@ MergeResult mergeFields(const Collection &collection, const Fields &base, const 
             result.conflicts.append(name);
     }
     return result;
-}
-
-QStringList differingFields(const Fields &a, const Fields &b)
-{
-    QStringList differing;
-    for (const auto &[name, value] : a)
-        if (!isSameValue(value, b.value(name)))
-            differing.append(name);
-    for (const auto &[name, value] : b)
-        if (!a.contains(name))
-            differing.append(name);
-    differing.sort();
-    return differing;
 }
 
 } // namespace daybook

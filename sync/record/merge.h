@@ -23,7 +23,4 @@ struct MergeResult
 MergeResult mergeFields(const Collection &collection, const Fields &base, const Fields &local,
                         const Fields &remote);
 
-/// Returns the names of the fields in which \p a and \p b differ, ignoring UTC offsets, in ascending order.
-QStringList differingFields(const Fields &a, const Fields &b);
-
 } // namespace daybook

@@ -283,6 +283,8 @@ Error Connection::handleError(const QSqlError &sqlError, int systemError)
     const Error error = fromSqlError(sqlError, systemError);
     if (error.code == storecode::ioError)
         m_ioStatus = error;
+    if (m_writeStatus && error.kind != ErrorKind::StoreBusy)
+        m_writeStatus = error;
     const auto cause = error.kind == ErrorKind::StoreReadOnly ? checkWritable() : checkUnchanged();
     return cause ? error : cause.error();
 }

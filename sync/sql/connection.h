@@ -67,10 +67,14 @@ public:
     Milliseconds busyTimeout() const { return m_busyTimeout; }
     void setBusyTimeout(Milliseconds timeout) { m_busyTimeout = timeout; }
 
+    /// Lets other connections write. Call it between the transactions of a long task; see Turnstile.
+    void yieldWriteLock() const { m_turnstile.yield(); }
+
     /// Returns the SQL of all cached prepared statements. Tests use this to inspect query plans.
     QStringList preparedStatements() const;
 
 private:
+    friend class ReadTransaction;
     friend class Statement;
     friend class Transaction;
 
@@ -100,6 +104,7 @@ private:
     Access m_access;
     std::optional<QDateTime> m_unlockedFileTime; ///< the modification time, if the file is read without locks
     Result<void> m_ioStatus;
+    std::optional<Result<void>> m_writeStatus; ///< set during a Transaction; see Transaction::status()
     QSqlDatabase m_database;
     Turnstile m_turnstile;
     Milliseconds m_busyTimeout = std::chrono::seconds(5);

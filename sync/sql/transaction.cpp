@@ -24,6 +24,7 @@ Result<Transaction> Transaction::begin(Connection &connection)
 {
     const std::lock_guard turn(connection.m_turnstile);
     TRY(execute(connection, QStringLiteral("BEGIN IMMEDIATE")));
+    connection.m_writeStatus.emplace();
     return Transaction(connection);
 }
 
@@ -34,21 +35,27 @@ Transaction::Transaction(Transaction &&other) noexcept
 
 Transaction::~Transaction()
 {
-    if (m_connection != nullptr)
-        rollBack(*m_connection);
+    if (m_connection == nullptr)
+        return;
+    m_connection->m_writeStatus.reset();
+    rollBack(*m_connection);
 }
+
+Result<void> Transaction::status() const { return m_connection->m_writeStatus.value_or(Result<void>()); }
 
 Result<void> Transaction::commit()
 {
     TRY(execute(*m_connection, QStringLiteral("COMMIT")));
-    m_connection = nullptr;
+    std::exchange(m_connection, nullptr)->m_writeStatus.reset();
     return {};
 }
 
 Result<ReadTransaction> ReadTransaction::begin(Connection &connection)
 {
+    if (connection.m_writeStatus)
+        return ReadTransaction(nullptr);
     TRY(execute(connection, QStringLiteral("BEGIN")));
-    return ReadTransaction(connection);
+    return ReadTransaction(&connection);
 }
 
 ReadTransaction::ReadTransaction(ReadTransaction &&other) noexcept

@@ -29,6 +29,9 @@ public:
     Transaction &operator=(const Transaction &) = delete;
     Transaction &operator=(Transaction &&) = delete;
 
+    /// Fails if a statement has failed since begin(). SQLite may then have rolled back, and would commit each
+    /// further statement by itself.
+    Result<void> status() const;
     /// Commits durably. On failure, none of the changes are stored.
     Result<void> commit();
 
@@ -38,8 +41,8 @@ private:
     Connection *m_connection; ///< null once committed or moved from
 };
 
-/// Provides a consistent snapshot for several reads without blocking writers. Use it only in the thread of
-/// its connection.
+/// Provides a consistent snapshot for several reads without blocking writers. It has no effect inside a
+/// Transaction. Use it only in the thread of its connection.
 class ReadTransaction
 {
 public:
@@ -51,9 +54,9 @@ public:
     ReadTransaction &operator=(ReadTransaction &&) = delete;
 
 private:
-    explicit ReadTransaction(Connection &connection) : m_connection(&connection) {}
+    explicit ReadTransaction(Connection *connection) : m_connection(connection) {}
 
-    Connection *m_connection; ///< null once moved from
+    Connection *m_connection; ///< null inside a Transaction, and once moved from
 };
 
 /// Calls `Result<T> work(Transaction &)` in a transaction and returns its result. Commits on success and

@@ -1,9 +1,10 @@
 #include "sync/sql/turnstile.h"
 
+#include <QThread>
+
 #ifdef Q_OS_UNIX
 #include <QDeadlineTimer>
 #include <QFile>
-#include <QThread>
 
 #include <cerrno>
 #include <fcntl.h>
@@ -30,8 +31,13 @@ Turnstile::~Turnstile()
 void Turnstile::lock()
 {
     const QDeadlineTimer deadline(std::chrono::milliseconds(100));
-    while (::flock(m_descriptor, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK && !deadline.hasExpired())
+    for (;;) {
+        const bool isLocked = ::flock(m_descriptor, LOCK_EX | LOCK_NB) == 0;
+        m_isSupported = isLocked || errno == EWOULDBLOCK;
+        if (isLocked || !m_isSupported || deadline.hasExpired())
+            return;
         QThread::usleep(50);
+    }
 }
 
 void Turnstile::unlock() { ::flock(m_descriptor, LOCK_UN); }
@@ -44,5 +50,12 @@ void Turnstile::lock() {}
 void Turnstile::unlock() {}
 
 #endif
+
+void Turnstile::yield() const
+{
+    // A waiting writer polls for the write lock at least every millisecond.
+    if (!m_isSupported)
+        QThread::msleep(3);
+}
 
 } // namespace daybook

@@ -23,9 +23,12 @@ public:
     /// suspended process cannot block the database.
     void lock();
     void unlock();
+    /// Sleeps for a few milliseconds if lock() has no effect, so that a waiting writer gets the write lock.
+    void yield() const;
 
 private:
     int m_descriptor = -1;
+    bool m_isSupported = false; ///< as of the last call to lock()
 };
 
 } // namespace daybook

@@ -14,6 +14,8 @@
 #include <span>
 #include <utility>
 
+#include <QScopeGuard>
+
 namespace daybook {
 
 Result<std::unique_ptr<AccountTransfer>> AccountTransfer::open(const DatabaseHandle &database)
@@ -32,6 +34,7 @@ Result<qint64> AccountTransfer::transferBatch(std::optional<AccountId> onlySourc
         return Error{ErrorKind::Credentials,
                      QStringLiteral("records can only be transferred to a signed-in account")};
     Connection &connection = *m_context->connection;
+    const auto yield = qScopeGuard([&connection] { connection.yieldWriteLock(); });
     return runInTransaction(connection, [&](Transaction &transaction) -> Result<qint64> {
         const AccountRepository repository(connection);
         TRY_ASSIGN(const auto target, repository.byId(m_context->account.id));

@@ -196,7 +196,7 @@ Result<std::unique_ptr<QueryScan>> QueryScan::open(const StoreContext &context, 
         columns.join(", "_L1), source, where.sql,
         keys || head == Head::Count ? QString() : orderClause(data, table->collection()));
 
-    std::unique_ptr<QueryScan> scan(new QueryScan(*context.connection, sql, *table, data));
+    std::unique_ptr<QueryScan> scan(new QueryScan(context, sql, *table, data));
     scan->m_row.bind(where.values);
     scan->m_fields = selected;
     scan->m_values.resize(size_t(selected.size()));
@@ -205,10 +205,11 @@ Result<std::unique_ptr<QueryScan>> QueryScan::open(const StoreContext &context, 
     return scan;
 }
 
-QueryScan::QueryScan(Connection &connection, const QString &sql, const CollectionTable &table,
+QueryScan::QueryScan(const StoreContext &context, const QString &sql, const CollectionTable &table,
                      const QueryData &query)
-    : m_table(table),
-      m_row(connection, sql),
+    : m_context(context),
+      m_table(table),
+      m_row(*context.connection, sql),
       m_search(query.search),
       m_remaining(query.limit)
 {
@@ -229,6 +230,12 @@ Result<bool> QueryScan::next(const Progress &progress)
         }
     }
     return false;
+}
+
+Result<Record> QueryScan::record() const
+{
+    TRY_ASSIGN(Record record, m_table.readRecord(m_row));
+    return m_context.withConflictingFields(std::move(record));
 }
 
 bool QueryScan::matchesSearch()

@@ -40,18 +40,20 @@ public:
     /// Ignores Query::limit(), so that the caller can apply it after sorting.
     void removeLimit() { m_remaining = Query::noLimit; }
 
+    Result<Record> record() const; ///< the current record; only for Head::WholeRecord
     const CollectionTable &table() const { return m_table; }
     const Statement &row() const { return m_row; }
     const QList<Field> &fields() const { return m_fields; }
     const std::vector<FieldValue> &values() const { return m_values; } ///< one for each requested field
 
 private:
-    QueryScan(Connection &connection, const QString &sql, const CollectionTable &table,
+    QueryScan(const StoreContext &context, const QString &sql, const CollectionTable &table,
               const QueryData &query);
 
     bool matchesSearch();
     Result<void> readValues();
 
+    const StoreContext &m_context;
     const CollectionTable &m_table;
     Statement m_row;
     TextSearch m_search;

@@ -19,7 +19,7 @@ Result<Record> RecordCursor::record() const
 {
     if (!d->values().empty())
         return Error{ErrorKind::InvalidArgument, QStringLiteral("the cursor reads only some fields")};
-    return d->table().readRecord(d->row());
+    return d->record();
 }
 
 const FieldValue &RecordCursor::value(int index) const { return d->values().at(size_t(index)); }

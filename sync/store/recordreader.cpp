@@ -84,7 +84,7 @@ Result<QList<Record>> RecordReader::records(const Query &query, const Progress &
         TRY_ASSIGN(const bool hasRow, scan->next(progress));
         if (!hasRow)
             return found;
-        TRY_ASSIGN(found.emplaceBack(), scan->table().readRecord(scan->row()));
+        TRY_ASSIGN(found.emplaceBack(), scan->record());
     }
 }
 
@@ -146,8 +146,9 @@ Result<QList<Record>> RecordReader::recordsById(const QString &collection, const
     QList<Record> found;
     for (const RecordId &id : ids) {
         TRY_ASSIGN(auto record, selectFirst(*d->context->connection, sql, read, d->context->account.id, id));
-        if (record)
-            found += std::move(*record);
+        if (record) {
+            TRY_ASSIGN(found.emplaceBack(), d->context->withConflictingFields(std::move(*record)));
+        }
     }
     return found;
 }

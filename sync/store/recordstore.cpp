@@ -13,6 +13,9 @@
 #include "sync/store/storecontext.h"
 #include "sync/testhooks/failpoint.h"
 
+#include <QScopeGuard>
+
+#include <algorithm>
 #include <utility>
 
 namespace daybook {
@@ -36,12 +39,49 @@ void modifyUndoHistory(RecordStore &store, const Work &work)
         Q_EMIT store.undoStateChanged();
 }
 
+/// The effects of changes on the undo history and the signals. They take place after the commit.
+struct WriteEffects
+{
+    QList<RecordId> ids;
+    QList<RecordChange> undoable;
+    std::optional<MutationKind> kind; ///< Edit if the changes have different kinds
+    bool clearsHistory = false;       ///< a change cannot be undone, and Undo must not skip to an earlier one
+
+    void add(const RecordId &id, MutationKind changeKind, const std::optional<RecordChange> &change)
+    {
+        ids += id;
+        if (!change)
+            return;
+        undoable += *change;
+        kind = kind.value_or(changeKind) == changeKind ? changeKind : MutationKind::Edit;
+    }
+
+    void operator+=(const WriteEffects &later)
+    {
+        ids += later.ids;
+        undoable += later.undoable;
+        kind = later.kind ? later.kind : kind;
+        clearsHistory = clearsHistory || later.clearsHistory;
+    }
+};
+
+/// A transaction of a RecordStore.
+struct StoreTransaction
+{
+    Transaction &sql;
+    WriteEffects effects = {};
+    Result<void> status = {}; ///< the first error of a change
+};
+
 } // namespace
 
 struct RecordStore::Private
 {
-    explicit Private(std::unique_ptr<StoreContext> storeContext)
-        : context(std::move(storeContext)),
+    using Write = std::function<Result<void>(Transaction &, WriteEffects &)>;
+
+    Private(RecordStore &store, std::unique_ptr<StoreContext> storeContext)
+        : q(store),
+          context(std::move(storeContext)),
           writer(*context),
           failedOperations(*context),
           undoWriter(*context, writer),
@@ -49,6 +89,34 @@ struct RecordStore::Private
     {
     }
 
+    /// Runs \p work in the current transaction, or commits it and publishes its effects.
+    Result<void> write(const Write &work);
+    /// Calls `work(transaction, effects, item)` for each of \p items like write(). Commits each batch by
+    /// itself unless there is a current transaction, and publishes the effects once.
+    template<typename Item, typename Work>
+    Result<void> writeInBatches(const QList<Item> &items, const Work &work);
+    Result<void> commit(const Write &work, WriteEffects &committed);
+    Result<void> join(const Write &work) const;
+    void publish(const WriteEffects &effects);
+    /// Returns \p error, and makes the current transaction fail if there is one.
+    Result<void> fail(const Error &error) const;
+
+    Result<RecordId> create(const QString &collection,
+                            const std::function<Result<Fields>(const Collection &)> &makeFields);
+    Result<void> insert(Transaction &transaction, WriteEffects &effects, const Collection &collection,
+                        const QList<NewRecord> &records, const InsertPolicy &policy,
+                        QList<InsertResult> &results);
+    Result<void> edit(Transaction &transaction, WriteEffects &effects, const RecordEdit &edit);
+    Result<void> apply(Transaction &transaction, WriteEffects &effects, MutationKind kind,
+                       const RecordChange &change, bool skipsMissing);
+    Result<void> resolve(Transaction &transaction, WriteEffects &effects,
+                         const ConflictResolution &resolution);
+    Result<std::optional<RecordConflict>> conflictOf(const RecordId &id) const;
+    Result<void> retry(Transaction &transaction, WriteEffects &effects, const RecordId &id);
+    Result<void> discard(Transaction &transaction, WriteEffects &effects, const RecordId &id);
+    Result<qint64> forEachRejected(const QString &errorCode, decltype(&Private::retry) work);
+
+    RecordStore &q;
     std::unique_ptr<StoreContext> context;
     MutationWriter writer;
     FailedOperations failedOperations;
@@ -56,6 +124,8 @@ struct RecordStore::Private
     QueueWatcher queueWatcher;
     UndoHistory history;
     Progress progress;
+    StoreTransaction *current = nullptr;
+    bool flushesEachCommit = true;
 };
 
 Result<std::unique_ptr<RecordStore>> RecordStore::open(const DatabaseHandle &database)
@@ -70,7 +140,7 @@ RecordStore::RecordStore() = default;
 Result<void> RecordStore::initialize(const DatabaseHandle &database)
 {
     TRY_ASSIGN(auto context, StoreContext::open(database));
-    d = std::make_unique<Private>(std::move(context));
+    d = std::make_unique<Private>(*this, std::move(context));
     setContext(*d->context);
     // A full disk or a busy database must not prevent reading. The next start checks again.
     if (const auto rechecked = d->failedOperations.recheckBlocked(); !rechecked)
@@ -86,219 +156,403 @@ DatabaseHandle RecordStore::handle() const { return d->context->handle(); }
 
 const Schema &RecordStore::schema() const { return d->context->schema; }
 
+// --- Transactions ----------------------------------------------------------------------------------------
+
+Result<void> RecordStore::Private::join(const Write &work) const
+{
+    if (current->status)
+        current->status = current->sql.status();
+    TRY(current->status);
+    const Result<void> result = work(current->sql, current->effects);
+    // A nested call may have failed, although work() has succeeded.
+    if (current->status)
+        current->status = result ? current->sql.status() : result;
+    return current->status;
+}
+
+Result<void> RecordStore::Private::fail(const Error &error) const
+{
+    return current ? join([&error](Transaction &, WriteEffects &) { return error; }) : error;
+}
+
+Result<void> RecordStore::Private::commit(const Write &work, WriteEffects &committed)
+{
+    if (current)
+        return join(work);
+    TRY_ASSIGN(auto sql, Transaction::begin(*context->connection));
+    StoreTransaction transaction{sql};
+    current = &transaction;
+    const auto reset = qScopeGuard([this] { current = nullptr; });
+    TRY(join(work));
+    TRY(sql.commit());
+    committed += transaction.effects;
+    return {};
+}
+
+void RecordStore::Private::publish(const WriteEffects &effects)
+{
+    if (effects.ids.isEmpty())
+        return;
+    const bool repeatsIds =
+        effects.undoable.size() > 1 &&
+        QSet<RecordId>(effects.ids.begin(), effects.ids.end()).size() < effects.ids.size();
+    if (effects.clearsHistory)
+        q.takeUndoHistory();
+    else if (effects.kind)
+        modifyUndoHistory(q, [&] { history.record(*effects.kind, effects.undoable, repeatsIds); });
+    failpoint(Failpoint::SaveCommitted);
+    Q_EMIT q.recordsChanged(effects.ids);
+    if (!context->account.isLocalOnly())
+        Q_EMIT q.operationQueued();
+}
+
+Result<void> RecordStore::Private::write(const Write &work)
+{
+    WriteEffects committed;
+    TRY(commit(work, committed));
+    publish(committed);
+    return {};
+}
+
+template<typename Item, typename Work>
+Result<void> RecordStore::Private::writeInBatches(const QList<Item> &items, const Work &work)
+{
+    const qsizetype batchSize = current ? items.size() : recordsPerTransaction;
+    WriteEffects committed;
+    Result<void> result;
+    for (qsizetype offset = 0; result && offset < items.size(); offset += batchSize) {
+        if (offset > 0)
+            context->connection->yieldWriteLock();
+        const auto writeBatch = [&](Transaction &transaction, WriteEffects &effects) -> Result<void> {
+            for (qsizetype i = offset; i < std::min(offset + batchSize, items.size()); ++i)
+                TRY(work(transaction, effects, items[i]));
+            return {};
+        };
+        result = current ? Result<void>() : progress.report({});
+        if (result)
+            result = commit(writeBatch, committed);
+    }
+    publish(committed);
+    return result;
+}
+
+Result<void> RecordStore::runTransaction(const std::function<Result<void>()> &work)
+{
+    return d->write([&work](Transaction &, WriteEffects &) { return work(); });
+}
+
+Result<void> RecordStore::setFlushesEachCommit(bool enabled)
+{
+    TRY(execute(*d->context->connection, enabled ? QStringLiteral("PRAGMA synchronous = FULL")
+                                                 : QStringLiteral("PRAGMA synchronous = NORMAL")));
+    d->flushesEachCommit = enabled;
+    return {};
+}
+
+Result<void> RecordStore::flush()
+{
+    if (d->flushesEachCommit)
+        return {};
+    // Any write with synchronous = FULL syncs the whole WAL, even if it stores an unchanged value.
+    TRY(setFlushesEachCommit(true));
+    const auto written = execute(*d->context->connection,
+                                 QStringLiteral("PRAGMA application_id = %1").arg(storeApplicationId));
+    TRY(setFlushesEachCommit(false));
+    return written;
+}
+
 // --- Mutations -------------------------------------------------------------------------------------------
 
-Result<RecordId> RecordStore::create(const QString &collection, const Fields &fields)
+Result<RecordId>
+RecordStore::Private::create(const QString &collection,
+                             const std::function<Result<Fields>(const Collection &)> &makeFields)
 {
-    TRY_ASSIGN(const Collection *descriptor, findCollection(schema(), collection));
-    TRY(checkDescribed(*descriptor, fields));
-    TRY_ASSIGN(const Fields prepared, prepareFields(*descriptor, fields));
-    const RecordId id = d->context->newRecordId();
-    TRY(runInTransaction(*d->context->connection, [&](Transaction &transaction) {
-        return d->writer.add(transaction, *descriptor, id, prepared);
+    RecordId id;
+    TRY(write([&](Transaction &transaction, WriteEffects &effects) -> Result<void> {
+        TRY_ASSIGN(const Collection *descriptor, findCollection(context->schema, collection));
+        TRY_ASSIGN(const Fields fields, makeFields(*descriptor));
+        id = context->newRecordId();
+        TRY_ASSIGN(const RecordChange change, writer.create(transaction, *descriptor, id, fields));
+        effects.add(id, MutationKind::Add, change);
+        return {};
     }));
-    recordUndo(MutationKind::Add, {{id, std::nullopt, prepared, collection}});
-    notifyChanged({id});
     return id;
+}
+
+Result<RecordId> RecordStore::create(const QString &collection, const QVariantMap &values)
+{
+    return d->create(collection,
+                     [&values](const Collection &descriptor) { return descriptor.toFields(values); });
+}
+
+Result<RecordId> RecordStore::createExact(const QString &collection, const Fields &fields)
+{
+    return d->create(collection, [&fields](const Collection &descriptor) -> Result<Fields> {
+        TRY(checkDescribed(descriptor, fields));
+        return fields;
+    });
+}
+
+Result<InsertOutcome> RecordStore::create(const QString &collection, const RecordId &id,
+                                          const QVariantMap &values, const InsertPolicy &policy)
+{
+    QList<InsertResult> results;
+    TRY(d->write([&](Transaction &transaction, WriteEffects &effects) -> Result<void> {
+        if (id.isNull())
+            return Error{ErrorKind::InvalidArgument, QStringLiteral("the id must not be null")};
+        TRY_ASSIGN(const Collection *descriptor, findCollection(schema(), collection));
+        TRY_ASSIGN(const Fields fields, descriptor->toFields(values));
+        return d->insert(transaction, effects, *descriptor, {{id, fields}}, policy, results);
+    }));
+    return results.constFirst().outcome;
+}
+
+Result<void> RecordStore::Private::insert(Transaction &transaction, WriteEffects &effects,
+                                          const Collection &collection, const QList<NewRecord> &records,
+                                          const InsertPolicy &policy, QList<InsertResult> &results)
+{
+    QList<RecordId> givenIds;
+    for (const NewRecord &record : records)
+        if (!record.id.isNull())
+            givenIds += record.id;
+    TRY_ASSIGN(QSet<RecordId> usedIds, context->records.usedIds(givenIds));
+    for (const NewRecord &record : records) {
+        if (record.id.isNull()) {
+            const RecordId id = context->newRecordId();
+            TRY_ASSIGN(const RecordChange change, writer.create(transaction, collection, id, record.fields));
+            effects.add(id, MutationKind::Add, change);
+            results.append({id, InsertOutcome::Created});
+            continue;
+        }
+        TRY_ASSIGN(const auto insertion,
+                   writer.insert(transaction, collection, record, usedIds.contains(record.id), policy));
+        usedIds += record.id;
+        results.append({record.id, insertion.outcome});
+        if (insertion.outcome == InsertOutcome::Overwritten)
+            effects.add(record.id, MutationKind::Edit, insertion.change);
+        else if (insertion.outcome != InsertOutcome::Kept && insertion.outcome != InsertOutcome::Skipped)
+            effects.add(record.id, MutationKind::Add, insertion.change);
+    }
+    return {};
+}
+
+Result<QList<InsertResult>> RecordStore::insert(const QString &collection, const QList<NewRecord> &records,
+                                                const InsertPolicy &policy)
+{
+    QList<InsertResult> results;
+    TRY(d->write([&](Transaction &transaction, WriteEffects &effects) -> Result<void> {
+        TRY_ASSIGN(const Collection *descriptor, findCollection(schema(), collection));
+        return d->insert(transaction, effects, *descriptor, records, policy, results);
+    }));
+    return results;
+}
+
+Result<void> RecordStore::Private::edit(Transaction &transaction, WriteEffects &effects,
+                                        const RecordEdit &edit)
+{
+    TRY_ASSIGN(const auto change, writer.edit(transaction, edit));
+    effects.add(edit.id, MutationKind::Edit, change);
+    return {};
+}
+
+Result<void> RecordStore::update(const Record &record, const QVariantMap &changes)
+{
+    return d->write([&](Transaction &transaction, WriteEffects &effects) -> Result<void> {
+        TRY_ASSIGN(const Fields fields, record.collection.toFields(changes, record.fields));
+        return d->edit(transaction, effects, {record.id, record.fields, serverVersion(record), fields});
+    });
 }
 
 Result<void> RecordStore::update(const RecordEdit &edit)
 {
-    TRY_ASSIGN(const auto saved, runInTransaction(*d->context->connection, [&](Transaction &transaction) {
-                   return d->writer.edit(transaction, edit);
-               }));
-    if (saved)
-        recordUndo(MutationKind::Edit, {*saved});
-    notifyChanged({edit.id});
-    return {};
+    return d->write(
+        [&](Transaction &transaction, WriteEffects &effects) { return d->edit(transaction, effects, edit); });
+}
+
+Result<void> RecordStore::replayEdit(const RecordId &id, const Fields &fields, qint64 baseVersion)
+{
+    return d->write([&](Transaction &transaction, WriteEffects &effects) -> Result<void> {
+        TRY_ASSIGN(const auto change, d->writer.replayEdit(transaction, id, fields, baseVersion));
+        effects.add(id, MutationKind::Edit, change);
+        return {};
+    });
 }
 
 Result<void> RecordStore::remove(const QList<RecordId> &ids)
 {
-    QList<RecordChange> deletions;
-    for (const RecordId &id : ids)
-        deletions.append({id, Fields(), std::nullopt, {}});
-    return applyChanges(MutationKind::Delete, deletions, ids.size() > 1);
+    return d->writeInBatches(ids, [&](Transaction &transaction, WriteEffects &effects, const RecordId &id) {
+        return d->apply(transaction, effects, MutationKind::Delete, {id, Fields(), std::nullopt, {}},
+                        ids.size() > 1);
+    });
+}
+
+Result<void> RecordStore::Private::apply(Transaction &transaction, WriteEffects &effects, MutationKind kind,
+                                         const RecordChange &change, bool skipsMissing)
+{
+    if (change.before || !change.after) {
+        const auto written = writer.apply(transaction, change);
+        if (!written && !(skipsMissing && written.error().kind == ErrorKind::NotFound))
+            return written.error();
+        effects.add(change.id, kind, written ? *written : std::nullopt);
+        return {};
+    }
+    TRY_ASSIGN(const Collection *collection, findCollection(context->schema, change.collection));
+    TRY(checkDescribed(*collection, *change.after));
+    WriteEffects creation;
+    QList<InsertResult> results;
+    TRY(insert(transaction, creation, *collection, {{change.id, *change.after}}, {}, results));
+    if (results.constFirst().outcome != InsertOutcome::Created)
+        return Error{ErrorKind::InvalidArgument,
+                     QStringLiteral("the id %1 is in use").arg(change.id.toString())};
+    effects.add(results.constFirst().id, kind,
+                creation.kind ? std::optional(creation.undoable.constFirst()) : std::nullopt);
+    return {};
 }
 
 Result<void> RecordStore::apply(MutationKind kind, const QList<RecordChange> &changes)
 {
-    return applyChanges(kind, changes, true);
+    if (changes.isEmpty())
+        return {};
+    return d->write([&](Transaction &transaction, WriteEffects &effects) -> Result<void> {
+        for (const RecordChange &change : changes)
+            TRY(d->apply(transaction, effects, kind, change, false));
+        return {};
+    });
 }
 
-Result<void> RecordStore::applyChanges(MutationKind kind, const QList<RecordChange> &changes,
-                                       bool skipsMissing)
+Result<void> RecordStore::applyInBatches(MutationKind kind, const QList<RecordChange> &changes)
 {
-    using Changes = QList<RecordChange>;
-    const auto applyBatch = [&](Transaction &transaction, const Changes &batch) -> Result<Changes> {
-        Changes applied;
-        for (const RecordChange &change : batch) {
-            const auto written = d->writer.apply(transaction, change);
-            if (!written && !(skipsMissing && written.error().kind == ErrorKind::NotFound))
-                return written.error();
-            if (written && *written)
-                applied.append(**written);
-        }
-        return applied;
-    };
-    QList<RecordId> ids;
-    Changes undoable;
-    const auto result = inBatches(
-        *d->context->connection, changes, applyBatch,
-        [&](const Changes &batch, const Changes &applied) {
-            for (const RecordChange &change : batch)
-                ids += change.id;
-            undoable += applied;
-        },
-        d->progress);
-    if (!undoable.isEmpty())
-        recordUndo(kind, undoable);
-    if (!ids.isEmpty())
-        notifyChanged(ids);
-    return result;
+    return d->writeInBatches(
+        changes, [&](Transaction &transaction, WriteEffects &effects, const RecordChange &change) {
+            return d->apply(transaction, effects, kind, change, true);
+        });
+}
+
+// --- Conflicts and failures ------------------------------------------------------------------------------
+
+/// Call this under the write lock, because a pull or another process can end the conflict.
+Result<std::optional<RecordConflict>> RecordStore::Private::conflictOf(const RecordId &id) const
+{
+    TRY_ASSIGN(const auto stored, context->records.find(id));
+    return stored ? context->conflictOf(*stored) : std::optional<RecordConflict>();
+}
+
+Result<void> RecordStore::Private::resolve(Transaction &transaction, WriteEffects &effects,
+                                           const ConflictResolution &resolution)
+{
+    const RecordId copyId = context->newRecordId();
+    effects.ids += resolution.duplicate ? QList{resolution.id, copyId} : QList{resolution.id};
+    effects.clearsHistory = true;
+    return writer.resolveConflict(transaction, resolution, copyId);
+}
+
+Result<void> RecordStore::resolve(const Record &record, KeptVersion kept)
+{
+    return d->write([&](Transaction &transaction, WriteEffects &effects) -> Result<void> {
+        TRY_ASSIGN(const auto conflict, d->conflictOf(record.id));
+        if (!conflict)
+            return Error{ErrorKind::Stale, QStringLiteral("the record is not in conflict")};
+        auto resolution = makeResolution(*conflict, kept);
+        if (!resolution)
+            return Error{ErrorKind::InvalidArgument,
+                         QStringLiteral("a record with a natural key cannot exist twice")};
+        resolution->serverVersion = serverVersion(record);
+        return d->resolve(transaction, effects, *resolution);
+    });
 }
 
 Result<void> RecordStore::resolveConflict(const ConflictResolution &resolution)
 {
-    const RecordId copyId = d->context->newRecordId();
-    TRY(runInTransaction(*d->context->connection, [&](Transaction &transaction) {
-        return d->writer.resolveConflict(transaction, resolution, copyId);
-    }));
-    takeUndoHistory(); // A resolution cannot be undone, and Undo must not skip to an earlier mutation.
-    notifyChanged(resolution.duplicate ? QList{resolution.id, copyId} : QList{resolution.id});
-    return {};
+    return d->write([&](Transaction &transaction, WriteEffects &effects) {
+        return d->resolve(transaction, effects, resolution);
+    });
 }
 
 Result<qint64> RecordStore::resolveAllConflicts(KeptVersion kept)
 {
-    using Ids = QList<RecordId>;
-    struct Changes
-    {
-        Ids resolved;
-        Ids copies;
-    };
-    const auto resolveBatch = [&](Transaction &transaction, const Ids &batch) -> Result<Changes> {
-        Changes changes;
-        for (const RecordId &id : batch) {
-            // Read under the write lock, because a pull or another process may have ended the conflict.
-            TRY_ASSIGN(const auto stored, d->context->records.find(id));
-            TRY_ASSIGN(const auto head, d->context->queue.head(id));
-            const auto conflict =
-                stored && head ? findConflict({*stored, {OperationDetails{*head, {}}}}) : std::nullopt;
+    TRY_ASSIGN(const auto ids, d->context->records.idsInState(SyncState::Conflict));
+    qint64 count = 0;
+    TRY(d->writeInBatches(
+        ids, [&](Transaction &transaction, WriteEffects &effects, const RecordId &id) -> Result<void> {
+            TRY_ASSIGN(const auto conflict, d->conflictOf(id));
             const auto resolution = conflict ? makeResolution(*conflict, kept) : std::nullopt;
             if (!resolution)
-                continue;
-            const RecordId copyId = d->context->newRecordId();
-            TRY(d->writer.resolveConflict(transaction, *resolution, copyId));
-            changes.resolved += id;
-            if (resolution->duplicate)
-                changes.copies += copyId;
-        }
-        return changes;
-    };
-    TRY_ASSIGN(const auto ids, d->context->records.idsInState(SyncState::Conflict));
-    Changes total;
-    const auto result = inBatches(
-        *d->context->connection, ids, resolveBatch,
-        [&total](const Ids &, const Changes &changes) {
-            total.resolved += changes.resolved;
-            total.copies += changes.copies;
-        },
-        d->progress);
-    if (!total.resolved.isEmpty()) {
-        takeUndoHistory(); // See resolveConflict().
-        notifyChanged(total.resolved + total.copies);
-    }
-    TRY(result);
-    return total.resolved.size();
+                return {};
+            ++count;
+            return d->resolve(transaction, effects, *resolution);
+        }));
+    return count;
+}
+
+Result<void> RecordStore::Private::retry(Transaction &transaction, WriteEffects &effects, const RecordId &id)
+{
+    effects.ids += id;
+    return failedOperations.retry(transaction, id);
+}
+
+Result<void> RecordStore::Private::discard(Transaction &transaction, WriteEffects &effects,
+                                           const RecordId &id)
+{
+    effects.ids += id;
+    effects.clearsHistory = true;
+    return failedOperations.discard(transaction, id);
 }
 
 Result<void> RecordStore::retryChange(const RecordId &id)
 {
-    return save(id, [&](Transaction &transaction) { return d->failedOperations.retry(transaction, id); });
+    return d->write(
+        [&](Transaction &transaction, WriteEffects &effects) { return d->retry(transaction, effects, id); });
 }
 
 Result<void> RecordStore::discardChange(const RecordId &id)
 {
-    const auto discarded =
-        save(id, [&](Transaction &transaction) { return d->failedOperations.discard(transaction, id); });
-    if (discarded)
-        takeUndoHistory(); // See resolveConflict().
-    return discarded;
+    return d->write([&](Transaction &transaction, WriteEffects &effects) {
+        return d->discard(transaction, effects, id);
+    });
 }
 
 Result<void> RecordStore::sendAsNew(const RecordId &id)
 {
-    return save(id, [&](Transaction &transaction) { return d->failedOperations.sendAsNew(transaction, id); });
+    return d->write([&](Transaction &transaction, WriteEffects &effects) {
+        effects.ids += id;
+        return d->failedOperations.sendAsNew(transaction, id);
+    });
 }
 
-template<typename Work>
-Result<qint64> RecordStore::forEachRejected(const QString &errorCode, const Work &work)
+Result<qint64> RecordStore::Private::forEachRejected(const QString &errorCode, decltype(&Private::retry) work)
 {
-    using Ids = QList<RecordId>;
-    TRY_ASSIGN(const auto rejected, d->context->records.idsInState(SyncState::NeedsAttention, errorCode));
-    const auto changeBatch = [&](Transaction &transaction, const Ids &batch) -> Result<Ids> {
-        Ids changed;
-        for (const RecordId &id : batch) {
-            TRY_ASSIGN(const bool isStillRejected, d->failedOperations.hasFailedWith(id, errorCode));
+    TRY_ASSIGN(const auto ids, context->records.idsInState(SyncState::NeedsAttention, errorCode));
+    qint64 count = 0;
+    TRY(writeInBatches(
+        ids, [&](Transaction &transaction, WriteEffects &effects, const RecordId &id) -> Result<void> {
+            TRY_ASSIGN(const bool isStillRejected, failedOperations.hasFailedWith(id, errorCode));
             if (!isStillRejected)
-                continue;
-            TRY(work(transaction, id));
-            changed.append(id);
-        }
-        return changed;
-    };
-    Ids changed;
-    const auto result = inBatches(
-        *d->context->connection, rejected, changeBatch,
-        [&changed](const Ids &, const Ids &batch) { changed += batch; }, d->progress);
-    if (!changed.isEmpty())
-        notifyChanged(changed);
-    TRY(result);
-    return changed.size();
+                return {};
+            ++count;
+            return (this->*work)(transaction, effects, id);
+        }));
+    return count;
 }
 
 Result<qint64> RecordStore::retryRejectedChanges(const QString &errorCode)
 {
-    return forEachRejected(errorCode, [this](Transaction &transaction, const RecordId &id) {
-        return d->failedOperations.retry(transaction, id);
-    });
+    return d->forEachRejected(errorCode, &Private::retry);
 }
 
 Result<qint64> RecordStore::discardRejectedChanges(const QString &errorCode)
 {
-    takeUndoHistory(); // See resolveConflict().
-    return forEachRejected(errorCode, [this](Transaction &transaction, const RecordId &id) {
-        return d->failedOperations.discard(transaction, id);
-    });
+    return d->forEachRejected(errorCode, &Private::discard);
 }
 
 Result<void> RecordStore::requestRepair()
 {
     CheckpointLog &checkpoints = d->context->checkpoints;
-    TRY(runInTransaction(*d->context->connection, [&](Transaction &transaction) -> Result<void> {
+    TRY(d->write([&](Transaction &transaction, WriteEffects &) -> Result<void> {
         TRY_ASSIGN(const auto position, checkpoints.position());
         return checkpoints.beginRepair(transaction, position, CheckpointLog::Cause::Check);
     }));
     Q_EMIT operationQueued();
     return {};
-}
-
-template<typename Work>
-Result<void> RecordStore::save(const RecordId &id, const Work &work)
-{
-    const Result<void> saved = runInTransaction(*d->context->connection, work);
-    if (saved)
-        notifyChanged({id});
-    return saved;
-}
-
-void RecordStore::notifyChanged(const QList<RecordId> &ids)
-{
-    failpoint(Failpoint::SaveCommitted);
-    Q_EMIT recordsChanged(ids);
-    if (!account().isLocalOnly())
-        Q_EMIT operationQueued();
 }
 
 // --- Undo ------------------------------------------------------------------------------------------------
@@ -323,26 +577,24 @@ Result<QList<DeletedRecord>> RecordStore::deletedRecords(const QString &collecti
 Result<void> RecordStore::undoDeletions(const QList<RecordId> &ids)
 {
     UndoResult total;
-    const auto result = inBatches(
-        *d->context->connection, ids,
-        [this](Transaction &transaction, const QList<RecordId> &batch) {
-            return d->undoWriter.undoDeletions(transaction, batch);
-        },
-        [&total](const QList<RecordId> &, const UndoResult &batchResult) { total += batchResult; },
-        d->progress);
-    if (!total.changes.isEmpty()) {
-        recordUndo(MutationKind::Add, total.changes);
-        notifyChanged(ids);
-    }
-    TRY(result);
+    TRY(d->writeInBatches(
+        ids, [&](Transaction &transaction, WriteEffects &effects, const RecordId &id) -> Result<void> {
+            TRY_ASSIGN(const UndoResult restored, d->undoWriter.undoDeletions(transaction, {id}));
+            for (const RecordChange &change : restored.changes)
+                effects.add(id, MutationKind::Add, change);
+            total += restored;
+            return {};
+        }));
     if (total.changes.size() == ids.size())
         return total.toResult(ids.size());
-    return Error{ErrorKind::Stale,
-                 QStringLiteral("the record is not deleted, has been purged, or must be synced first")};
+    return d->fail({ErrorKind::Stale,
+                    QStringLiteral("the record is not deleted, has been purged, or must be synced first")});
 }
 
 Result<void> RecordStore::revert(UndoHistory::Direction direction)
 {
+    if (d->current)
+        return d->fail({ErrorKind::InvalidArgument, QStringLiteral("a transaction cannot undo or redo")});
     const QList<RecordChange> changes = d->history.next(direction);
     if (changes.isEmpty())
         return Error{ErrorKind::Stale, QStringLiteral("there is nothing to undo or redo")};
@@ -358,16 +610,17 @@ Result<void> RecordStore::revert(UndoHistory::Direction direction)
         [&](const QList<RecordChange> &batch, const UndoResult &batchResult) {
             total += batchResult;
             processed += batch.size();
+            if (processed < changes.size())
+                d->context->connection->yieldWriteLock();
         },
         d->progress);
 
-    QList<RecordId> changed;
+    WriteEffects effects;
     for (const RecordChange &change : std::as_const(total.changes))
-        changed.append(change.id);
+        effects.ids += change.id;
     modifyUndoHistory(*this,
                       [&] { d->history.markReverted(direction, total.changes, changes.mid(processed)); });
-    if (!changed.isEmpty())
-        notifyChanged(changed);
+    d->publish(effects);
     return result ? total.toResult(changes.size()) : result;
 }
 
@@ -398,7 +651,39 @@ Result<Record> RecordStore::record(const RecordId &id) const
     TRY_ASSIGN(const auto stored, d->context->records.find(id));
     if (!stored)
         return Error{ErrorKind::NotFound, QStringLiteral("the record no longer exists")};
-    return *stored;
+    return d->context->withConflictingFields(*stored);
+}
+
+Result<QList<IdState>> RecordStore::idStates(const QList<RecordId> &ids) const
+{
+    TRY_ASSIGN(const QSet<RecordId> usedIds, d->context->records.usedIds(ids));
+    QList<IdState> states(ids.size(), IdState::Unused);
+    for (qsizetype i = 0; i < ids.size(); ++i) {
+        if (!usedIds.contains(ids[i]))
+            continue;
+        TRY_ASSIGN(const auto stored, d->context->records.find(ids[i]));
+        states[i] = stateOfUsedId(stored);
+    }
+    return states;
+}
+
+Result<bool> RecordStore::isCreatedHere(const RecordId &id) const
+{
+    TRY_ASSIGN(const RecordDetails record, details(id));
+    const auto hasCreated = [](const OperationDetails &candidate) {
+        const auto isCreation = [](const Attempt &attempt) { return attempt.httpStatus == 201; };
+        return candidate.operation.type == OperationType::Create &&
+               (!candidate.operation.mayExistOnServer || std::ranges::any_of(candidate.attempts, isCreation));
+    };
+    return account().isLocalOnly() || std::ranges::any_of(record.operations, hasCreated);
+}
+
+Result<void>
+RecordStore::forEachRevision(const QString &collection,
+                             const std::function<void(const Record &, const Revision &)> &visit) const
+{
+    TRY_ASSIGN(const Collection *descriptor, findCollection(schema(), collection));
+    return d->context->revisions.forEach(d->context->records.table(*descriptor), visit);
 }
 
 Result<QList<InvalidRecord>> RecordStore::invalidRecords() const

@@ -4,6 +4,7 @@
 #include "sync/core/progress.h"
 #include "sync/record/attempt.h"
 #include "sync/record/conflict.h"
+#include "sync/record/insertion.h"
 #include "sync/record/operation.h"
 #include "sync/record/queuediagnostics.h"
 #include "sync/record/recorddetails.h"
@@ -13,6 +14,7 @@
 
 #include <QObject>
 
+#include <concepts>
 #include <functional>
 #include <memory>
 
@@ -39,32 +41,101 @@ public:
     const Schema &schema() const;
     DatabaseHandle handle() const; ///< opens the same account in another thread
 
+    /// Runs \p work, which returns void or Result<void>, so that its changes are stored together or not at
+    /// all.
+    ///
+    /// The changes form one undo step, and the signals follow the commit. Reads inside \p work see its
+    /// changes. Other devices receive the changes one by one. Other connections cannot write meanwhile, so \p
+    /// work must be short and must not run an event loop.
+    ///
+    /// If a change inside \p work fails, so do all later changes and the transaction, even if \p work ignores
+    /// the error. A nested transaction is a part of the outer one, and fails with it. undo() and redo() fail.
+    template<std::invocable Work>
+    Result<void> transaction(Work &&work)
+    {
+        return runTransaction([&work]() -> Result<void> {
+            if constexpr (std::is_void_v<std::invoke_result_t<Work &>>)
+                return work(), Result<void>();
+            else
+                return work();
+        });
+    }
+
     /// Adds a record and returns its id. The record survives a power failure once the function has returned.
     ///
-    /// Fails if \p collection is unknown, or if \p fields is invalid or has a field that is not described.
-    /// Nothing is written on failure.
-    Result<RecordId> create(const QString &collection, const Fields &fields);
+    /// See Field for the types of \p values. Fails if \p collection is unknown. If a value is invalid or too
+    /// large, or its field is not described, the error names the field. Nothing is written on failure.
+    Result<RecordId> create(const QString &collection, const QVariantMap &values);
+    /// Adds a record with exact Fields. This is a template, so that a list in braces is always a QVariantMap.
+    template<std::convertible_to<Fields> ExactValues>
+    Result<RecordId> create(const QString &collection, const ExactValues &fields)
+    {
+        return createExact(collection, fields);
+    }
+    /// Adds a record with the given \p id, which other devices may use too. See insert().
+    Result<InsertOutcome> create(const QString &collection, const RecordId &id, const QVariantMap &values,
+                                 const InsertPolicy &policy = {});
+    /// Adds all \p records or none, and returns a result for each. \p policy applies to the given ids.
+    ///
+    /// Unlike create(), accepts fields that \p collection does not describe, because the records may come
+    /// from a newer version. Fails with InvalidArgument if another collection has one of the ids. Uses one
+    /// transaction, so pass a large number of records in batches; see setFlushesEachCommit().
+    Result<QList<InsertResult>> insert(const QString &collection, const QList<NewRecord> &records,
+                                       const InsertPolicy &policy = {});
+
+    /// Sets the fields in \p changes, and keeps all others. A null QVariant removes a value.
+    ///
+    /// \p record is the merge base: pass the state that the user has edited. If another device has changed
+    /// one of the same fields since, the record gets a conflict. Fails like create() and the other overload.
+    Result<void> update(const Record &record, const QVariantMap &changes);
     /// Applies \p edit. If the record's last operation is unsent, the edit is coalesced with it; otherwise a
     /// new operation is queued. An edit that changes nothing queues nothing. If the record is in conflict,
     /// only the local side changes; this also applies to remove(), apply() and undo().
     ///
     /// Fails with NotFound if the record has been deleted.
     Result<void> update(const RecordEdit &edit);
+    /// Applies an edit whose merge base is known only by its server version, such as an exported unsynced
+    /// edit.
+    ///
+    /// If the record is synced and has another version than \p baseVersion, the edit becomes a conflict. If
+    /// the record is in conflict already, \p fields is only saved as a revision. Undo ignores both cases.
+    Result<void> replayEdit(const RecordId &id, const Fields &fields, qint64 baseVersion);
+    /// Deletes \p record. Fails with NotFound if it has been deleted. A template for the same reason as
+    /// create().
+    template<std::same_as<Record> Snapshot>
+    Result<void> remove(const Snapshot &record)
+    {
+        return remove({record.id});
+    }
     /// Deletes the records \p ids. Deleting a record whose create is unsent sends nothing to the server.
     ///
     /// Missing records are skipped, unless \p ids has only one element; then the function fails with
-    /// NotFound. The records are deleted in batches, so some may have been deleted when an error is returned.
+    /// NotFound. Outside a transaction(), the records are deleted in batches, so some may have been deleted
+    /// when an error is returned.
     Result<void> remove(const QList<RecordId> &ids);
-    /// Edits and deletes several records, in any collections, as one undo step of \p kind.
+    /// Makes all \p changes or none, in any collections, as one undo step of \p kind.
     ///
-    /// RecordChange::before is the merge base and must be set, and an empty RecordChange::after deletes the
-    /// record. Changes to missing records are skipped, unless the collection has
-    /// Collection::mergeCreates. The ids of such a collection are derived from a natural key, so the record
-    /// is created with its id, and `before` is the default state to which undo() returns it.
+    /// RecordChange::before is the merge base. If it is empty, the record is created; its id must be null or
+    /// unused. An empty RecordChange::after deletes the record.
     ///
-    /// Works in batches, so some changes may have been applied when an error is returned.
+    /// Fails with NotFound if a record is missing, unless its collection has Collection::mergeCreates. The
+    /// ids of such a collection are derived from a natural key, so the record is created with its id, and
+    /// `before` is the default state to which undo() returns it.
     Result<void> apply(MutationKind kind, const QList<RecordChange> &changes);
+    /// Works like apply() for any number of \p changes, and lets other connections write between its batches.
+    ///
+    /// Skips missing records. If an error is returned, the earlier batches stay applied, and can be undone.
+    Result<void> applyInBatches(MutationKind kind, const QList<RecordChange> &changes);
 
+    /// If \p enabled is false, a commit does not wait for the disk, which makes a series of bulk changes
+    /// faster. A power failure can then lose the commits since the last flush(), but cannot damage the
+    /// database.
+    Result<void> setFlushesEachCommit(bool enabled);
+    Result<void> flush(); ///< writes all commits to disk
+
+    /// Resolves the conflict of \p record in favor of \p kept; see makeResolution() and resolveConflict().
+    /// Fails with InvalidArgument if the collection does not allow KeptVersion::Both.
+    Result<void> resolve(const Record &record, KeptVersion kept);
     /// Resolves a conflict in one transaction and clears the undo history.
     ///
     /// One new operation supersedes all unfinished operations of the record; none is queued if the server
@@ -139,17 +210,25 @@ public:
     UndoHistory takeUndoHistory();
     /// Inserts \p history before the mutations that were recorded since takeUndoHistory().
     void restoreUndoHistory(UndoHistory history);
-    /// Sets the object that bulk changes report to before each batch. Its callback may sleep to let other
-    /// connections write.
+    /// Sets the object that bulk changes report to before each batch.
     void setProgress(Progress progress);
 
     Result<Record> record(const RecordId &id) const; ///< includes records whose deletion is pending
+    /// Returns the state of each of \p ids, in all collections.
+    Result<QList<IdState>> idStates(const QList<RecordId> &ids) const;
+    /// Returns true if the record \p id is known to originate from this device, and not from another device
+    /// that used the same id. For a given id, this is known from the server's response until the finished
+    /// operation is purged.
+    Result<bool> isCreatedHere(const RecordId &id) const;
     /// Returns the changes from the server that were set aside because they are invalid.
     Result<QList<InvalidRecord>> invalidRecords() const;
     Result<QList<Attempt>> attempts(const Operation &operation) const; ///< oldest first
     Result<RecordDetails> details(const RecordId &id) const;
     /// Returns all earlier revisions of record \p id, newest first. The record may have been deleted.
     Result<QList<Revision>> revisions(const RecordId &id) const;
+    /// Calls \p visit for each revision of each record of \p collection that is not deleted.
+    Result<void> forEachRevision(const QString &collection,
+                                 const std::function<void(const Record &, const Revision &)> &visit) const;
     Result<RecordCounts> recordCounts() const;
     Result<bool> hasPulled() const;                    ///< true once a page of changes has been applied
     Result<QList<FailureGroup>> failureGroups() const; ///< most frequent first
@@ -175,12 +254,8 @@ protected:
 
 private:
     struct Private;
-    template<typename Work>
-    Result<void> save(const RecordId &id, const Work &work);
-    template<typename Work>
-    Result<qint64> forEachRejected(const QString &errorCode, const Work &work);
-    Result<void> applyChanges(MutationKind kind, const QList<RecordChange> &changes, bool skipsMissing);
-    void notifyChanged(const QList<RecordId> &ids);
+    Result<void> runTransaction(const std::function<Result<void>()> &work);
+    Result<RecordId> createExact(const QString &collection, const Fields &fields);
     Result<void> revert(UndoHistory::Direction direction);
 
     std::unique_ptr<Private> d;

@@ -106,6 +106,30 @@ Result<std::optional<Record>> RecordTable::find(const RecordId &id) const
     return std::optional<Record>();
 }
 
+Result<QSet<RecordId>> RecordTable::usedIds(const QList<RecordId> &ids) const
+{
+    // Two sizes keep the number of prepared statements small. Unused parameters are NULL.
+    const qsizetype idsPerQuery = ids.size() == 1 ? 1 : 50;
+    const auto isIn = [](const QString &table) {
+        return u"EXISTS (SELECT 1 FROM %1 WHERE account_id = @account AND local_id = ids.column1)"_s.arg(
+            table);
+    };
+    QString sql = u"SELECT column1 FROM (VALUES (?)%1) AS ids WHERE %2"_s.arg(
+        u", (?)"_s.repeated(idsPerQuery - 1), isIn(u"record_tombstones"_s));
+    for (const CollectionTable &source : m_tables)
+        sql += " OR "_L1 + isIn(source.name());
+    sql.replace("@account"_L1, QString::number(m_account.key()));
+    QSet<RecordId> used;
+    for (qsizetype offset = 0; offset < ids.size(); offset += idsPerQuery) {
+        QVariantList parameters(idsPerQuery);
+        for (qsizetype i = 0; i < idsPerQuery && offset + i < ids.size(); ++i)
+            parameters[i] = toColumn(ids[offset + i]);
+        TRY_ASSIGN(const auto found, selectAll(m_connection, sql, readRecordId, parameters));
+        used.unite({found.begin(), found.end()});
+    }
+    return used;
+}
+
 Result<QList<RecordId>> RecordTable::idsInState(SyncState state,
                                                 const std::optional<QString> &errorCode) const
 {

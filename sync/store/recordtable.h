@@ -41,6 +41,8 @@ public:
 
     /// Returns the record, even if its deletion is pending, or an empty value if it does not exist.
     Result<std::optional<Record>> find(const RecordId &id) const;
+    /// Returns the \p ids that belong to a record or a tombstone.
+    Result<QSet<RecordId>> usedIds(const QList<RecordId> &ids) const;
     /// Returns the records in the unsynced \p state. If \p errorCode is set, they must also have that error.
     Result<QList<RecordId>> idsInState(SyncState state, const std::optional<QString> &errorCode = {}) const;
     /// Returns the serial of the response that delivered the server state of \p record; see HistoryPosition.

@@ -15,15 +15,15 @@ QString recordIdsSql(const Schema &schema)
     return allRecordsSql(schema, QStringLiteral("account_id, local_id"));
 }
 
-/// Reads the columns reason, replaced_at, version, collection and fields.
-Result<Revision> readRevision(const Schema &schema, const Statement &row)
+/// Reads the columns reason, replaced_at, version, collection and fields, starting at \p column.
+Result<Revision> readRevision(const Schema &schema, const Statement &row, int column = 0)
 {
-    const Collection *collection = schema.find(row.text(3));
-    const auto fields = decodeFields(collection ? *collection : Collection(), row.text(4).toUtf8());
+    const Collection *collection = schema.find(row.text(column + 3));
+    const auto fields = decodeFields(collection ? *collection : Collection(), row.text(column + 4).toUtf8());
     if (!fields)
         return corruptRowError(fields.error().detail);
-    return Revision{static_cast<RevisionReason>(row.number(0)), row.instant(1), row.optionalNumber(2),
-                    *fields};
+    return Revision{static_cast<RevisionReason>(row.number(column)), row.instant(column + 1),
+                    row.optionalNumber(column + 2), *fields};
 }
 
 } // namespace
@@ -69,6 +69,28 @@ Result<QList<DeletedRecord>> RevisionLog::deletedRecords(const Collection &colle
                        "AND e.local_id = h.local_id AND +e.deleted = 0) ORDER BY history_id DESC")
             .arg(collection.name),
         read, m_account, collection.name);
+}
+
+Result<void> RevisionLog::forEach(const CollectionTable &table,
+                                  const std::function<void(const Record &, const Revision &)> &visit) const
+{
+    // The aliases contain a space, so that they cannot equal a column of the collection.
+    Statement row(
+        m_connection,
+        QStringLiteral("SELECT %1, h.* FROM (SELECT reason AS 'h 1', replaced_at AS 'h 2', version AS 'h 3', "
+                       "collection AS 'h 4', fields AS 'h 5', local_id AS 'h id' FROM record_history "
+                       "WHERE account_id = ?) AS h CROSS JOIN %2 AS record "
+                       "ON account_id = ? AND local_id = h.\"h id\" WHERE deleted = 0")
+            .arg(table.recordColumns(), table.name()));
+    row.bind(m_account, m_account);
+    for (;;) {
+        TRY_ASSIGN(const bool hasRow, row.next());
+        if (!hasRow)
+            return {};
+        TRY_ASSIGN(const Record record, table.readRecord(row));
+        TRY_ASSIGN(const Revision revision, readRevision(m_schema, row, table.recordColumnCount()));
+        visit(record, revision);
+    }
 }
 
 Result<std::optional<RecordChange>> RevisionLog::deletionOf(const RecordId &id) const

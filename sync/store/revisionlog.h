@@ -4,8 +4,11 @@
 #include "sync/core/result.h"
 #include "sync/record/recorddetails.h"
 
+#include <functional>
+
 namespace daybook {
 
+class CollectionTable;
 class Connection;
 class Transaction;
 
@@ -29,6 +32,9 @@ public:
     Result<QList<Revision>> revisionsOf(const RecordId &id, int limit) const;
     /// Returns the records of \p collection that are deleted and have a revision, latest deletion first.
     Result<QList<DeletedRecord>> deletedRecords(const Collection &collection) const;
+    /// Calls \p visit for each revision of each record in \p table that is not deleted.
+    Result<void> forEach(const CollectionTable &table,
+                         const std::function<void(const Record &, const Revision &)> &visit) const;
     /// Returns the deletion of the record's latest revision, or std::nullopt if the record has no revision.
     Result<std::optional<RecordChange>> deletionOf(const RecordId &id) const;
 

@@ -117,6 +117,22 @@ Result<void> StoreContext::replaceOperations(Transaction &transaction, const Rec
     return successor == nullptr ? Result<void>() : queue.append(transaction, *successor);
 }
 
+Result<std::optional<RecordConflict>> StoreContext::conflictOf(const Record &record) const
+{
+    TRY_ASSIGN(const auto head, queue.head(record.id));
+    return head ? findConflict({record, {OperationDetails{*head, {}}}}) : std::nullopt;
+}
+
+Result<Record> StoreContext::withConflictingFields(Record record) const
+{
+    if (record.sync.state != SyncState::Conflict)
+        return record;
+    TRY_ASSIGN(const auto conflict, conflictOf(record));
+    if (conflict)
+        record.conflictingFields = conflict->conflictingFields();
+    return record;
+}
+
 Result<RecordDetails> StoreContext::details(const RecordId &id) const
 {
     TRY_ASSIGN(const auto snapshot, ReadTransaction::begin(*connection));
@@ -124,7 +140,8 @@ Result<RecordDetails> StoreContext::details(const RecordId &id) const
     if (!record)
         return Error{ErrorKind::NotFound, QStringLiteral("the record no longer exists")};
     TRY_ASSIGN(const auto operations, queue.operationsOf(id));
-    RecordDetails details{*record, {}};
+    RecordDetails details;
+    TRY_ASSIGN(details.record, withConflictingFields(*record));
     for (const Operation &operation : operations) {
         TRY_ASSIGN(const auto operationAttempts, attempts.attemptsOf(operation));
         details.operations.append({operation, operationAttempts});

@@ -2,7 +2,7 @@
 
 #include "sync/queue/attemptlog.h"
 #include "sync/queue/operationqueue.h"
-#include "sync/record/recorddetails.h"
+#include "sync/record/conflict.h"
 #include "sync/store/databasehandle.h"
 #include "sync/store/history/checkpointlog.h"
 #include "sync/store/recordtable.h"
@@ -50,6 +50,11 @@ struct StoreContext
                                   RevisionReason reason);
     /// Supersedes all unfinished operations of the record and queues \p successor, which may be null.
     Result<void> replaceOperations(Transaction &transaction, const RecordId &id, const Operation *successor);
+
+    /// Returns the conflict of \p record, or no value if it has none.
+    Result<std::optional<RecordConflict>> conflictOf(const Record &record) const;
+    /// Returns \p record with Record::conflictingFields, which its row does not contain.
+    Result<Record> withConflictingFields(Record record) const;
 
     /// Returns a consistent snapshot of a record with its operations, attempts and revisions. Fails with
     /// NotFound if the record does not exist.

@@ -212,7 +212,8 @@ void TestTwoClients::conflictResolutionReachesBothClients_data()
     QTest::addColumn<QString>("choice");
     QTest::addColumn<QString>("entry");
     QTest::addColumn<int>("entries");
-    QTest::newRow("keep local") << QStringLiteral("keepLocalButton") << QStringLiteral("73 ") << 1;
+    // Only the other client has changed the note, so it is not a part of the conflict.
+    QTest::newRow("keep local") << QStringLiteral("keepLocalButton") << QStringLiteral("73 home") << 1;
     QTest::newRow("keep server") << QStringLiteral("keepServerButton") << QStringLiteral("74 home") << 1;
     QTest::newRow("keep both") << QStringLiteral("keepBothButton") << QStringLiteral("74 home") << 2;
 }
@@ -304,7 +305,7 @@ void TestTwoClients::conflictDialogShowsConcurrentChange()
     WAIT_VERIFY(message->isVisible());
     WindowDriver::click(*dialog, "saveButton");
     WAIT_VERIFY(!dialog);
-    QVERIFY(waitForConvergence(id, QStringLiteral("73 ")));
+    QVERIFY(waitForConvergence(id, QStringLiteral("73 home")));
 }
 
 void TestTwoClients::undoRestoresDeletedEntryOnBothClients()

@@ -27,6 +27,25 @@ inline const Collection &taskCollection()
     return collection;
 }
 
+/// Returns a collection that has a field of each type, named after the type.
+inline Collection typeCollection()
+{
+    using namespace Qt::StringLiterals;
+    return {u"types"_s,
+            {{u"text"_s, Field::Text},
+             {u"boolean"_s, Field::Boolean},
+             {u"integer"_s, Field::Integer},
+             {u"real"_s, Field::Real},
+             {u"decimal"_s, Field::Decimal},
+             {.name = u"cents"_s, .type = Field::Decimal, .scale = 2},
+             {.name = u"micros"_s, .type = Field::Decimal, .scale = 6},
+             {u"date"_s, Field::Date},
+             {u"dateTime"_s, Field::DateTime},
+             {u"set"_s, Field::TextSet},
+             {u"map"_s, Field::Map},
+             {u"json"_s, Field::Json}}};
+}
+
 /// Returns \p collection as an older client describes it: without the fields \p names, their indexes and the
 /// `validate` function.
 inline Collection withoutFields(Collection collection, const QStringList &names)

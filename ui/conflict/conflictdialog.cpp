@@ -158,7 +158,7 @@ void ConflictDialog::updateControls()
     updateGridHeight();
 }
 
-/// Returns no value if the selection is incomplete or combines fields from both sides.
+/// Returns no value if the selection is incomplete or is not that of a Keep button.
 std::optional<KeptVersion> ConflictDialog::keptVersion() const
 {
     if (ui->keepBothButton->isChecked())

@@ -1,6 +1,5 @@
 #include "ui/conflict/conflictgrid.h"
 
-#include "sync/record/merge.h"
 #include "ui/conflict/wrappingradiobutton.h"
 #include "ui/presentation/entrytext.h"
 
@@ -191,10 +190,24 @@ void ConflictGrid::setRowSelection(const Row &row, std::optional<Side> side)
     row.group->setExclusive(true);
 }
 
+/// Returns the side whose values \p row has if the user keeps the side \p kept.
+ConflictGrid::Side ConflictGrid::sideOfRow(const Row &row, Side kept) const
+{
+    if (row.fields.isEmpty() || isDeleteConflict())
+        return kept;
+    const bool isLocal = kept == Side::Local;
+    const auto resolution = makeResolution(m_conflict, isLocal ? KeptVersion::Local : KeptVersion::Remote);
+    const QStringList merged =
+        differingFields(*resolution->fields, isLocal ? *m_conflict.local : *m_conflict.remote);
+    if (std::ranges::find_first_of(merged, row.fields) == merged.end())
+        return kept;
+    return isLocal ? Side::Server : Side::Local;
+}
+
 void ConflictGrid::selectAll(Side side)
 {
     for (const Row &row : m_fieldRows)
-        row.button(side)->setChecked(true);
+        row.button(sideOfRow(row, side))->setChecked(true);
     m_deletionRow.button(side)->setChecked(true);
 }
 
@@ -207,7 +220,9 @@ void ConflictGrid::clearSelection()
 
 bool ConflictGrid::isAllSelected(Side side) const
 {
-    const auto isSelected = [side](const Row &row) { return !row.isActive || row.button(side)->isChecked(); };
+    const auto isSelected = [this, side](const Row &row) {
+        return !row.isActive || row.button(sideOfRow(row, side))->isChecked();
+    };
     return std::all_of(m_fieldRows.begin(), m_fieldRows.end(), isSelected) && isSelected(m_deletionRow);
 }
 

@@ -29,10 +29,11 @@ public:
     /// Shows \p conflict and keeps the existing selection. In a new row, a side is preselected if only that
     /// side changed the field. Every call must pass a conflict of the same collection.
     void setConflict(const RecordConflict &conflict, const TrackerList &trackers);
+    /// Selects \p side in each conflicting row, and the changed side in the other rows. See makeResolution().
     void selectAll(Side side);
     void clearSelection();
-    bool isAllSelected(Side side) const;
-    bool isComplete() const; ///< Returns true if every row has a selected side.
+    bool isAllSelected(Side side) const; ///< Returns true if the selection is that of selectAll().
+    bool isComplete() const;             ///< Returns true if every row has a selected side.
     /// Returns the merged fields, or nothing if the user selected the deletion.
     std::optional<Fields> selectedFields() const;
 
@@ -54,6 +55,7 @@ private:
     };
 
     Row createRow();
+    Side sideOfRow(const Row &row, Side kept) const;
     void createFieldRows();
     void showFieldRows();
     void showDeletionRow();

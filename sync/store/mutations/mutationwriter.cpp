@@ -27,6 +27,12 @@ std::optional<qint64> serverVersion(const Record &record)
     return record.server ? std::optional(record.server->version) : std::nullopt;
 }
 
+IdState stateOfUsedId(const std::optional<Record> &stored)
+{
+    return stored && (!stored->deleted || stored->sync.state == SyncState::Conflict) ? IdState::Present
+                                                                                     : IdState::Deleted;
+}
+
 namespace {
 
 /// Returns the \p fields whose local value equals the server's value and was therefore not written by a
@@ -65,6 +71,103 @@ Result<void> MutationWriter::add(Transaction &transaction, const Collection &col
     const auto appended = m_context.queue.append(transaction, operation);
     failpoint(Failpoint::OperationInserted);
     return appended;
+}
+
+Result<RecordChange> MutationWriter::create(Transaction &transaction, const Collection &collection,
+                                            const RecordId &id, const Fields &fields)
+{
+    TRY_ASSIGN(const Fields prepared, prepareFields(collection, fields));
+    TRY(add(transaction, collection, id, prepared));
+    return RecordChange{id, std::nullopt, prepared, collection.name};
+}
+
+Result<MutationWriter::Insertion> MutationWriter::insert(Transaction &transaction,
+                                                         const Collection &collection,
+                                                         const NewRecord &record, bool isUsed,
+                                                         const InsertPolicy &policy)
+{
+    TRY_ASSIGN(const Fields fields, prepareFields(collection, record.fields));
+    const RecordChange addition{record.id, std::nullopt, fields, collection.name};
+    if (isUsed) {
+        TRY_ASSIGN(const auto stored, m_context.records.find(record.id));
+        if (stored && stored->collection.name != collection.name)
+            return Error{ErrorKind::InvalidArgument,
+                         QStringLiteral("the id %1 is in use in the collection \"%2\"")
+                             .arg(record.id.toString(), stored->collection.name)};
+        const bool isPresent = stateOfUsedId(stored) == IdState::Present;
+        if (isPresent && policy.ifPresent == InsertPolicy::IfPresent::Keep)
+            return Insertion{InsertOutcome::Kept};
+        if (!isPresent && policy.ifDeleted == InsertPolicy::IfDeleted::Skip)
+            return Insertion{InsertOutcome::Skipped};
+        if (stored && !stored->deleted) {
+            TRY_ASSIGN(const auto change,
+                       edit(transaction, {record.id, stored->fields, serverVersion(*stored), fields}));
+            return Insertion{InsertOutcome::Overwritten, change};
+        }
+        TRY_ASSIGN(const bool isRestored, restore(transaction, collection, {record.id, fields}, stored,
+                                                  policy.ifDeleted == InsertPolicy::IfDeleted::RestoreOwn));
+        if (isRestored)
+            return Insertion{InsertOutcome::Restored, addition};
+    }
+    const bool adopts = policy.ifOnServer == InsertPolicy::IfOnServer::Adopt;
+    TRY(add(transaction, collection, record.id, fields,
+            adopts ? RecordOrigin::Derived : RecordOrigin::Copied));
+    return Insertion{InsertOutcome::Created,
+                     adopts || m_context.account.isLocalOnly() ? UndoableChange(addition) : std::nullopt};
+}
+
+/// Restores \p record from its row \p deleted or from its tombstone. Returns false if it has neither, or if
+/// the tombstone is from another device and \p isOwnDeletionRequired is true.
+Result<bool> MutationWriter::restore(Transaction &transaction, const Collection &collection,
+                                     const NewRecord &record, std::optional<Record> deleted,
+                                     bool isOwnDeletionRequired)
+{
+    Fields base = record.fields;
+    if (!deleted && isOwnDeletionRequired) {
+        TRY_ASSIGN(const auto operations, m_context.queue.operationsOf(record.id));
+        const auto deletion =
+            std::find_if(operations.rbegin(), operations.rend(), [](const Operation &operation) {
+                return operation.type == OperationType::Delete && operation.state == OperationState::Done;
+            });
+        if (deletion == operations.rend())
+            return false;
+        base = deletion->base.value_or(base);
+    }
+    if (!deleted) {
+        TRY_ASSIGN(deleted, m_context.records.insertFromTombstone(transaction, collection, record.id, base));
+    }
+    if (!deleted)
+        return false;
+    TRY_ASSIGN(const auto pending, pendingOperations(record.id));
+    TRY(write(transaction, *deleted, {record.fields, deleted->fields, serverVersion(*deleted), true},
+              pending));
+    return true;
+}
+
+Result<MutationWriter::UndoableChange> MutationWriter::replayEdit(Transaction &transaction,
+                                                                  const RecordId &id, const Fields &fields,
+                                                                  qint64 baseVersion)
+{
+    TRY_ASSIGN(const auto stored, m_context.records.find(id));
+    if (!stored)
+        return Error{ErrorKind::NotFound, QStringLiteral("the record no longer exists")};
+    TRY_ASSIGN(const Fields prepared, prepareFields(stored->collection, fields));
+    const Instant now = m_context.clock.now();
+    if (stored->sync.state == SyncState::Conflict) { // A conflict has only one local side.
+        TRY(m_context.revisions.append(transaction, {stored->collection, id, prepared},
+                                       RevisionReason::Merged, now));
+        return UndoableChange();
+    }
+    if (stored->sync.state != SyncState::Synced || serverVersion(*stored) == baseVersion)
+        return edit(transaction, {id, stored->fields, serverVersion(*stored), prepared});
+    // The server responds to a create with a conflict, so the user sees both sides.
+    TRY(m_context.updateLocalState(transaction, *stored, prepared, RevisionReason::Edited));
+    Operation operation = makeOperation(stored->collection, OperationType::Create, id, prepared, std::nullopt,
+                                        std::nullopt, m_context.random, now);
+    operation.mayExistOnServer = true;
+    TRY(m_context.queue.append(transaction, operation));
+    TRY(m_context.updateSyncStatus(transaction, id, RevisionReason::Edited));
+    return UndoableChange();
 }
 
 Result<MutationWriter::UndoableChange> MutationWriter::edit(Transaction &transaction, const RecordEdit &edit)
@@ -113,11 +216,9 @@ Result<MutationWriter::UndoableChange> MutationWriter::remove(Transaction &trans
 Result<MutationWriter::UndoableChange> MutationWriter::apply(Transaction &transaction,
                                                              const RecordChange &change)
 {
-    if (!change.before)
-        return Error{ErrorKind::InvalidArgument, QStringLiteral("the change has no merge base")};
     if (!change.after)
         return remove(transaction, change.id);
-    TRY_ASSIGN(auto stored, m_context.records.find(change.id));
+    TRY_ASSIGN(const auto stored, m_context.records.find(change.id));
     if (stored && !stored->deleted)
         return edit(transaction, {change.id, *change.before, serverVersion(*stored), *change.after});
     const Collection *collection = m_context.schema.find(change.collection);
@@ -126,16 +227,9 @@ Result<MutationWriter::UndoableChange> MutationWriter::apply(Transaction &transa
 
     TRY(checkDescribed(*collection, *change.after, *change.before));
     TRY_ASSIGN(const Fields fields, prepareFields(*collection, *change.after));
-    if (!stored) {
-        TRY_ASSIGN(stored,
-                   m_context.records.insertFromTombstone(transaction, *collection, change.id, fields));
-    }
-    if (stored) {
-        TRY_ASSIGN(const auto pending, pendingOperations(change.id));
-        TRY(write(transaction, *stored, {fields, stored->fields, serverVersion(*stored), true}, pending));
-    } else {
+    TRY_ASSIGN(const bool isRestored, restore(transaction, *collection, {change.id, fields}, stored, false));
+    if (!isRestored)
         TRY(add(transaction, *collection, change.id, fields, RecordOrigin::Copied));
-    }
     return UndoableChange({change.id, change.before, fields, collection->name});
 }
 

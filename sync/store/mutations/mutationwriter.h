@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sync/record/conflict.h"
+#include "sync/record/insertion.h"
 #include "sync/store/mutations/coalescing.h"
 #include "sync/store/mutations/undohistory.h"
 #include "sync/store/storecontext.h"
@@ -9,6 +10,9 @@ namespace daybook {
 
 /// Returns the version of the record's server state, or an empty value if there is none.
 std::optional<qint64> serverVersion(const Record &record);
+
+/// Returns the state of a used id whose record is \p stored, or has been removed.
+IdState stateOfUsedId(const std::optional<Record> &stored);
 
 /// Fails with InvalidArgument if \p fields has a field that \p collection does not describe, unless it comes
 /// from \p source.
@@ -35,9 +39,25 @@ public:
     /// Inserts a new record and queues its create.
     Result<void> add(Transaction &transaction, const Collection &collection, const RecordId &id,
                      const Fields &fields, RecordOrigin origin = RecordOrigin::New);
+    /// Validates \p fields, and adds them under an id that no other device can have.
+    Result<RecordChange> create(Transaction &transaction, const Collection &collection, const RecordId &id,
+                                const Fields &fields);
+    /// The result of insert().
+    struct Insertion
+    {
+        InsertOutcome outcome;
+        UndoableChange change = {};
+    };
+    /// Writes one \p record of RecordStore::insert(), which has an id. \p isUsed is its entry in
+    /// RecordTable::usedIds().
+    Result<Insertion> insert(Transaction &transaction, const Collection &collection, const NewRecord &record,
+                             bool isUsed, const InsertPolicy &policy);
+    /// Implements RecordStore::replayEdit().
+    Result<UndoableChange> replayEdit(Transaction &transaction, const RecordId &id, const Fields &fields,
+                                      qint64 baseVersion);
     Result<UndoableChange> edit(Transaction &transaction, const RecordEdit &edit);
     Result<UndoableChange> remove(Transaction &transaction, const RecordId &id);
-    /// Writes one \p change of RecordStore::apply().
+    /// Writes one \p change of RecordStore::apply() that has a merge base.
     Result<UndoableChange> apply(Transaction &transaction, const RecordChange &change);
     /// Applies \p resolution. If it keeps both versions, the copy is added as record \p copyId.
     ///
@@ -59,6 +79,8 @@ public:
 
 private:
     Result<Record> visibleRecord(const RecordId &id) const;
+    Result<bool> restore(Transaction &transaction, const Collection &collection, const NewRecord &record,
+                         std::optional<Record> deleted, bool isOwnDeletionRequired);
     Result<void> saveRevisions(Transaction &transaction, const Record &before, const Mutation &mutation);
     Result<void> enqueue(Transaction &transaction, const Record &before, const Mutation &mutation,
                          const PendingOperations &pending);

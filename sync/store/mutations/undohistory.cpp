@@ -2,9 +2,18 @@
 
 namespace daybook {
 
-void UndoHistory::record(MutationKind kind, const QList<RecordChange> &changes)
+namespace {
+
+QList<RecordChange> inRevertOrder(const QList<RecordChange> &changes, bool isSequence)
 {
-    m_undo.append({kind, changes});
+    return isSequence ? QList<RecordChange>(changes.rbegin(), changes.rend()) : changes;
+}
+
+} // namespace
+
+void UndoHistory::record(MutationKind kind, const QList<RecordChange> &changes, bool isSequence)
+{
+    m_undo.append({kind, inRevertOrder(changes, isSequence), isSequence});
     m_redo.clear();
     trim();
     updateState();
@@ -30,12 +39,14 @@ void UndoHistory::markReverted(Direction direction, const QList<RecordChange> &i
 {
     MutationStack &from = stack(direction);
     const MutationKind kind = from.last().kind;
+    const bool isSequence = from.last().isSequence;
     if (remaining.isEmpty())
         from.removeLast();
     else
         from.last().changes = remaining;
     if (!inverse.isEmpty())
-        stack(direction == Direction::Undo ? Direction::Redo : Direction::Undo).append({kind, inverse});
+        stack(direction == Direction::Undo ? Direction::Redo : Direction::Undo)
+            .append({kind, inRevertOrder(inverse, isSequence), isSequence});
     updateState();
 }
 

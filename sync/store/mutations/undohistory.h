@@ -20,8 +20,9 @@ public:
 
     const UndoState &state() const { return m_state; }
 
-    /// Pushes a new mutation and clears the redo stack.
-    void record(MutationKind kind, const QList<RecordChange> &changes);
+    /// Pushes a new mutation and clears the redo stack. Set \p isSequence if a record has several \p changes,
+    /// so that they are reverted in reverse order.
+    void record(MutationKind kind, const QList<RecordChange> &changes, bool isSequence = false);
 
     /// Appends the mutations of \p later, which were made after all mutations in this history.
     void append(const UndoHistory &later);
@@ -37,7 +38,8 @@ private:
     struct RecordedMutation
     {
         MutationKind kind;
-        QList<RecordChange> changes;
+        QList<RecordChange> changes; ///< in the order in which they are reverted
+        bool isSequence = false;
     };
     using MutationStack = QList<RecordedMutation>;
 

@@ -177,7 +177,8 @@ private Q_SLOTS:
         QCOMPARE(save(), (ConflictResolution{m_conflict.id, 4, m_conflict.local, {}}));
         QTest::mouseClick(button("keepServerButton"), Qt::LeftButton);
         QVERIFY(!button("keepLocalButton")->isChecked());
-        QCOMPARE(save(), (ConflictResolution{m_conflict.id, 4, m_conflict.remote, {}}));
+        // Only the local side has changed the note, so it is not a part of the conflict.
+        QCOMPARE(save(), (ConflictResolution{m_conflict.id, 4, fields(73'000, "tired"), {}}));
         QTest::mouseClick(button("keepBothButton"), Qt::LeftButton);
         QCOMPARE(save(), (ConflictResolution{m_conflict.id, 4, m_conflict.remote, m_conflict.local}));
         QTest::mouseClick(findOption("72.4"), Qt::LeftButton);
