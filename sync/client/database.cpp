@@ -206,6 +206,46 @@ RecordStore &Database::store() const
     return *d->store;
 }
 
+Error Database::notOpenError()
+{
+    return {ErrorKind::StoreUnavailable, QStringLiteral("the database is not open")};
+}
+
+Result<RecordId> Database::create(const QString &collection, const QVariantMap &values)
+{
+    return isOpen() ? store().create(collection, values) : notOpenError();
+}
+
+Result<InsertOutcome> Database::create(const QString &collection, const RecordId &id,
+                                       const QVariantMap &values, const InsertPolicy &policy)
+{
+    return isOpen() ? store().create(collection, id, values, policy) : notOpenError();
+}
+
+Result<void> Database::update(const Record &record, const QVariantMap &changes)
+{
+    return isOpen() ? store().update(record, changes) : notOpenError();
+}
+
+Result<void> Database::remove(const Record &record)
+{
+    return isOpen() ? store().remove(record) : notOpenError();
+}
+
+Result<Record> Database::record(const RecordId &id) const
+{
+    return isOpen() ? store().record(id) : notOpenError();
+}
+
+Result<void> Database::undo() { return isOpen() ? store().undo() : notOpenError(); }
+
+Result<void> Database::redo() { return isOpen() ? store().redo() : notOpenError(); }
+
+Result<void> Database::resolve(const Record &record, KeptVersion kept)
+{
+    return isOpen() ? store().resolve(record, kept) : notOpenError();
+}
+
 DatabaseHandle Database::handle() const { return d->manager().database.withAccount(account().id); }
 
 Result<void> Database::reload()

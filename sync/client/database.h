@@ -75,6 +75,23 @@ public:
     /// Emits reloaded() and sends the new changes, after another thread has written through handle().
     void reloadRecords();
 
+    // Records. These functions call those of store(), and fail if the database is not open.
+
+    Result<RecordId> create(const QString &collection, const QVariantMap &values);
+    Result<InsertOutcome> create(const QString &collection, const RecordId &id, const QVariantMap &values,
+                                 const InsertPolicy &policy = {});
+    Result<void> update(const Record &record, const QVariantMap &changes);
+    Result<void> remove(const Record &record);
+    Result<Record> record(const RecordId &id) const;
+    template<std::invocable Work>
+    Result<void> transaction(Work &&work)
+    {
+        return isOpen() ? store().transaction(work) : notOpenError();
+    }
+    Result<void> undo();
+    Result<void> redo();
+    Result<void> resolve(const Record &record, KeptVersion kept);
+
     // Accounts
 
     /// Returns the manager of this database. Its functions fail until the database is open.
@@ -148,6 +165,8 @@ Q_SIGNALS:
     void trafficChanged();
 
 private:
+    static Error notOpenError();
+
     class Private;
     std::unique_ptr<Private> d;
 };
