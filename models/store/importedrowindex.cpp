@@ -1,47 +1,31 @@
 #include "models/store/importedrowindex.h"
 
-#include "sync/sql/statement.h"
-#include "sync/store/storecontext.h"
-
-using namespace Qt::StringLiterals;
+#include "sync/store/recordstore.h"
 
 namespace daybook {
 
 Result<void> ImportedRowIndex::lookUp(const QList<ImportedEntry> &entries)
 {
-    constexpr qsizetype idsPerQuery = 50;
-    m_usedIds.clear();
-    QVariantList ids;
+    QList<RecordId> ids;
     for (const ImportedEntry &entry : entries) {
         if (entry.source)
-            ids += toColumn(*entry.id);
+            ids += *entry.id;
     }
-    for (const auto table : {"entries"_L1, "record_tombstones"_L1}) {
-        const QString sql = u"SELECT local_id FROM %1 WHERE account_id = ? AND local_id IN (?%2)"_s.arg(
-            table, u", ?"_s.repeated(idsPerQuery - 1));
-        for (qsizetype offset = 0; offset < ids.size(); offset += idsPerQuery) {
-            QVariantList parameters =
-                QVariantList{toColumn(m_context.account.id)} + ids.mid(offset, idsPerQuery);
-            parameters.resize(idsPerQuery + 1);
-            TRY_ASSIGN(const auto found,
-                       selectAll(
-                           *m_context.connection, sql,
-                           [](const Statement &row) -> Result<RecordId> { return row.id<RecordId>(0); },
-                           parameters));
-            m_usedIds.unite({found.begin(), found.end()});
-        }
+    TRY_ASSIGN(const QList<IdState> states, m_store.idStates(ids));
+    m_usedIds.clear();
+    for (qsizetype i = 0; i < ids.size(); ++i) {
+        if (states[i] != IdState::Unused)
+            m_usedIds.insert(ids[i], states[i]);
     }
     return {};
 }
 
 Result<ImportedRowIndex::State> ImportedRowIndex::stateOf(const RecordId &id) const
 {
-    if (!m_usedIds.contains(id))
-        return State::Unknown;
-    TRY_ASSIGN(const auto record, m_context.records.find(id));
-    if (record && (!record->deleted || record->sync.state == SyncState::Conflict))
-        return State::Present;
-    TRY_ASSIGN(const auto revisions, m_context.revisions.revisionsOf(id, 1));
+    const IdState state = m_usedIds.value(id, IdState::Unused);
+    if (state != IdState::Deleted)
+        return state == IdState::Present ? State::Present : State::Unknown;
+    TRY_ASSIGN(const auto revisions, m_store.revisions(id));
     return !revisions.isEmpty() && revisions.first().reason == RevisionReason::ImportUndone ? State::Undone
                                                                                             : State::Deleted;
 }
@@ -109,15 +93,12 @@ Result<void> ImportedRowIndex::loadCandidates()
 {
     if (std::exchange(m_hasCandidates, true))
         return {};
-    const CollectionTable &table = m_context.records.table(entryCollection());
-    Statement row(*m_context.connection, u"SELECT %1 FROM entries WHERE account_id = ? AND deleted = 0"_s.arg(
-                                             table.recordColumns()));
-    row.bind(m_context.account.id);
+    TRY_ASSIGN(RecordCursor cursor, m_store.cursor(Query(entryCollection().name)));
     for (;;) {
-        TRY_ASSIGN(const bool hasRow, row.next());
-        if (!hasRow)
+        TRY_ASSIGN(const bool hasRecord, cursor.next());
+        if (!hasRecord)
             return {};
-        TRY_ASSIGN(const Record record, table.readRecord(row));
+        TRY_ASSIGN(const Record record, cursor.record());
         addRevision(record.id, record.fields);
     }
 }

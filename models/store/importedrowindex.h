@@ -2,16 +2,17 @@
 
 #include "models/entry/entry.h"
 #include "models/io/importedentry.h"
+#include "sync/record/insertion.h"
 
 #include <QHash>
 #include <QSet>
 
 namespace daybook {
 
-struct StoreContext;
+class RecordStore;
 
 /// Finds out whether the rows of a CSV file have been imported before. Use it only in the thread that owns
-/// its StoreContext.
+/// its RecordStore.
 class ImportedRowIndex
 {
 public:
@@ -23,7 +24,7 @@ public:
         Undone, ///< the import was undone on this device
     };
 
-    explicit ImportedRowIndex(StoreContext &context) : m_context(context) {}
+    explicit ImportedRowIndex(const RecordStore &store) : m_store(store) {}
 
     /// Looks up the derived ids of \p entries in bulk. Call it before stateOf(), in the same transaction.
     Result<void> lookUp(const QList<ImportedEntry> &entries);
@@ -55,8 +56,8 @@ private:
 
     Result<void> loadCandidates();
 
-    StoreContext &m_context;
-    QSet<RecordId> m_usedIds; ///< those of the last lookUp() that have a record or a tombstone
+    const RecordStore &m_store;
+    QHash<RecordId, IdState> m_usedIds; ///< from the last lookUp()
     bool m_hasCandidates = false;
     /// By value in thousandths, and by instant or clock time in milliseconds.
     using Candidates = QMultiHash<std::pair<qint64, qint64>, Candidate>;

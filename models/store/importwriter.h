@@ -13,8 +13,7 @@
 
 namespace daybook {
 
-struct StoreContext;
-class Transaction;
+class RecordStore;
 
 /// The effect of one ImportedEntry.
 enum class ImportOutcome {
@@ -24,7 +23,7 @@ enum class ImportOutcome {
     Deleted,  ///< skipped because the user has deleted the entry
 };
 
-/// Adds imported entries to an account and queues an operation for each. Use it only in the thread that
+/// Decides which imported entries an account lacks, and adds them. Use it only in the thread that
 /// created it.
 class ImportWriter
 {
@@ -83,32 +82,32 @@ private:
     {
         ImportOutcome outcome = ImportOutcome::Added;
         RecordId id = {};                  ///< null if the entry needs a new id
-        bool mayBeDeleted = false;         ///< the id may belong to a deleted entry, which is then restored
         std::optional<Record> edited = {}; ///< set for ImportOutcome::Changed
     };
 
-    ImportWriter(std::unique_ptr<StoreContext> context, bool skipDuplicates);
-    /// Decides on each of \p entries, and applies the decision unless \p transaction is null.
-    Result<qint64> process(Transaction *transaction, const QList<ImportedEntry> &entries);
+    ImportWriter(std::unique_ptr<RecordStore> store, bool skipDuplicates);
+    /// Decides on each of \p entries, and applies the decision unless \p isDryRun is true.
+    Result<qint64> process(const QList<ImportedEntry> &entries, bool isDryRun);
     Result<Decision> decide(const ImportedEntry &entry);
     Result<Decision> decideForDerivedId(const ImportedEntry &entry);
-    Result<void> write(Transaction &transaction, const ImportedEntry &entry, const Decision &decision);
+    Result<void> write(const ImportedEntry &entry, const Decision &decision);
     Result<std::optional<RecordId>> idToAdd(const ImportedEntry &entry);
-    Result<bool> restore(Transaction &transaction, const RecordId &id, const ImportedEntry &entry);
+    Result<void> insertDerivedRecords();
+    Result<std::optional<Record>> findRecord(const RecordId &id) const;
     Result<bool> isDuplicate(const ImportedEntry &entry);
     Result<std::optional<Record>> entryToEdit(const ImportedEntry &entry);
-    Result<std::optional<RecordChange>> applyEdit(Transaction &transaction, const Record &stored,
-                                                  const ImportedEntry &entry);
+    Result<void> applyEdit(const Record &stored, const ImportedEntry &entry);
     Result<qint64> countStoredEntries(const Fields &fields) const;
     Result<void> loadRevisions();
     void addRevision(const RecordId &id, const Fields &revision, const Fields &current,
                      RevisionReason reason);
-    /// Returns the compared fields of \p fields in serialized form, without UTC offsets.
-    QByteArray contentKey(const Fields &fields) const;
+    /// Returns the compared fields of \p fields, without UTC offsets.
+    Fields comparedContent(const Fields &fields) const;
+    QByteArray contentKey(const Fields &fields) const; ///< comparedContent() in serialized form
     /// Counts a row with \p fields and returns how many such rows have been read.
     qint64 countOccurrence(const Fields &fields);
 
-    std::unique_ptr<StoreContext> m_context;
+    std::unique_ptr<RecordStore> m_store;
     bool m_skipDuplicates;
     QList<Field> m_comparedFields;
     QHash<QByteArray, FormerOwners> m_revisions; ///< by content key
@@ -120,7 +119,7 @@ private:
     bool m_restoresDeleted = false;
     QHash<QString, RecordChange> m_trackerChanges; ///< those that are not applied yet
     QList<ImportOutcome> m_outcomes;
-    QList<RecordChange> m_batchChanges; ///< undoable, but not committed yet
+    QList<NewRecord> m_derivedRecords; ///< accepted rows with a derived id, which are inserted together
     QList<RecordChange> m_undoableChanges;
     QList<RecordChange> m_undoableTrackerChanges;
 };
