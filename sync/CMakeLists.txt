@@ -99,7 +99,6 @@ add_library(daybook_store STATIC
   store/recordinventory.cpp store/recordinventory.h
   store/rotatingfolder.cpp store/rotatingfolder.h
   store/snapshotfolder.cpp store/snapshotfolder.h
-  store/recordlistmodel.cpp store/recordlistmodel.h
   store/collectiontable.cpp store/collectiontable.h
   store/queryscan.cpp store/queryscan.h
   store/recordcursor.cpp store/recordcursor.h
@@ -145,11 +144,13 @@ add_library(daybook_client STATIC
   client/changefeedreader.cpp client/changefeedreader.h
   client/connectionmonitor.cpp client/connectionmonitor.h
   client/database.cpp client/database.h
+  client/editedrecord.cpp client/editedrecord.h
   client/idlepurge.cpp client/idlepurge.h
   client/leaseowner.cpp client/leaseowner.h
   client/ownchanges.cpp client/ownchanges.h
   client/puller.cpp client/puller.h
   client/pusher.cpp client/pusher.h
+  client/recordmodel.cpp client/recordmodel.h
   client/requestoutcome.h
   client/servercomparison.cpp client/servercomparison.h
   client/syncphase.cpp client/syncphase.h

@@ -237,6 +237,16 @@ Result<Record> Database::record(const RecordId &id) const
     return isOpen() ? store().record(id) : notOpenError();
 }
 
+Result<QList<Record>> Database::records(const Query &query) const
+{
+    return isOpen() ? store().records(query) : notOpenError();
+}
+
+Result<qint64> Database::count(const Query &query) const
+{
+    return isOpen() ? store().count(query) : notOpenError();
+}
+
 Result<void> Database::undo() { return isOpen() ? store().undo() : notOpenError(); }
 
 Result<void> Database::redo() { return isOpen() ? store().redo() : notOpenError(); }

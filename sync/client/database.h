@@ -83,6 +83,8 @@ public:
     Result<void> update(const Record &record, const QVariantMap &changes);
     Result<void> remove(const Record &record);
     Result<Record> record(const RecordId &id) const;
+    Result<QList<Record>> records(const Query &query) const;
+    Result<qint64> count(const Query &query) const;
     template<std::invocable Work>
     Result<void> transaction(Work &&work)
     {

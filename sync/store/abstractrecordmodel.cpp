@@ -64,6 +64,7 @@ struct AbstractRecordModel::Private
     bool isCacheStale = false;
     bool needsScan = false;
     bool isScanning = false;
+    bool isApplyingScan = false;
     QThreadPool scanThread; ///< separate from the global pool, which an import can occupy for minutes
     QFutureWatcher<Result<RowUpdate>> scanWatcher;
     QElapsedTimer scanDuration;
@@ -155,6 +156,8 @@ int AbstractRecordModel::rowCount(const QModelIndex &parent) const
 {
     return parent.isValid() ? 0 : static_cast<int>(d->rowIds.size()) + d->blankRowCount;
 }
+
+bool AbstractRecordModel::isApplyingScan() const { return d->isApplyingScan; }
 
 void AbstractRecordModel::emitRowsChanged(int first, int last)
 {
@@ -350,11 +353,13 @@ void AbstractRecordModel::Private::finishScan()
         return;
     }
     rowOrder = query;
+    isApplyingScan = true;
     applyUpdate(*update);
     if (std::exchange(isCacheStale, false)) {
         cache.clear();
         q.emitRowsChanged(0, q.rowCount() - 1);
     }
+    isApplyingScan = false;
     Q_EMIT q.loaded();
 }
 

@@ -70,6 +70,8 @@ protected:
     void applyQuery(const Query &query);
     /// Works like recordsChanged(), but leaves inserting, moving and removing rows to the next scan.
     void reloadRecords(const QList<RecordId> &ids);
+    /// Returns true while the model emits the signals for the result of a scan, except for loaded().
+    bool isApplyingScan() const;
     /// Emits dataChanged() for the rows from \p first to \p last. Does nothing if the range is empty.
     virtual void emitRowsChanged(int first, int last);
 

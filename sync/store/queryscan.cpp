@@ -90,7 +90,7 @@ Result<QList<FieldValue>> spellingsFor(const QueryData::CheckedCondition &condit
     return spellings.isEmpty() ? condition.values : spellings;
 }
 
-/// Returns the SQL for \p op. `%1` stands for the column, and `%2` for the parameters.
+/// Returns the SQL for \p op. `%1` is the column, and `%2` is the list of parameters.
 QString operatorSql(Query::Operator op)
 {
     switch (op) {

@@ -16,17 +16,14 @@ Collection todoCollection()
 
 TodoWindow::TodoWindow(Database &database, const QString &server)
     : m_database(database),
-      m_model(todoCollection()),
+      m_model(&database, Query(u"todos"_s).including(Query::UnresolvedDeletions)),
       m_message(new QLabel)
 {
     m_message->setTextFormat(Qt::PlainText);
     m_message->setWordWrap(true);
-    connect(&database, &Database::accountChanged, this, [this] { m_model.setStore(&m_database.store()); });
-    connect(&database, &Database::reloaded, this, [this] { m_model.setStore(&m_database.store()); });
-    connect(&database, &Database::recordsChanged, &m_model, &RecordListModel::refresh);
     connect(&database, &Database::failed, this, &TodoWindow::report);
-    connect(&m_model, &RecordListModel::failed, this, &TodoWindow::report);
-    m_model.setStore(&database.store());
+    connect(&m_model, &RecordModel::readFailed, this, &TodoWindow::report);
+    connect(&m_model, &RecordModel::saveFailed, this, &TodoWindow::report);
 
     auto *input = new QLineEdit;
     input->setObjectName("input");
@@ -118,7 +115,7 @@ QWidget *TodoWindow::createList()
 {
     auto *list = new QTableView;
     list->setModel(&m_model);
-    list->setItemDelegateForColumn(1, new BadgeDelegate(list));
+    list->setItemDelegateForColumn(m_model.syncStateColumn(), new BadgeDelegate(list));
     list->setSelectionMode(QAbstractItemView::SingleSelection);
     list->setSelectionBehavior(QAbstractItemView::SelectRows);
     list->setShowGrid(false);
@@ -126,15 +123,17 @@ QWidget *TodoWindow::createList()
     list->verticalHeader()->hide();
     list->horizontalHeader()->hide();
     list->setColumnWidth(0, 24);
-    list->horizontalHeader()->setStretchLastSection(true);
+    list->horizontalHeader()->setSectionResizeMode(m_model.columnOf(u"title"_s), QHeaderView::Stretch);
 
-    connect(list, &QTableView::clicked, this,
-            [this](const QModelIndex &index) { resolve(m_model.record(index.row())); });
+    connect(list, &QTableView::clicked, this, [this](const QModelIndex &index) {
+        if (const auto record = m_model.record(index.row()))
+            resolve(*record);
+    });
     new QShortcut(
         QKeySequence::Delete, list,
         [this, list] {
             if (const QModelIndex index = list->currentIndex(); index.isValid())
-                report(m_database.store().remove({m_model.record(index.row()).id}));
+                report(m_database.store().remove({m_model.ids().at(index.row())}));
         },
         Qt::WidgetShortcut);
     return list;

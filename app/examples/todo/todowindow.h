@@ -1,7 +1,7 @@
 #pragma once
 
 #include <sync/client/database.h>
-#include <sync/store/recordlistmodel.h>
+#include <sync/client/recordmodel.h>
 
 #include <QFutureWatcher>
 #include <QWidget>
@@ -27,7 +27,7 @@ private:
     bool report(const daybook::Result<void> &result);
 
     daybook::Database &m_database;
-    daybook::RecordListModel m_model;
+    daybook::RecordModel m_model;
     QFutureWatcher<daybook::AccountResult<daybook::SignInResult>> m_signIn;
     QLabel *m_message;
 };

@@ -3,7 +3,7 @@
 // Saves a record and reads it back through the model.
 
 #include <sync/client/database.h>
-#include <sync/store/recordlistmodel.h>
+#include <sync/client/recordmodel.h>
 
 #include <QCoreApplication>
 
@@ -15,8 +15,7 @@ int main(int argc, char **argv)
     const auto opened = database.open(QCoreApplication::arguments().value(1), {{notes}});
     if (!opened)
         qFatal("Cannot open the database: %s", qPrintable(opened.error().detail));
-    daybook::RecordListModel model(notes);
-    model.setStore(&database.store());
+    daybook::RecordModel model(&database, daybook::Query("notes"));
     if (!database.store().create("notes", {{"text", QString("Hello")}}) ||
         model.index(0, 0).data() != "Hello")
         qFatal("The model does not show the saved record.");

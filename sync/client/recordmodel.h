@@ -1,0 +1,96 @@
+#pragma once
+
+#include "sync/store/abstractrecordmodel.h"
+
+namespace daybook {
+
+class Database;
+
+/// A live, sortable and editable table of the records that a Query selects in the current account.
+///
+/// There is one column for each field, in the order of Collection::fields, followed by syncStateColumn().
+/// Qt::EditRole has the value of Field::toVariant(). So has Qt::DisplayRole, except that sets and JSON are
+/// text and a Boolean is a check box. The model becomes empty before the account changes. See
+/// AbstractRecordModel for how rows are loaded.
+///
+/// Each setData() saves immediately. The model protects input in the editors of a view and in the widgets of
+/// a QDataWidgetMapper as follows:
+///
+/// - Reading Qt::EditRole starts an edit, and makes that value the merge base. Read another role for any
+/// other
+///   purpose.
+/// - Qt overwrites an editor on dataChanged(). If another device or process changes an edited cell, the model
+///   therefore emits layoutChanged() and changedWhileEditing() instead. Views show the new value, and editors
+///   keep their content. If the user saves another value, the record gets a conflict.
+/// - If an editor writes back the value that it has read, nothing is saved, and the editor is updated.
+///
+/// An editor must be able to show its value exactly. For example, a QDoubleSpinBox needs enough decimals, and
+/// a QDateEdit cannot show that a date is absent.
+class RecordModel : public AbstractRecordModel
+{
+    Q_OBJECT
+
+public:
+    /// These roles have the same value in every column of a row.
+    enum Role {
+        RecordIdRole = Qt::UserRole, ///< `recordId`: the RecordId as text
+        SyncStateRole,               ///< `syncState`: the SyncState as an int
+        SyncErrorRole,               ///< `syncError`: SyncStatus::errorCode
+        IsDeletedRole,               ///< `isDeleted`: true for a deletion; see Query::including()
+        /// `FirstFieldRole + n` has the name and the value of the field in column n. QML delegates use these
+        /// roles.
+        FirstFieldRole,
+    };
+    Q_ENUM(Role)
+
+    /// Creates a model that is empty until \p database is open, and again after it is destroyed.
+    RecordModel(Database *database, const Query &query, QObject *parent = nullptr);
+    ~RecordModel() override;
+
+    Query query() const;
+    /// Replaces the query. The previous rows remain until loaded() is emitted, unless the collection changes.
+    void setQuery(const Query &query);
+    /// Replaces the order of the query with \p column, or restores it if \p column is -1.
+    void sort(int column, Qt::SortOrder direction = Qt::AscendingOrder) override;
+
+    /// Returns the column of \p field, or -1 if the collection has no such field.
+    Q_INVOKABLE int columnOf(const QString &field) const;
+    /// Returns the last column, which shows the sync state as text.
+    Q_INVOKABLE int syncStateColumn() const;
+
+    int columnCount(const QModelIndex &parent = {}) const override;
+    QVariant data(const QModelIndex &index, int role = Qt::DisplayRole) const override;
+    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
+    Qt::ItemFlags flags(const QModelIndex &index) const override;
+    QHash<int, QByteArray> roleNames() const override;
+
+    /// Saves one field, and returns false if \p value is invalid or cannot be saved. See saveFailed().
+    ///
+    /// Accepts the types of Field::fromVariant(). A number or date can also be text, in the default locale or
+    /// in the form in which QVariant converts it; empty text removes the value. A spin box shows an absent
+    /// number as 0, so that number counts as unchanged.
+    ///
+    /// A rejected value is tried again together with the following fields of the same form, because
+    /// Collection::validate may accept only the combination.
+    bool setData(const QModelIndex &index, const QVariant &value, int role = Qt::EditRole) override;
+
+public Q_SLOTS:
+    /// Emits saveFailed() and returns false if a value of the preceding setData() calls has not been saved.
+    bool submit() override;
+
+Q_SIGNALS:
+    /// Emitted after setData() has failed, by submit() or otherwise from the event loop.
+    void saveFailed(const daybook::Error &error);
+    /// Emitted if another device or process has changed a cell that may be in an editor. A form without
+    /// unsaved input can call QDataWidgetMapper::revert() to show the change.
+    void changedWhileEditing(const QModelIndex &index);
+
+protected:
+    void emitRowsChanged(int first, int last) override;
+
+private:
+    struct Private;
+    std::unique_ptr<Private> d;
+};
+
+} // namespace daybook
