@@ -73,6 +73,8 @@ RecordReader::~RecordReader() = default;
 
 void RecordReader::setContext(const StoreContext &context) { d->context = &context; }
 
+const StoreContext &RecordReader::context() const { return *d->context; }
+
 Result<QList<Record>> RecordReader::records(const Query &query, const Progress &progress) const
 {
     if (!ordersInMemory(query, d->context->schema).isEmpty()) {

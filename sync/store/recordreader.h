@@ -68,6 +68,7 @@ protected:
     RecordReader();
     /// Makes the reader use \p context, which must exist whenever a query runs.
     void setContext(const StoreContext &context);
+    const StoreContext &context() const;
 
 private:
     struct Private;

@@ -2,7 +2,6 @@
 
 #include "sync/store/accountrepository.h"
 #include "sync/store/maintenance/secureerase.h"
-#include "sync/store/recordtable.h"
 #include "tests/simulation/simulateduser.h"
 #include "tests/support/storefixture.h"
 
@@ -67,10 +66,9 @@ std::map<RecordId, Fields> AccountLifecycle::localOnlyRecords() const
 
 std::map<RecordId, Fields> AccountLifecycle::recordsOf(AccountId account) const
 {
-    const RecordTable table(m_device.connection(), m_device.schema(), account);
     std::map<RecordId, Fields> records;
     for (const Collection &collection : m_device.schema().collections) {
-        for (const Record &record : unwrap(table.all(collection)))
+        for (const Record &record : storedRecords(m_device.connection(), collection, account))
             records.emplace(record.id, withLatestTypes(collection, record.fields));
     }
     return records;

@@ -5,6 +5,7 @@
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/accountrepository.h"
+#include "sync/store/collectiontable.h"
 #include "sync/store/integrity/integritycheck.h"
 #include "sync/store/opendatabase.h"
 #include "sync/store/revisionlog.h"
@@ -66,6 +67,16 @@ inline QList<Revision> historyOf(Connection &connection, AccountId account, cons
         unwrap(RevisionLog(connection, schema, account).revisionsOf(id, std::numeric_limits<int>::max()));
     std::reverse(revisions.begin(), revisions.end());
     return revisions;
+}
+
+/// Returns all rows of \p collection in \p account, in ascending order of their ids.
+inline QList<Record> storedRecords(Connection &connection, const Collection &collection, AccountId account)
+{
+    const CollectionTable table(collection);
+    const QString sql = QStringLiteral("SELECT %1 FROM %2 WHERE account_id = ? ORDER BY local_id")
+                            .arg(table.recordColumns(), table.name());
+    return unwrap(selectAll(
+        connection, sql, [&table](const Statement &row) { return table.readRecord(row); }, account));
 }
 
 /// Returns the number of entries in \p store, without pending deletions.

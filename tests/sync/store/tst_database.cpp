@@ -71,7 +71,7 @@ private Q_SLOTS:
         for (const Collection &descriptor : {other, taskCollection()}) {
             const auto connection = open(descriptor);
             const Schema schema{{descriptor}};
-            const auto records = unwrap(RecordTable(*connection, schema, localAccount).all(descriptor));
+            const auto records = storedRecords(*connection, descriptor, localAccount);
             QCOMPARE(records.size(), values.size());
             for (qsizetype i = 0; i < values.size(); ++i)
                 QCOMPARE(encodeFields(records[i].fields), encodeFields(values[i]));

@@ -15,11 +15,8 @@ Decimal hours(qint64 count) { return unwrap(Decimal::fromThousandths(count * 100
 /// Gives access to the statements that a RecordStore has prepared.
 struct InspectableStore : RecordStore
 {
-    explicit InspectableStore(std::unique_ptr<StoreContext> storeContext)
-        : RecordStore(std::move(storeContext))
-    {
-    }
-    using RecordStore::context;
+    explicit InspectableStore(const DatabaseHandle &database) { unwrap(initialize(database)); }
+    StoreContext &context() const { return const_cast<StoreContext &>(RecordStore::context()); }
 };
 
 } // namespace
@@ -313,7 +310,7 @@ private Q_SLOTS:
     /// SQLite must push each condition into the UNION ALL over the collections.
     void queriesOverAllCollectionsUseIndexes()
     {
-        InspectableStore inspected(unwrap(StoreContext::open(fixture().handle())));
+        InspectableStore inspected(fixture().handle());
         StoreContext &context = inspected.context();
         const QStringList setupStatements = context.connection->preparedStatements();
         const RecordId id = addSyncedTask(sample());
