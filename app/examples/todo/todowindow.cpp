@@ -146,28 +146,25 @@ void TodoWindow::resolve(const Record &record)
         report(m_database.store().retryChange(record.id));
         return;
     }
-    const auto details = m_database.store().details(record.id);
-    const auto conflict = details ? findConflict(*details) : std::nullopt;
-    if (!conflict)
+    if (record.sync.state != SyncState::Conflict)
         return;
-    const auto describe = [](const std::optional<Fields> &fields) {
-        if (!fields)
+    const auto describe = [](const QVariantMap &values) {
+        if (values.isEmpty())
             return u"(deleted)"_s;
-        return (fields->get<bool>(u"done"_s) ? u"%1 (done)"_s : u"%1"_s)
-            .arg(fields->get<QString>(u"title"_s));
+        return (values[u"done"_s].toBool() ? u"%1 (done)"_s : u"%1"_s).arg(values[u"title"_s].toString());
     };
-    QMessageBox box(QMessageBox::Question, u"Resolve Conflict"_s,
-                    u"This item was also changed on another device.\n\nMine: %1\nTheirs: %2"_s.arg(
-                        describe(conflict->local), describe(conflict->remote)),
-                    QMessageBox::Cancel, this);
+    QMessageBox box(
+        QMessageBox::Question, u"Resolve Conflict"_s,
+        u"This item was also changed on another device.\n\nMine: %1\nTheirs: %2"_s.arg(
+            describe(record.deleted ? QVariantMap() : record.values()), describe(record.serverValues())),
+        QMessageBox::Cancel, this);
     box.setTextFormat(Qt::PlainText);
     const QPushButton *mine = box.addButton(u"Keep &Mine"_s, QMessageBox::AcceptRole);
     const QPushButton *theirs = box.addButton(u"Keep &Theirs"_s, QMessageBox::AcceptRole);
     box.exec();
-    if (box.clickedButton() == mine || box.clickedButton() == theirs) {
-        const auto &chosen = box.clickedButton() == mine ? conflict->local : conflict->remote;
-        report(m_database.store().resolveConflict({conflict->id, conflict->serverVersion, chosen, {}}));
-    }
+    const KeptVersion kept = box.clickedButton() == mine ? KeptVersion::Local : KeptVersion::Remote;
+    if (box.clickedButton() == mine || box.clickedButton() == theirs)
+        report(m_database.resolve(record, kept));
 }
 
 bool TodoWindow::report(const Result<void> &result)
