@@ -44,6 +44,8 @@ add_library(daybook_application STATIC
   controllers/backupscheduler.cpp controllers/backupscheduler.h
   controllers/importexportcontroller.cpp controllers/importexportcontroller.h
   controllers/settingscontroller.cpp controllers/settingscontroller.h
+  controllers/signincontroller.cpp controllers/signincontroller.h
+  controllers/signoutcontroller.cpp controllers/signoutcontroller.h
   desktop/workspace.cpp desktop/workspace.h
   inspector/diagnosticrows.cpp inspector/diagnosticrows.h
   inspector/diagnostics.cpp inspector/diagnostics.h

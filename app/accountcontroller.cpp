@@ -1,11 +1,14 @@
 #include "app/accountcontroller.h"
 
-#include "app/accounterrortext.h"
-#include "app/jobs/whenfinished.h"
 #include "app/preferences.h"
 #include "app/profile/accountregistry.h"
 #include "sync/client/database.h"
+#include "ui/account/accountprompts.h"
 #include "ui/mainwindow/mainwindow.h"
+#include "ui/widgets/inlinemessage.h"
+#include "ui/widgets/prompts.h"
+
+#include <QAction>
 
 namespace daybook {
 
@@ -19,7 +22,6 @@ AccountController::AccountController(ProfilePaths paths, Preferences &preference
       m_transfer(m_paths),
       m_removal(m_paths, database, window)
 {
-    connectSignIn();
     connectSignOut();
     connectLocalEntries();
 }
@@ -62,100 +64,50 @@ void AccountController::updateLocalEntryCount()
     Q_EMIT localEntryCountUpdated();
 }
 
-void AccountController::connectSignIn()
-{
-    connect(&m_window, &MainWindow::signInRequested, this,
-            [this](const QString &server, const QString &username, const QString &password, bool allowsFile) {
-                watchSignIn(m_database.accounts().signIn({server, username, password, allowsFile}));
-            });
-    connect(&m_window, &MainWindow::signUpRequested, this,
-            [this](const QString &server, const QString &username, const QString &password,
-                   const QString &displayName, bool allowsFile) {
-                watchSignIn(
-                    m_database.accounts().signUp({server, username, password, allowsFile}, displayName),
-                    true);
-            });
-    connect(&m_window, &MainWindow::serverChangeRequested, this,
-            [this](const QString &accountId, const QString &server, const QString &username,
-                   const QString &password, bool allowsFile) {
-                watchSignIn(
-                    m_database.accounts().changeServer({server, username, password, allowsFile}, accountId));
-            });
-    connect(&m_window, &MainWindow::signInCanceled, this, [this] { m_signIn.cancel(); });
-    connect(&m_window, &MainWindow::trustRequested, this, [this](const ServerCertificate &certificate) {
-        if (const auto trusted = m_database.accounts().trustCertificate(certificate); !trusted)
-            Q_EMIT failed(trusted.error());
-    });
-    connect(&m_window, &MainWindow::signedOutAccountsRequested, this, [this] {
-        if (const auto summary = profileSummary(m_paths)) {
-            m_window.setSignedOutAccounts(summary->signedOutAccounts);
-            m_window.setLastAccount(summary->lastAccount);
-        }
-    });
-}
-
-void AccountController::watchSignIn(const AccountFuture<SignInResult> &future, bool isSignUp)
-{
-    m_signIn = future;
-    whenFinished(future, this, [this, isSignUp](const AccountResult<SignInResult> &result) {
-        if (result)
-            return finishSignIn(*result, isSignUp);
-        const AccountError error = result.error();
-        if (error.untrustedCertificate)
-            m_window.askAboutCertificate(*error.untrustedCertificate);
-        m_window.signInFailed(toFormError(error));
-    });
-}
-
 void AccountController::finishSignIn(const SignInResult &result, bool isSignUp)
 {
-    if (result.outcome == SignInResult::Outcome::ServerMoved)
-        return m_window.offerServerChange(result.previous);
-    if (result.outcome == SignInResult::Outcome::DifferentAccount)
-        return m_window.showDifferentAccountError();
-    m_window.signedIn();
     promptAboutLocalData(isSignUp);
     if (result.isNew)
         offerToReplaceAccounts(result.previous.id);
-    if (result.outcome == SignInResult::Outcome::ServerChanged)
-        m_window.showServerChanged(result.account.serverOrigin, result.arePreviousTokensRemoved);
+    if (result.outcome == SignInResult::Outcome::ServerChanged) {
+        const QString &origin = result.account.serverOrigin;
+        if (result.arePreviousTokensRemoved)
+            m_window.showSuccess(tr("The server address is now %1.").arg(origin));
+        else
+            m_window.message().showError(
+                tr("The server address is now %1. The previous session is no longer used, but "
+                   "could not be removed from this device.")
+                    .arg(origin));
+    }
     if (result.duplicate)
         moveLocalEntries(result.duplicate);
 }
 
 void AccountController::connectSignOut()
 {
-    connect(&m_window, &MainWindow::signOutRequested, this, &AccountController::signOut);
-    connect(&m_window, &MainWindow::removeDataRequested, &m_removal, &DataRemovalController::remove);
     connect(&m_removal, &DataRemovalController::removalEnded, this,
             &AccountController::updateLocalEntryCount);
-    connect(&m_window, &MainWindow::discardUnsyncedRequested, this,
-            [this](const QString &exportPath) { m_transfer.exportUnsynced(account().id, exportPath); });
     connect(&m_database.accounts(), &AccountManager::sessionEnded, this, [this](const EndedSession &session) {
         if (!session.removal)
-            m_window.showTokenRemovalWarning();
+            m_window.showWarning(tr("The previous session could not be removed from this device. Check that "
+                                    "the keychain is unlocked, then restart Daybook to try again."));
         if (session.hadTokens && !session.isRevoked)
-            m_window.showRevocationWarning();
+            m_window.showWarning(
+                tr("The server did not confirm the sign-out, so the previous session may still "
+                   "be valid. To end it, sign in and choose Account > Devices and API Tokens."));
     });
-    connect(&m_transfer, &AccountTransferJob::exported, this, &AccountController::signOutAndDiscard);
+    connect(&m_transfer, &AccountTransferJob::exported, this, &AccountController::finishDiscard);
     connect(&m_transfer, &AccountTransferJob::failed, this, &AccountController::handleSignOutError);
     connect(&m_transfer, &AccountTransferJob::discardFailed, this, &AccountController::failed);
 }
 
 void AccountController::connectLocalEntries()
 {
-    connect(&m_window, &MainWindow::moveLocalEntriesRequested, this, [this] { moveLocalEntries(); });
-    connect(&m_window, &MainWindow::replaceAccountRequested, this, [this](AccountId source) {
-        if (const auto marked = m_database.accounts().markReplaced(source, account().id); !marked)
-            Q_EMIT failed(marked.error());
-        else
-            moveLocalEntries(source);
-    });
-    connect(&m_window, &MainWindow::keepLocalEntriesRequested, this,
-            [this] { m_preferences.setDeclinedLocalEntryCount(m_localEntryCount); });
+    connect(m_window.windowActions().moveLocalEntries, &QAction::triggered, this,
+            [this] { askAboutLocalEntries(true); });
     connect(&m_database, &Database::accountAboutToChange, &m_transfer, &AccountTransferJob::cancelMove);
     connect(&m_transfer, &AccountTransferJob::entriesMoved, this, [this] {
-        Q_EMIT entriesMoved();
+        m_database.reloadRecords();
         updateLocalEntryCount();
     });
 }
@@ -167,7 +119,7 @@ void AccountController::signOut()
 }
 
 /// Signs out first, so that the sync service cannot send the changes while they are being discarded.
-void AccountController::signOutAndDiscard(AccountId id, const QList<Record> &unsynced, bool isExported)
+void AccountController::finishDiscard(AccountId id, const QList<Record> &unsynced, bool isExported)
 {
     if (account().id == id) // Another process may have switched accounts during the export.
         signOut();
@@ -179,7 +131,7 @@ void AccountController::signOutAndDiscard(AccountId id, const QList<Record> &uns
 void AccountController::handleSignOutError(const Error &error)
 {
     m_transfer.cancelExport();
-    m_window.signOutFailed(error);
+    Q_EMIT signOutFailed(error);
 }
 
 /// Offers to move new local entries into the account, and warns if an earlier account with the same username
@@ -189,12 +141,20 @@ void AccountController::promptAboutLocalData(bool isNewAccount)
     if (account().isLocalOnly())
         return;
     if (m_localEntryCount > m_preferences.declinedLocalEntryCount())
-        m_window.askAboutLocalEntries(m_localEntryCount, isNewAccount);
+        askAboutLocalEntries(isNewAccount);
     for (const SignedOutAccountSummary &summary : std::as_const(m_signedOutAccounts)) {
         if (summary.isReplaced && !summary.transferCommand.isEmpty())
-            m_window.showOrphanedAccountWarning(summary);
+            warnAboutOrphanedAccount(summary);
     }
     warnAboutPreviousAddress();
+}
+
+void AccountController::askAboutLocalEntries(bool movesByDefault)
+{
+    openLocalEntriesPrompt(
+        &m_window, {account().username, m_localEntryCount, m_hasReplacedEntries, movesByDefault},
+        [this] { moveLocalEntries(); },
+        [this] { m_preferences.setDeclinedLocalEntryCount(m_localEntryCount); });
 }
 
 /// Handles accounts with the username of the new current account at other addresses, whose server may have
@@ -206,10 +166,39 @@ void AccountController::offerToReplaceAccounts(AccountId previous)
         if (summary.transferCommand.isEmpty())
             continue;
         if (summary.account.id == previous)
-            m_window.askAboutReplacedAccount(summary);
+            askAboutReplacedAccount(summary);
         else
-            m_window.showOrphanedAccountWarning(summary);
+            warnAboutOrphanedAccount(summary);
     }
+}
+
+/// Asks whether to upload the entries of the previous account, which the current account may replace.
+void AccountController::askAboutReplacedAccount(const SignedOutAccountSummary &summary)
+{
+    const auto replace = [this, source = summary.account.id] {
+        if (const auto marked = m_database.accounts().markReplaced(source, account().id); !marked)
+            Q_EMIT failed(marked.error());
+        else
+            moveLocalEntries(source);
+    };
+    openConfirmation(&m_window,
+                     tr("Does this account replace “%1” at %2?")
+                         .arg(summary.account.username, summary.account.serverOrigin),
+                     tr("If that server lost its database, you can upload the %Ln entry(s) on this device "
+                        "to %1. Otherwise, cancel to keep the accounts separate.",
+                        nullptr, static_cast<int>(summary.recordCount))
+                         .arg(account().serverOrigin),
+                     tr("Upload Entries"), replace);
+}
+
+/// Warns that this device has entries of a signed-out account with the username of the current account.
+void AccountController::warnAboutOrphanedAccount(const SignedOutAccountSummary &summary)
+{
+    m_window.message().showError(
+        tr("This device has %Ln entry(s) of an earlier account “%1” at %2. Choose Account > "
+           "Switch Account to see how to upload or export them.",
+           nullptr, static_cast<int>(summary.recordCount))
+            .arg(summary.account.username, summary.account.serverOrigin));
 }
 
 /// Warns about unsynced changes that an older release left behind when the user signed in at a new address.
@@ -217,7 +206,12 @@ void AccountController::warnAboutPreviousAddress()
 {
     for (const SignedOutAccountSummary &summary : std::as_const(m_signedOutAccounts)) {
         if (summary.account.serverAccountId == account().serverAccountId && summary.unsyncedCount > 0)
-            m_window.showPreviousAddressWarning(summary);
+            m_window.message().showError(
+                tr("This device has %Ln unsynced entry(s) for the address %1. If the server has "
+                   "moved from there, choose Account > Change Server Address and confirm the current "
+                   "address.",
+                   nullptr, static_cast<int>(summary.unsyncedCount))
+                    .arg(summary.account.serverOrigin));
     }
 }
 

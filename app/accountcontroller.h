@@ -13,8 +13,8 @@ class Database;
 class MainWindow;
 class Preferences;
 
-/// Carries out the main window's account commands: signing in and out, exporting or discarding unsynced
-/// changes at sign-out, and moving local entries into an account.
+/// Carries out the work that follows a sign-in or sign-out, and that can continue when the account changes:
+/// moving local entries into an account, exporting or discarding unsynced changes, and removing data.
 ///
 /// Local entries are entries that were recorded while no user was signed in, and the entries of a deleted
 /// account that the current account replaces. See AccountManager::transferSources(). Lives on the GUI
@@ -33,6 +33,15 @@ public:
     /// Updates the session and the local entry count after another process has signed in, signed out or moved
     /// local entries.
     void reload();
+    /// Offers to move the data of earlier accounts into the account of \p result, which has just signed in.
+    void finishSignIn(const SignInResult &result, bool isSignUp);
+
+    /// Signs out, and keeps the unsynced changes on this device.
+    void signOut();
+    /// Exports the unsynced changes to \p exportPath unless it is empty, signs out, and discards the changes.
+    void discardAndSignOut(const QString &exportPath) { m_transfer.exportUnsynced(account().id, exportPath); }
+    /// See DataRemovalController::remove().
+    void removeData(const Account &account) { m_removal.remove(account); }
     /// Blocks until a sign-out that is waiting for its export has been carried out.
     ///
     /// Call this before the application exits. Otherwise the next start would send changes that the user has
@@ -41,8 +50,6 @@ public:
 
     /// Returns the number of local entries, or 0 if no user is signed in.
     qint64 localEntryCount() const { return m_localEntryCount; }
-    /// Returns true if some local entries belong to an account that the current account replaces.
-    bool hasReplacedEntries() const { return m_hasReplacedEntries; }
     /// Counts the local entries and emits localEntryCountUpdated().
     void updateLocalEntryCount();
     /// Asks whether to move the counted local entries, and warns about the data of signed-out accounts.
@@ -50,21 +57,19 @@ public:
 
 Q_SIGNALS:
     void localEntryCountUpdated();
-    /// Emitted when local entries have been moved into an account, also while the move is in progress.
-    void entriesMoved();
-    /// Emitted for errors that the sign-in and sign-out dialogs do not show.
-    void failed(const daybook::Error &error);
+    /// Emitted if signing out, the export before it, or moving local entries fails.
+    void signOutFailed(const daybook::Error &error);
+    void failed(const daybook::Error &error); ///< Emitted for other errors.
 
 private:
-    void connectSignIn();
     void connectSignOut();
     void connectLocalEntries();
-    void watchSignIn(const AccountFuture<SignInResult> &future, bool isSignUp = false);
-    void finishSignIn(const SignInResult &result, bool isSignUp);
-    void signOut();
-    void signOutAndDiscard(AccountId id, const QList<Record> &unsynced, bool isExported);
+    void finishDiscard(AccountId id, const QList<Record> &unsynced, bool isExported);
     void handleSignOutError(const Error &error);
+    void askAboutLocalEntries(bool movesByDefault);
     void offerToReplaceAccounts(AccountId previous);
+    void askAboutReplacedAccount(const SignedOutAccountSummary &summary);
+    void warnAboutOrphanedAccount(const SignedOutAccountSummary &summary);
     void warnAboutPreviousAddress();
     void moveLocalEntries(std::optional<AccountId> onlySource = {});
     Account account() const;
@@ -77,7 +82,6 @@ private:
     DataRemovalController m_removal;
     qint64 m_localEntryCount = 0;
     bool m_hasReplacedEntries = false;
-    AccountFuture<SignInResult> m_signIn;               ///< The latest request of the sign-in dialog.
     QList<SignedOutAccountSummary> m_signedOutAccounts; ///< Updated together with the local entry count.
 };
 

@@ -8,6 +8,7 @@
 #include "ui/inspector/syncinspector.h"
 #include "ui/presentation/errortext.h"
 
+#include <QAction>
 #include <QCoreApplication>
 
 #include <utility>
@@ -20,7 +21,7 @@ Application::Application(ProfilePaths paths, QObject *parent)
       m_preferences(m_paths),
       m_window(m_clock),
       m_accounts(m_paths, m_preferences, m_database, m_window),
-      m_credentials(m_clock, m_database, m_window),
+      m_signIn(m_paths, m_database, m_window, m_accounts),
       m_backups(m_paths, m_clock, m_window),
       m_diagnostics(m_paths.database()),
       m_scenarios(m_paths.path())
@@ -83,20 +84,26 @@ void Application::connectControllers()
         if (Application *second = m_workspace->secondDevice().application()) // It shares the renewed session.
             second->database().reloadRecords();
     });
-    connect(&m_window, &MainWindow::viewStateRequested, this, &Application::updateViewState);
     connect(&m_window, &MainWindow::inspectorCreated, this, &Application::connectInspector);
     connect(&m_window, &MainWindow::uiStateChanged, this,
             [this] { m_preferences.setWindowState(m_window.saveUiState()); });
-    connect(&m_accounts, &AccountController::localEntryCountUpdated, this, &Application::updateViewState);
+    connect(&m_accounts, &AccountController::localEntryCountUpdated, this,
+            [this] { session()->updateViewState(); });
     connect(&m_accounts, &AccountController::failed, this, &Application::showError);
-    connect(&m_accounts, &AccountController::entriesMoved, &m_database, &Database::reloadRecords);
 }
 
 void Application::connectSyncControls()
 {
     m_database.setWorkingOffline(m_preferences.isWorkingOffline());
-    connect(&m_window, &MainWindow::syncNowRequested, &m_database, &Database::syncNow);
-    connect(&m_window, &MainWindow::workOfflineRequested, &m_database, &Database::setWorkingOffline);
+    connect(m_window.windowActions().syncNow, &QAction::triggered, this, [this] {
+        const ServiceStatus &status = m_window.state().status().service;
+        if (status.connection == ServiceStatus::Connection::SignInNeeded && !status.isKeychainLocked)
+            m_signIn.signIn(m_database.account());
+        else
+            m_database.syncNow();
+    });
+    connect(m_window.windowActions().workOffline, &QAction::triggered, &m_database,
+            &Database::setWorkingOffline);
     connect(&m_database, &Database::workingOfflineChanged, this, [this](bool offline) {
         if (const auto saved = m_preferences.setWorkingOffline(offline); !saved)
             showError(saved.error());
@@ -146,14 +153,10 @@ void Application::openWorkspace()
     // Without an account, the window neither shows offline mode nor lets the user turn it off.
     if (m_database.account().isLocalOnly())
         m_database.setWorkingOffline(false);
-    m_workspace = std::make_unique<Workspace>(
-        Workspace::Services{m_paths, m_clock, m_database, m_preferences, m_window, m_backups, m_diagnostics});
+    m_workspace = std::make_unique<Workspace>(Workspace::Services{
+        m_paths, m_clock, m_database, m_preferences, m_window, m_accounts, m_backups, m_diagnostics});
     connect(session(), &AccountSession::viewStateChanged, this, &Application::showViewState);
     connect(m_workspace.get(), &Workspace::storeFailed, this, &Application::offerRecovery);
-    connect(m_workspace.get(), &Workspace::localRecordsRestored, this, [this] {
-        m_accounts.updateLocalEntryCount();
-        m_accounts.promptAboutLocalData();
-    });
     m_accounts.updateLocalEntryCount(); // Also shows the first status.
 }
 
@@ -178,17 +181,11 @@ void Application::offerRecovery(const Error &error)
     dialog->open();
 }
 
-void Application::updateViewState() { showViewState(session()->viewState()); }
-
 /// Adds the state of the controllers to \p state, which describes the session, and passes it to the window.
 void Application::showViewState(ViewState state)
 {
     state.localEntryCount = m_accounts.localEntryCount();
-    state.hasReplacedEntries = m_accounts.hasReplacedEntries();
     state.isTemporaryProfile = m_isTemporary;
-    if (m_window.isSigningOut())
-        if (const auto count = session()->store().awaitingResponseCount())
-            state.unacknowledgedCount = *count;
     m_window.state().setStatus(state);
 }
 

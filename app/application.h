@@ -2,7 +2,7 @@
 
 #include "app/accountcontroller.h"
 #include "app/controllers/backupscheduler.h"
-#include "app/credentialcontroller.h"
+#include "app/controllers/signincontroller.h"
 #include "app/desktop/workspace.h"
 #include "app/inspector/scenariolauncher.h"
 #include "app/platform/notifier.h"
@@ -62,7 +62,6 @@ private:
     void connectSingleInstance();
 
     void openWorkspace();
-    void updateViewState();
     void showViewState(ViewState state);
     void showError(const Error &error);
     void offerRecovery(const Error &error);
@@ -81,7 +80,7 @@ private:
     // database.
     MainWindow m_window;
     AccountController m_accounts;
-    CredentialController m_credentials;
+    SignInController m_signIn;
     BackupScheduler m_backups;
     Diagnostics m_diagnostics;
     ScenarioLauncher m_scenarios;

@@ -10,6 +10,7 @@
 #include "ui/account/tokensecretdialog.h"
 #include "ui/mainwindow/mainwindow.h"
 
+#include <QAction>
 #include <QMessageBox>
 
 namespace daybook {
@@ -21,9 +22,16 @@ CredentialController::CredentialController(const Clock &clock, Database &databas
       m_database(database),
       m_window(window)
 {
-    connect(&window, &MainWindow::passwordChangeRequested, this, &CredentialController::openPasswordDialog);
-    connect(&window, &MainWindow::credentialsRequested, this, &CredentialController::openCredentialsDialog);
-    connect(&database, &Database::accountAboutToChange, this, &CredentialController::closeAll);
+    connect(window.windowActions().changePassword, &QAction::triggered, this,
+            &CredentialController::openPasswordDialog);
+    connect(window.windowActions().credentials, &QAction::triggered, this,
+            &CredentialController::openCredentialsDialog);
+}
+
+CredentialController::~CredentialController()
+{
+    delete m_passwordDialog;
+    delete m_credentialsDialog;
 }
 
 /// Calls \p function of the AccountManager with \p arguments, and later \p onSuccess or \p onError. In
@@ -139,7 +147,7 @@ void CredentialController::offerRevocation(const TokenFilter &affectedTokens)
             return;
         const QMessageBox *box = openTokenRevocationOffer(
             affected, [this, affected] { revoke(affected); }, dialogParent());
-        connect(&m_database, &Database::accountAboutToChange, box, &QDialog::reject);
+        connect(this, &QObject::destroyed, box, &QDialog::reject);
     };
     requestCredentials(onSuccess, [this](const AccountError &error) {
         showAccessWarning(tr("The API tokens of signed-out devices could not be checked. Review them in "
@@ -229,14 +237,8 @@ void CredentialController::showToken(const NewApiToken &token)
         exampleCurlCommand(m_database.account().serverOrigin, token.credential.scope, token.secret);
     auto *dialog = new TokenSecretDialog(token, command.join(QLatin1StringView(" \\\n  ")), dialogParent());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(&m_database, &Database::accountAboutToChange, dialog, &QDialog::reject);
+    connect(this, &QObject::destroyed, dialog, &QDialog::reject);
     dialog->open();
-}
-
-void CredentialController::closeAll()
-{
-    delete m_passwordDialog;
-    delete m_credentialsDialog;
 }
 
 } // namespace daybook

@@ -17,8 +17,8 @@ class NewTokenDialog;
 
 /// Carries out Change Password and Devices and API Tokens by connecting their dialogs to AccountManager.
 ///
-/// Closing a dialog does not abort its request, because the server may already have executed it. Closing the
-/// account aborts the requests and closes the dialogs. Lives on the GUI thread.
+/// Closing a dialog does not abort its request, because the server may already have executed it. The
+/// destructor closes the dialogs and ignores the remaining responses. Lives on the GUI thread.
 class CredentialController final : public QObject
 {
     Q_OBJECT
@@ -27,6 +27,7 @@ public:
     /// \p clock, \p database and \p window must outlive the controller.
     CredentialController(const Clock &clock, Database &database, MainWindow &window,
                          QObject *parent = nullptr);
+    ~CredentialController() override;
 
 private:
     using ErrorHandler = std::function<void(const AccountError &)>;
@@ -46,7 +47,6 @@ private:
     void openNewTokenDialog();
     void createToken(const QString &name, AccessScope scope);
     void showToken(const NewApiToken &token);
-    void closeAll();
 
     template<typename Handler, typename T, typename... Parameters, typename... Arguments>
     void request(const Handler &onSuccess, const ErrorHandler &onError,

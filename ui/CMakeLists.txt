@@ -1,5 +1,6 @@
 # The widgets. They display values and item models, and report user actions through signals.
 add_library(daybook_ui STATIC
+  account/accountprompts.cpp account/accountprompts.h
   account/changepassworddialog.cpp account/changepassworddialog.h
   account/credentialsdialog.cpp account/credentialsdialog.h
   account/formutils.cpp account/formutils.h
@@ -70,7 +71,6 @@ add_library(daybook_ui STATIC
   inspector/trafficmodel.cpp inspector/trafficmodel.h
   inspector/trafficview.cpp inspector/trafficview.h
   mainwindow/bannerarea.cpp mainwindow/bannerarea.h
-  mainwindow/dialogcontroller.cpp mainwindow/dialogcontroller.h
   mainwindow/mainwindow.cpp mainwindow/mainwindow.h
   mainwindow/mainwindowactions.cpp mainwindow/mainwindowactions.h
   mainwindow/notificationpolicy.cpp mainwindow/notificationpolicy.h

@@ -1,5 +1,6 @@
 #include "app/desktop/workspace.h"
 
+#include "app/accountcontroller.h"
 #include "ui/mainwindow/mainwindow.h"
 
 #include <QFileInfo>
@@ -17,6 +18,8 @@ Workspace::Workspace(const Services &services, QObject *parent)
       m_reports(m_session.store(), m_window),
       m_backups(services.paths, m_session, m_window, services.backups),
       m_comparison(m_session, m_window),
+      m_credentials(services.clock, services.database, m_window),
+      m_signOut(m_session, m_window, services.accounts),
       m_inspector(m_session, m_window, m_entries, services.diagnostics),
       m_secondDevice(services.paths)
 {
@@ -28,7 +31,10 @@ Workspace::Workspace(const Services &services, QObject *parent)
     connect(&m_reports, &ReportController::storeFailed, this, &Workspace::storeFailed);
     connect(&m_settings, &SettingsController::accountSettingsSaved, &m_trackers,
             &TrackerController::readTrackers);
-    connect(&m_backups, &BackupController::localRecordsRestored, this, &Workspace::localRecordsRestored);
+    connect(&m_backups, &BackupController::localRecordsRestored, this, [&accounts = services.accounts] {
+        accounts.updateLocalEntryCount();
+        accounts.promptAboutLocalData();
+    });
     connect(&m_inspector, &InspectorController::secondDeviceRequested, this, &Workspace::openSecondDevice);
     connect(&m_secondDevice, &SecondDevice::stateChanged, &m_window,
             &MainWindow::dismissOutdatedConfirmation);

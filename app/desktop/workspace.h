@@ -5,6 +5,8 @@
 #include "app/comparisoncontroller.h"
 #include "app/controllers/importexportcontroller.h"
 #include "app/controllers/settingscontroller.h"
+#include "app/controllers/signoutcontroller.h"
+#include "app/credentialcontroller.h"
 #include "app/entrycontroller.h"
 #include "app/inspector/inspectorcontroller.h"
 #include "app/inspector/seconddevice.h"
@@ -36,6 +38,7 @@ public:
         Database &database;
         Preferences &preferences;
         MainWindow &window;
+        AccountController &accounts;
         BackupScheduler &backups;
 
         Diagnostics &diagnostics;
@@ -53,7 +56,6 @@ public:
 Q_SIGNALS:
     /// Emitted after the user has been shown \p error, so that the application can offer recovery.
     void storeFailed(const daybook::Error &error);
-    void localRecordsRestored(); ///< See BackupController::localRecordsRestored().
 
 private:
     PendingWork pendingWork() const;
@@ -68,6 +70,8 @@ private:
     ReportController m_reports;
     BackupController m_backups;
     ComparisonController m_comparison;
+    CredentialController m_credentials;
+    SignOutController m_signOut;
     InspectorController m_inspector;
     SecondDevice m_secondDevice;
 };

@@ -52,6 +52,7 @@ private Q_SLOTS:
     void promptsAgainForNewLocalEntries();
     void staysSignedInIfExportFails();
     void signOutEndsOfflineMode();
+    void signOutDialogStartsSync();
     void showsSignOutErrorInDialog();
     void pendingSignOutIgnoresNewAccount();
     void promptsAfterSignInByOtherProcess();
@@ -336,6 +337,19 @@ void TestApplication::promptsAfterSignInByOtherProcess()
     WAIT_VERIFY(!messageBox);
     Q_EMIT m_application->singleInstance().dataChanged(); // Later notifications must not prompt again.
     QVERIFY(!window().findChild<QMessageBox *>());
+}
+
+void TestApplication::signOutDialogStartsSync()
+{
+    signIn(QStringLiteral("ana"));
+    WAIT_VERIFY(m_application->database().status().isPullComplete);
+    // The sync service is not notified of a change through another connection.
+    QVERIFY(EntryStore::open(store().handle()).value()->addEntry({}));
+    QCOMPARE(store().queueSummary().value().unfinished(), 1);
+    driver().trigger("signOutAction");
+    QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().unfinished(), 0, syncTimeoutMs);
+    const auto details = store().details(store().entryIds().value().first());
+    QCOMPARE(details.value().operations.last().attempts.last().trigger, AttemptTrigger::Manual);
 }
 
 void TestApplication::startsWhileServerIsDown()

@@ -158,7 +158,10 @@ private Q_SLOTS:
 private:
     ProfilePaths dataFolder() const { return ProfilePaths(m_folder->filePath(u"data"_s)); }
     ViewState viewState() const { return m_application->session()->viewState(); }
-    void setWorkingOffline(bool offline) { Q_EMIT m_application->window().workOfflineRequested(offline); }
+    void setWorkingOffline(bool offline)
+    {
+        Q_EMIT m_application->window().windowActions().workOffline->triggered(offline);
+    }
 
     bool restart()
     {

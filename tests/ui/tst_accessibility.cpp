@@ -1,5 +1,6 @@
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
+#include "ui/account/accountprompts.h"
 #include "ui/account/changepassworddialog.h"
 #include "ui/account/credentialsdialog.h"
 #include "ui/account/newtokendialog.h"
@@ -20,7 +21,6 @@
 #include "ui/inspector/diagnosticsview.h"
 #include "ui/inspector/scenariosview.h"
 #include "ui/inspector/syncinspector.h"
-#include "ui/mainwindow/dialogcontroller.h"
 #include "ui/presentation/translations.h"
 #include "ui/report/reportdialog.h"
 #include "ui/settings/settingsdialog.h"
@@ -288,19 +288,17 @@ private Q_SLOTS:
         });
         add("sign in", SignInDialog::staticMetaObject, [](WindowFixture &f) { openSignIn(f); });
         add("sign in with a deleted account", SignInDialog::staticMetaObject, [](WindowFixture &f) {
-            openSignIn(f);
-            dialogs(f).signInDialog()->setSignedOutAccounts(
-                {{WindowFixture::signedInState().account, 3, true,
-                  QStringLiteral("daybook-cli export entries.csv --account-id "
-                                 "0190a4f2-7f2e-4c3a-9d1e-0123456789ab")}});
-            childNamed<QPushButton>(*dialogs(f).signInDialog(), "signedOutAccountButton")->click();
+            SignInDialog *dialog = openSignIn(f);
+            dialog->setSignedOutAccounts({{WindowFixture::signedInState().account, 3, true,
+                                           QStringLiteral("daybook-cli export entries.csv --account-id "
+                                                          "0190a4f2-7f2e-4c3a-9d1e-0123456789ab")}});
+            childNamed<QPushButton>(*dialog, "signedOutAccountButton")->click();
         });
         add("sign up", SignInDialog::staticMetaObject, [](WindowFixture &f) {
-            openSignIn(f);
-            childNamed<QCheckBox>(*dialogs(f).signInDialog(), "signUpCheckBox")->setChecked(true);
+            childNamed<QCheckBox>(*openSignIn(f), "signUpCheckBox")->setChecked(true);
         });
         add("first sign-up", SignInDialog::staticMetaObject, [](WindowFixture &f) {
-            SignInDialog *dialog = dialogs(f).createSignIn({}, true);
+            auto *dialog = new SignInDialog({}, true, &f.window);
             dialog->open();
             childNamed<QLineEdit>(*dialog, "serverEdit")->setText(QStringLiteral("http://sync.example"));
             childNamed<QCheckBox>(*dialog, "signUpCheckBox")->setChecked(true);
@@ -321,14 +319,15 @@ private Q_SLOTS:
         add("token secret", TokenSecretDialog::staticMetaObject,
             [](WindowFixture &f) { (new TokenSecretDialog({}, QStringLiteral("curl"), &f.window))->open(); });
         add("sign out", SignOutDialog::staticMetaObject,
-            [](WindowFixture &f) { dialogs(f).openSignOut(f.crowdedState()); });
+            [](WindowFixture &f) { (new SignOutDialog(f.crowdedState(), &f.window))->open(); });
         add("remove data", RemoveDataDialog::staticMetaObject, [](WindowFixture &f) {
             auto *dialog = new RemoveDataDialog(QStringLiteral("ana"), &f.window);
             dialog->warnAboutSignedOutAccount();
             dialog->open();
         });
         add("local entries prompt", QMessageBox::staticMetaObject, [](WindowFixture &f) {
-            dialogs(f).askAboutLocalEntries(WindowFixture::signedInState().account, 3, false);
+            openLocalEntriesPrompt(
+                &f.window, {QStringLiteral("demo"), 3}, [] {}, [] {});
         });
         add("about", AboutDialog::staticMetaObject,
             [](WindowFixture &f) { (new AboutDialog(QStringLiteral("/data"), &f.window))->open(); });
@@ -350,7 +349,7 @@ private Q_SLOTS:
         add("user guide", UserGuideWindow::staticMetaObject,
             [](WindowFixture &f) { (new UserGuideWindow(&f.window))->show(); });
         add("certificate", QMessageBox::staticMetaObject,
-            [](WindowFixture &f) { dialogs(f).askAboutCertificate({}); });
+            [](WindowFixture &f) { openCertificatePrompt(&f.window, {}, [] {}); });
         add("restore", RestoreDialog::staticMetaObject, [](WindowFixture &f) {
             auto *dialog = new RestoreDialog({Snapshot()}, &f.window);
             dialog->open();
@@ -421,18 +420,15 @@ private Q_SLOTS:
     }
 
 private:
-    static DialogController &dialogs(const WindowFixture &fixture)
-    {
-        return *fixture.window.findChild<DialogController *>();
-    }
-
-    static void openSignIn(const WindowFixture &fixture)
+    static SignInDialog *openSignIn(WindowFixture &fixture)
     {
         Account account = WindowFixture::signedInState().account;
         account.serverOrigin = QStringLiteral("http://sync.example"); // Shows the plain HTTP warning.
-        dialogs(fixture).createSignIn(account, true)->open();
-        dialogs(fixture).signInDialog()->setSignedOutAccounts({{account, 3}});
-        dialogs(fixture).signInDialog()->showError(QStringLiteral("Wrong"));
+        auto *dialog = new SignInDialog(account, true, &fixture.window);
+        dialog->open();
+        dialog->setSignedOutAccounts({{account, 3}});
+        dialog->showError(QStringLiteral("Wrong"));
+        return dialog;
     }
 
     static QList<QWidget *> visibleWindows(const QWidget &window)

@@ -1,18 +1,19 @@
 #include "models/items/attemptmodel.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
+#include "ui/account/accountprompts.h"
 #include "ui/account/credentialsdialog.h"
 #include "ui/account/signindialog.h"
 #include "ui/account/signoutdialog.h"
 #include "ui/account/tokensecretdialog.h"
 #include "ui/details/attemptproxymodel.h"
 #include "ui/importexport/importdialog.h"
-#include "ui/mainwindow/dialogcontroller.h"
 #include "ui/mainwindow/mainwindow.h"
 #include "ui/mainwindow/syncstatusbar.h"
 
 #include <QAbstractItemView>
 #include <QLabel>
+#include <QMessageBox>
 #include <QPushButton>
 #include <QTextDocument>
 #include <QTextDocumentFragment>
@@ -83,8 +84,8 @@ private Q_SLOTS:
     void messageBoxShowsUsernameLiterally()
     {
         QWidget window;
-        auto *dialogs = new DialogController(&window);
-        dialogs->askAboutLocalEntries(m_state.account, 1, true);
+        openLocalEntriesPrompt(
+            &window, {m_markup, 1}, [] {}, [] {});
         verifyLiteral(window);
     }
 

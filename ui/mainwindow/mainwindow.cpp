@@ -1,7 +1,5 @@
 #include "ui/mainwindow/mainwindow.h"
 
-#include "ui/account/signindialog.h"
-#include "ui/account/signoutdialog.h"
 #include "ui/editor/entryform.h"
 #include "ui/entries/columnlayout.h"
 #include "ui/entries/entrybrowser.h"
@@ -12,7 +10,6 @@
 #include "ui/inspector/queueview.h"
 #include "ui/inspector/syncinspector.h"
 #include "ui/mainwindow/bannerarea.h"
-#include "ui/mainwindow/dialogcontroller.h"
 #include "ui/mainwindow/statusbarbuttons.h"
 #include "ui/mainwindow/syncstatusbar.h"
 #include "ui/mainwindow/trayicon.h"
@@ -37,8 +34,6 @@
 #include <QStatusBar>
 #include <QTimer>
 #include <QToolButton>
-
-#include <algorithm>
 
 namespace daybook {
 
@@ -78,7 +73,6 @@ MainWindow::MainWindow(const Clock &clock, QWidget *parent)
     new ScreenFitter(this);
     new ActivationGuard(this);
     m_trackerActions = new TrackerActions(m_state, this);
-    m_dialogs = new DialogController(this);
     m_banners = new BannerArea(m_state, m_actions);
     m_message = &m_banners->message();
     m_pages = new PageArea(clock, m_state, m_actions, m_banners);
@@ -103,7 +97,6 @@ MainWindow::~MainWindow()
 
 void MainWindow::setEntryModel(EntryTableModel *model)
 {
-    m_dialogs->dismissAll();
     dismissPrompt(*this);
     closeFileDialogs(*this);
     setReminder({}, {});
@@ -127,8 +120,6 @@ void MainWindow::updateStatus(const ViewState &status)
         m_message->showSuccess(serverRestoredText(status));
     m_actions.updateForState(status);
     dismissOutdatedConfirmation();
-    if (SignOutDialog *dialog = m_dialogs->signOutDialog())
-        dialog->setViewState(status);
 }
 
 void MainWindow::setReminder(const QString &text, const QString &trackerKey)
@@ -140,57 +131,6 @@ void MainWindow::setReminder(const QString &text, const QString &trackerKey)
 Destination MainWindow::currentPage() const { return m_pages->currentPage(); }
 
 void MainWindow::showPage(const Destination &destination) { m_pages->activatePage(destination); }
-
-bool MainWindow::isSigningOut() const { return m_dialogs->signOutDialog() != nullptr; }
-
-void MainWindow::setSignedOutAccounts(const QList<SignedOutAccountSummary> &accounts)
-{
-    if (SignInDialog *dialog = m_dialogs->signInDialog())
-        dialog->setSignedOutAccounts(accounts);
-}
-
-void MainWindow::setLastAccount(const Account &account)
-{
-    if (SignInDialog *dialog = m_dialogs->signInDialog())
-        dialog->setLastAccount(account);
-}
-
-void MainWindow::askAboutLocalEntries(qint64 count, bool isNewAccount)
-{
-    m_dialogs->askAboutLocalEntries(m_viewState.account, count, isNewAccount, m_viewState.hasReplacedEntries);
-}
-
-void MainWindow::askAboutReplacedAccount(const SignedOutAccountSummary &summary)
-{
-    openConfirmation(this,
-                     tr("Does this account replace “%1” at %2?")
-                         .arg(summary.account.username, summary.account.serverOrigin),
-                     tr("If that server lost its database, you can upload the %Ln entry(s) on this device "
-                        "to %1. Otherwise, "
-                        "cancel to keep the accounts separate.",
-                        nullptr, static_cast<int>(summary.recordCount))
-                         .arg(m_viewState.account.serverOrigin),
-                     tr("Upload Entries"),
-                     [this, source = summary.account.id] { Q_EMIT replaceAccountRequested(source); });
-}
-
-void MainWindow::showOrphanedAccountWarning(const SignedOutAccountSummary &summary)
-{
-    m_message->showError(tr("This device has %Ln entry(s) of an earlier account “%1” at %2. Choose Account > "
-                            "Switch Account to "
-                            "see how to upload or export them.",
-                            nullptr, static_cast<int>(summary.recordCount))
-                             .arg(summary.account.username, summary.account.serverOrigin));
-}
-
-void MainWindow::showPreviousAddressWarning(const SignedOutAccountSummary &summary)
-{
-    m_message->showError(tr("This device has %Ln unsynced entry(s) for the address %1. If the server has "
-                            "moved from there, choose "
-                            "Account > Change Server Address and confirm the current address.",
-                            nullptr, static_cast<int>(summary.unsyncedCount))
-                             .arg(summary.account.serverOrigin));
-}
 
 QVariantMap MainWindow::saveUiState() const
 {
@@ -279,70 +219,6 @@ void MainWindow::syncFailed(const Error &error)
     m_message->showError(m_syncErrorText);
 }
 
-void MainWindow::signInFailed(const FormError &error)
-{
-    if (SignInDialog *dialog = m_dialogs->signInDialog())
-        dialog->showError(error.text, error.field);
-    else
-        m_message->showError(error.text);
-}
-
-void MainWindow::askAboutCertificate(const ServerCertificate &certificate)
-{
-    m_dialogs->askAboutCertificate(certificate);
-}
-
-void MainWindow::signedIn()
-{
-    m_message->clear();
-    if (SignInDialog *dialog = m_dialogs->signInDialog())
-        dialog->accept();
-}
-
-void MainWindow::offerServerChange(const Account &account)
-{
-    if (SignInDialog *dialog = m_dialogs->signInDialog())
-        dialog->offerServerChange(account);
-}
-
-void MainWindow::showDifferentAccountError()
-{
-    if (SignInDialog *dialog = m_dialogs->signInDialog())
-        dialog->showError(
-            tr("This server has a different account, so the address was not changed. If the server "
-               "lost its database, sign in with Account > Switch Account to upload your entries."));
-}
-
-void MainWindow::showServerChanged(const QString &serverOrigin, bool arePreviousTokensRemoved)
-{
-    if (arePreviousTokensRemoved)
-        m_message->showSuccess(tr("The server address is now %1.").arg(serverOrigin));
-    else
-        m_message->showError(tr("The server address is now %1. The previous session is no longer used, but "
-                                "could not be removed from this device.")
-                                 .arg(serverOrigin));
-}
-
-void MainWindow::signOutFailed(const Error &error)
-{
-    if (SignOutDialog *dialog = m_dialogs->signOutDialog())
-        dialog->showError(errorText(error));
-    else
-        m_message->showError(errorText(error));
-}
-
-void MainWindow::showTokenRemovalWarning()
-{
-    m_message->appendError(tr("The previous session could not be removed from this device. Check that "
-                              "the keychain is unlocked, then restart Daybook to try again."));
-}
-
-void MainWindow::showRevocationWarning()
-{
-    m_message->appendError(tr("The server did not confirm the sign-out, so the previous session may still "
-                              "be valid. To end it, sign in and choose Account > Devices and API Tokens."));
-}
-
 void MainWindow::closeEvent(QCloseEvent *event)
 {
     if (m_keepsRunning && m_trayIcon->isVisible() && !m_isSessionEnding) {
@@ -420,30 +296,7 @@ void MainWindow::setupUi()
 void MainWindow::connectActions()
 {
     connect(m_actions.quit, &QAction::triggered, this, &MainWindow::confirmQuit);
-    connect(m_actions.syncNow, &QAction::triggered, this, [this] {
-        if (m_viewState.service.connection == ServiceStatus::Connection::SignInNeeded &&
-            !m_viewState.service.isKeychainLocked)
-            signIn(m_viewState.account);
-        else
-            Q_EMIT syncNowRequested();
-    });
-    connect(m_actions.workOffline, &QAction::triggered, this, &MainWindow::workOfflineRequested);
     connect(m_actions.syncInspector, &QAction::triggered, this, &MainWindow::setInspectorVisible);
-    connect(m_actions.signIn, &QAction::triggered, this, [this] { signIn(m_viewState.account); });
-    connect(m_actions.switchAccount, &QAction::triggered, this, [this] { signIn({}); });
-    connect(m_actions.changePassword, &QAction::triggered, this, &MainWindow::passwordChangeRequested);
-    connect(m_actions.credentials, &QAction::triggered, this, &MainWindow::credentialsRequested);
-    connect(m_actions.changeServer, &QAction::triggered, this, [this] {
-        confirmLeave(tr("Change the server address now?"), tr("&Change Address"),
-                     [this] { openSignInDialog(m_viewState.account, false, true); });
-    });
-    connect(m_actions.signOut, &QAction::triggered, this, [this] { signOut(); });
-    connect(m_actions.moveLocalEntries, &QAction::triggered, this, [this] {
-        m_dialogs->askAboutLocalEntries(m_viewState.account, m_viewState.localEntryCount, true,
-                                        m_viewState.hasReplacedEntries);
-    });
-    connect(m_actions.certificate, &QAction::triggered, this,
-            [this] { m_dialogs->askAboutCertificate(m_viewState.service.untrustedCertificate.value()); });
     connect(m_actions.userGuide, &QAction::triggered, this, [this] {
         if (!m_userGuide)
             m_userGuide = new UserGuideWindow(this);
@@ -484,11 +337,6 @@ void MainWindow::connectTrackerActions()
 
 void MainWindow::connectWidgets()
 {
-    connect(m_dialogs, &DialogController::trustRequested, this, &MainWindow::trustRequested);
-    connect(m_dialogs, &DialogController::moveLocalEntriesRequested, this,
-            &MainWindow::moveLocalEntriesRequested);
-    connect(m_dialogs, &DialogController::keepLocalEntriesRequested, this,
-            &MainWindow::keepLocalEntriesRequested);
     connect(m_banners, &BannerArea::diagnosticsRequested, this, [this] {
         inspector().showTab(SyncInspector::Tab::Diagnostics);
         setInspectorVisible(true);
@@ -508,34 +356,6 @@ void MainWindow::connectDesktopIntegration()
         // Qt does not report if the logout is canceled, so reset the flag after a while.
         QTimer::singleShot(std::chrono::minutes(1), this, [this] { m_isSessionEnding = false; });
     });
-}
-
-void MainWindow::openSignInDialog(const Account &account, bool hasLocalEntries, bool isServerChange)
-{
-    if (m_dialogs->signInDialog())
-        return;
-    SignInDialog *dialog = m_dialogs->createSignIn(account, hasLocalEntries);
-    connect(dialog, &SignInDialog::signInRequested, this, &MainWindow::signInRequested);
-    connect(dialog, &SignInDialog::signUpRequested, this, &MainWindow::signUpRequested);
-    connect(dialog, &SignInDialog::removeDataRequested, this, &MainWindow::removeDataRequested);
-    connect(dialog, &QDialog::rejected, this, &MainWindow::signInCanceled);
-    connect(dialog, &SignInDialog::serverChangeRequested, this, &MainWindow::serverChangeRequested);
-    if (isServerChange)
-        dialog->startServerChange(account);
-    else
-        Q_EMIT signedOutAccountsRequested(); // The response affects the size of the dialog.
-    dialog->open();
-}
-
-void MainWindow::openSignOutDialog()
-{
-    if (m_dialogs->signOutDialog())
-        return;
-    const SignOutDialog *dialog = m_dialogs->openSignOut(m_viewState);
-    connect(dialog, &SignOutDialog::syncRequested, this, &MainWindow::syncNowRequested);
-    connect(dialog, &SignOutDialog::signOutRequested, this, &MainWindow::signOutRequested);
-    connect(dialog, &SignOutDialog::discardRequested, this, &MainWindow::discardUnsyncedRequested);
-    connect(dialog, &SignOutDialog::removeDataRequested, this, &MainWindow::removeDataRequested);
 }
 
 bool MainWindow::confirmLeave(const QString &question, const QString &acceptText,
@@ -574,42 +394,6 @@ void MainWindow::dismissOutdatedConfirmation()
 bool MainWindow::confirmQuit()
 {
     return confirmLeave(tr("Quit now?"), tr("&Quit"), [this] { quit(); });
-}
-
-void MainWindow::signIn(const Account &account)
-{
-    if (m_viewState.isTemporaryProfile)
-        return m_message->showError(tr("A temporary profile cannot sign in. Sign in from the main window."));
-    const bool isLocalOnly = m_viewState.account.isLocalOnly();
-    const auto openDialog = [this, account, isLocalOnly] {
-        const bool hasEntries = m_browser->table().model()->rowCount() > 0 ||
-                                std::ranges::any_of(m_state.trackers().listed(), [](const Tracker &tracker) {
-                                    return tracker.latestEntryAt.has_value();
-                                });
-        openSignInDialog(account, isLocalOnly && hasEntries);
-        if (SignInDialog *dialog = m_dialogs->signInDialog(); dialog && !isLocalOnly && account.isLocalOnly())
-            dialog->showSwitchHint(m_viewState.account.username);
-    };
-    // The user may sign in to another account, which discards the input.
-    confirmLeave(tr("Sign in now? Switching to another account discards unsaved input."), tr("Sign &In"),
-                 openDialog, !isLocalOnly);
-}
-
-void MainWindow::signOut()
-{
-    confirmLeave(tr("Sign out now?"), tr("Sign &Out"), [this] {
-        Q_EMIT viewStateRequested();
-        if (!m_viewState.isQueueKnown) {
-            m_message->showError(
-                tr("You are still signed in because Daybook could not check for unsynced "
-                   "changes. Check the database in the Diagnostics tab of the Sync Inspector."));
-            return;
-        }
-        openSignOutDialog();
-        Q_EMIT viewStateRequested(); // The open dialog needs the unacknowledged count.
-        if (m_viewState.queue.unfinished() > 0)
-            Q_EMIT syncNowRequested();
-    });
 }
 
 } // namespace daybook

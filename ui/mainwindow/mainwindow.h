@@ -1,7 +1,6 @@
 #pragma once
 
 #include "sync/core/clock.h"
-#include "ui/account/formutils.h"
 #include "ui/mainwindow/mainwindowactions.h"
 #include "ui/mainwindow/notificationpolicy.h"
 #include "ui/presentation/accountstate.h"
@@ -18,7 +17,6 @@ class QDialog;
 namespace daybook {
 
 class BannerArea;
-class DialogController;
 class EntryBrowser;
 class EntryTableModel;
 class InlineMessage;
@@ -69,21 +67,6 @@ public:
     void showPage(const Destination &destination);
     void showTracker(const QString &key) { showPage(Destination::forTracker(key)); }
     void setDataFolder(const QString &path) { m_dataFolder = path; } ///< For the About dialog.
-    /// Returns true while the sign-out dialog is open. The dialog needs ViewState::unacknowledgedCount.
-    bool isSigningOut() const;
-    /// Lists \p accounts in the sign-in dialog, in response to signedOutAccountsRequested().
-    void setSignedOutAccounts(const QList<SignedOutAccountSummary> &accounts);
-    /// Passes the most recently used account to the open sign-in dialog.
-    void setLastAccount(const Account &account);
-    /// Asks whether to move \p count local entries to the account that has just signed in. If the user
-    /// has just created the account, \p isNewAccount makes moving the default.
-    void askAboutLocalEntries(qint64 count, bool isNewAccount = false);
-    /// Asks whether to upload the entries of the previous account, which the current account may replace.
-    void askAboutReplacedAccount(const SignedOutAccountSummary &summary);
-    /// Warns that this device has entries of a signed-out account with the username of the current account.
-    void showOrphanedAccountWarning(const SignedOutAccountSummary &summary);
-    /// Warns that this device has unsynced changes of the current account under its previous address.
-    void showPreviousAddressWarning(const SignedOutAccountSummary &summary);
     /// Returns the layout, the last pages and the desktop options as values that QSettings can store.
     QVariantMap saveUiState() const;
     /// Restores a \p state from saveUiState(). Missing and invalid values are ignored.
@@ -123,53 +106,11 @@ public Q_SLOTS:
     void showWarning(const QString &text);
     /// Reports that background syncing is paused by \p error. See syncErrorText().
     void syncFailed(const daybook::Error &error);
-    /// Shows \p error in the sign-in dialog, or in the window if the dialog is closed.
-    void signInFailed(const daybook::FormError &error);
-    /// Asks whether to trust the \p certificate that made the sign-in fail.
-    void askAboutCertificate(const daybook::ServerCertificate &certificate);
-    /// Closes the sign-in dialog.
-    void signedIn();
-    /// Asks in the sign-in dialog whether \p account has moved to the entered address.
-    void offerServerChange(const daybook::Account &account);
-    /// Reports that serverChangeRequested() failed because the server has a different account.
-    void showDifferentAccountError();
-    void showServerChanged(const QString &serverOrigin, bool arePreviousTokensRemoved);
-    /// Shows \p error in the sign-out dialog, or in the window if the dialog is closed.
-    void signOutFailed(const daybook::Error &error);
-    /// Warns that the tokens of a signed-out account may remain on this device.
-    void showTokenRemovalWarning();
-    /// Warns that the session of a signed-out account may remain valid on the server.
-    void showRevocationWarning();
 
 Q_SIGNALS:
     void inspectorCreated(); ///< Emitted during the first call of inspector().
     void uiStateChanged();   ///< The result of saveUiState() should be stored.
     void closed();           ///< The application should exit.
-    void trustRequested(const daybook::ServerCertificate &certificate);
-    void syncNowRequested();
-    void passwordChangeRequested();
-    void credentialsRequested(); ///< Requests the Devices and API Tokens dialog.
-    void workOfflineRequested(bool offline);
-    void signInRequested(const QString &serverOrigin, const QString &username, const QString &password,
-                         bool keepSessionInFile);
-    void signUpRequested(const QString &serverOrigin, const QString &username, const QString &password,
-                         const QString &displayName, bool keepSessionInFile);
-    /// See SignInDialog::serverChangeRequested().
-    void serverChangeRequested(const QString &serverAccountId, const QString &serverOrigin,
-                               const QString &username, const QString &password, bool keepSessionInFile);
-    void signInCanceled();             ///< The sign-in dialog was closed; abort its request.
-    void viewStateRequested();         ///< The receiver must update the status before it returns.
-    void signedOutAccountsRequested(); ///< The sign-in dialog is about to open.
-    void signOutRequested();           ///< Already confirmed by the user.
-    /// Requests to export the unsynced changes to \p exportPath unless it is empty, discard them, and sign
-    /// out.
-    void discardUnsyncedRequested(const QString &exportPath);
-    /// Requests to sign out \p account if necessary, and to remove its data from this device. The receiver
-    /// must warn the user if data would be lost.
-    void removeDataRequested(const daybook::Account &account);
-    void moveLocalEntriesRequested();
-    void replaceAccountRequested(daybook::AccountId source); ///< See askAboutReplacedAccount().
-    void keepLocalEntriesRequested();                        ///< Do not ask about these entries again.
 
 protected:
     void closeEvent(QCloseEvent *event) override;
@@ -186,19 +127,13 @@ private:
     void clearTransientMessage();
     void updateStatus(const ViewState &status);
 
-    void openSignInDialog(const Account &account, bool hasLocalEntries, bool isServerChange = false);
-    void openSignOutDialog();
-
     /// Describes the work that closing the account would lose. Returns an empty string if there is none.
     QString pendingWorkWarning(bool discardsInput) const;
     bool confirmQuit();
-    void signIn(const Account &account);
-    void signOut();
 
     const Clock &m_clock;
     AccountState m_state;
     MainWindowActions m_actions;
-    DialogController *m_dialogs = nullptr;
     TrackerActions *m_trackerActions = nullptr;
     BannerArea *m_banners = nullptr;
     InlineMessage *m_message = nullptr;

@@ -17,12 +17,11 @@ struct ViewState
     Account account;
     ServiceStatus service; ///< Has default values for the local-only account.
     QueueSummary queue;
-    bool isQueueKnown = true;        ///< False if \c queue could not be read; its counts are then 0.
-    qint64 unacknowledgedCount = 0;  ///< Changes sent without a response. Counted only during sign-out.
-    qint64 localEntryCount = 0;      ///< Entries that can be moved into the current account.
-    bool hasReplacedEntries = false; ///< Some of these entries belong to an account that the server has lost.
-    bool hasPulled = true;           ///< False until the server's entries have been downloaded.
-    RecordCounts entryCounts;        ///< The counts in the sidebar, including trackers and settings.
+    bool isQueueKnown = true;          ///< False if \c queue could not be read; its counts are then 0.
+    qint64 unacknowledgedCount = 0;    ///< Changes sent without a response. Counted only during sign-out.
+    qint64 localEntryCount = 0;        ///< Entries that can be moved into the current account.
+    bool hasPulled = true;             ///< False until the server's entries have been downloaded.
+    RecordCounts entryCounts;          ///< The counts in the sidebar, including trackers and settings.
     QList<FailureGroup> failureGroups; ///< The errors of the entries that need attention.
     qsizetype invalidRecordCount = 0;  ///< Records on the server that this client cannot read.
     UndoState undo;

@@ -37,10 +37,9 @@ private Q_SLOTS:
         fixture.window.state().setStatus(state);
         QVERIFY(button->isVisible());
         QVERIFY(fixture.window.focusWidget() == focus);
+        const QSignalSpy signInRequests(&fixture.action("signInAction"), &QAction::triggered);
         button->click();
-        auto *dialog = fixture.window.findChild<SignInDialog *>();
-        QVERIFY(dialog);
-        dialog->reject();
+        QCOMPARE(signInRequests.size(), 1);
         QVERIFY(button->isVisible());
 
         fixture.window.state().setStatus(WindowFixture::signedInState());
@@ -51,7 +50,7 @@ private Q_SLOTS:
     {
         WindowFixture fixture(std::make_unique<ListEntrySource>());
         const auto *banner = childNamed<QWidget>(fixture.window, "accountDisabledBanner");
-        const QSignalSpy syncRequests(&fixture.window, &MainWindow::syncNowRequested);
+        const QSignalSpy syncRequests(&fixture.action("syncNowAction"), &QAction::triggered);
         ViewState state = WindowFixture::signedInState();
         state.service.isAccountDisabled = true;
         fixture.window.state().setStatus(state);

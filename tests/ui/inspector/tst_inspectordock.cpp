@@ -58,7 +58,7 @@ private Q_SLOTS:
         for (QWidget *window : QList<QWidget *>{&inspector, &f.window}) {
             const QSignalSpy pauseSpy(&inspector, &SyncInspector::singleSteppingRequested);
             const QSignalSpy stepSpy(&inspector, &SyncInspector::stepRequested);
-            const QSignalSpy syncSpy(&f.window, &MainWindow::syncNowRequested);
+            const QSignalSpy syncSpy(&f.action("syncNowAction"), &QAction::triggered);
             inspector.showTab(SyncInspector::Tab::Traffic);
             window->activateWindow();
             WAIT_COMPARE(QApplication::activeWindow(), window);

@@ -2,7 +2,6 @@
 
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
-#include "ui/account/signindialog.h"
 #include "ui/details/syncdetailspanel.h"
 #include "ui/inspector/faultbanner.h"
 #include "ui/inspector/faulttext.h"
@@ -13,7 +12,6 @@
 #include "ui/widgets/inlinemessage.h"
 
 #include <QLabel>
-#include <QPointer>
 #include <QPushButton>
 #include <QScrollBar>
 #include <QSignalSpy>
@@ -215,14 +213,6 @@ private Q_SLOTS:
         QVERIFY(!m_fixture->action("syncInspectorAction").isChecked());
     }
 
-    void switchAccountWarnsThatDataRemains()
-    {
-        m_fixture->action("switchAccountAction").trigger();
-        const auto *hint = childNamed<QLabel>(window(), "localEntriesHintLabel");
-        QVERIFY(hint->isVisible());
-        QVERIFY(hint->text().contains(WindowFixture::signedInState().account.username));
-    }
-
     void accountSwitchResetsWindow()
     {
         m_fixture->select(4);
@@ -263,8 +253,8 @@ private Q_SLOTS:
 
     void syncActionsFollowViewState()
     {
-        QSignalSpy syncSpy(&window(), &MainWindow::syncNowRequested);
-        QSignalSpy offlineSpy(&window(), &MainWindow::workOfflineRequested);
+        QSignalSpy syncSpy(&m_fixture->action("syncNowAction"), &QAction::triggered);
+        QSignalSpy offlineSpy(&m_fixture->action("workOfflineAction"), &QAction::triggered);
         window().state().setStatus({});
         QTest::keyClick(&window(), Qt::Key_F5);
         QCOMPARE(syncSpy.size(), 0); // There is no account to sync.
@@ -277,18 +267,6 @@ private Q_SLOTS:
         viewState.service.connection = ServiceStatus::Connection::WorkingOffline;
         window().state().setStatus(viewState);
         QCOMPARE(offlineSpy.size(), 1); // The setter does not emit the signal.
-        viewState.service.connection = ServiceStatus::Connection::SignInNeeded;
-        window().state().setStatus(viewState);
-        QTest::keyClick(&window(), Qt::Key_F5);
-        QCOMPARE(syncSpy.size(), 1);
-        // Sync Now asks to sign in.
-        const QPointer<SignInDialog> dialog = window().findChild<SignInDialog *>();
-        QVERIFY(dialog);
-        dialog->reject();
-        WAIT_VERIFY(!dialog);
-        m_fixture->activate();
-        viewState.service.connection = ServiceStatus::Connection::WorkingOffline;
-        window().state().setStatus(viewState);
         QVERIFY(m_fixture->action("workOfflineAction").isChecked());
         table().setFocus();
         QTest::keyClick(&window(), Qt::Key_N, Qt::ControlModifier);

@@ -1,0 +1,75 @@
+#include "app/controllers/signoutcontroller.h"
+
+#include "app/accountcontroller.h"
+#include "app/accountsession.h"
+#include "ui/account/signoutdialog.h"
+#include "ui/mainwindow/mainwindow.h"
+#include "ui/presentation/errortext.h"
+#include "ui/widgets/inlinemessage.h"
+
+#include <QAction>
+
+namespace daybook {
+
+SignOutController::SignOutController(AccountSession &session, MainWindow &window, AccountController &accounts,
+                                     QObject *parent)
+    : QObject(parent),
+      m_session(session),
+      m_window(window),
+      m_accounts(accounts)
+{
+    connect(window.windowActions().signOut, &QAction::triggered, this, [this] {
+        m_window.confirmLeave(tr("Sign out now?"), tr("Sign &Out"), [this] { openDialog(); });
+    });
+    connect(&accounts, &AccountController::signOutFailed, this, &SignOutController::showError);
+}
+
+void SignOutController::openDialog()
+{
+    if (m_dialog)
+        return;
+    const ViewState state = m_session.viewState(); // The window's status is throttled, so it may be outdated.
+    if (!state.isQueueKnown) {
+        m_window.message().showError(
+            tr("You are still signed in because Daybook could not check for unsynced "
+               "changes. Check the database in the Diagnostics tab of the Sync Inspector."));
+        return;
+    }
+    auto *dialog = new SignOutDialog(state, &m_window);
+    m_dialog.reset(dialog);
+    connect(dialog, &SignOutDialog::syncRequested, &m_session.database(), &Database::syncNow);
+    connect(dialog, &SignOutDialog::signOutRequested, &m_accounts, &AccountController::signOut);
+    connect(dialog, &SignOutDialog::discardRequested, &m_accounts, &AccountController::discardAndSignOut);
+    connect(dialog, &SignOutDialog::removeDataRequested, &m_accounts, &AccountController::removeData);
+    // Queued, because the dialog can respond by signing out, which destroys the session and its callers.
+    connect(
+        &m_session, &AccountSession::viewStateChanged, dialog,
+        [controller = QPointer(this)](const ViewState &changed) {
+            if (controller)
+                controller->updateDialog(changed);
+        },
+        Qt::QueuedConnection);
+    dialog->open();
+    updateDialog(state);
+    if (state.queue.unfinished() > 0)
+        m_session.database().syncNow();
+}
+
+void SignOutController::updateDialog(ViewState state)
+{
+    if (!m_dialog)
+        return;
+    if (const auto count = m_session.store().awaitingResponseCount())
+        state.unacknowledgedCount = *count;
+    m_dialog->setViewState(state);
+}
+
+void SignOutController::showError(const Error &error)
+{
+    if (m_dialog)
+        m_dialog->showError(errorText(error));
+    else
+        m_window.showError(error);
+}
+
+} // namespace daybook

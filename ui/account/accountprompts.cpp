@@ -1,0 +1,73 @@
+#include "ui/account/accountprompts.h"
+
+#include "ui/widgets/prompts.h"
+
+#include <QCoreApplication>
+#include <QMessageBox>
+#include <QPushButton>
+
+namespace daybook {
+
+namespace {
+
+/// The translation context of this file.
+struct AccountPrompts
+{
+    Q_DECLARE_TR_FUNCTIONS(AccountPrompts)
+};
+
+} // namespace
+
+void openCertificatePrompt(QWidget *parent, const ServerCertificate &certificate,
+                           const std::function<void()> &onTrusted)
+{
+    const QString fingerprint = QString::fromLatin1(certificate.fingerprint.toHex(':').toUpper());
+    const QString text =
+        certificate.hasChanged
+            ? AccountPrompts::tr("The certificate of %1 differs from the one you trusted.")
+                  .arg(certificate.server)
+            : AccountPrompts::tr("The certificate of %1 is not trusted.").arg(certificate.server);
+    const QString title = (parent->parentWidget() ? parent->parentWidget() : parent)->windowTitle();
+    auto *box = new QMessageBox(QMessageBox::Warning, title, text, {}, parent);
+    box->setInformativeText(
+        AccountPrompts::tr(
+            "Someone may be impersonating the server, so no data was sent. Trust the certificate only if the "
+            "server administrator confirms this SHA-256 fingerprint:\n\n%1")
+            .arg(fingerprint));
+    QObject::connect(box->addButton(AccountPrompts::tr("Trust Certificate"), QMessageBox::AcceptRole),
+                     &QPushButton::clicked, box, onTrusted);
+    box->setDefaultButton(box->addButton(QMessageBox::Cancel));
+    openPrompt(box);
+}
+
+void openLocalEntriesPrompt(QWidget *parent, const LocalEntriesOffer &offer,
+                            const std::function<void()> &onMove, const std::function<void()> &onKeepSeparate)
+{
+    const QString text = AccountPrompts::tr("Move %Ln local entry(s) to the account “%1”?", nullptr,
+                                            static_cast<int>(offer.count))
+                             .arg(offer.username);
+    auto *box = new QMessageBox(QMessageBox::Question, parent->windowTitle(), text, {}, parent);
+    QString explanation =
+        AccountPrompts::tr("Local entries stay on this device and are not synced. You can also move them "
+                           "later from the Account menu.");
+    if (offer.hasReplacedEntries)
+        explanation.prepend(
+            AccountPrompts::tr(
+                "The server has a new account with this username, possibly because it lost its "
+                "database. This device still has the entries of the earlier account. Moving them uploads "
+                "them "
+                "again.") +
+            QLatin1String("\n\n"));
+    box->setInformativeText(explanation);
+    auto *moveButton = box->addButton(AccountPrompts::tr("Move to Account"), QMessageBox::AcceptRole);
+    auto *keepButton = box->addButton(AccountPrompts::tr("Keep Separate"), QMessageBox::DestructiveRole);
+    auto *laterButton = box->addButton(AccountPrompts::tr("Decide Later"), QMessageBox::RejectRole);
+    QObject::connect(moveButton, &QPushButton::clicked, box, onMove);
+    QObject::connect(keepButton, &QPushButton::clicked, box, onKeepSeparate);
+    box->setDefaultButton(offer.movesByDefault ? moveButton : laterButton);
+    box->setEscapeButton(laterButton);
+    box->setObjectName(QStringLiteral("localEntriesMessageBox"));
+    openPrompt(box);
+}
+
+} // namespace daybook

@@ -1,0 +1,31 @@
+#pragma once
+
+#include "sync/core/servercertificate.h"
+
+#include <functional>
+
+class QWidget;
+
+namespace daybook {
+
+// These prompts can open while the user is typing, so their buttons have no mnemonics. See openPrompt().
+
+/// Asks whether to trust \p certificate, and calls \p onTrusted if the user agrees.
+void openCertificatePrompt(QWidget *parent, const ServerCertificate &certificate,
+                           const std::function<void()> &onTrusted);
+
+/// Describes the entries on this device that can be moved into the current account.
+struct LocalEntriesOffer
+{
+    QString username;
+    qint64 count = 0;
+    bool hasReplacedEntries = false; ///< Some of the entries belong to an account that the server has lost.
+    bool movesByDefault = false;     ///< Otherwise the default button postpones the decision.
+};
+
+/// Asks whether to move the entries of \p offer. Calls \p onMove, \p onKeepSeparate or, if the user postpones
+/// the decision, neither.
+void openLocalEntriesPrompt(QWidget *parent, const LocalEntriesOffer &offer,
+                            const std::function<void()> &onMove, const std::function<void()> &onKeepSeparate);
+
+} // namespace daybook
