@@ -81,10 +81,10 @@ PageArea::PageArea(const Clock &clock, const AccountState &state, const MainWind
     });
     connect(m_entryPage, &EntryPage::trackerBadgeClicked, this, [this](const Record &record) {
         using enum Destination::Page;
-        const SyncState state = record.sync.state;
-        showPage({state == SyncState::Conflict         ? Conflicts
-                  : state == SyncState::NeedsAttention ? Errors
-                                                       : NotSynced});
+        const SyncState syncState = record.sync.state;
+        showPage({syncState == SyncState::Conflict         ? Conflicts
+                  : syncState == SyncState::NeedsAttention ? Errors
+                                                           : NotSynced});
         m_entryPage->browser().openRecord(record.id);
     });
 }
