@@ -54,8 +54,6 @@ add_library(daybook_application STATIC
   inspector/seconddevice.cpp inspector/seconddevice.h
   jobs/accounttransferjob.cpp jobs/accounttransferjob.h
   jobs/bulkeditjob.cpp jobs/bulkeditjob.h
-  jobs/jobqueue.cpp jobs/jobqueue.h
-  jobs/refreshscheduler.cpp jobs/refreshscheduler.h
   jobs/reportloader.cpp jobs/reportloader.h
   jobs/statisticsloader.cpp jobs/statisticsloader.h
   jobs/whenfinished.h

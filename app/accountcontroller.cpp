@@ -3,9 +3,9 @@
 #include "app/preferences.h"
 #include "app/profile/accountregistry.h"
 #include "sync/client/database.h"
+#include "sync/widgets/support/inlinemessage.h"
 #include "ui/account/accountprompts.h"
 #include "ui/mainwindow/mainwindow.h"
-#include "ui/widgets/inlinemessage.h"
 #include "ui/widgets/prompts.h"
 
 #include <QAction>

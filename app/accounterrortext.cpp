@@ -1,8 +1,8 @@
 #include "app/accounterrortext.h"
 
 #include "sync/record/attempt.h"
+#include "sync/widgets/support/timetext.h"
 #include "ui/presentation/errortext.h"
-#include "ui/presentation/timetext.h"
 
 #include <QCoreApplication>
 

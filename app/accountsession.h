@@ -1,9 +1,9 @@
 #pragma once
 
-#include "app/jobs/refreshscheduler.h"
 #include "models/items/entrytablemodel.h"
 #include "models/store/entrystore.h"
 #include "sync/client/database.h"
+#include "sync/widgets/support/refreshscheduler.h"
 #include "ui/presentation/viewstate.h"
 
 #include <QObject>

@@ -4,8 +4,8 @@
 #include "app/scenarios/scenarios.h"
 #include "models/store/daybookschema.h"
 #include "sync/store/opendatabase.h"
+#include "sync/widgets/syncinspector.h"
 #include "ui/diagnostics/databaseerrordialog.h"
-#include "ui/inspector/syncinspector.h"
 #include "ui/presentation/errortext.h"
 
 #include <QAction>

@@ -6,12 +6,12 @@
 #include "sync/store/maintenance/backup.h"
 #include "sync/store/maintenance/lostrecords.h"
 #include "sync/store/maintenance/snapshots.h"
+#include "sync/widgets/support/savefiledialog.h"
 #include "ui/backup/backupbanners.h"
 #include "ui/backup/restoredialog.h"
 #include "ui/mainwindow/bannerarea.h"
 #include "ui/mainwindow/mainwindow.h"
 #include "ui/presentation/errortext.h"
-#include "ui/widgets/savefiledialog.h"
 
 #include <QAction>
 #include <QProgressDialog>

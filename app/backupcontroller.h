@@ -1,8 +1,8 @@
 #pragma once
 
-#include "app/jobs/jobqueue.h"
 #include "app/profile/profilepaths.h"
 #include "sync/record/backuptypes.h"
+#include "sync/widgets/support/jobqueue.h"
 #include "ui/widgets/dialogpointer.h"
 
 namespace daybook {

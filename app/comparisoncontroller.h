@@ -1,6 +1,6 @@
 #pragma once
 
-#include "app/jobs/jobqueue.h"
+#include "sync/widgets/support/jobqueue.h"
 #include "ui/widgets/dialogpointer.h"
 
 #include <QObject>

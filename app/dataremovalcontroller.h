@@ -1,8 +1,8 @@
 #pragma once
 
-#include "app/jobs/jobqueue.h"
 #include "app/profile/profilepaths.h"
 #include "sync/core/account.h"
+#include "sync/widgets/support/jobqueue.h"
 
 #include <QObject>
 #include <QPointer>

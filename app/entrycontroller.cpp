@@ -1,6 +1,7 @@
 #include "app/entrycontroller.h"
 
 #include "app/accountsession.h"
+#include "sync/widgets/support/inlinemessage.h"
 #include "ui/conflict/conflictdialog.h"
 #include "ui/details/syncdetailspanel.h"
 #include "ui/editor/entryeditdialog.h"
@@ -14,7 +15,6 @@
 #include "ui/pages/pagearea.h"
 #include "ui/presentation/entrytext.h"
 #include "ui/presentation/errortext.h"
-#include "ui/widgets/inlinemessage.h"
 
 #include <QAction>
 

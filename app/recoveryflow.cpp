@@ -1,9 +1,9 @@
 #include "app/recoveryflow.h"
 
-#include "app/jobs/jobqueue.h"
 #include "app/profile/profilepaths.h"
 #include "models/store/daybookschema.h"
 #include "sync/store/integrity/recovery.h"
+#include "sync/widgets/support/jobqueue.h"
 #include "ui/diagnostics/databaseerrordialog.h"
 
 #include <QCoreApplication>

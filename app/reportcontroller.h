@@ -1,7 +1,7 @@
 #pragma once
 
-#include "app/jobs/jobqueue.h"
 #include "models/tracker/calendar.h"
+#include "sync/widgets/support/jobqueue.h"
 #include "ui/widgets/dialogpointer.h"
 
 #include <memory>

@@ -23,7 +23,6 @@ add_library(daybook_ui STATIC
   conflict/wrappingradiobutton.cpp conflict/wrappingradiobutton.h
   details/attemptproxymodel.cpp details/attemptproxymodel.h
   details/attemptreport.cpp details/attemptreport.h
-  details/attempttext.cpp details/attempttext.h
   details/availableactions.cpp details/availableactions.h
   details/historyview.cpp details/historyview.h
   details/syncdetailspanel.cpp details/syncdetailspanel.h
@@ -60,16 +59,7 @@ add_library(daybook_ui STATIC
   importexport/importresultview.cpp importexport/importresultview.h
   inspector/diagnosticsview.cpp inspector/diagnosticsview.h inspector/diagnosticsview.ui
   inspector/faultbanner.cpp inspector/faultbanner.h
-  inspector/faultsview.cpp inspector/faultsview.h
-  inspector/faulttext.cpp inspector/faulttext.h
-  inspector/inspectormodel.cpp inspector/inspectormodel.h
-  inspector/inspectortable.cpp inspector/inspectortable.h
-  inspector/queuemodel.cpp inspector/queuemodel.h
-  inspector/queueview.cpp inspector/queueview.h
   inspector/scenariosview.cpp inspector/scenariosview.h
-  inspector/syncinspector.cpp inspector/syncinspector.h
-  inspector/trafficmodel.cpp inspector/trafficmodel.h
-  inspector/trafficview.cpp inspector/trafficview.h
   mainwindow/bannerarea.cpp mainwindow/bannerarea.h
   mainwindow/mainwindow.cpp mainwindow/mainwindow.h
   mainwindow/mainwindowactions.cpp mainwindow/mainwindowactions.h
@@ -90,10 +80,7 @@ add_library(daybook_ui STATIC
   presentation/entrytext.cpp presentation/entrytext.h
   presentation/errortext.cpp presentation/errortext.h
   presentation/flatstyle.cpp presentation/flatstyle.h
-  presentation/syncbadge.cpp presentation/syncbadge.h
   presentation/theme.cpp presentation/theme.h
-  presentation/themedicon.cpp presentation/themedicon.h
-  presentation/timetext.cpp presentation/timetext.h
   presentation/translations.cpp presentation/translations.h
   presentation/viewstate.h
   report/pagelayout.cpp report/pagelayout.h
@@ -111,23 +98,13 @@ add_library(daybook_ui STATIC
   trackers/trackerdialog.cpp trackers/trackerdialog.h
   trackers/trackereditdialog.cpp trackers/trackereditdialog.h
   trackers/trackerfieldseditor.cpp trackers/trackerfieldseditor.h
-  widgets/accessibility.cpp widgets/accessibility.h
   widgets/activationguard.cpp widgets/activationguard.h
   widgets/banner.cpp widgets/banner.h
   widgets/dialogpointer.h
   widgets/dialogsize.cpp widgets/dialogsize.h
-  widgets/elidedlabel.cpp widgets/elidedlabel.h
-  widgets/flowlayout.cpp widgets/flowlayout.h
-  widgets/iconlabel.cpp widgets/iconlabel.h
-  widgets/inlinemessage.cpp widgets/inlinemessage.h
   widgets/painting.cpp widgets/painting.h
-  widgets/placeholderlabel.cpp widgets/placeholderlabel.h
   widgets/prompts.cpp widgets/prompts.h
-  widgets/savefiledialog.cpp widgets/savefiledialog.h
   widgets/screenfitter.cpp widgets/screenfitter.h
-  widgets/secondarytextdelegate.cpp widgets/secondarytextdelegate.h
-  widgets/treerows.cpp widgets/treerows.h
-  widgets/widgetutils.cpp widgets/widgetutils.h
   widgets/wrappingtreeview.cpp widgets/wrappingtreeview.h
   ${CMAKE_SOURCE_DIR}/resources/daybook.qrc)
 target_link_libraries(daybook_ui PUBLIC daybook_io daybook_items Qt6::Widgets PRIVATE Qt6::PrintSupport)

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "app/jobs/jobqueue.h"
 #include "app/profile/profilepaths.h"
 #include "sync/core/account.h"
 #include "sync/record/backuptypes.h"
+#include "sync/widgets/support/jobqueue.h"
 
 #include <QTimer>
 

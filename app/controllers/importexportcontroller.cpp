@@ -3,13 +3,13 @@
 #include "app/accountsession.h"
 #include "app/io/exporter.h"
 #include "app/io/importer.h"
+#include "sync/widgets/support/inlinemessage.h"
+#include "sync/widgets/support/savefiledialog.h"
 #include "ui/entries/entrybrowser.h"
 #include "ui/entries/entrytableview.h"
 #include "ui/importexport/exportscopedialog.h"
 #include "ui/importexport/importdialog.h"
 #include "ui/mainwindow/mainwindow.h"
-#include "ui/widgets/inlinemessage.h"
-#include "ui/widgets/savefiledialog.h"
 
 #include <QAction>
 #include <QClipboard>

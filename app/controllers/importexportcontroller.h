@@ -1,10 +1,10 @@
 #pragma once
 
-#include "app/jobs/refreshscheduler.h"
 #include "app/profile/profilepaths.h"
 #include "models/io/exportscope.h"
 #include "models/io/importtypes.h"
 #include "sync/store/mutations/undohistory.h"
+#include "sync/widgets/support/refreshscheduler.h"
 #include "ui/widgets/dialogpointer.h"
 
 #include <QObject>

@@ -2,10 +2,10 @@
 
 #include "app/accountcontroller.h"
 #include "app/accountsession.h"
+#include "sync/widgets/support/inlinemessage.h"
 #include "ui/account/signoutdialog.h"
 #include "ui/mainwindow/mainwindow.h"
 #include "ui/presentation/errortext.h"
-#include "ui/widgets/inlinemessage.h"
 
 #include <QAction>
 

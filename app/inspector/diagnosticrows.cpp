@@ -2,9 +2,9 @@
 
 #include "sync/record/queuediagnostics.h"
 #include "sync/record/record.h"
-#include "ui/details/attempttext.h"
+#include "sync/widgets/support/attempttext.h"
+#include "sync/widgets/support/timetext.h"
 #include "ui/presentation/errortext.h"
-#include "ui/presentation/timetext.h"
 
 #include <QCoreApplication>
 #include <QLocale>

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "app/jobs/jobqueue.h"
 #include "sync/core/clock.h"
 #include "sync/core/ids.h"
 #include "sync/store/databasehandle.h"
+#include "sync/widgets/support/jobqueue.h"
 #include "ui/inspector/diagnosticsview.h"
 
 #include <QObject>

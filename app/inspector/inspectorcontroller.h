@@ -1,8 +1,8 @@
 #pragma once
 
 #include "app/inspector/diagnostics.h"
-#include "app/jobs/refreshscheduler.h"
 #include "sync/inspection/har.h"
+#include "sync/widgets/support/refreshscheduler.h"
 
 namespace daybook {
 

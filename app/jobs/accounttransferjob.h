@@ -1,8 +1,8 @@
 #pragma once
 
-#include "app/jobs/refreshscheduler.h"
 #include "app/profile/profilepaths.h"
 #include "models/entry/entry.h"
+#include "sync/widgets/support/refreshscheduler.h"
 
 #include <QObject>
 

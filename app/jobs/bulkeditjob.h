@@ -1,7 +1,7 @@
 #pragma once
 
-#include "app/jobs/refreshscheduler.h"
 #include "models/store/entrystore.h"
+#include "sync/widgets/support/refreshscheduler.h"
 
 #include <QObject>
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "app/jobs/refreshscheduler.h"
 #include "models/store/readingquery.h"
 #include "sync/store/databasehandle.h"
+#include "sync/widgets/support/refreshscheduler.h"
 
 #include <QObject>
 

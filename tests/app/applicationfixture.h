@@ -1,9 +1,9 @@
 #pragma once
 
 #include "app/application.h"
+#include "sync/widgets/support/inlinemessage.h"
 #include "tests/app/windowdriver.h"
 #include "tests/support/storefixture.h"
-#include "ui/widgets/inlinemessage.h"
 
 namespace daybook {
 

@@ -2,6 +2,7 @@
 
 #include "app/accounterrortext.h"
 #include "sync/record/attempt.h"
+#include "sync/widgets/support/inlinemessage.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/app/windowdriver.h"
 #include "tests/support/installation.h"
@@ -12,7 +13,6 @@
 #include "ui/account/credentialsdialog.h"
 #include "ui/account/newtokendialog.h"
 #include "ui/account/tokensecretdialog.h"
-#include "ui/widgets/inlinemessage.h"
 
 #include <QApplication>
 #include <QClipboard>

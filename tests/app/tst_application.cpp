@@ -5,6 +5,7 @@
 #include "sync/sql/transaction.h"
 #include "sync/store/integrity/integritycheck.h"
 #include "sync/store/opendatabase.h"
+#include "sync/widgets/support/inlinemessage.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/app/windowdriver.h"
 #include "tests/support/abortedattempts.h"
@@ -17,7 +18,6 @@
 #include "ui/importexport/importdialog.h"
 #include "ui/mainwindow/syncstatusbar.h"
 #include "ui/presentation/errortext.h"
-#include "ui/widgets/inlinemessage.h"
 
 #include <QAbstractButton>
 #include <QAction>

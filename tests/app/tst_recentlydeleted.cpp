@@ -1,8 +1,8 @@
+#include "sync/widgets/support/inlinemessage.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/app/keyboarddriver.h"
 #include "tests/integration/systemfixture.h"
 #include "ui/entries/recentlydeleteddialog.h"
-#include "ui/widgets/inlinemessage.h"
 
 #include <QComboBox>
 

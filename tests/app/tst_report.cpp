@@ -1,4 +1,5 @@
 #include "app/jobs/reportloader.h"
+#include "sync/widgets/support/inlinemessage.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/support/files.h"
 #include "tests/support/installation.h"
@@ -6,7 +7,6 @@
 #include "tests/ui/textchecks.h"
 #include "ui/editor/datetimeedit.h"
 #include "ui/report/reportdialog.h"
-#include "ui/widgets/inlinemessage.h"
 
 #include <QFileDialog>
 #include <QListWidget>

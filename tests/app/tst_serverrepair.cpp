@@ -1,9 +1,9 @@
+#include "sync/widgets/support/inlinemessage.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/sqlitefile.h"
 #include "tests/ui/textchecks.h"
 #include "ui/diagnostics/comparisondialog.h"
-#include "ui/widgets/inlinemessage.h"
 
 #include <QFile>
 #include <QTemporaryDir>

@@ -1,12 +1,12 @@
 #include "app/application.h"
 #include "app/profile/accountregistry.h"
+#include "sync/widgets/support/inlinemessage.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/support/accounthelpers.h"
 #include "tests/support/filesearch.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
 #include "ui/account/removedatadialog.h"
-#include "ui/widgets/inlinemessage.h"
 
 #include <QSignalSpy>
 #include <QTcpServer>

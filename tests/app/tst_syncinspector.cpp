@@ -1,16 +1,16 @@
 #include "app/application.h"
 #include "app/profile/accountregistry.h"
 #include "sync/client/servercomparison.h"
+#include "sync/widgets/inspector/inspectortable.h"
+#include "sync/widgets/inspector/queueview.h"
+#include "sync/widgets/inspector/trafficview.h"
+#include "sync/widgets/support/inlinemessage.h"
+#include "sync/widgets/syncinspector.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/support/files.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
 #include "ui/inspector/faultbanner.h"
-#include "ui/inspector/inspectortable.h"
-#include "ui/inspector/queueview.h"
-#include "ui/inspector/syncinspector.h"
-#include "ui/inspector/trafficview.h"
-#include "ui/widgets/inlinemessage.h"
 
 #include <QCheckBox>
 #include <QComboBox>

@@ -1,5 +1,6 @@
 #include "app/application.h"
 
+#include "sync/widgets/support/inlinemessage.h"
 #include "tests/app/keyboarddriver.h"
 #include "tests/app/windowdriver.h"
 #include "tests/support/files.h"
@@ -10,7 +11,6 @@
 #include "ui/help/userguidewindow.h"
 #include "ui/report/reportdialog.h"
 #include "ui/sidebar/sidebar.h"
-#include "ui/widgets/inlinemessage.h"
 
 #include <QListWidget>
 #include <QTemporaryDir>

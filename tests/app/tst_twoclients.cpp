@@ -3,6 +3,7 @@
 #include "models/store/daybookschema.h"
 #include "sync/store/integrity/integritycheck.h"
 #include "sync/store/opendatabase.h"
+#include "sync/widgets/support/inlinemessage.h"
 #include "tests/app/windowdriver.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
@@ -10,7 +11,6 @@
 #include "ui/entries/entrytableview.h"
 #include "ui/mainwindow/mainwindowactions.h"
 #include "ui/mainwindow/syncstatusbar.h"
-#include "ui/widgets/inlinemessage.h"
 
 #include <QAction>
 #include <QTemporaryDir>

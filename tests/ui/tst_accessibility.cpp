@@ -1,3 +1,5 @@
+#include "sync/widgets/support/elidedlabel.h"
+#include "sync/widgets/syncinspector.h"
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/account/accountprompts.h"
@@ -20,7 +22,6 @@
 #include "ui/importexport/importdialog.h"
 #include "ui/inspector/diagnosticsview.h"
 #include "ui/inspector/scenariosview.h"
-#include "ui/inspector/syncinspector.h"
 #include "ui/presentation/translations.h"
 #include "ui/report/reportdialog.h"
 #include "ui/settings/settingsdialog.h"
@@ -28,7 +29,6 @@
 #include "ui/trackers/trackerchoicedialog.h"
 #include "ui/trackers/trackereditdialog.h"
 #include "ui/widgets/activationguard.h"
-#include "ui/widgets/elidedlabel.h"
 
 #include <QAccessible>
 #include <QButtonGroup>

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "models/items/entrytablemodel.h"
+#include "sync/widgets/support/inlinemessage.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/listentrysource.h"
 #include "tests/support/syntheticentrysource.h"
@@ -12,7 +13,6 @@
 #include "ui/mainwindow/mainwindow.h"
 #include "ui/pages/entrypage.h"
 #include "ui/pages/pagearea.h"
-#include "ui/widgets/inlinemessage.h"
 
 #include <QAbstractButton>
 #include <QAction>

@@ -1,8 +1,8 @@
 #include "ui/account/changepassworddialog.h"
 
+#include "sync/widgets/support/inlinemessage.h"
+#include "sync/widgets/support/widgetutils.h"
 #include "ui/widgets/dialogsize.h"
-#include "ui/widgets/inlinemessage.h"
-#include "ui/widgets/widgetutils.h"
 
 #include <QDialogButtonBox>
 #include <QGridLayout>

@@ -1,9 +1,9 @@
 #include "ui/account/credentialsdialog.h"
 
-#include "ui/presentation/timetext.h"
-#include "ui/widgets/inlinemessage.h"
-#include "ui/widgets/treerows.h"
-#include "ui/widgets/widgetutils.h"
+#include "sync/widgets/support/inlinemessage.h"
+#include "sync/widgets/support/timetext.h"
+#include "sync/widgets/support/treerows.h"
+#include "sync/widgets/support/widgetutils.h"
 
 #include <QDialogButtonBox>
 #include <QGridLayout>

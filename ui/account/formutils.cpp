@@ -1,8 +1,8 @@
 #include "ui/account/formutils.h"
 
 #include "sync/core/account.h"
+#include "sync/widgets/support/inlinemessage.h"
 #include "ui/widgets/dialogsize.h"
-#include "ui/widgets/inlinemessage.h"
 #include "ui/widgets/screenfitter.h"
 
 #include <QCoreApplication>

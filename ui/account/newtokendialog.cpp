@@ -1,6 +1,6 @@
 #include "ui/account/newtokendialog.h"
 
-#include "ui/widgets/inlinemessage.h"
+#include "sync/widgets/support/inlinemessage.h"
 
 #include <QDialogButtonBox>
 #include <QGridLayout>

@@ -1,7 +1,7 @@
 #include "ui/account/removedatadialog.h"
 
+#include "sync/widgets/support/inlinemessage.h"
 #include "ui/presentation/errortext.h"
-#include "ui/widgets/inlinemessage.h"
 #include "ui/widgets/screenfitter.h"
 
 #include <QBoxLayout>

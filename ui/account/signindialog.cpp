@@ -1,8 +1,8 @@
 #include "ui/account/signindialog.h"
 
 #include "sync/core/serveraddress.h"
+#include "sync/widgets/support/widgetutils.h"
 #include "ui/widgets/dialogsize.h"
-#include "ui/widgets/widgetutils.h"
 #include "ui_signindialog.h"
 
 #include <QMessageBox>

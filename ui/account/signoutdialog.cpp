@@ -1,9 +1,9 @@
 #include "ui/account/signoutdialog.h"
 
+#include "sync/widgets/support/savefiledialog.h"
+#include "sync/widgets/syncbadgedelegate.h"
 #include "ui/presentation/errortext.h"
-#include "ui/presentation/syncbadge.h"
 #include "ui/widgets/dialogsize.h"
-#include "ui/widgets/savefiledialog.h"
 #include "ui_signoutdialog.h"
 
 #include <QPushButton>

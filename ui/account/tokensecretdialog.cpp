@@ -1,8 +1,8 @@
 #include "ui/account/tokensecretdialog.h"
 
+#include "sync/widgets/support/inlinemessage.h"
+#include "sync/widgets/support/widgetutils.h"
 #include "ui/widgets/dialogsize.h"
-#include "ui/widgets/inlinemessage.h"
-#include "ui/widgets/widgetutils.h"
 
 #include <QClipboard>
 #include <QDialogButtonBox>

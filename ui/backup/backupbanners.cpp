@@ -1,10 +1,10 @@
 #include "ui/backup/backupbanners.h"
 
 #include "models/items/datetimeformat.h"
+#include "sync/widgets/support/accessibility.h"
+#include "sync/widgets/support/widgetutils.h"
 #include "ui/backup/backupfolderedit.h"
-#include "ui/widgets/accessibility.h"
 #include "ui/widgets/banner.h"
-#include "ui/widgets/widgetutils.h"
 
 #include <QAction>
 #include <QDir>

@@ -1,8 +1,8 @@
 #include "ui/backup/backupfolderedit.h"
 
 #include "models/items/datetimeformat.h"
-#include "ui/widgets/savefiledialog.h"
-#include "ui/widgets/widgetutils.h"
+#include "sync/widgets/support/savefiledialog.h"
+#include "sync/widgets/support/widgetutils.h"
 
 #include <QFileDialog>
 #include <QGridLayout>

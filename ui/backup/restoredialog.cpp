@@ -1,12 +1,12 @@
 #include "ui/backup/restoredialog.h"
 
 #include "models/items/datetimeformat.h"
+#include "sync/widgets/support/inlinemessage.h"
+#include "sync/widgets/support/placeholderlabel.h"
+#include "sync/widgets/support/savefiledialog.h"
+#include "sync/widgets/support/widgetutils.h"
 #include "ui/presentation/errortext.h"
 #include "ui/widgets/dialogsize.h"
-#include "ui/widgets/inlinemessage.h"
-#include "ui/widgets/placeholderlabel.h"
-#include "ui/widgets/savefiledialog.h"
-#include "ui/widgets/widgetutils.h"
 
 #include <QCheckBox>
 #include <QDialogButtonBox>

@@ -1,8 +1,8 @@
 #include "ui/chart/chartview.h"
 
+#include "sync/widgets/support/accessibility.h"
 #include "ui/chart/chartrenderer.h"
 #include "ui/presentation/theme.h"
-#include "ui/widgets/accessibility.h"
 #include "ui/widgets/painting.h"
 
 #include <QAccessibleWidget>

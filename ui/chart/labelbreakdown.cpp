@@ -2,8 +2,8 @@
 
 #include "models/statistics/figuretext.h"
 #include "models/tracker/valuetext.h"
+#include "sync/widgets/support/widgetutils.h"
 #include "ui/presentation/theme.h"
-#include "ui/widgets/widgetutils.h"
 
 #include <QPainter>
 #include <QStyledItemDelegate>

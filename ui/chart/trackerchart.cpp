@@ -1,10 +1,10 @@
 #include "ui/chart/trackerchart.h"
 
+#include "sync/widgets/support/elidedlabel.h"
+#include "sync/widgets/support/flowlayout.h"
 #include "ui/chart/chartview.h"
 #include "ui/chart/labelbreakdown.h"
 #include "ui/presentation/theme.h"
-#include "ui/widgets/elidedlabel.h"
-#include "ui/widgets/flowlayout.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>

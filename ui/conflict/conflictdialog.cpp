@@ -1,9 +1,9 @@
 #include "ui/conflict/conflictdialog.h"
 
+#include "sync/widgets/support/flowlayout.h"
+#include "sync/widgets/support/themedicon.h"
 #include "ui/presentation/entrytext.h"
-#include "ui/presentation/themedicon.h"
 #include "ui/widgets/dialogsize.h"
-#include "ui/widgets/flowlayout.h"
 #include "ui_conflictdialog.h"
 
 #include <utility>

@@ -1,8 +1,8 @@
 #include "ui/details/attemptproxymodel.h"
 
 #include "models/items/attemptmodel.h"
-#include "ui/details/attempttext.h"
-#include "ui/widgets/widgetutils.h"
+#include "sync/widgets/support/attempttext.h"
+#include "sync/widgets/support/widgetutils.h"
 
 namespace daybook {
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "sync/record/recorddetails.h"
-#include "ui/presentation/syncbadge.h"
+#include "sync/widgets/syncbadgedelegate.h"
 
 namespace daybook {
 

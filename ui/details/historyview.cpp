@@ -1,10 +1,10 @@
 #include "ui/details/historyview.h"
 
+#include "sync/widgets/support/flowlayout.h"
+#include "sync/widgets/support/themedicon.h"
+#include "sync/widgets/support/timetext.h"
+#include "sync/widgets/support/widgetutils.h"
 #include "ui/presentation/entrytext.h"
-#include "ui/presentation/themedicon.h"
-#include "ui/presentation/timetext.h"
-#include "ui/widgets/flowlayout.h"
-#include "ui/widgets/widgetutils.h"
 #include "ui/widgets/wrappingtreeview.h"
 
 #include <QClipboard>

@@ -2,15 +2,15 @@
 
 #include "models/items/attemptmodel.h"
 #include "sync/core/text.h"
+#include "sync/widgets/support/flowlayout.h"
+#include "sync/widgets/support/iconlabel.h"
+#include "sync/widgets/support/themedicon.h"
+#include "sync/widgets/support/widgetutils.h"
 #include "ui/details/attemptproxymodel.h"
 #include "ui/details/attemptreport.h"
 #include "ui/details/availableactions.h"
 #include "ui/details/historyview.h"
 #include "ui/presentation/entrytext.h"
-#include "ui/presentation/themedicon.h"
-#include "ui/widgets/flowlayout.h"
-#include "ui/widgets/iconlabel.h"
-#include "ui/widgets/widgetutils.h"
 #include "ui/widgets/wrappingtreeview.h"
 
 #include <QClipboard>

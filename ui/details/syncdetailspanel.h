@@ -2,7 +2,7 @@
 
 #include "models/tracker/trackerlist.h"
 #include "sync/record/recorddetails.h"
-#include "ui/presentation/syncbadge.h"
+#include "sync/widgets/syncbadgedelegate.h"
 
 #include <QWidget>
 

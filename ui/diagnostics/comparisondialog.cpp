@@ -1,9 +1,9 @@
 #include "ui/diagnostics/comparisondialog.h"
 
+#include "sync/widgets/support/accessibility.h"
+#include "sync/widgets/support/themedicon.h"
+#include "sync/widgets/support/widgetutils.h"
 #include "ui/presentation/entrytext.h"
-#include "ui/presentation/themedicon.h"
-#include "ui/widgets/accessibility.h"
-#include "ui/widgets/widgetutils.h"
 #include "ui_comparisondialog.h"
 
 #include <QScreen>

@@ -1,8 +1,8 @@
 #include "ui/diagnostics/databaseerrordialog.h"
 
 #include "sync/core/storecode.h"
+#include "sync/widgets/support/widgetutils.h"
 #include "ui/presentation/errortext.h"
-#include "ui/widgets/widgetutils.h"
 
 #include <QDesktopServices>
 #include <QDir>

@@ -1,6 +1,6 @@
 #include "ui/diagnostics/invalidrecordsbanner.h"
 
-#include "ui/widgets/widgetutils.h"
+#include "sync/widgets/support/widgetutils.h"
 
 #include <QLabel>
 #include <QPushButton>

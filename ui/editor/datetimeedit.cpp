@@ -1,7 +1,7 @@
 #include "ui/editor/datetimeedit.h"
 
 #include "models/items/datetimeformat.h"
-#include "ui/presentation/themedicon.h"
+#include "sync/widgets/support/themedicon.h"
 
 #include <QCalendarWidget>
 #include <QKeyEvent>

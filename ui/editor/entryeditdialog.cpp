@@ -1,11 +1,11 @@
 #include "ui/editor/entryeditdialog.h"
 
 #include "models/entry/fieldtext.h"
+#include "sync/widgets/support/inlinemessage.h"
+#include "sync/widgets/support/widgetutils.h"
 #include "ui/editor/entryinputs.h"
 #include "ui/editor/timestampedit.h"
 #include "ui/widgets/dialogsize.h"
-#include "ui/widgets/inlinemessage.h"
-#include "ui/widgets/widgetutils.h"
 
 #include <QDialogButtonBox>
 #include <QEvent>

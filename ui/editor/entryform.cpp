@@ -1,8 +1,8 @@
 #include "ui/editor/entryform.h"
 
 #include "models/entry/fieldtext.h"
+#include "sync/widgets/support/inlinemessage.h"
 #include "ui/editor/entryinputs.h"
-#include "ui/widgets/inlinemessage.h"
 
 #include <QKeyEvent>
 #include <QLineEdit>

@@ -3,14 +3,14 @@
 #include "models/entry/entryorder.h"
 #include "models/entry/fieldtext.h"
 #include "models/tracker/valuetext.h"
+#include "sync/widgets/support/flowlayout.h"
+#include "sync/widgets/support/inlinemessage.h"
+#include "sync/widgets/support/widgetutils.h"
 #include "ui/editor/entrylookup.h"
 #include "ui/editor/entryvalidation.h"
 #include "ui/editor/suggestionedit.h"
 #include "ui/editor/valueedit.h"
 #include "ui/presentation/entrytext.h"
-#include "ui/widgets/flowlayout.h"
-#include "ui/widgets/inlinemessage.h"
-#include "ui/widgets/widgetutils.h"
 
 #include <QCheckBox>
 #include <QKeyEvent>

@@ -1,6 +1,6 @@
 #include "ui/editor/suggestionedit.h"
 
-#include "ui/presentation/themedicon.h"
+#include "sync/widgets/support/themedicon.h"
 
 #include <QAbstractItemView>
 #include <QAction>

@@ -1,8 +1,8 @@
 #include "ui/editor/timestampedit.h"
 
 #include "models/items/datetimeformat.h"
+#include "sync/widgets/support/themedicon.h"
 #include "ui/editor/datetimeedit.h"
-#include "ui/presentation/themedicon.h"
 
 #include <QComboBox>
 #include <QHBoxLayout>

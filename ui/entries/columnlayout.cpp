@@ -1,9 +1,9 @@
 #include "ui/entries/columnlayout.h"
 
 #include "models/items/datetimeformat.h"
+#include "sync/widgets/syncbadgedelegate.h"
 #include "ui/entries/entrydelegate.h"
 #include "ui/entries/entrytableview.h"
-#include "ui/presentation/syncbadge.h"
 
 #include <QAction>
 #include <QHeaderView>

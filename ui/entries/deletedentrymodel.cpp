@@ -1,8 +1,8 @@
 #include "ui/entries/deletedentrymodel.h"
 
 #include "models/items/datetimeformat.h"
+#include "sync/widgets/support/widgetutils.h"
 #include "ui/presentation/entrytext.h"
-#include "ui/widgets/widgetutils.h"
 
 namespace daybook {
 

@@ -1,5 +1,6 @@
 #include "ui/entries/entryactions.h"
 
+#include "sync/widgets/support/widgetutils.h"
 #include "ui/details/syncdetailspanel.h"
 #include "ui/editor/entrylookup.h"
 #include "ui/editor/entryvalidation.h"
@@ -10,7 +11,6 @@
 #include "ui/presentation/entrytext.h"
 #include "ui/trackers/trackerdialog.h"
 #include "ui/widgets/prompts.h"
-#include "ui/widgets/widgetutils.h"
 
 #include <QAction>
 #include <QClipboard>

@@ -1,6 +1,7 @@
 #include "ui/entries/entrybrowser.h"
 
 #include "models/items/entrytablemodel.h"
+#include "sync/widgets/support/themedicon.h"
 #include "ui/details/syncdetailspanel.h"
 #include "ui/entries/entrytableview.h"
 #include "ui/entries/failuresummary.h"
@@ -8,7 +9,6 @@
 #include "ui/entries/selectionsummary.h"
 #include "ui/entries/syncbadgeproxymodel.h"
 #include "ui/entries/unsyncedrecordlist.h"
-#include "ui/presentation/themedicon.h"
 #include "ui/widgets/painting.h"
 
 #include <QHeaderView>

@@ -1,7 +1,7 @@
 #include "ui/entries/entrydelegate.h"
 
+#include "sync/widgets/support/themedicon.h"
 #include "ui/entries/columnlayout.h"
-#include "ui/presentation/themedicon.h"
 
 #include <QAbstractItemView>
 #include <QApplication>

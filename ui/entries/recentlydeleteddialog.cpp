@@ -1,8 +1,8 @@
 #include "ui/entries/recentlydeleteddialog.h"
 
-#include "ui/widgets/inlinemessage.h"
-#include "ui/widgets/placeholderlabel.h"
-#include "ui/widgets/widgetutils.h"
+#include "sync/widgets/support/inlinemessage.h"
+#include "sync/widgets/support/placeholderlabel.h"
+#include "sync/widgets/support/widgetutils.h"
 
 #include <QBoxLayout>
 #include <QComboBox>

@@ -1,6 +1,6 @@
 #include "ui/entries/searchfield.h"
 
-#include "ui/presentation/themedicon.h"
+#include "sync/widgets/support/themedicon.h"
 
 #include <QKeyEvent>
 

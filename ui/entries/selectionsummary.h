@@ -2,7 +2,7 @@
 
 #include "models/statistics/rational.h"
 #include "models/tracker/tracker.h"
-#include "ui/widgets/elidedlabel.h"
+#include "sync/widgets/support/elidedlabel.h"
 
 #include <QTimer>
 

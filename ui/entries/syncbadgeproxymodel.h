@@ -2,7 +2,7 @@
 
 #include "models/items/entrytablemodel.h"
 #include "sync/core/clock.h"
-#include "ui/presentation/syncbadge.h"
+#include "sync/widgets/syncbadgedelegate.h"
 
 #include <QIdentityProxyModel>
 

@@ -1,7 +1,7 @@
 #include "ui/entries/unsyncedrecordlist.h"
 
+#include "sync/widgets/support/widgetutils.h"
 #include "ui/presentation/entrytext.h"
-#include "ui/widgets/widgetutils.h"
 
 #include <QKeyEvent>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "models/entry/entryfilter.h"
-#include "ui/presentation/syncbadge.h"
+#include "sync/widgets/syncbadgedelegate.h"
 
 #include <QListWidget>
 

@@ -1,9 +1,9 @@
 #include "ui/help/aboutdialog.h"
 
-#include "ui/presentation/themedicon.h"
-#include "ui/widgets/inlinemessage.h"
+#include "sync/widgets/support/inlinemessage.h"
+#include "sync/widgets/support/themedicon.h"
+#include "sync/widgets/support/widgetutils.h"
 #include "ui/widgets/painting.h"
-#include "ui/widgets/widgetutils.h"
 
 #include <QClipboard>
 #include <QDialogButtonBox>

@@ -1,8 +1,8 @@
 #include "ui/help/userguidewindow.h"
 
-#include "ui/presentation/themedicon.h"
+#include "sync/widgets/support/inlinemessage.h"
+#include "sync/widgets/support/themedicon.h"
 #include "ui/widgets/activationguard.h"
-#include "ui/widgets/inlinemessage.h"
 
 #include <QBoxLayout>
 #include <QEvent>

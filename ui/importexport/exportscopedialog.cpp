@@ -1,7 +1,7 @@
 #include "ui/importexport/exportscopedialog.h"
 
 #include "models/tracker/trackerlist.h"
-#include "ui/widgets/widgetutils.h"
+#include "sync/widgets/support/widgetutils.h"
 
 #include <QDialogButtonBox>
 #include <QLabel>

@@ -1,11 +1,11 @@
 #include "ui/importexport/importdialog.h"
 
+#include "sync/widgets/support/inlinemessage.h"
+#include "sync/widgets/support/themedicon.h"
+#include "sync/widgets/support/widgetutils.h"
 #include "ui/importexport/csvmappingview.h"
 #include "ui/importexport/importresultview.h"
 #include "ui/presentation/errortext.h"
-#include "ui/presentation/themedicon.h"
-#include "ui/widgets/inlinemessage.h"
-#include "ui/widgets/widgetutils.h"
 
 #include <QCheckBox>
 #include <QClipboard>

@@ -2,11 +2,11 @@
 
 #include "models/entry/fieldtext.h"
 #include "models/tracker/valuetext.h"
+#include "sync/widgets/support/placeholderlabel.h"
+#include "sync/widgets/support/themedicon.h"
+#include "sync/widgets/support/widgetutils.h"
 #include "ui/editor/suggestionedit.h"
 #include "ui/presentation/entrytext.h"
-#include "ui/presentation/themedicon.h"
-#include "ui/widgets/placeholderlabel.h"
-#include "ui/widgets/widgetutils.h"
 
 #include <QComboBox>
 #include <QHeaderView>

@@ -1,11 +1,11 @@
 #include "ui/inspector/diagnosticsview.h"
 
-#include "ui/presentation/themedicon.h"
-#include "ui/widgets/placeholderlabel.h"
-#include "ui/widgets/savefiledialog.h"
-#include "ui/widgets/secondarytextdelegate.h"
-#include "ui/widgets/treerows.h"
-#include "ui/widgets/widgetutils.h"
+#include "sync/widgets/support/placeholderlabel.h"
+#include "sync/widgets/support/savefiledialog.h"
+#include "sync/widgets/support/secondarytextdelegate.h"
+#include "sync/widgets/support/themedicon.h"
+#include "sync/widgets/support/treerows.h"
+#include "sync/widgets/support/widgetutils.h"
 #include "ui_diagnosticsview.h"
 
 #include <QAction>

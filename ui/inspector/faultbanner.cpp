@@ -1,8 +1,8 @@
 #include "ui/inspector/faultbanner.h"
 
-#include "ui/inspector/faulttext.h"
+#include "sync/widgets/support/faulttext.h"
+#include "sync/widgets/support/widgetutils.h"
 #include "ui/presentation/viewstate.h"
-#include "ui/widgets/widgetutils.h"
 
 #include <QLabel>
 #include <QPushButton>

@@ -1,6 +1,6 @@
 #include "ui/inspector/scenariosview.h"
 
-#include "ui/presentation/themedicon.h"
+#include "sync/widgets/support/themedicon.h"
 
 #include <QBoxLayout>
 #include <QHeaderView>

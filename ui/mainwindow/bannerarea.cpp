@@ -1,13 +1,13 @@
 #include "ui/mainwindow/bannerarea.h"
 
+#include "sync/widgets/support/accessibility.h"
+#include "sync/widgets/support/inlinemessage.h"
+#include "sync/widgets/support/widgetutils.h"
 #include "ui/backup/backupbanners.h"
 #include "ui/diagnostics/invalidrecordsbanner.h"
 #include "ui/inspector/faultbanner.h"
 #include "ui/mainwindow/mainwindowactions.h"
-#include "ui/widgets/accessibility.h"
 #include "ui/widgets/banner.h"
-#include "ui/widgets/inlinemessage.h"
-#include "ui/widgets/widgetutils.h"
 
 #include <QAction>
 #include <QBoxLayout>

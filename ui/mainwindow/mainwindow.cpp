@@ -1,5 +1,10 @@
 #include "ui/mainwindow/mainwindow.h"
 
+#include "sync/widgets/inspector/queueview.h"
+#include "sync/widgets/support/inlinemessage.h"
+#include "sync/widgets/support/savefiledialog.h"
+#include "sync/widgets/support/themedicon.h"
+#include "sync/widgets/syncinspector.h"
 #include "ui/editor/entryform.h"
 #include "ui/entries/columnlayout.h"
 #include "ui/entries/entrybrowser.h"
@@ -7,8 +12,6 @@
 #include "ui/entries/unsyncedrecordlist.h"
 #include "ui/help/aboutdialog.h"
 #include "ui/help/userguidewindow.h"
-#include "ui/inspector/queueview.h"
-#include "ui/inspector/syncinspector.h"
 #include "ui/mainwindow/bannerarea.h"
 #include "ui/mainwindow/statusbarbuttons.h"
 #include "ui/mainwindow/syncstatusbar.h"
@@ -16,13 +19,10 @@
 #include "ui/pages/entrypage.h"
 #include "ui/pages/pagearea.h"
 #include "ui/presentation/errortext.h"
-#include "ui/presentation/themedicon.h"
 #include "ui/sidebar/sidebar.h"
 #include "ui/trackers/trackeractions.h"
 #include "ui/widgets/activationguard.h"
-#include "ui/widgets/inlinemessage.h"
 #include "ui/widgets/prompts.h"
-#include "ui/widgets/savefiledialog.h"
 #include "ui/widgets/screenfitter.h"
 
 #include <QAction>

@@ -1,7 +1,7 @@
 #include "ui/mainwindow/mainwindowactions.h"
 
 #include "models/tracker/tracker.h"
-#include "ui/presentation/themedicon.h"
+#include "sync/widgets/support/themedicon.h"
 
 #include <QAction>
 #include <QCoreApplication>

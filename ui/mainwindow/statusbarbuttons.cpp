@@ -1,8 +1,8 @@
 #include "ui/mainwindow/statusbarbuttons.h"
 
+#include "sync/widgets/support/widgetutils.h"
 #include "ui/mainwindow/mainwindowactions.h"
 #include "ui/mainwindow/syncstatusbar.h"
-#include "ui/widgets/widgetutils.h"
 
 #include <QAction>
 #include <QCheckBox>

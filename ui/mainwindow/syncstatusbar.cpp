@@ -1,14 +1,14 @@
 #include "ui/mainwindow/syncstatusbar.h"
 
 #include "models/items/datewatcher.h"
+#include "sync/widgets/support/accessibility.h"
+#include "sync/widgets/support/elidedlabel.h"
+#include "sync/widgets/support/themedicon.h"
+#include "sync/widgets/support/timetext.h"
+#include "sync/widgets/support/widgetutils.h"
+#include "sync/widgets/syncbadgedelegate.h"
 #include "ui/presentation/errortext.h"
-#include "ui/presentation/syncbadge.h"
 #include "ui/presentation/theme.h"
-#include "ui/presentation/themedicon.h"
-#include "ui/presentation/timetext.h"
-#include "ui/widgets/accessibility.h"
-#include "ui/widgets/elidedlabel.h"
-#include "ui/widgets/widgetutils.h"
 
 #include <QHBoxLayout>
 #include <QPainter>

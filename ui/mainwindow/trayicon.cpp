@@ -1,8 +1,8 @@
 #include "ui/mainwindow/trayicon.h"
 
+#include "sync/widgets/support/themedicon.h"
 #include "ui/mainwindow/mainwindowactions.h"
 #include "ui/mainwindow/syncstatusbar.h"
-#include "ui/presentation/themedicon.h"
 
 #include <QAction>
 #include <QGuiApplication>

@@ -1,11 +1,11 @@
 #include "ui/overview/figuretiles.h"
 
+#include "sync/widgets/support/elidedlabel.h"
+#include "sync/widgets/support/iconlabel.h"
+#include "sync/widgets/support/themedicon.h"
+#include "sync/widgets/support/widgetutils.h"
 #include "ui/overview/tilelayout.h"
-#include "ui/presentation/themedicon.h"
-#include "ui/widgets/elidedlabel.h"
-#include "ui/widgets/iconlabel.h"
 #include "ui/widgets/painting.h"
-#include "ui/widgets/widgetutils.h"
 
 #include <QBoxLayout>
 #include <QPainter>

@@ -1,12 +1,12 @@
 #include "ui/overview/overviewpage.h"
 
+#include "sync/widgets/support/accessibility.h"
+#include "sync/widgets/support/widgetutils.h"
 #include "ui/editor/entrylookup.h"
 #include "ui/overview/tilelayout.h"
 #include "ui/overview/trackercard.h"
 #include "ui/overview/welcomepage.h"
-#include "ui/widgets/accessibility.h"
 #include "ui/widgets/painting.h"
-#include "ui/widgets/widgetutils.h"
 
 #include <QBoxLayout>
 #include <QLabel>

@@ -2,15 +2,15 @@
 
 #include "models/statistics/figuretext.h"
 #include "models/tracker/valuetext.h"
+#include "sync/widgets/support/iconlabel.h"
+#include "sync/widgets/support/inlinemessage.h"
+#include "sync/widgets/support/themedicon.h"
+#include "sync/widgets/support/widgetutils.h"
+#include "sync/widgets/syncbadgedelegate.h"
 #include "ui/editor/entryvalidation.h"
 #include "ui/editor/valueedit.h"
-#include "ui/presentation/syncbadge.h"
 #include "ui/presentation/theme.h"
-#include "ui/presentation/themedicon.h"
-#include "ui/widgets/iconlabel.h"
-#include "ui/widgets/inlinemessage.h"
 #include "ui/widgets/painting.h"
-#include "ui/widgets/widgetutils.h"
 
 #include <QBoxLayout>
 #include <QLabel>

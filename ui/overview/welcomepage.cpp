@@ -1,10 +1,10 @@
 #include "ui/overview/welcomepage.h"
 
 #include "models/tracker/trackertemplates.h"
+#include "sync/widgets/support/widgetutils.h"
+#include "sync/widgets/syncbadgedelegate.h"
 #include "ui/overview/tilelayout.h"
-#include "ui/presentation/syncbadge.h"
 #include "ui/widgets/painting.h"
-#include "ui/widgets/widgetutils.h"
 
 #include <QAbstractButton>
 #include <QBoxLayout>

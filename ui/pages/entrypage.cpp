@@ -1,5 +1,9 @@
 #include "ui/pages/entrypage.h"
 
+#include "sync/widgets/support/elidedlabel.h"
+#include "sync/widgets/support/inlinemessage.h"
+#include "sync/widgets/support/widgetutils.h"
+#include "sync/widgets/syncbadgedelegate.h"
 #include "ui/chart/trackerchart.h"
 #include "ui/editor/entryform.h"
 #include "ui/entries/entrybrowser.h"
@@ -7,11 +11,7 @@
 #include "ui/mainwindow/mainwindowactions.h"
 #include "ui/overview/figuretiles.h"
 #include "ui/pages/periodselector.h"
-#include "ui/presentation/syncbadge.h"
-#include "ui/widgets/elidedlabel.h"
-#include "ui/widgets/inlinemessage.h"
 #include "ui/widgets/painting.h"
-#include "ui/widgets/widgetutils.h"
 
 #include <QAction>
 #include <QBoxLayout>

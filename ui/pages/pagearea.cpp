@@ -1,5 +1,6 @@
 #include "ui/pages/pagearea.h"
 
+#include "sync/widgets/support/widgetutils.h"
 #include "ui/editor/entryform.h"
 #include "ui/entries/entrybrowser.h"
 #include "ui/mainwindow/mainwindowactions.h"
@@ -7,7 +8,6 @@
 #include "ui/pages/entrypage.h"
 #include "ui/pages/sidebardrawer.h"
 #include "ui/sidebar/sidebar.h"
-#include "ui/widgets/widgetutils.h"
 
 #include <QAction>
 #include <QApplication>

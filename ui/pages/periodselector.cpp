@@ -1,8 +1,8 @@
 #include "ui/pages/periodselector.h"
 
 #include "models/statistics/figuretext.h"
+#include "sync/widgets/support/themedicon.h"
 #include "ui/editor/datetimeedit.h"
-#include "ui/presentation/themedicon.h"
 #include "ui/widgets/activationguard.h"
 #include "ui/widgets/painting.h"
 

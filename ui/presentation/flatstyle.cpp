@@ -1,7 +1,7 @@
 #include "ui/presentation/flatstyle.h"
 
+#include "sync/widgets/support/themedicon.h"
 #include "ui/presentation/theme.h"
-#include "ui/presentation/themedicon.h"
 
 #include <QPainter>
 #include <QStyleOption>

@@ -1,12 +1,12 @@
 #include "ui/report/reportdialog.h"
 
 #include "models/statistics/figuretext.h"
+#include "sync/widgets/support/elidedlabel.h"
+#include "sync/widgets/support/inlinemessage.h"
+#include "sync/widgets/support/savefiledialog.h"
 #include "ui/editor/datetimeedit.h"
 #include "ui/presentation/errortext.h"
 #include "ui/report/reportdocument.h"
-#include "ui/widgets/elidedlabel.h"
-#include "ui/widgets/inlinemessage.h"
-#include "ui/widgets/savefiledialog.h"
 
 #include <QCheckBox>
 #include <QComboBox>

@@ -2,9 +2,9 @@
 
 #include "models/items/datetimeformat.h"
 #include "models/statistics/figuretext.h"
+#include "sync/widgets/support/themedicon.h"
 #include "ui/chart/chartrenderer.h"
 #include "ui/presentation/theme.h"
-#include "ui/presentation/themedicon.h"
 #include "ui/report/reporttables.h"
 
 #include <QBuffer>

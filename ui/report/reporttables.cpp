@@ -3,10 +3,10 @@
 #include "models/items/datetimeformat.h"
 #include "models/statistics/figuretext.h"
 #include "models/tracker/valuetext.h"
+#include "sync/widgets/support/themedicon.h"
 #include "ui/chart/chartdata.h"
 #include "ui/chart/labelbreakdown.h"
 #include "ui/presentation/theme.h"
-#include "ui/presentation/themedicon.h"
 
 #include <algorithm>
 

@@ -2,10 +2,10 @@
 
 #include "models/items/datetimeformat.h"
 #include "models/items/typeddatetime.h"
+#include "sync/widgets/support/inlinemessage.h"
 #include "ui/backup/backupfolderedit.h"
 #include "ui/presentation/translations.h"
 #include "ui/widgets/dialogsize.h"
-#include "ui/widgets/inlinemessage.h"
 
 #include <QCheckBox>
 #include <QComboBox>

@@ -1,7 +1,7 @@
 #include "ui/sidebar/sidebardelegate.h"
 
+#include "sync/widgets/support/themedicon.h"
 #include "ui/presentation/theme.h"
-#include "ui/presentation/themedicon.h"
 #include "ui/sidebar/sidebarmodel.h"
 #include "ui/widgets/painting.h"
 

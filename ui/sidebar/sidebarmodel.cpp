@@ -1,7 +1,7 @@
 #include "ui/sidebar/sidebarmodel.h"
 
 #include "models/statistics/figuretext.h"
-#include "ui/widgets/widgetutils.h"
+#include "sync/widgets/support/widgetutils.h"
 
 #include <algorithm>
 

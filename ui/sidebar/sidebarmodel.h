@@ -1,7 +1,7 @@
 #pragma once
 
 #include "models/statistics/statistics.h"
-#include "ui/presentation/syncbadge.h"
+#include "sync/widgets/syncbadgedelegate.h"
 #include "ui/sidebar/destination.h"
 
 #include <QAbstractListModel>

@@ -1,10 +1,10 @@
 #include "ui/trackers/trackeractions.h"
 
 #include "models/tracker/trackertemplates.h"
-#include "ui/presentation/themedicon.h"
+#include "sync/widgets/support/themedicon.h"
+#include "sync/widgets/support/widgetutils.h"
 #include "ui/trackers/trackerchoicedialog.h"
 #include "ui/trackers/trackereditdialog.h"
-#include "ui/widgets/widgetutils.h"
 
 #include <QAction>
 #include <QLabel>

@@ -1,7 +1,7 @@
 #include "ui/trackers/trackerchoicedialog.h"
 
+#include "sync/widgets/support/widgetutils.h"
 #include "ui/widgets/dialogsize.h"
-#include "ui/widgets/widgetutils.h"
 
 #include <QLabel>
 #include <QPushButton>

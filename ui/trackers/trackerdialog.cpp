@@ -2,9 +2,9 @@
 
 #include "models/tracker/tracker.h"
 #include "sync/core/text.h"
+#include "sync/widgets/support/inlinemessage.h"
 #include "ui/presentation/errortext.h"
 #include "ui/widgets/dialogsize.h"
-#include "ui/widgets/inlinemessage.h"
 #include "ui/widgets/painting.h"
 
 #include <QBoxLayout>

@@ -1,13 +1,13 @@
 #include "ui/trackers/trackereditdialog.h"
 
 #include "models/tracker/valuetext.h"
+#include "sync/widgets/support/inlinemessage.h"
+#include "sync/widgets/support/widgetutils.h"
 #include "ui/editor/datetimeedit.h"
 #include "ui/editor/valueedit.h"
 #include "ui/presentation/entrytext.h"
 #include "ui/trackers/trackerfieldseditor.h"
-#include "ui/widgets/inlinemessage.h"
 #include "ui/widgets/screenfitter.h"
-#include "ui/widgets/widgetutils.h"
 
 #include <QCheckBox>
 #include <QComboBox>

@@ -1,13 +1,13 @@
 #include "ui/trackers/trackerfieldseditor.h"
 
 #include "models/tracker/valuetext.h"
+#include "sync/widgets/support/accessibility.h"
+#include "sync/widgets/support/inlinemessage.h"
+#include "sync/widgets/support/themedicon.h"
+#include "sync/widgets/support/widgetutils.h"
 #include "ui/editor/entryvalidation.h"
 #include "ui/editor/valueedit.h"
-#include "ui/presentation/themedicon.h"
 #include "ui/trackers/trackerdialog.h"
-#include "ui/widgets/accessibility.h"
-#include "ui/widgets/inlinemessage.h"
-#include "ui/widgets/widgetutils.h"
 
 #include <QComboBox>
 #include <QGridLayout>

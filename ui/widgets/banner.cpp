@@ -1,7 +1,7 @@
 #include "ui/widgets/banner.h"
 
-#include "ui/presentation/themedicon.h"
-#include "ui/widgets/iconlabel.h"
+#include "sync/widgets/support/iconlabel.h"
+#include "sync/widgets/support/themedicon.h"
 
 #include <QHBoxLayout>
 #include <QPainter>

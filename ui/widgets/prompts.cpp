@@ -1,7 +1,7 @@
 #include "ui/widgets/prompts.h"
 
+#include "sync/widgets/support/widgetutils.h"
 #include "ui/widgets/dialogpointer.h"
-#include "ui/widgets/widgetutils.h"
 
 #include <QMessageBox>
 #include <QPushButton>

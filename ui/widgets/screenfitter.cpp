@@ -1,7 +1,7 @@
 #include "ui/widgets/screenfitter.h"
 
-#include "ui/widgets/inlinemessage.h"
-#include "ui/widgets/widgetutils.h"
+#include "sync/widgets/support/inlinemessage.h"
+#include "sync/widgets/support/widgetutils.h"
 
 #include <QBoxLayout>
 #include <QCoreApplication>

@@ -1,4 +1,4 @@
-#include "app/jobs/jobqueue.h"
+#include "sync/widgets/support/jobqueue.h"
 
 #include "tests/support/testing.h"
 

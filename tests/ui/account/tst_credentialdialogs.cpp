@@ -1,3 +1,5 @@
+#include "sync/widgets/support/inlinemessage.h"
+#include "sync/widgets/support/timetext.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
 #include "tests/ui/textchecks.h"
@@ -6,8 +8,6 @@
 #include "ui/account/credentialsdialog.h"
 #include "ui/account/newtokendialog.h"
 #include "ui/account/tokensecretdialog.h"
-#include "ui/presentation/timetext.h"
-#include "ui/widgets/inlinemessage.h"
 
 #include <QApplication>
 #include <QClipboard>

@@ -1,6 +1,7 @@
 #include "models/entry/fieldtext.h"
 #include "ui/conflict/conflictdialog.h"
 
+#include "sync/widgets/support/inlinemessage.h"
 #include "tests/support/testing.h"
 #include "tests/support/testtrackers.h"
 #include "tests/ui/textchecks.h"
@@ -8,7 +9,6 @@
 #include "tests/ui/windowfixture.h"
 #include "ui/conflict/wrappingradiobutton.h"
 #include "ui/presentation/entrytext.h"
-#include "ui/widgets/inlinemessage.h"
 
 #include <QAccessible>
 #include <QLabel>

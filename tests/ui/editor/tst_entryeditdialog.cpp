@@ -1,6 +1,7 @@
 #include "models/entry/fieldtext.h"
 #include "ui/editor/entryeditdialog.h"
 
+#include "sync/widgets/support/inlinemessage.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
 #include "tests/support/testtrackers.h"
@@ -8,7 +9,6 @@
 #include "tests/ui/widgetlookup.h"
 #include "ui/editor/datetimeedit.h"
 #include "ui/editor/timestampedit.h"
-#include "ui/widgets/inlinemessage.h"
 
 #include <QComboBox>
 #include <QDialogButtonBox>

@@ -1,5 +1,6 @@
 #include "ui/editor/entryform.h"
 
+#include "sync/widgets/support/inlinemessage.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
 #include "tests/support/testtrackers.h"
@@ -8,7 +9,6 @@
 #include "ui/editor/datetimeedit.h"
 #include "ui/editor/entrylookup.h"
 #include "ui/editor/timestampedit.h"
-#include "ui/widgets/inlinemessage.h"
 
 #include <QAbstractItemView>
 #include <QCalendarWidget>

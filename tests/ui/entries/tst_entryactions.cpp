@@ -1,8 +1,8 @@
+#include "sync/widgets/support/inlinemessage.h"
 #include "tests/support/testing.h"
 #include "tests/support/testtrackers.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/details/syncdetailspanel.h"
-#include "ui/widgets/inlinemessage.h"
 
 #include <QClipboard>
 #include <QGuiApplication>

@@ -1,13 +1,13 @@
 #include "ui/entries/entrybrowser.h"
 
+#include "sync/widgets/support/inlinemessage.h"
+#include "sync/widgets/support/timetext.h"
+#include "sync/widgets/syncbadgedelegate.h"
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/details/syncdetailspanel.h"
 #include "ui/entries/failuresummary.h"
 #include "ui/pages/periodselector.h"
-#include "ui/presentation/syncbadge.h"
-#include "ui/presentation/timetext.h"
-#include "ui/widgets/inlinemessage.h"
 
 #include <QClipboard>
 #include <QGuiApplication>

@@ -1,6 +1,7 @@
 #include "ui/entries/entrytableview.h"
 
 #include "models/items/entrytablemodel.h"
+#include "sync/widgets/syncbadgedelegate.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/listentrysource.h"
 #include "tests/support/syntheticentrysource.h"
@@ -10,7 +11,6 @@
 #include "ui/entries/columnlayout.h"
 #include "ui/entries/selectionsummary.h"
 #include "ui/entries/syncbadgeproxymodel.h"
-#include "ui/presentation/syncbadge.h"
 
 #include <QAccessible>
 #include <QHeaderView>

@@ -1,11 +1,11 @@
 #include "ui/importexport/importdialog.h"
 
+#include "sync/widgets/support/inlinemessage.h"
+#include "sync/widgets/support/savefiledialog.h"
 #include "tests/support/testing.h"
 #include "tests/ui/textchecks.h"
 #include "tests/ui/widgetlookup.h"
 #include "ui/presentation/errortext.h"
-#include "ui/widgets/inlinemessage.h"
-#include "ui/widgets/savefiledialog.h"
 
 #include <QAbstractButton>
 #include <QClipboard>

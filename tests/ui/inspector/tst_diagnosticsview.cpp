@@ -1,9 +1,9 @@
 #include "ui/inspector/diagnosticsview.h"
 
+#include "sync/widgets/support/inlinemessage.h"
 #include "tests/support/testing.h"
 #include "tests/ui/textchecks.h"
 #include "tests/ui/widgetlookup.h"
-#include "ui/widgets/inlinemessage.h"
 
 #include <QClipboard>
 #include <QDir>

@@ -1,6 +1,6 @@
+#include "sync/widgets/inspector/trafficview.h"
+#include "sync/widgets/syncinspector.h"
 #include "tests/ui/windowfixture.h"
-#include "ui/inspector/syncinspector.h"
-#include "ui/inspector/trafficview.h"
 
 #include <QScrollBar>
 #include <QTabWidget>

@@ -1,5 +1,5 @@
+#include "sync/widgets/inspector/trafficmodel.h"
 #include "tests/support/testing.h"
-#include "ui/inspector/trafficmodel.h"
 
 namespace daybook::tst_trafficmodel {
 

@@ -1,15 +1,15 @@
 #include "ui/mainwindow/mainwindow.h"
 
+#include "sync/widgets/support/faulttext.h"
+#include "sync/widgets/support/inlinemessage.h"
+#include "sync/widgets/syncinspector.h"
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/details/syncdetailspanel.h"
 #include "ui/inspector/faultbanner.h"
-#include "ui/inspector/faulttext.h"
-#include "ui/inspector/syncinspector.h"
 #include "ui/mainwindow/bannerarea.h"
 #include "ui/mainwindow/mainwindowactions.h"
 #include "ui/presentation/errortext.h"
-#include "ui/widgets/inlinemessage.h"
 
 #include <QLabel>
 #include <QPushButton>

@@ -1,10 +1,10 @@
+#include "sync/widgets/support/inlinemessage.h"
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/account/accountprompts.h"
 #include "ui/diagnostics/databaseerrordialog.h"
 #include "ui/help/aboutdialog.h"
 #include "ui/help/userguidewindow.h"
-#include "ui/widgets/inlinemessage.h"
 
 #include <QLabel>
 #include <QPointer>

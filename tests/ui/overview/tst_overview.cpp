@@ -1,5 +1,6 @@
 #include "ui/overview/overviewpage.h"
 
+#include "sync/widgets/support/inlinemessage.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
 #include "tests/ui/widgetlookup.h"
@@ -7,7 +8,6 @@
 #include "ui/overview/figuretiles.h"
 #include "ui/overview/trackercard.h"
 #include "ui/sidebar/sidebar.h"
-#include "ui/widgets/inlinemessage.h"
 
 #include <QAbstractButton>
 #include <QLineEdit>

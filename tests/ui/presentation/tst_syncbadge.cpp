@@ -1,13 +1,13 @@
-#include "ui/presentation/syncbadge.h"
+#include "sync/widgets/syncbadgedelegate.h"
 
 #include "sync/protocol/problem.h"
 #include "sync/record/attempt.h"
+#include "sync/widgets/support/themedicon.h"
+#include "sync/widgets/support/timetext.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
 #include "tests/ui/textchecks.h"
 #include "ui/presentation/errortext.h"
-#include "ui/presentation/themedicon.h"
-#include "ui/presentation/timetext.h"
 
 #include <QImage>
 #include <QPalette>

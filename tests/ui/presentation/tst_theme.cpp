@@ -1,7 +1,7 @@
 #include "ui/presentation/theme.h"
 
+#include "sync/widgets/support/themedicon.h"
 #include "tests/support/testing.h"
-#include "ui/presentation/themedicon.h"
 
 #include <QApplication>
 #include <QCheckBox>

@@ -1,9 +1,9 @@
 #include "models/tracker/trackertemplates.h"
+#include "sync/widgets/support/inlinemessage.h"
 #include "tests/support/testing.h"
 #include "tests/ui/textchecks.h"
 #include "tests/ui/widgetlookup.h"
 #include "ui/trackers/trackeractions.h"
-#include "ui/widgets/inlinemessage.h"
 
 #include <QCheckBox>
 #include <QComboBox>

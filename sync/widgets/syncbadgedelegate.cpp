@@ -1,9 +1,9 @@
-#include "ui/presentation/syncbadge.h"
+#include "sync/widgets/syncbadgedelegate.h"
 
 #include "sync/record/attempt.h"
+#include "sync/widgets/support/themedicon.h"
+#include "sync/widgets/support/timetext.h"
 #include "ui/presentation/errortext.h"
-#include "ui/presentation/themedicon.h"
-#include "ui/presentation/timetext.h"
 
 #include <QCoreApplication>
 

@@ -1,6 +1,6 @@
-#include "ui/inspector/faulttext.h"
+#include "sync/widgets/support/faulttext.h"
 
-#include "ui/presentation/themedicon.h"
+#include "sync/widgets/support/themedicon.h"
 
 #include <QCoreApplication>
 #include <QStringList>

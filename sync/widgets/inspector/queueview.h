@@ -1,7 +1,7 @@
 #pragma once
 
 #include "sync/core/account.h"
-#include "ui/inspector/queuemodel.h"
+#include "sync/widgets/inspector/queuemodel.h"
 
 #include <QWidget>
 

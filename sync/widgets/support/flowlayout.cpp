@@ -1,4 +1,4 @@
-#include "ui/widgets/flowlayout.h"
+#include "sync/widgets/support/flowlayout.h"
 
 #include <QStyle>
 #include <QWidget>

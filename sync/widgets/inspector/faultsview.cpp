@@ -1,12 +1,12 @@
-#include "ui/inspector/faultsview.h"
+#include "sync/widgets/inspector/faultsview.h"
 
-#include "ui/inspector/faulttext.h"
-#include "ui/widgets/flowlayout.h"
-#include "ui/widgets/inlinemessage.h"
-#include "ui/widgets/placeholderlabel.h"
-#include "ui/widgets/secondarytextdelegate.h"
-#include "ui/widgets/treerows.h"
-#include "ui/widgets/widgetutils.h"
+#include "sync/widgets/support/faulttext.h"
+#include "sync/widgets/support/flowlayout.h"
+#include "sync/widgets/support/inlinemessage.h"
+#include "sync/widgets/support/placeholderlabel.h"
+#include "sync/widgets/support/secondarytextdelegate.h"
+#include "sync/widgets/support/treerows.h"
+#include "sync/widgets/support/widgetutils.h"
 
 #include <QBoxLayout>
 #include <QComboBox>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "sync/inspection/httpexchange.h"
-#include "ui/inspector/inspectormodel.h"
+#include "sync/widgets/inspector/inspectormodel.h"
 
 namespace daybook {
 

@@ -1,7 +1,7 @@
-#include "ui/inspector/inspectortable.h"
+#include "sync/widgets/inspector/inspectortable.h"
 
-#include "ui/inspector/inspectormodel.h"
-#include "ui/widgets/placeholderlabel.h"
+#include "sync/widgets/inspector/inspectormodel.h"
+#include "sync/widgets/support/placeholderlabel.h"
 
 #include <QHeaderView>
 

@@ -1,8 +1,8 @@
-#include "ui/inspector/queueview.h"
+#include "sync/widgets/inspector/queueview.h"
 
-#include "ui/details/attempttext.h"
-#include "ui/inspector/inspectortable.h"
-#include "ui/widgets/widgetutils.h"
+#include "sync/widgets/inspector/inspectortable.h"
+#include "sync/widgets/support/attempttext.h"
+#include "sync/widgets/support/widgetutils.h"
 
 #include <QAction>
 #include <QBoxLayout>

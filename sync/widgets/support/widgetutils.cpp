@@ -1,7 +1,7 @@
-#include "ui/widgets/widgetutils.h"
+#include "sync/widgets/support/widgetutils.h"
 
-#include "ui/presentation/themedicon.h"
-#include "ui/widgets/elidedlabel.h"
+#include "sync/widgets/support/elidedlabel.h"
+#include "sync/widgets/support/themedicon.h"
 
 #include <QLabel>
 #include <QMessageBox>

@@ -1,7 +1,7 @@
-#include "ui/inspector/inspectormodel.h"
+#include "sync/widgets/inspector/inspectormodel.h"
 
-#include "ui/presentation/themedicon.h"
-#include "ui/widgets/widgetutils.h"
+#include "sync/widgets/support/themedicon.h"
+#include "sync/widgets/support/widgetutils.h"
 
 #include <QFont>
 #include <QGuiApplication>

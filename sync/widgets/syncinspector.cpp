@@ -1,13 +1,13 @@
-#include "ui/inspector/syncinspector.h"
+#include "sync/widgets/syncinspector.h"
 
+#include "sync/widgets/inspector/faultsview.h"
+#include "sync/widgets/inspector/queueview.h"
+#include "sync/widgets/inspector/trafficview.h"
+#include "sync/widgets/support/savefiledialog.h"
+#include "sync/widgets/support/themedicon.h"
+#include "sync/widgets/support/widgetutils.h"
 #include "ui/inspector/diagnosticsview.h"
-#include "ui/inspector/faultsview.h"
-#include "ui/inspector/queueview.h"
 #include "ui/inspector/scenariosview.h"
-#include "ui/inspector/trafficview.h"
-#include "ui/presentation/themedicon.h"
-#include "ui/widgets/savefiledialog.h"
-#include "ui/widgets/widgetutils.h"
 
 #include <QAction>
 #include <QBoxLayout>

@@ -1,4 +1,4 @@
-#include "ui/widgets/elidedlabel.h"
+#include "sync/widgets/support/elidedlabel.h"
 
 #include <QPainter>
 #include <QStyle>

@@ -1,8 +1,8 @@
-#include "ui/inspector/trafficview.h"
+#include "sync/widgets/inspector/trafficview.h"
 
-#include "ui/inspector/inspectortable.h"
-#include "ui/widgets/savefiledialog.h"
-#include "ui/widgets/widgetutils.h"
+#include "sync/widgets/inspector/inspectortable.h"
+#include "sync/widgets/support/savefiledialog.h"
+#include "sync/widgets/support/widgetutils.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>

@@ -1,4 +1,4 @@
-#include "ui/widgets/accessibility.h"
+#include "sync/widgets/support/accessibility.h"
 
 #include <QAccessibleWidget>
 #include <QWidget>

@@ -1,8 +1,8 @@
-#include "ui/details/attempttext.h"
+#include "sync/widgets/support/attempttext.h"
 
+#include "sync/widgets/support/themedicon.h"
+#include "sync/widgets/support/timetext.h"
 #include "ui/presentation/errortext.h"
-#include "ui/presentation/themedicon.h"
-#include "ui/presentation/timetext.h"
 
 #include <QCoreApplication>
 

@@ -2,7 +2,7 @@
 
 #include "models/tracker/trackerlist.h"
 #include "sync/record/operation.h"
-#include "ui/inspector/inspectormodel.h"
+#include "sync/widgets/inspector/inspectormodel.h"
 
 namespace daybook {
 

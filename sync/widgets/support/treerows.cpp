@@ -1,4 +1,4 @@
-#include "ui/widgets/treerows.h"
+#include "sync/widgets/support/treerows.h"
 
 #include <QTreeWidget>
 

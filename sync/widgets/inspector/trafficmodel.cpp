@@ -1,8 +1,8 @@
-#include "ui/inspector/trafficmodel.h"
+#include "sync/widgets/inspector/trafficmodel.h"
 
-#include "ui/details/attempttext.h"
-#include "ui/presentation/themedicon.h"
-#include "ui/presentation/timetext.h"
+#include "sync/widgets/support/attempttext.h"
+#include "sync/widgets/support/themedicon.h"
+#include "sync/widgets/support/timetext.h"
 
 #include <QJsonDocument>
 #include <QRegularExpression>

@@ -1,4 +1,4 @@
-#include "ui/presentation/timetext.h"
+#include "sync/widgets/support/timetext.h"
 
 #include "models/items/datetimeformat.h"
 

@@ -1,4 +1,4 @@
-#include "ui/widgets/secondarytextdelegate.h"
+#include "sync/widgets/support/secondarytextdelegate.h"
 
 #include <QStyle>
 #include <QWidget>

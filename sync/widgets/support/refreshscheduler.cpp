@@ -1,4 +1,4 @@
-#include "app/jobs/refreshscheduler.h"
+#include "sync/widgets/support/refreshscheduler.h"
 
 #include <algorithm>
 

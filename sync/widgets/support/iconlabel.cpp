@@ -1,4 +1,4 @@
-#include "ui/widgets/iconlabel.h"
+#include "sync/widgets/support/iconlabel.h"
 
 #include <QPainter>
 #include <QStyle>

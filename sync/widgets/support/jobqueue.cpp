@@ -1,4 +1,4 @@
-#include "app/jobs/jobqueue.h"
+#include "sync/widgets/support/jobqueue.h"
 
 namespace daybook {
 

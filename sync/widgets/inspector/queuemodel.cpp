@@ -1,10 +1,10 @@
-#include "ui/inspector/queuemodel.h"
+#include "sync/widgets/inspector/queuemodel.h"
 
-#include "ui/details/attempttext.h"
+#include "sync/widgets/support/attempttext.h"
+#include "sync/widgets/support/themedicon.h"
+#include "sync/widgets/support/timetext.h"
+#include "sync/widgets/syncbadgedelegate.h"
 #include "ui/presentation/entrytext.h"
-#include "ui/presentation/syncbadge.h"
-#include "ui/presentation/themedicon.h"
-#include "ui/presentation/timetext.h"
 
 #include <QGuiApplication>
 #include <QPalette>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "sync/inspection/har.h"
-#include "ui/inspector/trafficmodel.h"
+#include "sync/widgets/inspector/trafficmodel.h"
 
 #include <QWidget>
 

@@ -1,4 +1,4 @@
-#include "ui/widgets/placeholderlabel.h"
+#include "sync/widgets/support/placeholderlabel.h"
 
 #include <QAbstractItemView>
 #include <QEvent>

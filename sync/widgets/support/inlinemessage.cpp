@@ -1,8 +1,8 @@
-#include "ui/widgets/inlinemessage.h"
+#include "sync/widgets/support/inlinemessage.h"
 
-#include "ui/presentation/themedicon.h"
-#include "ui/widgets/accessibility.h"
-#include "ui/widgets/iconlabel.h"
+#include "sync/widgets/support/accessibility.h"
+#include "sync/widgets/support/iconlabel.h"
+#include "sync/widgets/support/themedicon.h"
 
 #include <QHBoxLayout>
 #include <QLabel>

@@ -1,4 +1,4 @@
-#include "ui/presentation/themedicon.h"
+#include "sync/widgets/support/themedicon.h"
 
 #include <QBuffer>
 #include <QFile>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "app/jobs/jobqueue.h"
 #include "sync/core/clock.h"
+#include "sync/widgets/support/jobqueue.h"
 
 #include <QDeadlineTimer>
 #include <QElapsedTimer>

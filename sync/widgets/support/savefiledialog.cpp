@@ -1,4 +1,4 @@
-#include "ui/widgets/savefiledialog.h"
+#include "sync/widgets/support/savefiledialog.h"
 
 #include <QCoreApplication>
 #include <QDir>
