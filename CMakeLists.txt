@@ -26,6 +26,7 @@ find_package(Boost 1.81 CONFIG REQUIRED)
 if(DAYBOOK_LIBRARY_ONLY)
   set(DAYBOOK_SERVER OFF)
   set(DAYBOOK_PRECOMPILED_HEADERS OFF)
+  find_package(Qt6 6.4 QUIET OPTIONAL_COMPONENTS Concurrent Widgets) # For DaybookSync::Widgets
 else()
   find_package(Qt6 6.4 REQUIRED COMPONENTS Concurrent LinguistTools PrintSupport Widgets)
   find_package(CLI11 2.1 CONFIG REQUIRED)

@@ -4,8 +4,8 @@
 #include "app/scenarios/scenarios.h"
 #include "models/store/daybookschema.h"
 #include "sync/store/opendatabase.h"
-#include "sync/widgets/syncinspector.h"
 #include "ui/diagnostics/databaseerrordialog.h"
+#include "ui/inspector/inspectordock.h"
 #include "ui/presentation/errortext.h"
 
 #include <QAction>
@@ -26,6 +26,7 @@ Application::Application(ProfilePaths paths, QObject *parent)
       m_diagnostics(m_paths.database()),
       m_scenarios(m_paths.path())
 {
+    m_window.setInspectedDatabase(&m_database);
     connectControllers();
     connectSyncControls();
 }

@@ -137,7 +137,8 @@ void EntryController::connectEntryActions()
                 applyEdit(ids.size(),
                           [ids, label](EntryStore &target) { return target.setLabel(ids, label); });
             });
-    connect(actions, &EntryActions::retryRequested, this, &EntryController::retry);
+    connect(actions, &EntryActions::retryRequested, this,
+            [this](const RecordId &id) { reportIfFailed(m_session.database().retry(id)); });
     connect(actions, &EntryActions::undoDeletionRequested, this,
             [this](const RecordId &id) { reportIfFailed(store().undoDeletion(id)); });
     connect(actions, &EntryActions::sendAsNewRequested, this,
@@ -330,16 +331,6 @@ void EntryController::confirmDiscard(const RecordId &id)
         m_entryActions.confirmDiscard(*record);
     else
         m_window.showError(record.error());
-}
-
-void EntryController::retry(const RecordId &id)
-{
-    const auto record = store().record(id);
-    const bool isQueued =
-        record && isUnsynced(record->sync.state) && record->sync.state != SyncState::NeedsAttention;
-    if (!isQueued)
-        reportIfFailed(store().retryChange(id));
-    m_session.database().syncNow();
 }
 
 void EntryController::retryRejectedChanges(const QString &errorCode)

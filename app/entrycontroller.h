@@ -46,8 +46,6 @@ public:
     /// onFinished, the window shows a failure.
     void applyEdit(qsizetype entryCount, const BulkEditJob::Edit &edit, ResultHandler onFinished = {});
 
-    /// Requeues the record's change if it was rejected, then syncs immediately, ignoring any backoff.
-    void retry(const RecordId &id);
     /// Asks whether to discard the unsynced changes of the record \p id, and then discards them.
     void confirmDiscard(const RecordId &id);
 

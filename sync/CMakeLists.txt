@@ -5,6 +5,7 @@ add_library(daybook_core STATIC
   core/checkpoint.cpp core/checkpoint.h
   core/clock.cpp core/clock.h
   core/credential.cpp core/credential.h
+  core/dateformat.cpp core/dateformat.h
   core/decimal.cpp core/decimal.h
   core/filesync.cpp core/filesync.h
   core/ids.cpp core/ids.h
@@ -194,6 +195,10 @@ endif()
 
 set_target_properties(daybook_store daybook_client PROPERTIES AUTOMOC ON)
 daybook_use_pch(core daybook_core daybook_protocol daybook_store daybook_client)
+
+if(TARGET Qt6::Widgets AND TARGET Qt6::Concurrent)
+  add_subdirectory(widgets)
+endif()
 
 include(package/Install.cmake)
 

@@ -59,6 +59,7 @@ add_library(daybook_ui STATIC
   importexport/importresultview.cpp importexport/importresultview.h
   inspector/diagnosticsview.cpp inspector/diagnosticsview.h inspector/diagnosticsview.ui
   inspector/faultbanner.cpp inspector/faultbanner.h
+  inspector/inspectordock.cpp inspector/inspectordock.h
   inspector/scenariosview.cpp inspector/scenariosview.h
   mainwindow/bannerarea.cpp mainwindow/bannerarea.h
   mainwindow/mainwindow.cpp mainwindow/mainwindow.h
@@ -80,6 +81,7 @@ add_library(daybook_ui STATIC
   presentation/entrytext.cpp presentation/entrytext.h
   presentation/errortext.cpp presentation/errortext.h
   presentation/flatstyle.cpp presentation/flatstyle.h
+  presentation/syncblocker.cpp presentation/syncblocker.h
   presentation/theme.cpp presentation/theme.h
   presentation/translations.cpp presentation/translations.h
   presentation/viewstate.h
@@ -105,11 +107,15 @@ add_library(daybook_ui STATIC
   widgets/painting.cpp widgets/painting.h
   widgets/prompts.cpp widgets/prompts.h
   widgets/screenfitter.cpp widgets/screenfitter.h
-  widgets/wrappingtreeview.cpp widgets/wrappingtreeview.h
-  ${CMAKE_SOURCE_DIR}/resources/daybook.qrc)
-target_link_libraries(daybook_ui PUBLIC daybook_io daybook_items Qt6::Widgets PRIVATE Qt6::PrintSupport)
-set_target_properties(daybook_ui PROPERTIES AUTOMOC ON AUTORCC ON AUTOUIC ON)
+  widgets/wrappingtreeview.cpp widgets/wrappingtreeview.h)
+target_link_libraries(daybook_ui PUBLIC daybook_io daybook_items daybook_widgets PRIVATE Qt6::PrintSupport)
+set_target_properties(daybook_ui PROPERTIES AUTOMOC ON AUTOUIC ON)
 daybook_use_pch(widgets daybook_ui)
+
+file(GLOB icons CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/icons/*.svg)
+set_source_files_properties(${PROJECT_SOURCE_DIR}/LICENSE PROPERTIES QT_RESOURCE_ALIAS LICENSE)
+qt_add_resources(daybook_ui daybook PREFIX /daybook BASE ${PROJECT_SOURCE_DIR}/resources
+  FILES ${icons} ${PROJECT_SOURCE_DIR}/resources/docs/user-guide.md ${PROJECT_SOURCE_DIR}/LICENSE)
 
 # Embeds every translation of Daybook, and Qt's own translation for the same language if it is installed.
 file(GLOB ts_files CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/translations/daybook_*.ts)

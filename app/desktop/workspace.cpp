@@ -28,6 +28,7 @@ Workspace::Workspace(const Services &services, QObject *parent)
     connect(&m_entries, &EntryController::storeFailed, this, &Workspace::storeFailed);
     connect(&m_trackers, &TrackerController::storeFailed, this, &Workspace::storeFailed);
     connect(&m_settings, &SettingsController::storeFailed, this, &Workspace::storeFailed);
+    connect(&m_inspector, &InspectorController::storeFailed, this, &Workspace::storeFailed);
     connect(&m_reports, &ReportController::storeFailed, this, &Workspace::storeFailed);
     connect(&m_settings, &SettingsController::accountSettingsSaved, &m_trackers,
             &TrackerController::readTrackers);

@@ -3,8 +3,8 @@
 #include "sync/record/queuediagnostics.h"
 #include "sync/record/record.h"
 #include "sync/widgets/support/attempttext.h"
+#include "sync/widgets/support/problemtext.h"
 #include "sync/widgets/support/timetext.h"
-#include "ui/presentation/errortext.h"
 
 #include <QCoreApplication>
 #include <QLocale>

@@ -2,20 +2,18 @@
 
 #include "app/inspector/diagnostics.h"
 #include "sync/inspection/har.h"
-#include "sync/widgets/support/refreshscheduler.h"
+#include "sync/widgets/syncinspector.h"
 
 namespace daybook {
 
 class AccountSession;
 class Database;
 class EntryController;
+class InspectorDock;
 class MainWindow;
-class SyncInspector;
 
-/// Supplies the Sync Inspector with the queue and the traffic of one account, and carries out its
-/// requests.
-///
-/// The queue is read in the background, and only while the inspector is visible. Lives on the GUI thread.
+/// Gives the Sync Inspector the tracker names, prompts and diagnostics of one account. Lives on the GUI
+/// thread.
 class InspectorController final : public QObject
 {
     Q_OBJECT
@@ -29,13 +27,12 @@ public:
 
 Q_SIGNALS:
     void secondDeviceRequested();
+    /// Emitted after the user has been shown \p error, so that the application can offer recovery.
+    void storeFailed(const daybook::Error &error);
 
 private:
     void connectInspector();
-    void connectDiagnostics();
-    void connectFaults();
-    void refresh();
-    void exportTraffic(const QString &path, HarContent content);
+    void showError(SyncInspector::Task task, const Error &error);
     Diagnostics::Context diagnosticsContext() const;
 
     AccountSession &m_session;
@@ -43,9 +40,7 @@ private:
     EntryController &m_entries;
     Database &m_database;
     Diagnostics &m_diagnostics;
-    SyncInspector *m_inspector = nullptr; ///< Null until the window has created it.
-    RefreshScheduler m_refresh;
-    JobQueue m_exportQueue;
+    InspectorDock *m_inspector = nullptr; ///< Null until the window has created it.
 };
 
 } // namespace daybook

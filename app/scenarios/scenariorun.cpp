@@ -7,7 +7,7 @@
 #include "sync/client/network/requestbuilder.h"
 #include "sync/store/integrity/integritycheck.h"
 #include "sync/store/opendatabase.h"
-#include "sync/widgets/syncinspector.h"
+#include "ui/inspector/inspectordock.h"
 
 #include <QDeadlineTimer>
 #include <QEventLoop>

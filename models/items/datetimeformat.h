@@ -1,17 +1,12 @@
 #pragma once
 
+#include "sync/core/dateformat.h"
 #include "sync/core/offsetdatetime.h"
 
 #include <QLocale>
 
 namespace daybook {
 
-/// Returns the locale's short time format without seconds.
-QString timeFormat(const QLocale &locale);
-/// Returns the locale's short date format with a four-digit year.
-QString dateFormat(const QLocale &locale);
-/// Returns dateFormat() followed by timeFormat().
-QString dateTimeFormat(const QLocale &locale);
 /// Formats the date and time as recorded. Appends the UTC offset if it differs from the local offset or if
 /// the local time is ambiguous.
 QString dateTimeText(const OffsetDateTime &recordedAt, const QLocale &locale);

@@ -305,6 +305,18 @@ void Database::syncNow()
         d->service->syncNow();
 }
 
+Result<void> Database::retry(const RecordId &id)
+{
+    if (!isOpen())
+        return notOpenError();
+    const auto record = store().record(id);
+    const bool isQueued =
+        record && isUnsynced(record->sync.state) && record->sync.state != SyncState::NeedsAttention;
+    auto retried = isQueued ? Result<void>() : store().retryChange(id);
+    syncNow();
+    return retried;
+}
+
 bool Database::isWorkingOffline() const { return d->isWorkingOffline; }
 
 void Database::setWorkingOffline(bool offline)

@@ -124,6 +124,9 @@ public:
     QString syncError() const { return status().lastErrorDetail; }
     /// Ends all backoffs and syncs immediately. Saves, reconnections and retries do not need this.
     void syncNow();
+    /// Sends the unsynced change of record \p id now, even if the server has rejected it. Fails like
+    /// RecordStore::retryChange() if the record has no such change.
+    Result<void> retry(const RecordId &id);
     bool isWorkingOffline() const;
     /// Suspends or resumes all background requests. The setting is not stored, and can be made before open().
     void setWorkingOffline(bool offline);

@@ -200,6 +200,7 @@ QVariant RecordModel::data(const QModelIndex &index, int role) const
     case RecordIdRole: return shown->id.toString();
     case SyncStateRole: return int(shown->sync.state);
     case SyncErrorRole: return shown->sync.errorCode;
+    case SyncStatusRole: return QVariant::fromValue(shown->sync);
     case IsDeletedRole: return shown->deleted;
     default: break;
     }

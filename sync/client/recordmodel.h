@@ -37,6 +37,7 @@ public:
         SyncStateRole,               ///< `syncState`: the SyncState as an int
         SyncErrorRole,               ///< `syncError`: SyncStatus::errorCode
         IsDeletedRole,               ///< `isDeleted`: true for a deletion; see Query::including()
+        SyncStatusRole,              ///< the SyncStatus, for SyncBadgeDelegate
         /// `FirstFieldRole + n` has the name and the value of the field in column n. QML delegates use these
         /// roles.
         FirstFieldRole,

@@ -1,11 +1,17 @@
 #include "sync/widgets/syncbadgedelegate.h"
 
+#include "sync/client/recordmodel.h"
 #include "sync/record/attempt.h"
+#include "sync/widgets/support/problemtext.h"
 #include "sync/widgets/support/themedicon.h"
 #include "sync/widgets/support/timetext.h"
-#include "ui/presentation/errortext.h"
 
+#include <QAbstractItemView>
 #include <QCoreApplication>
+#include <QHelpEvent>
+#include <QPointer>
+#include <QTimer>
+#include <QToolTip>
 
 #include <algorithm>
 #include <array>
@@ -42,7 +48,7 @@ constexpr std::array badgeRows = {
              QT_TRANSLATE_NOOP("SyncBadge", "The change will be sent again.")},
     BadgeRow{SyncState::NeedsAttention, QLatin1StringView("needs-attention"), Severity::Error,
              QT_TRANSLATE_NOOP("SyncBadge", "Needs attention"),
-             QT_TRANSLATE_NOOP("SyncBadge", "The change was made by a newer version of Daybook.")},
+             QT_TRANSLATE_NOOP("SyncBadge", "The change was made by a newer version of %1.")},
     BadgeRow{SyncState::Conflict, QLatin1StringView("conflict"), Severity::Conflict,
              QT_TRANSLATE_NOOP("SyncBadge", "Conflict"),
              QT_TRANSLATE_NOOP("SyncBadge", "The entry conflicts with the version on the server.")},
@@ -82,66 +88,82 @@ bool isAwaitingAttempt(const SyncStatus &status)
 QString stateSentence(const SyncStatus &status)
 {
     if (status.errorCode == clientcode::cancelRequested)
-        return SyncBadge::tr("The discarded or replaced change may have reached the server. Daybook will "
-                             "check with the server.");
+        return withApplicationName(SyncBadge::tr(
+            "The discarded or replaced change may have reached the server. %1 will check with the server."));
     if (isStillRetried(status))
-        return SyncBadge::tr("The change has been failing for a day or longer. Daybook keeps retrying.");
-    return SyncBadge::tr(badgeRow(status.state).description);
-}
-
-SyncBlocker connectionBlocker(const ViewState &viewState, QLatin1StringView fallbackCode)
-{
-    const ProblemText description = problemText(
-        viewState.service.lastErrorCode.isEmpty() ? QString(fallbackCode) : viewState.service.lastErrorCode);
-    return {description.reason, description.advice, viewState.service.nextAttemptAt, false};
-}
-
-/// Describes why the sync service is paused: a database error, which is retried automatically, or an account
-/// mismatch, which requires a new sign-in.
-SyncBlocker pauseBlocker(const ViewState &viewState)
-{
-    const bool isAccountMismatch = viewState.service.lastErrorCode == QLatin1StringView("ACCOUNT_MISMATCH");
-    const ProblemText description =
-        problemText(isAccountMismatch ? viewState.service.lastErrorCode : QStringLiteral("STORE_FAILED"));
-    return {description.reason, description.advice, viewState.service.nextAttemptAt, isAccountMismatch};
+        return withApplicationName(
+            SyncBadge::tr("The change has been failing for a day or longer. %1 keeps retrying."));
+    return withApplicationName(SyncBadge::tr(badgeRow(status.state).description));
 }
 
 } // namespace
 
-SyncBlocker syncBlockerFor(const ViewState &viewState)
+struct SyncBadgeDelegate::Private
 {
-    using enum ServiceStatus::Connection;
-    switch (viewState.service.connection) {
-    case WorkingOffline:
-        return {SyncBadge::tr("you are working offline"),
-                SyncBadge::tr("Turn off Work Offline to resume syncing."),
-                {},
-                true};
-    case SignInNeeded:
-        return {viewState.service.isKeychainLocked ? SyncBadge::tr("the keychain is locked")
-                                                   : SyncBadge::tr("you need to sign in again"),
-                {},
-                {},
-                true};
-    case Paused: return pauseBlocker(viewState);
-    default: break;
+    QTimer *countdown = nullptr; ///< runs while a visible badge has a countdown
+    QPointer<QWidget> viewport;
+};
+
+SyncBadgeDelegate::SyncBadgeDelegate(QObject *parent)
+    : QStyledItemDelegate(parent),
+      d(std::make_unique<Private>())
+{
+    d->countdown = new QTimer(this);
+    d->countdown->setObjectName(QStringLiteral("countdown"));
+    d->countdown->setSingleShot(true);
+    d->countdown->setInterval(std::chrono::seconds(1));
+    connect(d->countdown, &QTimer::timeout, this, [this] {
+        if (d->viewport)
+            d->viewport->update();
+    });
+}
+
+SyncBadgeDelegate::~SyncBadgeDelegate() = default;
+
+std::optional<SyncBadgeDelegate::Badge> SyncBadgeDelegate::badge(const QModelIndex &index) const
+{
+    const QVariant value = index.data(RecordModel::SyncStatusRole);
+    if (!value.isValid())
+        return {};
+    const auto status = value.value<SyncStatus>();
+    const Instant now = systemClock().now();
+    return Badge{status, badgeLabel(status, now), nextAttemptTime(status) > now};
+}
+
+void SyncBadgeDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const
+{
+    const QSize iconSize = option->decorationSize;
+    QStyledItemDelegate::initStyleOption(option, index);
+    const std::optional<Badge> shown = badge(index);
+    if (!shown)
+        return;
+    option->features |= QStyleOptionViewItem::HasDecoration | QStyleOptionViewItem::HasDisplay;
+    option->icon = badgeIcon(shown->status.state);
+    option->decorationSize = iconSize;
+    // Show only the icon if too little of the label would fit. A size hint has no rectangle yet.
+    const int textWidth = option->rect.width() - iconSize.width();
+    const bool isNarrow = !option->rect.isNull() && textWidth < option->fontMetrics.averageCharWidth() * 6;
+    option->text = isNarrow ? QString() : shown->label;
+
+    const auto *view = qobject_cast<const QAbstractItemView *>(option->widget);
+    if (view && shown->hasCountdown && !d->countdown->isActive()) {
+        d->viewport = view->viewport();
+        d->countdown->start();
     }
-    if (viewState.service.isAccountDisabled) {
-        const ProblemText description = problemText(QStringLiteral("ACCOUNT_DISABLED"));
-        return {description.reason, description.advice, {}, true};
-    }
-    if (viewState.isSingleStepping)
-        return {SyncBadge::tr("syncing is paused in the Sync Inspector"),
-                SyncBadge::tr("Click Step or Resume."),
-                {},
-                true};
-    if (viewState.queue.throttledUntil)
-        return {SyncBadge::tr("the server requested a delay"), {}, viewState.queue.throttledUntil, false};
-    if (viewState.service.connection == NotReachable)
-        return connectionBlocker(viewState, clientcode::notReachable);
-    if (viewState.service.connection == NotResponding)
-        return connectionBlocker(viewState, clientcode::noReply);
-    return {};
+}
+
+bool SyncBadgeDelegate::helpEvent(QHelpEvent *event, QAbstractItemView *view,
+                                  const QStyleOptionViewItem &option, const QModelIndex &index)
+{
+    if (event->type() != QEvent::ToolTip)
+        return QStyledItemDelegate::helpEvent(event, view, option, index);
+    QString text = index.data(Qt::ToolTipRole).toString();
+    if (const std::optional<Badge> shown = text.isEmpty() ? badge(index) : std::nullopt)
+        text = badgeToolTip(shown->status, systemClock().now());
+    if (!text.isEmpty())
+        text = QStringLiteral("<p style='white-space: pre-wrap'>%1</p>").arg(text.toHtmlEscaped());
+    QToolTip::showText(event->globalPos(), text, view, view->visualRect(index));
+    return true;
 }
 
 QIcon badgeIcon(SyncState state)
@@ -180,12 +202,12 @@ QString badgeLabel(const SyncStatus &status, Instant now, const SyncBlocker &blo
 BadgeText badgeText(const SyncStatus &status, Instant now, const SyncBlocker &blocker)
 {
     if (status.state == SyncState::NeedsAttention && status.errorCode.isEmpty()) // The change is quarantined.
-        return {SyncBadge::tr(badgeRow(status.state).description),
-                SyncBadge::tr("Install the latest version of Daybook.")};
+        return {withApplicationName(SyncBadge::tr(badgeRow(status.state).description)),
+                withApplicationName(SyncBadge::tr("Install the latest version of %1."))};
 
     if (status.errorCode == clientcode::outdated)
         return {SyncBadge::tr("The server has a newer version of the entry, which this device cannot read."),
-                SyncBadge::tr("Install the latest version of Daybook.")};
+                withApplicationName(SyncBadge::tr("Install the latest version of %1."))};
     if (status.errorCode == clientcode::lostByServer && status.state == SyncState::NeedsAttention)
         return {SyncBadge::tr(
                     "The entry was deleted, but the server has it again after a restore from a backup."),

@@ -1,16 +1,54 @@
 #pragma once
 
 #include "sync/record/syncstate.h"
-#include "ui/presentation/viewstate.h"
 
 #include <QIcon>
+#include <QStyledItemDelegate>
+
+#include <memory>
 
 namespace daybook {
 
-/// A condition that prevents all entries from being sent, such as working offline.
+/// Shows the sync state of a record as an icon with a label, and explains the state in a tooltip.
+///
+/// Set it for RecordModel::syncStateColumn() of one view; proxy models may lie between them. Screen readers
+/// read the text of the model. The icons need Qt's SVG image format plugin.
+class SyncBadgeDelegate : public QStyledItemDelegate
+{
+    Q_OBJECT
+
+public:
+    explicit SyncBadgeDelegate(QObject *parent = nullptr);
+    ~SyncBadgeDelegate() override;
+
+    /// Shows the model's tooltip, or otherwise badgeToolTip(). Escapes markup and wraps long lines.
+    bool helpEvent(QHelpEvent *event, QAbstractItemView *view, const QStyleOptionViewItem &option,
+                   const QModelIndex &index) override;
+
+protected:
+    struct Badge
+    {
+        SyncStatus status;
+        QString label;
+        bool hasCountdown = false; ///< the view must be repainted every second
+    };
+
+    /// Returns the badge of \p index, or nothing for an ordinary cell. Reimplement this function for a model
+    /// that has no RecordModel::SyncStatusRole.
+    virtual std::optional<Badge> badge(const QModelIndex &index) const;
+    void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override;
+
+private:
+    struct Private;
+    std::unique_ptr<Private> d;
+};
+
+// The parts of a badge, for other widgets.
+
+/// A condition that prevents all records from being sent, such as working offline.
 struct SyncBlocker
 {
-    QString reason;                 ///< A clause like ProblemText::reason; empty if nothing blocks syncing.
+    QString reason;                 ///< A lowercase clause; empty if nothing blocks syncing.
     QString advice{};               ///< A sentence for the user; may be empty.
     std::optional<Instant> until{}; ///< The time of the next attempt, if known.
     bool needsUserAction = false;   ///< True if waiting does not end the condition.
@@ -18,10 +56,7 @@ struct SyncBlocker
     bool operator==(const SyncBlocker &) const = default;
 };
 
-/// Returns the condition in \p viewState that blocks syncing, or a default value if there is none.
-SyncBlocker syncBlockerFor(const ViewState &viewState);
-
-/// The explanation of an entry's sync state.
+/// The explanation of a record's sync state.
 struct BadgeText
 {
     QString description; ///< The state and its cause, in complete sentences.
@@ -30,7 +65,7 @@ struct BadgeText
 
 /// Returns the icon for \p state. Each state has a distinct shape, so color is never the only cue.
 QIcon badgeIcon(SyncState state);
-/// Returns the short label next to the icon, such as "Retry in 40 s". Synced entries have no label.
+/// Returns the short label next to the icon, such as "Retry in 40 s". Synced records have no label.
 QString badgeLabel(const SyncStatus &status, Instant now, const SyncBlocker &blocker = {});
 /// Returns the label for \p state without a retry time, for widgets that have no countdown.
 QString badgeLabel(SyncState state);
@@ -40,7 +75,7 @@ QStringList allBadgeLabels();
 BadgeText badgeText(const SyncStatus &status, Instant now, const SyncBlocker &blocker = {});
 /// Returns both parts of badgeText() as one string, for tooltips and screen readers.
 QString badgeToolTip(const SyncStatus &status, Instant now, const SyncBlocker &blocker = {});
-/// Returns the time of the entry's next attempt, or std::nullopt if none is scheduled.
+/// Returns the time of the record's next attempt, or std::nullopt if none is scheduled.
 std::optional<Instant> nextAttemptTime(const SyncStatus &status, const SyncBlocker &blocker = {});
 
 } // namespace daybook

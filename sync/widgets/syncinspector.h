@@ -1,81 +1,74 @@
 #pragma once
 
-#include "ui/presentation/viewstate.h"
+#include "sync/core/result.h"
+#include "sync/record/record.h"
 
-#include <QDockWidget>
+#include <QWidget>
 
-class QMainWindow;
-class QSplitter;
-class QTabWidget;
+#include <functional>
+#include <memory>
 
 namespace daybook {
 
-class DiagnosticsView;
-class FaultsView;
-class QueueView;
-class ScenariosView;
-class TrafficView;
+class Database;
 
-/// A dock in which testers watch the queue and the traffic, inject faults and run scenarios.
+/// A widget in which testers watch the queue and the traffic of a Database, pause syncing and inject faults.
 ///
-/// Like the main window, it only displays state and emits requests. It links the selections of its views: a
-/// selected record, operation or request highlights the related ones.
-class SyncInspector final : public QDockWidget
+/// It follows the current account, and reads the queue in the background, only while it is visible. A
+/// selected operation or request highlights the related ones. QWidget::actions() returns the actions of its
+/// shortcuts.
+class SyncInspector final : public QWidget
 {
     Q_OBJECT
 
 public:
-    /// The tabs next to the queue, in order.
-    enum class Tab { Traffic, Faults, Scenarios, Diagnostics };
+    using RecordDescriber = std::function<QString(const Collection &, const Fields &)>;
 
-    /// \p clock must outlive the widget. While the inspector is open, its shortcuts also work in \p parent.
-    SyncInspector(const Clock &clock, QMainWindow *parent);
+    enum class Task { ReadQueue, ChangeRecord, ExportTraffic };
 
-    QueueView &queue() { return *m_queue; }
-    TrafficView &traffic() { return *m_traffic; }
-    FaultsView &faults() { return *m_faults; }
-    ScenariosView &scenarios() { return *m_scenarios; }
-    DiagnosticsView &diagnostics() { return *m_diagnostics; }
+    /// Replaces parts of the default behavior. Each function may be empty.
+    struct Hooks
+    {
+        /// Returns one line for the Record column. The default lists the text fields.
+        RecordDescriber describeRecord = {};
+        /// Asks the user, and discards the record's changes. The default uses a message box.
+        std::function<void(const RecordId &)> confirmDiscard = {};
+        /// By default, the inspector shows errors and confirmations at its top.
+        std::function<void(Task, const Error &)> showError = {};
+        std::function<void(const QString &)> showSuccess = {};
+    };
 
-    void showTab(Tab tab);
-    void setViewState(const ViewState &viewState);
-    /// Highlights the operations and requests of the record \p id, which the user has selected in the window.
-    void setSelectedRecord(const std::optional<RecordId> &id);
-    /// Removes all data of the previous account.
-    void reset();
+    /// Creates an inspector that is empty until \p database is open. \p database may be null, and may be
+    /// destroyed first.
+    explicit SyncInspector(Database *database, QWidget *parent = nullptr);
+    ~SyncInspector() override;
+
+    void setHooks(const Hooks &hooks);
+    /// Adds \p page after the previous tabs, and takes ownership of it. Call this before showing the
+    /// inspector.
+    void addTab(QWidget *page, const QString &title);
+    /// Shows the tab at \p index. Traffic is 0, Faults is 1, and the added tabs follow.
+    void showTab(int index);
+    /// Adds a button for \p action opposite Pause and Step. Call this before showing the inspector.
+    void addToolBarAction(QAction *action);
+
+public Q_SLOTS:
+    /// Highlights the operations and requests of the record \p id, and offers it as the target of a fault.
+    void setSelectedRecord(const std::optional<daybook::RecordId> &id);
+    /// Reads the queue again soon. This is only necessary after a change that the Database does not signal.
+    void refresh();
 
 Q_SIGNALS:
-    void singleSteppingRequested(bool enabled);
-    void stepRequested();
-    void secondDeviceRequested();
     /// Emitted when the user selects an operation or a request, which belongs to the records \p ids.
     void recordsSelected(const QList<daybook::RecordId> &ids);
-    void shown();
 
 protected:
     void showEvent(QShowEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
 
 private:
-    void setupUi();
-    QWidget *createToolBar();
-    void setQueueTabbed(bool isTabbed);
-    void claimHeight();
-    void selectRecords(const QList<RecordId> &ids);
-
-    QueueView *m_queue;
-    TrafficView *m_traffic;
-    FaultsView *m_faults;
-    ScenariosView *m_scenarios;
-    DiagnosticsView *m_diagnostics;
-    QTabWidget *m_tabs;
-    QSplitter *m_splitter;
-    QWidget *m_queuePane = nullptr;
-    QWidget *m_toolBar = nullptr;
-    QAction *m_pauseAction = nullptr;
-    QAction *m_stepAction = nullptr;
-    QAction *m_secondDeviceAction = nullptr;
-    bool m_isSelectingRecords = false; ///< recordsSelected() is being emitted
+    class Private;
+    std::unique_ptr<Private> d;
 };
 
 } // namespace daybook

@@ -1,11 +1,11 @@
 #include "app/application.h"
 #include "sync/sql/statement.h"
 #include "sync/store/opendatabase.h"
-#include "sync/widgets/syncinspector.h"
 #include "tests/app/windowdriver.h"
 #include "tests/support/testing.h"
 #include "ui/diagnostics/invalidrecordsbanner.h"
 #include "ui/inspector/diagnosticsview.h"
+#include "ui/inspector/inspectordock.h"
 
 #include <QTemporaryDir>
 #include <QTreeWidget>

@@ -5,12 +5,12 @@
 #include "sync/widgets/inspector/queueview.h"
 #include "sync/widgets/inspector/trafficview.h"
 #include "sync/widgets/support/inlinemessage.h"
-#include "sync/widgets/syncinspector.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/support/files.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
 #include "ui/inspector/faultbanner.h"
+#include "ui/inspector/inspectordock.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -38,7 +38,7 @@ private Q_SLOTS:
         driver().signIn(m_server->url(), u"ana"_s, m_password);
         WAIT_VERIFY(isSynced(*m_application));
         m_account = session().account().id;
-        QVERIFY(!window().findChild<SyncInspector *>());
+        QVERIFY(!window().findChild<InspectorDock *>());
         driver().trigger("syncInspectorAction");
         QVERIFY(window().inspector().isVisible());
     }
@@ -160,7 +160,7 @@ private Q_SLOTS:
 
     void composesAndRemovesFaults()
     {
-        window().inspector().showTab(SyncInspector::Tab::Faults);
+        window().inspector().showTab(InspectorDock::Tab::Faults);
         addFault(u"meteor"_s);
         QVERIFY(childNamed<QLineEdit>(window(), "faultEdit")
                     ->parent()

@@ -93,6 +93,7 @@ int main(int argc, char **argv)
 
 #ifdef QT_WIDGETS_LIB
     const QApplication application(argc, argv);
+    QApplication::setApplicationDisplayName(QStringLiteral("Daybook")); // The library's texts contain it.
 #else
     const QCoreApplication application(argc, argv);
 #endif

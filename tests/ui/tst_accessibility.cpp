@@ -1,5 +1,5 @@
+#include "sync/widgets/inspector/faultsview.h"
 #include "sync/widgets/support/elidedlabel.h"
-#include "sync/widgets/syncinspector.h"
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/account/accountprompts.h"
@@ -21,6 +21,7 @@
 #include "ui/importexport/exportscopedialog.h"
 #include "ui/importexport/importdialog.h"
 #include "ui/inspector/diagnosticsview.h"
+#include "ui/inspector/inspectordock.h"
 #include "ui/inspector/scenariosview.h"
 #include "ui/presentation/translations.h"
 #include "ui/report/reportdialog.h"
@@ -366,11 +367,11 @@ private Q_SLOTS:
                 ->open();
         });
         for (const char *tab : {"0", "1", "2", "3"}) {
-            add(QByteArray("sync inspector, tab ") + tab, SyncInspector::staticMetaObject,
+            add(QByteArray("sync inspector, tab ") + tab, InspectorDock::staticMetaObject,
                 [tab](WindowFixture &f) {
-                    SyncInspector &inspector = f.window.inspector();
+                    InspectorDock &inspector = f.window.inspector();
                     inspector.setFloating(true);
-                    inspector.showTab(static_cast<SyncInspector::Tab>(*tab - '0'));
+                    inspector.showTab(static_cast<InspectorDock::Tab>(*tab - '0'));
                     inspector.scenarios().setScenarios(
                         {{QStringLiteral("name"), QStringLiteral("Title"), {}}});
                     inspector.diagnostics().setMetrics(
@@ -378,6 +379,7 @@ private Q_SLOTS:
                     inspector.diagnostics().setVerificationResult(
                         {false, QStringLiteral("Found"), {QStringLiteral("Invariant 1")}});
                     inspector.show();
+                    inspector.findChild<FaultsView *>()->setEnabled(true); // The fixture has no database.
                 });
         }
     }

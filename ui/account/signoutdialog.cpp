@@ -1,8 +1,8 @@
 #include "ui/account/signoutdialog.h"
 
+#include "sync/widgets/support/problemtext.h"
 #include "sync/widgets/support/savefiledialog.h"
-#include "sync/widgets/syncbadgedelegate.h"
-#include "ui/presentation/errortext.h"
+#include "ui/presentation/syncblocker.h"
 #include "ui/widgets/dialogsize.h"
 #include "ui_signoutdialog.h"
 

@@ -9,6 +9,7 @@
 #include "ui/entries/selectionsummary.h"
 #include "ui/entries/syncbadgeproxymodel.h"
 #include "ui/entries/unsyncedrecordlist.h"
+#include "ui/presentation/syncblocker.h"
 #include "ui/widgets/painting.h"
 
 #include <QHeaderView>

@@ -2,12 +2,11 @@
 
 #include "sync/widgets/support/themedicon.h"
 #include "ui/entries/columnlayout.h"
+#include "ui/entries/syncbadgeproxymodel.h"
 
 #include <QAbstractItemView>
 #include <QApplication>
-#include <QHelpEvent>
 #include <QPainter>
-#include <QToolTip>
 
 namespace daybook {
 
@@ -25,7 +24,7 @@ bool isFocusedRow(const QStyleOptionViewItem &option, const QModelIndex &index)
 } // namespace
 
 EntryDelegate::EntryDelegate(const ColumnLayout &columnLayout, QObject *parent)
-    : QStyledItemDelegate(parent),
+    : SyncBadgeDelegate(parent),
       m_columnLayout(columnLayout)
 {
 }
@@ -55,7 +54,7 @@ int EntryDelegate::fractionWidth(const QString &number, const QFontMetrics &metr
 
 void EntryDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const
 {
-    QStyledItemDelegate::initStyleOption(option, index);
+    SyncBadgeDelegate::initStyleOption(option, index);
     if (index.data(EntryTableModel::TargetRole).toInt() != 0) {
         option->text = cellText(index);
         option->palette.setColor(QPalette::Text, severityColor(Severity::Warning, option->palette));
@@ -66,24 +65,17 @@ void EntryDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelIn
         option->direction = Qt::RightToLeft;
         option->displayAlignment |= Qt::AlignAbsolute;
     }
-    if (index.column() == EntryTableModel::Badge) {
-        const int textWidth = option->rect.width() - option->decorationSize.width();
-        if (textWidth < option->fontMetrics.averageCharWidth() * 6)
-            option->text.clear(); // Show only the icon if too little of the label would fit.
-    }
 }
 
-/// Shows the tooltip with markup escaped and long lines wrapped.
-bool EntryDelegate::helpEvent(QHelpEvent *event, QAbstractItemView *view, const QStyleOptionViewItem &option,
-                              const QModelIndex &index)
+/// Takes the label from SyncBadgeProxyModel, which also knows what blocks syncing.
+std::optional<EntryDelegate::Badge> EntryDelegate::badge(const QModelIndex &index) const
 {
-    if (event->type() != QEvent::ToolTip)
-        return QStyledItemDelegate::helpEvent(event, view, option, index);
-    const QString text = index.data(Qt::ToolTipRole).toString().toHtmlEscaped();
-    const QString toolTip =
-        text.isEmpty() ? text : QStringLiteral("<p style='white-space: pre-wrap'>%1</p>").arg(text);
-    QToolTip::showText(event->globalPos(), toolTip, view, view->visualRect(index));
-    return true;
+    const QVariant status =
+        index.column() == EntryTableModel::Badge ? index.data(EntryTableModel::SyncStatusRole) : QVariant();
+    if (!status.isValid())
+        return {};
+    return Badge{status.value<SyncStatus>(), index.data().toString(),
+                 index.data(SyncBadgeProxyModel::HasCountdownRole).toBool()};
 }
 
 void EntryDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
@@ -103,7 +95,7 @@ void EntryDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
         widest > 0 && option.direction == Qt::LeftToRight)
         contentOption.rect.adjust(
             0, 0, std::min(fractionWidth(index.data().toString(), option.fontMetrics) - widest, 0), 0);
-    QStyledItemDelegate::paint(painter, contentOption, index);
+    SyncBadgeDelegate::paint(painter, contentOption, index);
     QColor lineColor = option.palette.color(QPalette::Text);
     lineColor.setAlpha(18);
     painter->fillRect(option.rect.left(), option.rect.bottom(), option.rect.width(), 1, lineColor);

@@ -1,6 +1,6 @@
 #pragma once
 
-#include <QStyledItemDelegate>
+#include "sync/widgets/syncbadgedelegate.h"
 
 namespace daybook {
 
@@ -9,7 +9,7 @@ class ColumnLayout;
 /// Paints the cells of EntryTableView.
 ///
 /// Aligns numbers at their decimal point, and marks values outside the target with a symbol and a color.
-class EntryDelegate final : public QStyledItemDelegate
+class EntryDelegate final : public SyncBadgeDelegate
 {
     Q_OBJECT
 
@@ -26,10 +26,9 @@ public:
 
     void paint(QPainter *painter, const QStyleOptionViewItem &option,
                const QModelIndex &index) const override;
-    bool helpEvent(QHelpEvent *event, QAbstractItemView *view, const QStyleOptionViewItem &option,
-                   const QModelIndex &index) override;
 
 protected:
+    std::optional<Badge> badge(const QModelIndex &index) const override;
     void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override;
 
 private:

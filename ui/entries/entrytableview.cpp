@@ -18,8 +18,6 @@
 
 namespace daybook {
 
-using namespace std::chrono_literals;
-
 namespace {
 
 /// Returns the rectangle of the badge's section in \p header, moved into the viewport. Returns a null
@@ -97,7 +95,6 @@ EntryTableView::EntryTableView(QWidget *parent)
       m_placeholder(new QWidget),
       m_placeholderLabel(new QLabel),
       m_showAllButton(new QPushButton(tr("Show All Entries"))),
-      m_countdownTimer(new QTimer(this)),
       m_fitColumnsTimer(new QTimer(this))
 {
     horizontalHeader()->setSortIndicator(EntryTableModel::Day, Qt::DescendingOrder);
@@ -121,13 +118,6 @@ EntryTableView::EntryTableView(QWidget *parent)
     connect(this, &QTableView::clicked, this, [this](const QModelIndex &index) {
         if (index.column() == EntryTableModel::Badge)
             Q_EMIT badgeClicked();
-    });
-    m_countdownTimer->setObjectName(QStringLiteral("countdown"));
-    m_countdownTimer->setSingleShot(true);
-    m_countdownTimer->setInterval(1s);
-    connect(m_countdownTimer, &QTimer::timeout, this, [this] {
-        const QRect cell = visualRect(model()->index(0, EntryTableModel::Badge));
-        viewport()->update(cell.x(), 0, cell.width(), viewport()->height());
     });
     m_fitColumnsTimer->setSingleShot(true);
     m_fitColumnsTimer->setInterval(0);
@@ -420,18 +410,6 @@ void EntryTableView::paintEvent(QPaintEvent *event)
 {
     QTableView::paintEvent(event);
     paintPinnedBadges();
-    if (m_countdownTimer->isActive() || !model())
-        return;
-    const int end = rowAfterLastVisible();
-    for (int row = std::max(rowAt(0), 0); row < end; ++row) {
-        if (model()
-                ->index(row, EntryTableModel::Badge)
-                .data(SyncBadgeProxyModel::HasCountdownRole)
-                .toBool()) {
-            m_countdownTimer->start();
-            return;
-        }
-    }
 }
 
 void EntryTableView::scrollContentsBy(int dx, int dy)

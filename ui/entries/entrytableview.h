@@ -96,7 +96,6 @@ private:
     QWidget *m_placeholder;
     QLabel *m_placeholderLabel;
     QPushButton *m_showAllButton;
-    QTimer *m_countdownTimer;
     QTimer *m_fitColumnsTimer;
     ScrollAnchor m_topAnchor;       ///< The top visible row while rows are changing.
     ScrollAnchor m_selectionAnchor; ///< The visible selected row during a layout change.

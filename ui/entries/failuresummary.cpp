@@ -1,8 +1,8 @@
 #include "ui/entries/failuresummary.h"
 
 #include "sync/widgets/support/iconlabel.h"
+#include "sync/widgets/support/problemtext.h"
 #include "sync/widgets/support/themedicon.h"
-#include "ui/presentation/errortext.h"
 
 #include <QEvent>
 #include <QHBoxLayout>

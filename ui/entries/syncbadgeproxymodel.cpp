@@ -35,9 +35,8 @@ void SyncBadgeProxyModel::setBlocker(const SyncBlocker &blocker)
 QVariant SyncBadgeProxyModel::data(const QModelIndex &index, int role) const
 {
     const bool isBadge = index.isValid() && index.column() == EntryTableModel::Badge;
-    const bool isBadgeRole = role == Qt::DisplayRole || role == Qt::DecorationRole ||
-                             role == Qt::ToolTipRole || role == Qt::AccessibleTextRole ||
-                             role == HasCountdownRole;
+    const bool isBadgeRole = role == Qt::DisplayRole || role == Qt::ToolTipRole ||
+                             role == Qt::AccessibleTextRole || role == HasCountdownRole;
     const bool isContentColumn = index.column() == EntryTableModel::Value ||
                                  index.column() == EntryTableModel::Category ||
                                  index.column() >= EntryTableModel::Note;
@@ -56,7 +55,6 @@ QVariant SyncBadgeProxyModel::data(const QModelIndex &index, int role) const
     case Qt::DisplayRole:
         return isDeleted && !needsUser ? tr("Deletion pending")
                                        : badgeLabel(status, m_clock.now(), m_blocker);
-    case Qt::DecorationRole: return badgeIcon(status.state);
     case HasCountdownRole: return nextAttemptTime(status, m_blocker) > m_clock.now();
     default: break;
     }

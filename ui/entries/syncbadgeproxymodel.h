@@ -8,7 +8,7 @@
 
 namespace daybook {
 
-/// Adds the sync badge's icon, label and tooltip to an EntryTableModel.
+/// Adds the sync badge's label, tooltip and accessible text to an EntryTableModel.
 ///
 /// The text is computed in data(), so countdowns are current whenever the view repaints.
 class SyncBadgeProxyModel final : public QIdentityProxyModel

@@ -1,8 +1,8 @@
 #include "ui/help/aboutdialog.h"
 
 #include "sync/widgets/support/inlinemessage.h"
-#include "sync/widgets/support/themedicon.h"
 #include "sync/widgets/support/widgetutils.h"
+#include "ui/presentation/theme.h"
 #include "ui/widgets/painting.h"
 
 #include <QClipboard>

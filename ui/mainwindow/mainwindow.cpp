@@ -1,10 +1,7 @@
 #include "ui/mainwindow/mainwindow.h"
 
-#include "sync/widgets/inspector/queueview.h"
 #include "sync/widgets/support/inlinemessage.h"
 #include "sync/widgets/support/savefiledialog.h"
-#include "sync/widgets/support/themedicon.h"
-#include "sync/widgets/syncinspector.h"
 #include "ui/editor/entryform.h"
 #include "ui/entries/columnlayout.h"
 #include "ui/entries/entrybrowser.h"
@@ -12,6 +9,7 @@
 #include "ui/entries/unsyncedrecordlist.h"
 #include "ui/help/aboutdialog.h"
 #include "ui/help/userguidewindow.h"
+#include "ui/inspector/inspectordock.h"
 #include "ui/mainwindow/bannerarea.h"
 #include "ui/mainwindow/statusbarbuttons.h"
 #include "ui/mainwindow/syncstatusbar.h"
@@ -19,6 +17,7 @@
 #include "ui/pages/entrypage.h"
 #include "ui/pages/pagearea.h"
 #include "ui/presentation/errortext.h"
+#include "ui/presentation/theme.h"
 #include "ui/sidebar/sidebar.h"
 #include "ui/trackers/trackeractions.h"
 #include "ui/widgets/activationguard.h"
@@ -174,24 +173,20 @@ void MainWindow::quit()
     Q_EMIT closed();
 }
 
-SyncInspector &MainWindow::inspector()
+InspectorDock &MainWindow::inspector()
 {
     if (m_inspector)
         return *m_inspector;
-    m_inspector = new SyncInspector(m_clock, this);
+    m_inspector = new InspectorDock(m_inspectedDatabase, m_state, this);
     m_inspector->hide();
     addDockWidget(Qt::BottomDockWidgetArea, m_inspector);
-    m_inspector->setViewState(m_viewState);
-    m_inspector->queue().setTrackers(m_state.trackers());
-    if (const auto entry = m_browser->selectedEntry())
-        m_inspector->setSelectedRecord(entry->id);
     connect(m_inspector->toggleViewAction(), &QAction::toggled, m_actions.syncInspector,
             &QAction::setChecked);
-    connect(m_browser, &EntryBrowser::detailsRequested, m_inspector, &SyncInspector::setSelectedRecord);
-    connect(m_inspector, &SyncInspector::recordsSelected, this, &MainWindow::selectEntries);
-    connect(&m_state, &AccountState::statusChanged, m_inspector, &SyncInspector::setViewState);
-    connect(&m_state, &AccountState::trackersChanged, &m_inspector->queue(), &QueueView::setTrackers);
-    connect(&m_state, &AccountState::aboutToReset, m_inspector, &SyncInspector::reset);
+    SyncInspector *view = &m_inspector->syncInspector();
+    if (const auto entry = m_browser->selectedEntry())
+        view->setSelectedRecord(entry->id);
+    connect(m_browser, &EntryBrowser::detailsRequested, view, &SyncInspector::setSelectedRecord);
+    connect(view, &SyncInspector::recordsSelected, this, &MainWindow::selectEntries);
     Q_EMIT inspectorCreated();
     return *m_inspector;
 }
@@ -338,7 +333,7 @@ void MainWindow::connectTrackerActions()
 void MainWindow::connectWidgets()
 {
     connect(m_banners, &BannerArea::diagnosticsRequested, this, [this] {
-        inspector().showTab(SyncInspector::Tab::Diagnostics);
+        inspector().showTab(InspectorDock::Tab::Diagnostics);
         setInspectorVisible(true);
     });
     connect(m_browser, &EntryBrowser::selectionChangedOrUpdated, this, [this] {

@@ -17,11 +17,12 @@ class QDialog;
 namespace daybook {
 
 class BannerArea;
+class Database;
 class EntryBrowser;
 class EntryTableModel;
 class InlineMessage;
+class InspectorDock;
 class PageArea;
-class SyncInspector;
 class TrackerActions;
 class TrayIcon;
 
@@ -71,8 +72,10 @@ public:
     QVariantMap saveUiState() const;
     /// Restores a \p state from saveUiState(). Missing and invalid values are ignored.
     void restoreUiState(const QVariantMap &state);
+    /// Sets the database that the Sync Inspector shows. Call this before inspector().
+    void setInspectedDatabase(Database *database) { m_inspectedDatabase = database; }
     /// Returns the Sync Inspector, which is created on first use and is initially hidden.
-    SyncInspector &inspector();
+    InspectorDock &inspector();
     bool hasInspector() const { return m_inspector != nullptr; }
     void setInspectorVisible(bool visible);
     /// Shows \p text above the page, to explain that the window belongs to a temporary profile.
@@ -141,7 +144,8 @@ private:
     EntryBrowser *m_browser = nullptr;
     TrayIcon *m_trayIcon = nullptr;
     NotificationPolicy *m_notificationPolicy = nullptr;
-    SyncInspector *m_inspector = nullptr;
+    Database *m_inspectedDatabase = nullptr;
+    InspectorDock *m_inspector = nullptr;
     QDialog *m_userGuide = nullptr;
 
     ViewState m_viewState; ///< The status that updateStatus() has handled last.

@@ -3,11 +3,11 @@
 #include "models/items/datewatcher.h"
 #include "sync/widgets/support/accessibility.h"
 #include "sync/widgets/support/elidedlabel.h"
+#include "sync/widgets/support/problemtext.h"
 #include "sync/widgets/support/themedicon.h"
 #include "sync/widgets/support/timetext.h"
 #include "sync/widgets/support/widgetutils.h"
-#include "sync/widgets/syncbadgedelegate.h"
-#include "ui/presentation/errortext.h"
+#include "ui/presentation/syncblocker.h"
 #include "ui/presentation/theme.h"
 
 #include <QHBoxLayout>

@@ -3,6 +3,7 @@
 #include "sync/widgets/support/themedicon.h"
 #include "ui/mainwindow/mainwindowactions.h"
 #include "ui/mainwindow/syncstatusbar.h"
+#include "ui/presentation/theme.h"
 
 #include <QAction>
 #include <QGuiApplication>

@@ -2,8 +2,8 @@
 
 #include "models/tracker/trackertemplates.h"
 #include "sync/widgets/support/widgetutils.h"
-#include "sync/widgets/syncbadgedelegate.h"
 #include "ui/overview/tilelayout.h"
+#include "ui/presentation/syncblocker.h"
 #include "ui/widgets/painting.h"
 
 #include <QAbstractButton>

@@ -1,5 +1,6 @@
 #include "ui/presentation/theme.h"
 
+#include "sync/widgets/support/themedicon.h"
 #include "ui/presentation/flatstyle.h"
 
 #include <QApplication>
@@ -127,5 +128,7 @@ void applyTheme(Theme theme)
     if (usesFlatStyle && desktop.window() == fallback.window() && desktop.highlight() == fallback.highlight())
         QApplication::setPalette(isDark(desktop) ? darkPalette() : lightPalette());
 }
+
+QIcon applicationIcon() { return themedIcon(QLatin1StringView("daybook")); }
 
 } // namespace daybook

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <QIcon>
 #include <QPalette>
 
 namespace daybook {
@@ -16,5 +17,7 @@ QColor accentColor(const QPalette &palette);
 QColor separatorColor(const QPalette &palette);
 /// Applies \p theme to all existing and future windows.
 void applyTheme(Theme theme);
+
+QIcon applicationIcon();
 
 } // namespace daybook

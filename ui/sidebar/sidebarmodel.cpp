@@ -2,6 +2,7 @@
 
 #include "models/statistics/figuretext.h"
 #include "sync/widgets/support/widgetutils.h"
+#include "ui/presentation/syncblocker.h"
 
 #include <algorithm>
 

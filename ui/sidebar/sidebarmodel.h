@@ -2,6 +2,7 @@
 
 #include "models/statistics/statistics.h"
 #include "sync/widgets/syncbadgedelegate.h"
+#include "ui/presentation/viewstate.h"
 #include "ui/sidebar/destination.h"
 
 #include <QAbstractListModel>

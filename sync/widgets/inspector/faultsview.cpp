@@ -139,7 +139,7 @@ void FaultsView::setupUi()
 {
     m_faultEdit->setObjectName(u"faultEdit"_s);
     m_faultEdit->setAccessibleName(tr("Fault"));
-    m_faultEdit->setToolTip(tr("The fault in the syntax of “daybook-cli sync --fault”. You can edit it."));
+    m_faultEdit->setToolTip(tr("The fault as text. You can edit it."));
     QPushButton *addButton = createIconButton("add"_L1, tr("Add"), tr("Activate this fault"));
     addButton->setObjectName(u"addFaultButton"_s);
     connect(addButton, &QPushButton::clicked, m_faultEdit, &QLineEdit::returnPressed);

@@ -15,7 +15,7 @@ class InlineMessage;
 
 /// Lists the active network faults, and lets the user add and remove faults.
 ///
-/// The combo boxes write a fault in the syntax of `daybook-cli sync --fault`, which the user can then edit.
+/// The combo boxes write a fault in the syntax of Fault::fromText(), which the user can then edit.
 class FaultsView final : public QWidget
 {
     Q_OBJECT

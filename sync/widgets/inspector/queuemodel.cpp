@@ -4,7 +4,6 @@
 #include "sync/widgets/support/themedicon.h"
 #include "sync/widgets/support/timetext.h"
 #include "sync/widgets/syncbadgedelegate.h"
-#include "ui/presentation/entrytext.h"
 
 #include <QGuiApplication>
 #include <QPalette>
@@ -20,6 +19,17 @@ QString queuedTypeText(OperationType type)
         return QueueModel::tr("Create", "operation type");
     return type == OperationType::Update ? QueueModel::tr("Edit", "operation type")
                                          : QueueModel::tr("Delete", "operation type");
+}
+
+/// Describes a record with the name of its collection and the values of its text fields.
+QString textFieldsOf(const Collection &collection, const Fields &fields)
+{
+    QStringList parts{collection.name};
+    for (const Field &field : collection.fields) {
+        if (field.type == Field::Text && fields.contains(field.name))
+            parts << fields.get<QString>(field.name).simplified();
+    }
+    return parts.join(QStringLiteral(" · "));
 }
 
 QList<InspectorModel::Column> queueColumns()
@@ -80,7 +90,8 @@ QString QueueModel::text(const Operation &operation, int column) const
     switch (column) {
     case RecordColumn:
         if (const auto &fields = operation.fields ? operation.fields : operation.base)
-            return headlineText(operation.collection, *fields, m_trackers, QLocale());
+            return m_describer ? m_describer(operation.collection, *fields)
+                               : textFieldsOf(operation.collection, *fields);
         return operation.collection.name + u' ' + operation.recordId.toString();
     case TypeColumn: return queuedTypeText(operation.type);
     case KeyColumn: return shortIdText(operation.id.uuid());

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "models/tracker/trackerlist.h"
 #include "sync/record/operation.h"
 #include "sync/widgets/inspector/inspectormodel.h"
+#include "sync/widgets/syncinspector.h"
 
 namespace daybook {
 
@@ -27,8 +27,8 @@ public:
 
     void setOperations(const QList<Operation> &operations);
     const Operation &operationAt(int row) const { return m_operations.at(row); }
-    /// Sets the trackers whose names and units appear in the Record column. Does not repaint the rows.
-    void setTrackers(const TrackerList &trackers) { m_trackers = trackers; }
+    /// Sets the function for the Record column. Does not repaint the rows.
+    void setDescriber(const SyncInspector::RecordDescriber &describer) { m_describer = describer; }
 
     bool isRelated(int row) const override;
 
@@ -40,7 +40,7 @@ private:
     QVariant toolTip(const Operation &operation, int column) const;
 
     const Clock &m_clock;
-    TrackerList m_trackers;
+    SyncInspector::RecordDescriber m_describer;
     QList<Operation> m_operations;
 };
 

@@ -33,7 +33,7 @@ public:
     explicit QueueView(const Clock &clock, QWidget *parent = nullptr);
 
     const QueueRequest &request() const { return m_request; }
-    void setTrackers(const TrackerList &trackers) { m_model.setTrackers(trackers); }
+    void setDescriber(const SyncInspector::RecordDescriber &describer) { m_model.setDescriber(describer); }
     /// Replaces the rows. If \p hasMore is true, scrolling to the end requests another page.
     void setOperations(const QList<Operation> &operations, bool hasMore);
     void setSummary(const QueueSummary &summary);

@@ -6,6 +6,7 @@
 
 #include <QBoxLayout>
 #include <QCheckBox>
+#include <QCoreApplication>
 #include <QFontDatabase>
 #include <QLineEdit>
 #include <QPlainTextEdit>
@@ -146,7 +147,8 @@ void TrafficView::updateDetails()
 void TrafficView::chooseExportFile()
 {
     const HarContent content = m_includeValues->isChecked() ? HarContent::Complete : HarContent::ProtocolOnly;
-    openSaveFileDialog(this, tr("Export Traffic"), {tr("HTTP Archives (*.har)")}, u"daybook-traffic"_s,
+    openSaveFileDialog(this, tr("Export Traffic"), {tr("HTTP Archives (*.har)")},
+                       QCoreApplication::applicationName() + u"-traffic"_s,
                        [this, content](const QString &path) { Q_EMIT exportRequested(path, content); });
 }
 

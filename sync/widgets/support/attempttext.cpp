@@ -1,8 +1,8 @@
 #include "sync/widgets/support/attempttext.h"
 
+#include "sync/widgets/support/problemtext.h"
 #include "sync/widgets/support/themedicon.h"
 #include "sync/widgets/support/timetext.h"
-#include "ui/presentation/errortext.h"
 
 #include <QCoreApplication>
 
@@ -41,7 +41,7 @@ constexpr std::array operationStateRows = {
     OperationStateRow{OperationState::PermanentFailed, QT_TRANSLATE_NOOP("AttemptText", "Rejected")},
     OperationStateRow{OperationState::Conflict, QT_TRANSLATE_NOOP("AttemptText", "In conflict")},
     OperationStateRow{OperationState::Quarantined,
-                      QT_TRANSLATE_NOOP("AttemptText", "Requires a newer version of Daybook")},
+                      QT_TRANSLATE_NOOP("AttemptText", "Requires a newer version of %1")},
     OperationStateRow{OperationState::Done, QT_TRANSLATE_NOOP("AttemptText", "Synced")},
     OperationStateRow{OperationState::Superseded, QT_TRANSLATE_NOOP("AttemptText", "Superseded")},
     OperationStateRow{OperationState::Discarded, QT_TRANSLATE_NOOP("AttemptText", "Discarded")},
@@ -136,7 +136,7 @@ QString operationStateText(OperationState state)
 {
     const OperationStateRow &row = operationStateRows[static_cast<size_t>(state)];
     Q_ASSERT(row.state == state);
-    return AttemptText::tr(row.text);
+    return withApplicationName(AttemptText::tr(row.text));
 }
 
 QString attemptTriggerText(AttemptTrigger trigger)

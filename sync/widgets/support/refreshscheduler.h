@@ -27,7 +27,7 @@ public:
         Milliseconds maxCooldown = std::chrono::seconds(20);
     };
 
-    /// The policy for reloading the entries while a job changes them.
+    /// The policy for reloading records while a job changes them.
     static constexpr Policy duringJob() { return {.delay = Milliseconds(500)}; }
 
     explicit RefreshScheduler(const Policy &policy, QObject *parent = nullptr);

@@ -11,7 +11,7 @@
 
 // The resources of a static library must be initialized explicitly. Q_INIT_RESOURCE does not work inside a
 // namespace.
-static void loadResources() { Q_INIT_RESOURCE(daybook); }
+static void loadResources() { Q_INIT_RESOURCE(daybooksyncwidgets); }
 
 namespace daybook {
 
@@ -90,7 +90,5 @@ QIcon themedIcon(QLatin1StringView name, Severity severity)
     loadResources();
     return QIcon(new ThemedIconEngine(QStringLiteral(":/daybook/icons/%1.svg").arg(name), severity));
 }
-
-QIcon applicationIcon() { return themedIcon(QLatin1StringView("daybook")); }
 
 } // namespace daybook

@@ -17,9 +17,8 @@ enum class Severity {
 /// Returns the color of \p severity for a light or dark \p palette.
 QColor severityColor(Severity severity, const QPalette &palette);
 
-/// Returns the icon \p name from `resources/icons`. Its color follows the application palette.
+/// Returns the icon `:/daybook/icons/NAME.svg`. Its color follows the application palette. The icons in
+/// `sync/widgets/icons` are always available.
 QIcon themedIcon(QLatin1StringView name, Severity severity = Severity::Normal);
-
-QIcon applicationIcon();
 
 } // namespace daybook

@@ -1,6 +1,6 @@
 #include "sync/widgets/support/timetext.h"
 
-#include "models/items/datetimeformat.h"
+#include "sync/core/dateformat.h"
 
 #include <QCoreApplication>
 #include <QLocale>

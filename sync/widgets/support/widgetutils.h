@@ -23,7 +23,7 @@ QScrollArea *createScrollArea(QWidget *contents);
 int pageMargin(const QWidget &page);
 
 /// Returns a tooltip that displays \p text literally. Qt interprets tooltips that look like HTML, so use this
-/// function for all text from entries, files or the server.
+/// function for all text from records, files or the server.
 QString plainToolTip(const QString &text);
 /// Makes \p box display its texts literally. Call it after setInformativeText(): in Qt 6.4,
 /// QMessageBox::setTextFormat() does not apply to the informative text.

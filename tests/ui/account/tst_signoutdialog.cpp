@@ -1,10 +1,10 @@
 #include "ui/account/signoutdialog.h"
 
 #include "sync/widgets/support/inlinemessage.h"
-#include "sync/widgets/syncbadgedelegate.h"
 #include "tests/support/testing.h"
 #include "tests/ui/textchecks.h"
 #include "tests/ui/widgetlookup.h"
+#include "ui/presentation/syncblocker.h"
 
 #include <QAbstractButton>
 #include <QFileDialog>

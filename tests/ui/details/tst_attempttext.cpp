@@ -1,10 +1,10 @@
 #include "sync/widgets/support/attempttext.h"
 
+#include "sync/widgets/support/problemtext.h"
 #include "sync/widgets/support/timetext.h"
 #include "tests/support/testing.h"
 #include "tests/ui/textchecks.h"
 #include "ui/details/attemptreport.h"
-#include "ui/presentation/errortext.h"
 
 #include <QImage>
 #include <QLocale>

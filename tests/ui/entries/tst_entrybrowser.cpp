@@ -2,12 +2,12 @@
 
 #include "sync/widgets/support/inlinemessage.h"
 #include "sync/widgets/support/timetext.h"
-#include "sync/widgets/syncbadgedelegate.h"
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/details/syncdetailspanel.h"
 #include "ui/entries/failuresummary.h"
 #include "ui/pages/periodselector.h"
+#include "ui/presentation/syncblocker.h"
 
 #include <QClipboard>
 #include <QGuiApplication>

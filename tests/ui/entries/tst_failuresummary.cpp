@@ -1,8 +1,8 @@
+#include "sync/widgets/support/problemtext.h"
 #include "tests/support/testing.h"
 #include "tests/ui/textchecks.h"
 #include "tests/ui/widgetlookup.h"
 #include "ui/entries/failuresummary.h"
-#include "ui/presentation/errortext.h"
 
 #include <QAbstractButton>
 #include <QAccessible>

@@ -1,6 +1,6 @@
 #include "sync/widgets/inspector/trafficview.h"
-#include "sync/widgets/syncinspector.h"
 #include "tests/ui/windowfixture.h"
+#include "ui/inspector/inspectordock.h"
 
 #include <QScrollBar>
 #include <QTabWidget>
@@ -49,17 +49,19 @@ private Q_SLOTS:
     void shortcutsWorkInBothWindows()
     {
         WindowFixture f(std::make_unique<ListEntrySource>());
-        ViewState viewState = WindowFixture::signedInState();
-        viewState.isSingleStepping = true;
-        f.window.state().setStatus(viewState);
-        SyncInspector &inspector = f.window.inspector();
+        InspectorDock &inspector = f.window.inspector();
         inspector.setFloating(true);
         inspector.show();
+        // The fixture has no database, which would enable the actions.
+        QAction &pause = f.action("pauseSyncAction");
+        QAction &step = f.action("stepSyncAction");
+        pause.setEnabled(true);
+        step.setEnabled(true);
         for (QWidget *window : QList<QWidget *>{&inspector, &f.window}) {
-            const QSignalSpy pauseSpy(&inspector, &SyncInspector::singleSteppingRequested);
-            const QSignalSpy stepSpy(&inspector, &SyncInspector::stepRequested);
+            const QSignalSpy pauseSpy(&pause, &QAction::triggered);
+            const QSignalSpy stepSpy(&step, &QAction::triggered);
             const QSignalSpy syncSpy(&f.action("syncNowAction"), &QAction::triggered);
-            inspector.showTab(SyncInspector::Tab::Traffic);
+            inspector.showTab(InspectorDock::Tab::Traffic);
             window->activateWindow();
             WAIT_COMPARE(QApplication::activeWindow(), window);
             for (const Qt::Key key : {Qt::Key_F5, Qt::Key_F7, Qt::Key_F8})
@@ -72,7 +74,7 @@ private Q_SLOTS:
         }
         inspector.close();
         f.activate();
-        const QSignalSpy pauseSpy(&inspector, &SyncInspector::singleSteppingRequested);
+        const QSignalSpy pauseSpy(&pause, &QAction::triggered);
         QTest::keyClick(&f.window, Qt::Key_F7);
         QVERIFY(pauseSpy.isEmpty());
     }

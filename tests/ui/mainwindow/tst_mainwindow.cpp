@@ -2,11 +2,11 @@
 
 #include "sync/widgets/support/faulttext.h"
 #include "sync/widgets/support/inlinemessage.h"
-#include "sync/widgets/syncinspector.h"
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/details/syncdetailspanel.h"
 #include "ui/inspector/faultbanner.h"
+#include "ui/inspector/inspectordock.h"
 #include "ui/mainwindow/bannerarea.h"
 #include "ui/mainwindow/mainwindowactions.h"
 #include "ui/presentation/errortext.h"

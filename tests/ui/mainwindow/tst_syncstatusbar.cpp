@@ -1,12 +1,12 @@
 #include "ui/mainwindow/syncstatusbar.h"
 
+#include "sync/widgets/support/problemtext.h"
 #include "sync/widgets/support/timetext.h"
-#include "sync/widgets/syncbadgedelegate.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
 #include "tests/ui/textchecks.h"
 #include "tests/ui/widgetlookup.h"
-#include "ui/presentation/errortext.h"
+#include "ui/presentation/syncblocker.h"
 
 #include <QAccessible>
 #include <QLabel>

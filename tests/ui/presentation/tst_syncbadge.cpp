@@ -1,7 +1,8 @@
-#include "sync/widgets/syncbadgedelegate.h"
+#include "ui/presentation/syncblocker.h"
 
 #include "sync/protocol/problem.h"
 #include "sync/record/attempt.h"
+#include "sync/widgets/support/problemtext.h"
 #include "sync/widgets/support/themedicon.h"
 #include "sync/widgets/support/timetext.h"
 #include "tests/support/fakeclock.h"

@@ -1,0 +1,32 @@
+# DaybookSync::Widgets: the sync badge and the Sync Inspector. The headers in the subfolders are private.
+add_library(daybook_widgets STATIC
+  syncbadgedelegate.cpp syncbadgedelegate.h
+  syncinspector.cpp syncinspector.h
+  inspector/faultsview.cpp inspector/faultsview.h
+  inspector/inspectormodel.cpp inspector/inspectormodel.h
+  inspector/inspectortable.cpp inspector/inspectortable.h
+  inspector/queuemodel.cpp inspector/queuemodel.h
+  inspector/queueview.cpp inspector/queueview.h
+  inspector/trafficmodel.cpp inspector/trafficmodel.h
+  inspector/trafficview.cpp inspector/trafficview.h
+  support/accessibility.cpp support/accessibility.h
+  support/attempttext.cpp support/attempttext.h
+  support/elidedlabel.cpp support/elidedlabel.h
+  support/faulttext.cpp support/faulttext.h
+  support/flowlayout.cpp support/flowlayout.h
+  support/iconlabel.cpp support/iconlabel.h
+  support/inlinemessage.cpp support/inlinemessage.h
+  support/jobqueue.cpp support/jobqueue.h
+  support/placeholderlabel.cpp support/placeholderlabel.h
+  support/problemtext.cpp support/problemtext.h
+  support/refreshscheduler.cpp support/refreshscheduler.h
+  support/savefiledialog.cpp support/savefiledialog.h
+  support/secondarytextdelegate.cpp support/secondarytextdelegate.h
+  support/themedicon.cpp support/themedicon.h
+  support/timetext.cpp support/timetext.h
+  support/treerows.cpp support/treerows.h
+  support/widgetutils.cpp support/widgetutils.h
+  daybooksyncwidgets.qrc)
+target_link_libraries(daybook_widgets PUBLIC daybook_client Qt6::Concurrent Qt6::Widgets)
+set_target_properties(daybook_widgets PROPERTIES AUTOMOC ON AUTORCC ON)
+daybook_use_pch(widgets daybook_widgets)

@@ -1,0 +1,11 @@
+#pragma once
+
+#include "sync/widgets/syncbadgedelegate.h"
+#include "ui/presentation/viewstate.h"
+
+namespace daybook {
+
+/// Returns the condition in \p viewState that blocks syncing, or a default value if there is none.
+SyncBlocker syncBlockerFor(const ViewState &viewState);
+
+} // namespace daybook
