@@ -31,6 +31,8 @@ daybook_rapidcheck_parameters("max_success=20 max_size=600" tst_queueproperties)
 add_test(NAME layering COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/layering/check)
 add_test(NAME layering_selftest COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/layering/selftest)
 add_test(NAME tutorial_snippets COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/library/snippets)
+add_test(NAME tutorial_add_a_field COMMAND_EXPAND_LISTS COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/library/add-a-field
+  ${CMAKE_CXX_COMPILER} "$<TARGET_PROPERTY:daybook_entry,INCLUDE_DIRECTORIES>")
 add_test(NAME translations COMMAND ${CMAKE_SOURCE_DIR}/resources/translations/update --check)
 
 if(NOT DAYBOOK_SERVER)
@@ -109,7 +111,7 @@ daybook_test_group(app WIDGETS
 
 daybook_test_group(library WIDGETS
   SOURCES ${PROJECT_SOURCE_DIR}/app/examples/todo/todowindow.cpp
-  LINK daybook_client daybook_minimal daybook_server_process
+  LINK daybook_widgets daybook_minimal daybook_server_process
   PROGRAMS daybook-minimal daybook-server daybook-todo)
 if(NOT DAYBOOK_SANITIZE) # A separate project could not link the instrumented libraries.
   add_test(NAME library_install COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/library/install ${CMAKE_BINARY_DIR})

@@ -1,15 +1,20 @@
 #include "app/examples/todo/todowindow.h"
+#include "sync/widgets/syncinspector.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
 
+#include <QAction>
 #include <QCheckBox>
 #include <QGroupBox>
+#include <QHelpEvent>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMessageBox>
 #include <QPushButton>
 #include <QTableView>
 #include <QTemporaryDir>
+#include <QToolTip>
+#include <QTreeView>
 
 namespace daybook::tst_todoexample {
 
@@ -276,6 +281,51 @@ private Q_SLOTS:
         QVERIFY(m_server.start());
         WAIT_COMPARE(m_laptop->items(), u"Milk (synced), Bread (synced)");
         WAIT_VERIFY(!problem->isVisible());
+    }
+
+    void badgeExplainsSyncState()
+    {
+        m_laptop->setOffline(true);
+        m_laptop->add(u"Bread"_s);
+        const QTableView &list = m_laptop->list();
+        const QPoint position = list.visualRect(list.model()->index(1, 2)).center();
+        QHelpEvent event(QEvent::ToolTip, position, list.viewport()->mapToGlobal(position));
+        QCoreApplication::sendEvent(list.viewport(), &event);
+        QVERIFY2(QToolTip::text().contains(u"waiting to be sent"), qPrintable(QToolTip::text()));
+        QToolTip::hideText();
+    }
+
+    void inspectorStepsDiscardsAndFollowsAccount()
+    {
+        clickButton(m_laptop->window, u"Show Sync Inspector"_s);
+        const auto *inspector = m_laptop->window.findChild<SyncInspector *>();
+        auto *table = inspector->findChild<QTreeView *>(u"queueTable"_s);
+        const QAbstractItemModel *queue = table->model();
+        WAIT_VERIFY(m_laptop->database.status().isPullComplete && !m_laptop->database.isSyncing());
+        inspector->findChild<QAction *>(u"pauseSyncAction"_s)->trigger();
+        WAIT_VERIFY(!m_laptop->database.status().isPullComplete);
+        m_laptop->add(u"Bread"_s);
+        m_laptop->add(u"Tea"_s);
+        WAIT_COMPARE(queue->rowCount(), 3); // The finished operation is last.
+        QCOMPARE(queue->index(1, 0).data().toString(), u"todos · Tea");
+
+        const auto discardRow = [&](int row) {
+            table->setCurrentIndex(queue->index(row, 0));
+            inspector->findChild<QPushButton *>(u"discardOperationButton"_s)->click();
+        };
+        discardRow(1);
+        clickButton(*inspector->findChild<QMessageBox *>(), u"Discard"_s);
+        WAIT_COMPARE(m_laptop->items(), u"Milk (synced), Bread (pending)");
+        inspector->findChild<QAction *>(u"stepSyncAction"_s)->trigger();
+        WAIT_COMPARE(m_laptop->items(), u"Milk (synced), Bread (synced)");
+
+        m_laptop->add(u"Rice"_s);
+        WAIT_COMPARE(queue->index(0, 0).data().toString(), u"todos · Rice");
+        discardRow(0);
+        QVERIFY(inspector->findChild<QMessageBox *>());
+        QVERIFY(m_laptop->database.signOut());
+        QCOMPARE(queue->rowCount(), 0);
+        WAIT_VERIFY(!inspector->findChild<QMessageBox *>());
     }
 
     void showsErrors()

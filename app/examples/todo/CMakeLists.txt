@@ -7,5 +7,5 @@ if(PROJECT_IS_TOP_LEVEL)
   find_package(DaybookSync 1.0 REQUIRED)
 endif()
 
-add_executable(daybook-todo badgedelegate.h main.cpp todowindow.cpp todowindow.h)
-target_link_libraries(daybook-todo PRIVATE DaybookSync::Client Qt6::Widgets)
+add_executable(daybook-todo main.cpp todowindow.cpp todowindow.h)
+target_link_libraries(daybook-todo PRIVATE DaybookSync::Widgets)

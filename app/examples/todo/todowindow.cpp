@@ -1,6 +1,7 @@
 #include "todowindow.h"
 
-#include "badgedelegate.h"
+#include <sync/widgets/syncbadgedelegate.h>
+#include <sync/widgets/syncinspector.h>
 
 #include <QtWidgets>
 
@@ -29,7 +30,7 @@ TodoWindow::TodoWindow(Database &database, const QString &server)
     input->setObjectName("input");
     input->setPlaceholderText(u"Type a new item and press Enter"_s);
     connect(input, &QLineEdit::returnPressed, this, [this, input] {
-        const auto id = m_database.store().create(u"todos"_s, {{u"title"_s, input->text().trimmed()}});
+        const auto id = m_database.create(u"todos"_s, {{u"title"_s, input->text().trimmed()}});
         if (report(id ? Result<void>() : id.error()))
             input->clear();
     });
@@ -48,9 +49,15 @@ TodoWindow::TodoWindow(Database &database, const QString &server)
         problem->setVisible(!detail.isEmpty());
     });
 
+    auto *inspector = new SyncInspector(&database, this);
+    inspector->setWindowFlag(Qt::Window);
+    inspector->setWindowTitle(u"Sync Inspector"_s);
+    auto *inspect = new QPushButton(u"Show Sync I&nspector"_s);
+    connect(inspect, &QPushButton::clicked, inspector, &QWidget::show);
+
     QWidget *signInForm = createSignInForm(server);
     auto *layout = new QVBoxLayout(this);
-    for (QWidget *widget : QWidgetList{signInForm, input, createList(), m_message, offline, problem})
+    for (QWidget *widget : QWidgetList{signInForm, input, createList(), m_message, offline, problem, inspect})
         layout->addWidget(widget);
     signInForm->setVisible(database.needsSignIn());
     connect(&database, &Database::statusChanged, this,
@@ -115,7 +122,7 @@ QWidget *TodoWindow::createList()
 {
     auto *list = new QTableView;
     list->setModel(&m_model);
-    list->setItemDelegateForColumn(m_model.syncStateColumn(), new BadgeDelegate(list));
+    list->setItemDelegateForColumn(m_model.syncStateColumn(), new SyncBadgeDelegate(list));
     list->setSelectionMode(QAbstractItemView::SingleSelection);
     list->setSelectionBehavior(QAbstractItemView::SelectRows);
     list->setShowGrid(false);
@@ -123,6 +130,7 @@ QWidget *TodoWindow::createList()
     list->verticalHeader()->hide();
     list->horizontalHeader()->hide();
     list->setColumnWidth(0, 24);
+    list->setColumnWidth(m_model.syncStateColumn(), 160);
     list->horizontalHeader()->setSectionResizeMode(m_model.columnOf(u"title"_s), QHeaderView::Stretch);
 
     connect(list, &QTableView::clicked, this, [this](const QModelIndex &index) {
@@ -132,8 +140,8 @@ QWidget *TodoWindow::createList()
     new QShortcut(
         QKeySequence::Delete, list,
         [this, list] {
-            if (const QModelIndex index = list->currentIndex(); index.isValid())
-                report(m_database.store().remove({m_model.ids().at(index.row())}));
+            if (const auto record = m_model.record(list->currentIndex().row()))
+                report(m_database.remove(*record));
         },
         Qt::WidgetShortcut);
     return list;
@@ -143,7 +151,7 @@ QWidget *TodoWindow::createList()
 void TodoWindow::resolve(const Record &record)
 {
     if (record.sync.state == SyncState::NeedsAttention) {
-        report(m_database.store().retryChange(record.id));
+        report(m_database.retry(record.id));
         return;
     }
     if (record.sync.state != SyncState::Conflict)
@@ -170,7 +178,7 @@ void TodoWindow::resolve(const Record &record)
 bool TodoWindow::report(const Result<void> &result)
 {
     m_message->setText(result ? u"Double-click an item to rename it, or press Delete to remove it. "
-                                "Click a red badge to resolve the problem."_s
+                                "Click a badge to resolve a conflict or an error."_s
                               : u"Error: %1"_s.arg(result.error().detail));
     return result.has_value();
 }
