@@ -56,6 +56,7 @@ add_library(daybook_protocol STATIC
   protocol/configmessages.cpp
   protocol/endpoints.h
   protocol/fieldcodec.cpp protocol/fieldcodec.h
+  protocol/flatformat.cpp protocol/flatformat.h
   protocol/fingerprint.cpp protocol/fingerprint.h
   protocol/membernames.h
   protocol/messages.h

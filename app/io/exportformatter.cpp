@@ -156,7 +156,9 @@ QByteArray ExportFormatter::toJsonText(const Record &entry) const
         .text("recordedAt"_L1, fields.recordedAt.toRfc3339())
         .text("category"_L1, fields.category)
         .text("note"_L1, fields.note);
-    Fields nested = entry.collection.nestedFields(entry.fields);
+    Fields nested = entry.fields;
+    for (const QString &name : entryCollection().flatEndpoint->fields)
+        nested.set(name, {});
     // Without this member, an import would keep the values that the edit has removed.
     if (m_content == UnsyncedChanges && fields.values.isEmpty() && entry.server &&
         entry.server->fields.contains(valuesFieldName))

@@ -1,5 +1,6 @@
 #include "sync/protocol/batchmessages.h"
 
+#include "sync/protocol/flatformat.h"
 #include "sync/protocol/json/jsonwriter.h"
 #include "sync/protocol/json/objectreader.h"
 #include "sync/protocol/membernames.h"
@@ -39,7 +40,7 @@ QByteArray readBody(ObjectReader &members)
 /// operations on a record whose create is rejected.
 RecordId recordIdInBody(const Schema &schema, const QByteArray &target, const JsonValue &body)
 {
-    const Collection *flat = schema.flatCollection();
+    const Collection *flat = flatCollection(schema);
     const bool isFlat = flat && target.startsWith(flat->flatEndpoint->path);
     return ObjectReader(body).recordId(isFlat ? idMember(*flat) : idMember({}));
 }

@@ -1,6 +1,7 @@
 #include "sync/protocol/changemessages.h"
 
 #include "sync/protocol/fieldcodec.h"
+#include "sync/protocol/flatformat.h"
 #include "sync/protocol/json/jsonwriter.h"
 #include "sync/protocol/json/objectreader.h"
 #include "sync/protocol/membernames.h"
@@ -19,7 +20,7 @@ RemoteChange readChange(const Schema &schema, const JsonValue &element)
 {
     ObjectReader members(element);
     const QString name = members.optionalText(collectionMember);
-    const Collection *known = name.isEmpty() ? schema.flatCollection() : schema.find(name);
+    const Collection *known = name.isEmpty() ? flatCollection(schema) : schema.find(name);
     RemoteChange change{known ? *known : Collection{name}, {}, members.boolean(member::deleted)};
     if (change.deleted) {
         change.record.id = members.recordId(idMember(change.collection));

@@ -7,9 +7,6 @@
 
 namespace daybook {
 
-/// The server accepts the collection with this name only at its FlatEndpoint.
-inline constexpr QLatin1StringView reservedCollectionName("entries");
-
 // Paths and header names of protocol version 1. See resources/docs/protocol.md.
 namespace path {
 inline constexpr const char *collections = "/v1/collections";

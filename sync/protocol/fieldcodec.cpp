@@ -1,5 +1,6 @@
 #include "sync/protocol/fieldcodec.h"
 
+#include "sync/protocol/flatformat.h"
 #include "sync/protocol/json/jsonreader.h"
 #include "sync/protocol/json/jsonwriter.h"
 
@@ -144,14 +145,14 @@ Result<QList<Fields>> decodeFieldsList(const Collection &collection, const QByte
 
 Result<void> checkFieldLimits(const Collection &collection, const Fields &fields)
 {
-    if (!collection.hasNestedFields(fields))
+    if (!hasNestedFields(collection, fields))
         return {};
-    const Fields nested = collection.nestedFields(fields);
+    const Fields nested = nestedFields(collection, fields);
     const auto limitError = [](const QString &message, qsizetype limit) {
         return Error{ErrorKind::InvalidArgument, message.arg(limit)};
     };
     // Absent top-level fields count too, because an update of schema version 1 can add them.
-    const qsizetype flatCount = collection.flatEndpoint ? collection.flatEndpoint->fields.size() : 0;
+    const qsizetype flatCount = flatFieldNames(collection).size();
     if (nested.names().size() + flatCount > maximumFieldCount)
         return limitError(u"a record can have at most %1 fields"_s, maximumFieldCount);
     if (!std::ranges::all_of(nested.names(), [&collection](const QString &name) {

@@ -6,7 +6,7 @@ namespace daybook {
 
 struct JsonValue;
 
-// Limits for the nested fields of one record (see Collection::nestedFields()), which the server enforces.
+// Limits for the nested fields of one record (see flatformat.h), which the server enforces.
 constexpr qsizetype maximumFieldsBytes = 16 * 1024; ///< length of the canonical JSON
 constexpr int maximumFieldsDepth = 8;               ///< the object `fields` is level 1
 constexpr int maximumFieldsValues = 300;            ///< JSON values on all levels

@@ -1,6 +1,7 @@
 #include "sync/protocol/fingerprint.h"
 
 #include "sync/protocol/fieldcodec.h"
+#include "sync/protocol/flatformat.h"
 
 #include <QCryptographicHash>
 #include <QtEndian>
@@ -45,11 +46,10 @@ QByteArray canonicalForm(const Collection &collection, const RecordRequest &requ
         appendWithLength(bytes, collection.name.toUtf8());
     if (request.type == OperationType::Delete)
         return bytes;
-    if (collection.flatEndpoint)
-        for (const QString &name : collection.flatEndpoint->fields)
-            appendTopLevelField(bytes, *collection.field(name), request.fields);
+    for (const QString &name : flatFieldNames(collection))
+        appendTopLevelField(bytes, *collection.field(name), request.fields);
     if (isNested)
-        appendWithLength(bytes, encodeFields(collection.nestedFields(request.fields)));
+        appendWithLength(bytes, encodeFields(nestedFields(collection, request.fields)));
     return bytes;
 }
 

@@ -1,6 +1,7 @@
 #include "sync/protocol/recordcodec.h"
 
 #include "sync/protocol/fieldcodec.h"
+#include "sync/protocol/flatformat.h"
 #include "sync/protocol/json/jsonwriter.h"
 #include "sync/protocol/json/objectreader.h"
 #include "sync/protocol/membernames.h"
@@ -32,20 +33,13 @@ FieldValue topLevelValue(const Fields &fields, const Field &spec)
 
 } // namespace
 
-QAnyStringView idMember(const Collection &collection)
-{
-    return collection.flatEndpoint ? QAnyStringView(collection.flatEndpoint->idMember) : "id"_L1;
-}
-
-Fields readFields(ObjectReader &members, const Collection &collection, bool hasNestedFields)
+Fields readFields(ObjectReader &members, const Collection &collection, bool allowsNestedFields)
 {
     Fields fields;
-    const bool isOmitted = collection.flatEndpoint && (!hasNestedFields || !members.any(member::fields));
+    const bool isOmitted = collection.flatEndpoint && (!allowsNestedFields || !members.any(member::fields));
     if (const JsonValue *object = isOmitted ? nullptr : members.object(member::fields))
         fields = *fieldsFromJson(collection, *object);
-    if (!collection.flatEndpoint)
-        return fields;
-    for (const QString &name : collection.flatEndpoint->fields) {
+    for (const QString &name : flatFieldNames(collection)) {
         if (fields.contains(name))
             members.reject(member::fields, u"must not contain the top-level member %1"_s.arg(name));
         fields.set(name, readTopLevelField(members, *collection.field(name)));
@@ -55,11 +49,10 @@ Fields readFields(ObjectReader &members, const Collection &collection, bool hasN
 
 void writeFields(JsonWriter &writer, const Collection &collection, const Fields &fields)
 {
-    if (collection.flatEndpoint)
-        for (const QString &name : collection.flatEndpoint->fields)
-            writer.rawJson(name, encodeFieldValue(topLevelValue(fields, *collection.field(name))));
-    if (!collection.flatEndpoint || collection.hasNestedFields(fields))
-        writer.rawJson(member::fields, encodeFields(collection.nestedFields(fields)));
+    for (const QString &name : flatFieldNames(collection))
+        writer.rawJson(name, encodeFieldValue(topLevelValue(fields, *collection.field(name))));
+    if (!collection.flatEndpoint || hasNestedFields(collection, fields))
+        writer.rawJson(member::fields, encodeFields(nestedFields(collection, fields)));
 }
 
 RecordResource readResource(ObjectReader &members, const Collection &collection, bool areTimesOptional)

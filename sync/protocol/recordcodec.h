@@ -7,13 +7,9 @@ namespace daybook {
 class JsonWriter;
 class ObjectReader;
 
-/// Returns the JSON member that holds the id of a record of \p collection. The view is valid as long as
-/// \p collection is.
-QAnyStringView idMember(const Collection &collection);
-
 /// Reads the fields of a record, which have the same form in requests, responses and problems. Reads the
-/// member `fields` only if \p hasNestedFields is true.
-Fields readFields(ObjectReader &members, const Collection &collection, bool hasNestedFields = true);
+/// member `fields` only if \p allowsNestedFields is true.
+Fields readFields(ObjectReader &members, const Collection &collection, bool allowsNestedFields = true);
 /// Writes the top-level fields, and the member `fields` unless a FlatEndpoint has no nested fields.
 void writeFields(JsonWriter &writer, const Collection &collection, const Fields &fields);
 

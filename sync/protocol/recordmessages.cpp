@@ -1,4 +1,5 @@
 #include "sync/protocol/fieldcodec.h"
+#include "sync/protocol/flatformat.h"
 #include "sync/protocol/json/jsonwriter.h"
 #include "sync/protocol/json/objectreader.h"
 #include "sync/protocol/membernames.h"
@@ -38,9 +39,9 @@ RecordRequest makeRecordRequest(const Collection &collection, OperationType type
                                 const Fields &fields, const Fields &base)
 {
     RecordRequest request{type, id, type == OperationType::Delete ? Fields() : fields};
-    if (!collection.flatEndpoint || (type == OperationType::Update && collection.hasNestedFields(base)))
+    if (!collection.flatEndpoint || (type == OperationType::Update && hasNestedFields(collection, base)))
         return request;
-    if (collection.hasNestedFields(request.fields))
+    if (hasNestedFields(collection, request.fields))
         request.ifNoFields = type == OperationType::Update;
     else
         request.schemaVersion = flatSchemaVersion;

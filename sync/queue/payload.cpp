@@ -1,6 +1,7 @@
 #include "sync/queue/payload.h"
 
 #include "sync/protocol/fingerprint.h"
+#include "sync/protocol/flatformat.h"
 #include "sync/protocol/messages.h"
 #include "sync/protocol/recordcodec.h"
 

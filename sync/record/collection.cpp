@@ -135,45 +135,14 @@ Fields Collection::withUnknownFields(const Fields &values, const Fields &source)
     return result;
 }
 
-Fields Collection::nestedFields(Fields values) const
-{
-    if (flatEndpoint)
-        for (const QString &fieldName : flatEndpoint->fields)
-            values.set(fieldName, {});
-    return values;
-}
-
-bool Collection::hasNestedFields(const Fields &values) const
-{
-    return std::any_of(values.begin(), values.end(), [this](const auto &value) {
-        return !flatEndpoint || !flatEndpoint->fields.contains(value.first);
-    });
-}
-
-Fields Collection::flatFields(const Fields &values) const
-{
-    Fields result;
-    if (flatEndpoint)
-        for (const QString &fieldName : flatEndpoint->fields)
-            result.set(fieldName, values.value(fieldName));
-    return result;
-}
-
 const Collection *Schema::find(const QString &name) const { return findByName(collections, name); }
-
-const Collection *Schema::flatCollection() const
-{
-    const auto flat = std::ranges::find_if(
-        collections, [](const Collection &collection) { return collection.flatEndpoint.has_value(); });
-    return flat == collections.end() ? nullptr : &*flat;
-}
 
 Result<void> Schema::check() const
 {
     if (collections.isEmpty() || collections.size() > maximumCollections)
         return Error{ErrorKind::InvalidArgument,
                      u"a schema must have 1 to %1 collections"_s.arg(maximumCollections)};
-    for (const Collection &collection : collections) {
+    for (int flatCount = 0; const Collection &collection : collections) {
         const auto error = [&collection](QLatin1StringView problem) {
             return Error{ErrorKind::InvalidArgument,
                          u"collection \"%1\": %2"_s.arg(collection.name, problem)};
@@ -184,7 +153,7 @@ Result<void> Schema::check() const
                 "and underscores"_L1);
         if (find(collection.name) != &collection)
             return error("the collection is described twice"_L1);
-        if (collection.flatEndpoint && flatCollection() != &collection)
+        if (collection.flatEndpoint && ++flatCount > 1)
             return error("only one collection can have a flat endpoint"_L1);
         TRY(checkDescriptor(collection));
     }

@@ -68,11 +68,6 @@ struct Collection
 
     /// Returns the described fields of \p values together with the undescribed fields of \p source.
     Fields withUnknownFields(const Fields &values, const Fields &source) const;
-    /// Returns the part of \p values that is sent in the JSON member `fields`.
-    Fields nestedFields(Fields values) const;
-    bool hasNestedFields(const Fields &values) const;
-    /// Returns the part of \p values that is sent in top-level members. See FlatEndpoint.
-    Fields flatFields(const Fields &values) const;
 
     bool operator==(const Collection &) const = default;
 };
@@ -84,8 +79,6 @@ struct Schema
 
     /// Returns the collection \p name, or null if there is none.
     const Collection *find(const QString &name) const;
-    /// Returns the collection with a FlatEndpoint, or null if there is none. A schema has at most one.
-    const Collection *flatCollection() const;
     /// Checks the descriptors. Fails with InvalidArgument and names the collection and the field.
     Result<void> check() const;
 };

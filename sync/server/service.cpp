@@ -1,6 +1,7 @@
 #include "sync/server/service.h"
 
 #include "sync/protocol/batchmessages.h"
+#include "sync/protocol/flatformat.h"
 #include "sync/server/api/accountcontroller.h"
 #include "sync/server/api/readinessprobe.h"
 #include "sync/server/api/recordcontroller.h"
@@ -132,9 +133,9 @@ ServerResponse Service::Private::configResponse() const
     config.maximumBodyBytes = maxRequestBodyBytes;
     config.maximumBatch = maximumBatchOperations;
     config.collectionLimit = maximumCollections;
-    if (const Collection *flat = options.schema.flatCollection())
+    if (const Collection *flat = flatCollection(options.schema))
         for (const Field &field : flat->fields)
-            if (field.type == Field::Text && flat->flatEndpoint->fields.contains(field.name))
+            if (field.type == Field::Text && flatFieldNames(*flat).contains(field.name))
                 config.maximumCodePoints.insert(field.name, field.maximumCodePoints);
     config.schemaVersions = {flatSchemaVersion, nestedSchemaVersion};
     config.serverTime = clock.now();

@@ -1,7 +1,7 @@
 #include "sync/store/collectionlayout.h"
 
-#include "sync/protocol/endpoints.h"
 #include "sync/protocol/fieldcodec.h"
+#include "sync/protocol/flatformat.h"
 #include "sync/sql/sqlerror.h"
 #include "sync/sql/statement.h"
 #include "sync/store/collectiontable.h"

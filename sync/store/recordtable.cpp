@@ -1,6 +1,7 @@
 #include "sync/store/recordtable.h"
 
 #include "sync/protocol/fieldcodec.h"
+#include "sync/protocol/flatformat.h"
 #include "sync/queue/lease.h"
 #include "sync/queue/operationqueue.h"
 #include "sync/queue/statesql.h"
@@ -67,8 +68,8 @@ bool completesServerState(const Record &record, const ServerState &server)
 {
     const Collection &collection = record.collection;
     return collection.flatEndpoint && record.server && record.server->version == server.version &&
-           collection.hasNestedFields(server.fields) &&
-           differingFields(record.server->fields, collection.flatFields(server.fields)).isEmpty();
+           hasNestedFields(collection, server.fields) &&
+           differingFields(record.server->fields, flatFields(collection, server.fields)).isEmpty();
 }
 
 RecordTable::RecordTable(Connection &connection, const Schema &schema, AccountId account)

@@ -1,6 +1,7 @@
 #include "sync/store/syncstore.h"
 
 #include "sync/core/logging.h"
+#include "sync/protocol/flatformat.h"
 #include "sync/protocol/messages.h"
 #include "sync/protocol/problem.h"
 #include "sync/queue/operationleases.h"
@@ -35,7 +36,7 @@ bool hidesConflict(const Acknowledgment &acknowledgment)
     const Operation &operation = acknowledgment.lease.operation;
     return operation.type == OperationType::Create && operation.mayExistOnServer &&
            !operation.cancelRequested && operation.payloadVersion == flatSchemaVersion &&
-           operation.collection.hasNestedFields(acknowledgment.server.fields);
+           hasNestedFields(operation.collection, acknowledgment.server.fields);
 }
 
 } // namespace

@@ -1,6 +1,7 @@
 #include "tests/simulation/simulation.h"
 
 #include "sync/protocol/endpoints.h"
+#include "sync/protocol/flatformat.h"
 #include "sync/sql/statement.h"
 #include "sync/store/integrity/integritycheck.h"
 #include "sync/store/recordtable.h"
@@ -562,9 +563,9 @@ bool Simulation::writeFromExternalDevice(UserName user, const ServerSideRecord &
     if (randomInt(4) > 0) {
         // A client of schema version 1 neither knows nor sends nested fields.
         const bool isFlat = collection.flatEndpoint && randomInt(3) == 0;
-        fields = m_generator.modify(isFlat ? *schemaOf(Release::EntriesOnly).flatCollection() : collection,
+        fields = m_generator.modify(isFlat ? *flatCollection(schemaOf(Release::EntriesOnly)) : collection,
                                     record.fields, m_server.clock().now());
-        change = isFlat ? RecordRequest{OperationType::Update, record.id, collection.flatFields(*fields),
+        change = isFlat ? RecordRequest{OperationType::Update, record.id, flatFields(collection, *fields),
                                         flatSchemaVersion}
                         : RecordRequest{OperationType::Update, record.id, *fields};
     }

@@ -4,6 +4,7 @@
 #include "sync/client/retry/retryafter.h"
 #include "sync/protocol/batchmessages.h"
 #include "sync/protocol/endpoints.h"
+#include "sync/protocol/flatformat.h"
 #include "sync/protocol/messages.h"
 #include "sync/record/merge.h"
 
@@ -209,11 +210,8 @@ std::optional<ServerState> recordState(const Operation &operation, const Transpo
     if (record->fields == state.fields)
         return state;
     // A request of version 1 leaves the nested fields unchanged, so they can have any value.
-    if (operation.payloadVersion == flatSchemaVersion) {
-        const Fields nested = collection.nestedFields(record->fields);
-        for (const auto &[name, value] : nested)
-            state.fields.set(name, value);
-    }
+    if (operation.payloadVersion == flatSchemaVersion)
+        state.fields = afterFlatRequest(collection, state.fields, record->fields);
     // UTC offsets may differ, because the server's fingerprint ignores them.
     const bool isSameContent = differingFields(record->fields, state.fields).isEmpty();
     if (isReplayed(reply))

@@ -1,6 +1,7 @@
 #include "sync/server/api/router.h"
 
 #include "sync/protocol/endpoints.h"
+#include "sync/protocol/flatformat.h"
 #include "sync/server/common/response.h"
 #include "sync/server/records/recordrepository.h"
 
@@ -57,7 +58,7 @@ QByteArray credentialIdFromPath(const QByteArray &path)
 /// Returns the collection whose records are at \p path, or one without a name if there is none.
 Decoded<Collection> collectionAt(const Schema &schema, const QByteArray &path)
 {
-    const Collection *flat = schema.flatCollection();
+    const Collection *flat = flatCollection(schema);
     if (flat && path == flat->flatEndpoint->path)
         return *flat;
     const QByteArray segment = path.split('/').value(3);
@@ -80,8 +81,8 @@ QByteArray routeName(const RouteDefinition &definition, const Collection &collec
         return method + definition.path + (definition.hasId ? "/{id}" : "");
     const auto &flat = collection.flatEndpoint;
     const QByteArray records = flat ? flat->path : QByteArray(path::collections) + "/{name}/records";
-    const QByteArray idMember = flat ? flat->idMember.toLatin1() : "id";
-    return method + records + (definition.hasId ? "/{" + idMember + '}' : QByteArray());
+    return method + records +
+           (definition.hasId ? "/{" + idMember(collection).toString().toLatin1() + '}' : QByteArray());
 }
 
 } // namespace
@@ -137,8 +138,8 @@ QByteArrayList allRouteNames(const Schema &schema)
     QByteArrayList names;
     for (const RouteDefinition &definition : routeTable) {
         names.append(routeName(definition, {}));
-        if (definition.path == nullptr && schema.flatCollection())
-            names.append(routeName(definition, *schema.flatCollection()));
+        if (definition.path == nullptr && flatCollection(schema))
+            names.append(routeName(definition, *flatCollection(schema)));
     }
     return names;
 }

@@ -1,5 +1,6 @@
 #include "sync/server/records/changecursor.h"
 
+#include "sync/protocol/flatformat.h"
 #include "sync/server/common/crypto.h"
 #include "sync/server/records/accounthistory.h"
 #include "sync/server/records/recordrepository.h"
@@ -59,7 +60,7 @@ Decoded<ChangePage> findChanges(Transaction &transaction, const Schema &schema, 
     QStringList collections = query.collections;
     if (!collections.isEmpty())
         start.collectionsHash = shortHashString(collections.join(QLatin1Char(',')).toLatin1());
-    else if (const Collection *flat = schema.flatCollection())
+    else if (const Collection *flat = flatCollection(schema))
         collections.append(flat->name);
     AccountHistory history(transaction, actor.id);
     const ChangeCursor after = query.cursor.value_or(start);

@@ -1,6 +1,7 @@
 #include "sync/server/records/idempotencygate.h"
 
 #include "sync/protocol/endpoints.h"
+#include "sync/protocol/flatformat.h"
 #include "sync/record/merge.h"
 #include "sync/server/common/response.h"
 #include "sync/server/storage/storedids.h"
@@ -210,7 +211,7 @@ QStringList IdempotencyGate::differingFields(const RecordOperation &operation,
     if (!stored || operation.fingerprintWith(stored->fields) != record.fingerprint)
         return {};
     const QStringList differing = daybook::differingFields(operation.request.fields, stored->fields);
-    QStringList names = collection.flatEndpoint ? collection.flatEndpoint->fields : QStringList();
+    QStringList names = flatFieldNames(collection);
     names.removeIf([&differing](const QString &name) { return !differing.contains(name); });
     if (operation.request.schemaVersion != flatSchemaVersion)
         names += differing;

@@ -1,6 +1,7 @@
 #include "sync/server/records/recordcommands.h"
 
 #include "sync/protocol/endpoints.h"
+#include "sync/protocol/flatformat.h"
 #include "sync/server/common/response.h"
 #include "sync/testhooks/failpoint.h"
 
@@ -74,11 +75,8 @@ OperationResult changeRecord(RecordRepository &records, StoredRecord record, con
 {
     record.deleted = operation.request.type == OperationType::Delete;
     Fields fields = operation.request.fields; // empty in a deletion, so tombstones keep no user data
-    if (!record.deleted && operation.request.schemaVersion == flatSchemaVersion) {
-        const Fields nested = record.collection.nestedFields(record.resource.fields);
-        for (const auto &[name, value] : nested)
-            fields.set(name, value);
-    }
+    if (!record.deleted && operation.request.schemaVersion == flatSchemaVersion)
+        fields = afterFlatRequest(record.collection, fields, record.resource.fields);
     record.resource.fields = fields;
     record.resource.version += 1;
     record.resource.updatedAt = now;
@@ -103,8 +101,8 @@ Decoded<OperationResult> executeOperation(RecordRepository &records, const Recor
     if (!existing || existing->collection.name != collection.name) {
         if (type != OperationType::Create)
             return rejectOperation(collection, type, existing);
-        const QString idMember = collection.flatEndpoint ? collection.flatEndpoint->idMember : u"id"_s;
-        return validationFailed({{u'/' + idMember, u"is the ID of a record in another collection"_s}});
+        return validationFailed(
+            {{u'/' + idMember(collection).toString(), u"is the ID of a record in another collection"_s}});
     }
 
     const bool isDelete = type == OperationType::Delete;
@@ -121,7 +119,7 @@ Decoded<OperationResult> executeOperation(RecordRepository &records, const Recor
     if (existing->resource.version != std::get<qint64>(operation.expectedVersion) ||
         (isDelete && existing->deleted))
         return rejectOperation(collection, type, existing);
-    if (operation.request.ifNoFields && collection.hasNestedFields(existing->resource.fields))
+    if (operation.request.ifNoFields && hasNestedFields(collection, existing->resource.fields))
         return rejectedResult(ProblemCode::VersionConflict,
                               u"The entry has nested fields, but the request has ifNoFields."_s, *existing);
     return changeRecord(records, *existing, operation, now);

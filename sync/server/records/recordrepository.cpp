@@ -1,6 +1,7 @@
 #include "sync/server/records/recordrepository.h"
 
 #include "sync/protocol/fieldcodec.h"
+#include "sync/protocol/flatformat.h"
 #include "sync/server/common/responsebudget.h"
 #include "sync/server/records/outbox.h"
 #include "sync/server/storage/storedids.h"
@@ -157,9 +158,8 @@ Collection collectionNamed(const Schema &schema, const QString &name)
 Result<Fields> decodeStoredFields(const Collection &collection, const QByteArray &json)
 {
     TRY_ASSIGN(const Fields fields, decodeFields(collection, json));
-    if (collection.flatEndpoint)
-        for (const QString &name : collection.flatEndpoint->fields)
-            TRY(collection.field(name)->check(fields.value(name)));
+    for (const QString &name : flatFieldNames(collection))
+        TRY(collection.field(name)->check(fields.value(name)));
     return fields;
 }
 

@@ -1,5 +1,6 @@
 #include "sync/server/records/retentionjob.h"
 
+#include "sync/protocol/flatformat.h"
 #include "sync/server/records/recordrepository.h"
 #include "sync/testhooks/failpoint.h"
 
@@ -73,7 +74,7 @@ void purgeExpiredResponses(Transaction &transaction, const SerialRange &range, q
 /// Returns only the times among the top-level fields, because clients require a valid time in a response.
 Fields redactedFields(const Collection &collection, const Fields &fields)
 {
-    const Fields flat = collection.flatFields(fields);
+    const Fields flat = flatFields(collection, fields);
     Fields redacted;
     for (const auto &[name, value] : flat) {
         if (std::holds_alternative<OffsetDateTime>(value))

@@ -1,5 +1,6 @@
 #include "sync/store/integrity/queuecheck.h"
 
+#include "sync/protocol/flatformat.h"
 #include "sync/protocol/messages.h"
 #include "sync/queue/attemptlog.h"
 #include "sync/queue/operationqueue.h"
@@ -46,10 +47,8 @@ bool hasFieldsOf(const Record &record, const Operation &last)
     if (record.fields == last.fields)
         return true;
     // A version 1 request leaves the nested fields of the server state unchanged.
-    const Collection &collection = record.collection;
-    return last.payloadVersion == flatSchemaVersion && record.server &&
-           collection.flatFields(record.fields) == last.fields &&
-           collection.nestedFields(record.fields) == collection.nestedFields(record.server->fields);
+    return last.payloadVersion == flatSchemaVersion && record.server && last.fields &&
+           record.fields == afterFlatRequest(record.collection, *last.fields, record.server->fields);
 }
 
 /// Returns true if the local state of \p record is its server state.

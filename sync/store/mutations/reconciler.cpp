@@ -1,6 +1,7 @@
 #include "sync/store/mutations/reconciler.h"
 
 #include "sync/protocol/fieldcodec.h"
+#include "sync/protocol/flatformat.h"
 #include "sync/queue/lease.h"
 #include "sync/queue/operationleases.h"
 #include "sync/queue/payload.h"
@@ -74,7 +75,7 @@ bool isContainedIn(const Operation &update, const Fields &remote)
 /// flat schema version leaves them unchanged, so its compensation must keep them too.
 Fields withUnsentFields(Fields fields, const Operation &operation, const ServerState &server)
 {
-    for (const auto &[name, value] : operation.collection.nestedFields(server.fields))
+    for (const auto &[name, value] : nestedFields(operation.collection, server.fields))
         if (operation.fields && !operation.fields->contains(name) && !fields.contains(name))
             fields.set(name, value);
     return fields;

@@ -1,3 +1,4 @@
+#include "sync/protocol/flatformat.h"
 #include "sync/protocol/messages.h"
 #include "tests/support/storefixture.h"
 #include "tests/support/testcollections.h"
@@ -203,7 +204,7 @@ private:
         const RecordRequest request = isDeletion ? RecordRequest()
                                                  : std::get<RecordRequest>(decodeRecordRequest(
                                                        collection(), operation.type, operation.payload));
-        const Fields nested = collection().nestedFields(state.fields);
+        const Fields nested = nestedFields(collection(), state.fields);
         if (operation.baseVersion.value_or(0) != state.version || (request.ifNoFields && !nested.isEmpty()))
             return {};
         Fields fields = request.fields;
