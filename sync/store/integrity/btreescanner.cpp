@@ -5,6 +5,7 @@
 
 #include <QtEndian>
 
+#include <bit>
 #include <optional>
 
 namespace daybook {
@@ -78,6 +79,8 @@ QVariant readColumn(ByteReader &reader, qint64 type)
         return {};
     if (type < 7)
         return reader.readSignedBigEndian(sizes.at(static_cast<size_t>(type)));
+    if (type == 7)
+        return std::bit_cast<double>(reader.readBigEndian(8));
     if (type == 8 || type == 9)
         return type - 8;
     if (type % 2 == 0)
@@ -95,8 +98,7 @@ std::optional<QVariantList> readRecord(const QByteArray &record)
     QVariantList columns;
     while (types.position() < header) {
         const qint64 type = types.readVarint();
-        // Daybook stores no floats (7); 10 and 11 are reserved.
-        if (type < 0 || type == 7 || type == 10 || type == 11)
+        if (type < 0 || type == 10 || type == 11) // 10 and 11 are reserved.
             return std::nullopt;
         columns += readColumn(values, type);
         if (values.isPastEnd())

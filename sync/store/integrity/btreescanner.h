@@ -9,7 +9,7 @@
 
 namespace daybook {
 
-/// The page size of every Daybook database in bytes, which is SQLite's default.
+/// The page size of every client database in bytes, which is SQLite's default.
 inline constexpr qsizetype databasePageSize = 4096;
 
 /// Extracts table rows from the leaf pages of a damaged SQLite file without following its b-trees.

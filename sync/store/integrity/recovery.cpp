@@ -79,7 +79,9 @@ struct RecoveryTable
     {
         return hasRowIds && row.size() <= types.size() &&
                std::equal(row.begin(), row.end(), types.begin(), [](const QVariant &value, QMetaType type) {
-                   return value.isNull() || value.metaType() == type;
+                   // SQLite stores a whole number in a REAL column as an integer.
+                   return value.isNull() || value.metaType() == type ||
+                          (type.id() == QMetaType::Double && value.typeId() == QMetaType::LongLong);
                });
     }
 };
@@ -91,6 +93,7 @@ Result<QList<RecoveryTable>> listTables(Connection &connection, const Schema &sc
         RecoveryTable table{row.text(0), {}, {}, !row.flag(1), schema.find(row.text(0)) != nullptr};
         const auto readColumn = [&table](const Statement &column) -> Result<QString> {
             table.types += column.text(1) == "INTEGER"_L1 ? QMetaType::fromType<qint64>()
+                           : column.text(1) == "REAL"_L1  ? QMetaType::fromType<double>()
                            : column.text(1) == "TEXT"_L1  ? QMetaType::fromType<QString>()
                                                           : QMetaType::fromType<QByteArray>();
             return u"\"%1\""_s.arg(column.text(0));

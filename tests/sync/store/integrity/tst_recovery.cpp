@@ -82,6 +82,29 @@ private Q_SLOTS:
         QCOMPARE(allRecords(recovered), m_records);
     }
 
+    void scavengesRealNumbers()
+    {
+        const Collection sites{u"sites"_s, {{u"latitude"_s, Field::Real}}};
+        const Schema schema{{entryCollection(), sites}};
+        const QTemporaryDir folder;
+        const QString path = folder.filePath(u"sites.sqlite"_s);
+        QList<Record> records;
+        qint64 rootPage = 0;
+        {
+            const StoreFixture fixture(schema, path);
+            for (int i = 0; i < 200; ++i) // Fills several pages. Every other number is whole.
+                unwrap(fixture.store->create(sites.name, unwrap(sites.toFields({{u"latitude"_s, i / 2.0}}))));
+            // Without operations, only the rows can restore the records.
+            unwrap(execute(*fixture.connection, u"DELETE FROM offline_operations"_s));
+            records = unwrap(fixture.store->records(sites.name));
+            rootPage = fixture.queryNumber(u"SELECT rootpage FROM sqlite_schema WHERE name = 'sites'"_s);
+        }
+        QVERIFY(overwriteFile(path, fileContents(path).replace((rootPage - 1) * pageSize, pageSize,
+                                                               QByteArray(pageSize, '\x55'))));
+        unwrap(recoverDatabase({path, schema, {}, &m_clock, &m_random}));
+        QCOMPARE(unwrap(StoreFixture(schema, path).store->records(sites.name)), records);
+    }
+
     void repairsQueueOfEveryCollection()
     {
         const QTemporaryDir folder;
