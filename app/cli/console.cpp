@@ -29,6 +29,22 @@ QString toSentence(const QString &message)
     return sentence.endsWith(u'.') ? sentence : sentence + u'.';
 }
 
+/// Adapts the messages of the sync library, which does not know the application, its commands or its entries.
+QString withDaybookTerms(QString message)
+{
+    static constexpr std::pair<QLatin1StringView, QLatin1StringView> phrases[] = {
+        {"the database is damaged ("_L1,
+         "the database is damaged; run daybook-cli rescue to recover the readable data ("_L1},
+        {"back, or recover it"_L1, "back, or run daybook-cli rescue"_L1},
+        {"version of the application"_L1, "version of Daybook"_L1},
+        {"The records in the file"_L1, "The entries in the file"_L1}};
+    for (const auto &[general, specific] : phrases)
+        message.replace(general, specific);
+    if (const auto subject = "the record "_L1; message.startsWith(subject))
+        message.replace(0, subject.size(), u"the entry "_s);
+    return message;
+}
+
 ExitCode exitCodeFor(ErrorKind kind)
 {
     switch (kind) {
@@ -79,24 +95,15 @@ void Console::printWarning(const QString &message)
 ExitCode Console::printError(const Error &error, std::optional<ExitCode> exitCode)
 {
     const ExitCode code = exitCode.value_or(exitCodeFor(error.kind));
-    // The sync library reports errors about "the record", but the commands operate on entries.
-    QString message = error.detail;
-    if (const auto subject = "the record "_L1; message.startsWith(subject))
-        message.replace(0, subject.size(), u"the entry "_s);
-    // The library does not know the command that recovers a database.
-    if (error.kind == ErrorKind::StoreCorrupt) {
-        message.replace("the database is damaged ("_L1,
-                        "the database is damaged; run daybook-cli rescue to recover the readable data ("_L1);
-        message.replace("back, or recover it"_L1, "back, or run daybook-cli rescue"_L1);
-    }
-    printMessage(u"error"_s, {{u"code"_s, error.code}, {u"exitCode"_s, static_cast<int>(code)}}, {}, message);
+    printMessage(u"error"_s, {{u"code"_s, error.code}, {u"exitCode"_s, static_cast<int>(code)}}, {},
+                 error.detail);
     return code;
 }
 
 void Console::printMessage(const QString &jsonKey, QJsonObject json, const QString &prefix,
                            const QString &message)
 {
-    const QString sentence = toSentence(message);
+    const QString sentence = toSentence(withDaybookTerms(message));
     json[u"message"_s] = sentence;
     printDiagnostic(m_isJson ? serializeJson({{jsonKey, json}}, QJsonDocument::Compact) + u'\n'
                              : u"daybook-cli: %1%2\n"_s.arg(prefix, sentence));

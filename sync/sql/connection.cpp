@@ -105,7 +105,8 @@ Result<void> checkSchemaVersion(const QString &path, qint64 version, int maximum
     if (version > maximumVersion)
         return Error{
             ErrorKind::StoreTooNew,
-            QStringLiteral("%1 has schema version %2, but this version of Daybook supports only up to %3")
+            QStringLiteral(
+                "%1 has schema version %2, but this version of the application supports only up to %3")
                 .arg(path, QString::number(version), QString::number(maximumVersion))};
     if (version <= 0)
         return invalidDatabaseError(path, QStringLiteral("the schema version is damaged"));

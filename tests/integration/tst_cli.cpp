@@ -317,6 +317,7 @@ void TestCli::recoversCorruptDatabase()
     const ProcessResult result = client.runCli({QStringLiteral("list")});
     QCOMPARE(result.exitCode, 6);
     QCOMPARE(result.errorOutput.count('\n'), 1);
+    QVERIFY2(result.errorOutput.contains("run daybook-cli rescue"), result.errorOutput);
     QVERIFY(file.open(QIODevice::ReadOnly)); // The corrupt file is unchanged.
     QCOMPARE(file.readAll(), garbage);
     const ProcessResult rescueResult = client.runCli({QStringLiteral("rescue"), QStringLiteral("--json")});

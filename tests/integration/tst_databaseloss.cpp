@@ -40,7 +40,9 @@ private Q_SLOTS:
         QFETCH(const int, size);
         QFETCH(const int, firstDay);
         QVERIFY(size < 0 ? QFile::remove(m_database) : QFile::resize(m_database, size));
-        QCOMPARE(m_client->runCli({u"add"_s, u"1"_s}).exitCode, 6);
+        const ProcessResult refused = m_client->runCli({u"add"_s, u"1"_s});
+        QCOMPARE(refused.exitCode, 6);
+        QVERIFY2(size >= 0 || refused.errorOutput.contains("run daybook-cli rescue"), refused.errorOutput);
         QCOMPARE(QFile::exists(m_database), size >= 0);
         const QJsonObject report = run({u"rescue"_s});
         for (int day = 0; day < 9; ++day)

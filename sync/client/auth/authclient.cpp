@@ -41,7 +41,7 @@ bool isTokenRejected(const TransportReply &reply)
     return classifyFailure(reply, SystemClock().now()).kind == ClassifiedResponse::Kind::SessionExpired;
 }
 
-/// Shortens the timeout, because daybook-cli waits for the result of a sign-out before it exits.
+/// Shortens the timeout, because a command-line program waits for the result of a sign-out before it exits.
 TransportRequest withSignOutTimeout(TransportRequest request)
 {
     request.timeout = std::chrono::milliseconds(2500);

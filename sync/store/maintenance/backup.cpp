@@ -52,7 +52,8 @@ Error toBackupError(const Error &error, const QString &path)
     case ErrorKind::StoreTooNew:
         return backupError(
             backupcode::tooNew,
-            u"The file %1 was written by a newer version of Daybook. Install the latest version"_s.arg(path));
+            u"The file %1 was written by a newer version of the application. Install the latest version"_s
+                .arg(path));
     case ErrorKind::DiskFull:
     case ErrorKind::StoreReadOnly:
     case ErrorKind::StoreUnavailable: return error;
@@ -254,7 +255,7 @@ private:
             return {};
         return backupError(
             backupcode::otherAccount,
-            u"The entries in the file %1 have been moved to another account"_s.arg(m_request.path));
+            u"The records in the file %1 have been moved to another account"_s.arg(m_request.path));
     }
 
     Result<RestoreReport> processRecords(bool shouldWrite)
