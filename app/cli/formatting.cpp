@@ -148,7 +148,7 @@ QLatin1StringView reasonName(RevisionReason reason)
     case RevisionReason::ChangedRemotely: return "changed_remotely"_L1;
     case RevisionReason::Discarded: return "discarded"_L1;
     case RevisionReason::ConflictResolved: return "conflict_resolved"_L1;
-    case RevisionReason::ImportUndone: return "import_undone"_L1;
+    case RevisionReason::BulkInsertUndone: return "import_undone"_L1;
     }
     return {};
 }

@@ -565,7 +565,7 @@ Result<ExitCode> runSampleData(const CommandContext &context)
     // The definitions are written last. If only the entries exist, an earlier run was interrupted.
     if (usedCount == 0)
         TRY(addAtomically(context, store->account().id, sample.entries));
-    TRY(store->apply(MutationKind::Import, definitions));
+    TRY(store->apply(MutationKind::BulkInsert, definitions));
     context.notifyDataChanged();
     return reportSampleData(context.console, definitions.size(), usedCount == 0 ? sample.entries.size() : 0);
 }

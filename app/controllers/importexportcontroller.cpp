@@ -163,7 +163,7 @@ void ImportExportController::recordUndo(const ImportReport &report)
     if (report.changes.size() > UndoHistory::maxChanges) // The list is incomplete.
         history = {};
     else if (!report.changes.isEmpty())
-        history.record(MutationKind::Import, report.changes);
+        history.record(MutationKind::BulkInsert, report.changes);
     m_session.store().restoreUndoHistory(history);
 }
 

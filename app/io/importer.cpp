@@ -219,7 +219,7 @@ private:
             tracker->name = fitTrackerName(name, u' ' + QString::number(counter));
         const RecordChange change = tracker->toChange();
         if (m_request.writeEntries) {
-            if (const auto applied = m_store.apply(MutationKind::Import, {change}); !applied) {
+            if (const auto applied = m_store.apply(MutationKind::BulkInsert, {change}); !applied) {
                 m_report.error = applied.error();
                 return;
             }

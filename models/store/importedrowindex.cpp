@@ -26,8 +26,9 @@ Result<ImportedRowIndex::State> ImportedRowIndex::stateOf(const RecordId &id) co
     if (state != IdState::Deleted)
         return state == IdState::Present ? State::Present : State::Unknown;
     TRY_ASSIGN(const auto revisions, m_store.revisions(id));
-    return !revisions.isEmpty() && revisions.first().reason == RevisionReason::ImportUndone ? State::Undone
-                                                                                            : State::Deleted;
+    return !revisions.isEmpty() && revisions.first().reason == RevisionReason::BulkInsertUndone
+               ? State::Undone
+               : State::Deleted;
 }
 
 void ImportedRowIndex::addRevision(const RecordId &id, const Fields &fields)

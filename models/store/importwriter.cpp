@@ -100,7 +100,7 @@ Result<qint64> ImportWriter::undo(const QList<ImportedEntry> &entries, bool isDr
     }
     if (isDryRun || changes.isEmpty())
         return changes.size();
-    m_store->recordUndo(MutationKind::Import, changes);
+    m_store->recordUndo(MutationKind::BulkInsert, changes);
     // Stale means that an entry has just been changed, and is kept.
     if (const auto undone = m_store->undo(); !undone && undone.error().kind != ErrorKind::Stale)
         return undone.error();
@@ -167,7 +167,7 @@ Result<void> ImportWriter::write(const ImportedEntry &entry, const Decision &dec
     if (const auto tracker =
             m_trackerChanges.constFind(entry.fields.get<QString>(QStringLiteral("category")));
         tracker != m_trackerChanges.cend()) {
-        TRY(m_store->apply(MutationKind::Import, {*tracker}));
+        TRY(m_store->apply(MutationKind::BulkInsert, {*tracker}));
         m_trackerChanges.erase(tracker);
     }
     if (entry.source) {

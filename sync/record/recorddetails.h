@@ -25,7 +25,7 @@ enum class RevisionReason {
     ChangedRemotely = 3,  ///< another device changed the record
     Discarded = 4,        ///< the user discarded the change
     ConflictResolved = 5, ///< the revision is the losing side of a conflict
-    ImportUndone = 6,     ///< the user undid the import that added the record
+    BulkInsertUndone = 6, ///< the user undid the bulk insertion that added the record
 };
 
 /// An earlier state of a record.
@@ -59,7 +59,7 @@ struct RecordDetails
 /// The number of records that failed to sync with the same error code.
 struct FailureGroup
 {
-    QString errorCode; ///< empty if a newer version of Daybook created the operations
+    QString errorCode; ///< empty if a newer version of the library created the operations
     qint64 recordCount = 0;
 
     bool operator==(const FailureGroup &) const = default;
@@ -87,7 +87,7 @@ struct RecordChange
 };
 
 /// The kind of a mutation that can be undone or redone.
-enum class MutationKind { Add, Edit, Delete, Import };
+enum class MutationKind { Add, Edit, Delete, BulkInsert };
 
 /// Describes the next undo step and the next redo step. A kind is empty if there is no such step.
 struct UndoState

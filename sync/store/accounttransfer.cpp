@@ -90,8 +90,8 @@ Result<void> AccountTransfer::transferRecord(Transaction &transaction, AccountId
     RecordTable sourceRecords(*m_context->connection, m_context->schema, source);
     TRY(sourceRecords.clearServerState(transaction, record.id));
     TRY(sourceRecords.removeTombstone(transaction, record.id));
-    // An import or a restored data folder can put the same record in both accounts. If the account's copy is
-    // being deleted, different content needs a new id to survive the deletion.
+    // A derived id or a restored data folder can put the same record in both accounts. If the account's copy
+    // is being deleted, different content needs a new id to survive the deletion.
     const bool isSameRecord = duplicate && duplicate->collection.name == record.collection.name &&
                               (!duplicate->deleted || duplicate->fields == record.fields);
     if (isSameRecord)
@@ -118,12 +118,12 @@ Result<void> AccountTransfer::transferRecord(Transaction &transaction, AccountId
         // The server responds to the create below with a conflict.
         TRY(m_context->updateLocalState(transaction, existing, record.fields, RevisionReason::Edited));
     }
-    failpoint(Failpoint::EntryInserted);
+    failpoint(Failpoint::RecordInserted);
     Operation operation =
         makeOperation(record.collection, OperationType::Create, id, record.fields, std::nullopt, std::nullopt,
                       m_context->random, m_context->clock.now());
     operation.mayExistOnServer = id == record.id;
-    if (id.isDerived()) { // A record without revisions is unchanged since its import.
+    if (id.isDerived()) { // A record without revisions is unchanged since its insertion.
         TRY_ASSIGN(const auto revisions, m_context->revisions.revisionsOf(id, 1));
         operation.yieldsToServer = !record.server && revisions.isEmpty();
     }
@@ -190,14 +190,14 @@ Result<void> AccountTransfer::transferDeletions(Transaction &transaction, Accoun
                                "AND local_entity_id NOT IN (SELECT local_id FROM %1 WHERE account_id = ?)")
                     .arg(allRecordsSql(m_context->schema, QStringLiteral("account_id, local_id"))),
                 source, source));
-    // The user has deleted these imported records, whose ids have version 8. Another import must skip them.
+    // The user has deleted these records with derived ids (version 8). Another insertion must skip them.
     TRY(execute(connection,
                 QStringLiteral("UPDATE OR IGNORE record_tombstones SET account_id = ? WHERE account_id = ? "
                                "AND version = 0 AND substr(hex(local_id), 13, 1) = '8' AND (SELECT reason "
                                "FROM record_history AS revision "
                                "WHERE revision.account_id = ? AND revision.local_id = "
                                "record_tombstones.local_id ORDER BY history_id DESC) IS NOT ?"),
-                m_context->account.id, source, source, RevisionReason::ImportUndone));
+                m_context->account.id, source, source, RevisionReason::BulkInsertUndone));
     return execute(connection, QStringLiteral("DELETE FROM record_tombstones WHERE account_id = ?"), source);
 }
 

@@ -56,7 +56,7 @@ Result<RecordInventory> RecordInventory::read(Connection &connection, const QStr
                       contents.revisions.insert(id, qHash(row.text(1).toUtf8()));
                       // A deletion in the local-only account usually leaves no tombstone.
                       const auto reason = static_cast<RevisionReason>(row.number(2));
-                      if (reason == RevisionReason::Deleted || reason == RevisionReason::ImportUndone)
+                      if (reason == RevisionReason::Deleted || reason == RevisionReason::BulkInsertUndone)
                           contents.deletions.insert(id, row.number(3));
                   }));
     // The file may have other collections than the current schema.

@@ -13,7 +13,7 @@ namespace daybook {
 const char *failpointName(Failpoint point)
 {
     switch (point) {
-    case Failpoint::EntryInserted: return "entry-inserted";
+    case Failpoint::RecordInserted: return "record-inserted";
     case Failpoint::OperationInserted: return "operation-inserted";
     case Failpoint::SaveCommitted: return "save-committed";
     case Failpoint::OperationsSuperseded: return "operations-replaced";
@@ -33,7 +33,7 @@ const char *failpointName(Failpoint point)
     case Failpoint::TokensRefreshed: return "tokens-renewed";
     case Failpoint::TokensStored: return "tokens-stored";
     case Failpoint::ServerClaimed: return "server-claimed";
-    case Failpoint::ServerEntryWritten: return "server-entry-written";
+    case Failpoint::ServerRecordWritten: return "server-record-written";
     case Failpoint::ServerBeforeCommit: return "server-before-commit";
     case Failpoint::ServerCommitted: return "server-committed";
     case Failpoint::ServerHalfPurged: return "server-half-purged";

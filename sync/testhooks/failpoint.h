@@ -9,11 +9,11 @@ namespace daybook {
 /// Set `DAYBOOK_CRASH_AT=NAME`, or `NAME:N` for the Nth hit, to make the process exit there without flushing
 /// or unwinding. Failpoints are compiled in only with the CMake option DAYBOOK_CRASH_POINTS.
 enum class Failpoint {
-    EntryInserted,        ///< save: the entry is written, but its operation is not
-    OperationInserted,    ///< save: the entry and its operation are written, but not committed
+    RecordInserted,       ///< save: the record is written, but its operation is not
+    OperationInserted,    ///< save: the record and its operation are written, but not committed
     SaveCommitted,        ///< save: committed, but no signal is emitted yet
     OperationsSuperseded, ///< operations are superseded, but their replacement is not queued
-    OperationsMoved,      ///< operation states are updated, but the entry's sync status is not
+    OperationsMoved,      ///< operation states are updated, but the record's sync status is not
     LeaseCommitted,       ///< push: the lease is committed, but the request is not sent
     ReplyReceived,        ///< push: the response arrived, but is not recorded
     AttemptClosed,        ///< push: the attempt result is written, but the operation state is not
@@ -28,8 +28,8 @@ enum class Failpoint {
     SignedOutLocally,     ///< sign-out: signed out locally, but the session is not revoked
     TokensRefreshed,      ///< refresh: the server issued new tokens, but they are not stored
     TokensStored,         ///< refresh: the new tokens are stored, but not used yet
-    ServerClaimed,        ///< server: the idempotency key is claimed, but the entry is not written
-    ServerEntryWritten,   ///< server: the entry is written, but the response is not stored
+    ServerClaimed,        ///< server: the idempotency key is claimed, but the record is not written
+    ServerRecordWritten,  ///< server: the record is written, but the response is not stored
     ServerBeforeCommit,   ///< server: everything is written, but not committed
     ServerCommitted,      ///< server: committed, but the response is not sent
     ServerHalfPurged,     ///< server: old operations are purged, but the purge horizon is not written
@@ -49,7 +49,7 @@ void setFailpointHandler(std::function<void(Failpoint)> handler);
 inline void failpoint(Failpoint) {}
 #endif
 
-/// Returns the name of \p point in DAYBOOK_CRASH_AT, such as `entry-inserted`, or null if \p point is out of
+/// Returns the name of \p point in DAYBOOK_CRASH_AT, such as `record-inserted`, or null if \p point is out of
 /// range.
 const char *failpointName(Failpoint point);
 

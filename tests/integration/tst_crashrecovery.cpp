@@ -39,7 +39,7 @@ using FailpointCases = std::vector<std::pair<Failpoint, Expectation>>;
 
 /// Failpoints during a save. The flag is true if the entry exists after the crash.
 const FailpointCases<bool> saveFailpoints = {
-    {Failpoint::EntryInserted, false},
+    {Failpoint::RecordInserted, false},
     {Failpoint::OperationInserted, false},
     {Failpoint::SaveCommitted, true},
 };
@@ -79,7 +79,7 @@ const FailpointCases<QString> accountFailpoints = {
 /// Failpoints in the server. The flag is true if the change is committed.
 const FailpointCases<bool> serverFailpoints = {
     {Failpoint::ServerClaimed, false},
-    {Failpoint::ServerEntryWritten, false},
+    {Failpoint::ServerRecordWritten, false},
     {Failpoint::ServerBeforeCommit, false},
     {Failpoint::ServerCommitted, true},
 };

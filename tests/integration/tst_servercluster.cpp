@@ -156,7 +156,7 @@ void TestServerCluster::retrySucceedsOnSurvivingInstance_data()
         QTest::newRow(failpointName(point)) << point << QByteArray(replayed);
     };
     row(Failpoint::ServerClaimed, "false");
-    row(Failpoint::ServerEntryWritten, "false");
+    row(Failpoint::ServerRecordWritten, "false");
     row(Failpoint::ServerBeforeCommit, "false");
     row(Failpoint::ServerCommitted, "true");
 }

@@ -15,7 +15,7 @@ enum class FailpointTarget { Client, Server, None };
 constexpr FailpointTarget failpointTarget(Failpoint point)
 {
     switch (point) {
-    case Failpoint::EntryInserted:
+    case Failpoint::RecordInserted:
     case Failpoint::OperationInserted:
     case Failpoint::SaveCommitted:
     case Failpoint::OperationsSuperseded:
@@ -31,7 +31,7 @@ constexpr FailpointTarget failpointTarget(Failpoint point)
     case Failpoint::TokensRefreshed:
     case Failpoint::TokensStored: return FailpointTarget::Client;
     case Failpoint::ServerClaimed:
-    case Failpoint::ServerEntryWritten:
+    case Failpoint::ServerRecordWritten:
     case Failpoint::ServerBeforeCommit:
     case Failpoint::ServerCommitted: return FailpointTarget::Server;
     case Failpoint::AccountCreated:

@@ -26,7 +26,7 @@ QString historyReasonText(RevisionReason reason)
     case RevisionReason::Merged: return HistoryView::tr("Merged with a change from another device");
     case RevisionReason::ChangedRemotely: return HistoryView::tr("Changed on another device");
     case RevisionReason::Discarded: return HistoryView::tr("Discarded on this device");
-    case RevisionReason::ImportUndone: return HistoryView::tr("Removed by undoing an import");
+    case RevisionReason::BulkInsertUndone: return HistoryView::tr("Removed by undoing an import");
     case RevisionReason::ConflictResolved: break;
     }
     return HistoryView::tr("Replaced when resolving a conflict");
@@ -36,7 +36,7 @@ QLatin1StringView historyReasonIcon(RevisionReason reason)
 {
     switch (reason) {
     case RevisionReason::Edited: return QLatin1StringView("edit");
-    case RevisionReason::ImportUndone:
+    case RevisionReason::BulkInsertUndone:
     case RevisionReason::Deleted: return QLatin1StringView("delete");
     case RevisionReason::Merged:
     case RevisionReason::ChangedRemotely: return QLatin1StringView("sync-now");

@@ -37,14 +37,14 @@ QString undoText(const std::optional<MutationKind> &kind, const QString &collect
 {
     if (!kind)
         return Menus::tr("&Undo");
-    if (kind != MutationKind::Import && collection == trackerCollection().name)
+    if (kind != MutationKind::BulkInsert && collection == trackerCollection().name)
         return Menus::tr("&Undo Tracker Change");
-    if (kind != MutationKind::Import && collection == settingCollection().name)
+    if (kind != MutationKind::BulkInsert && collection == settingCollection().name)
         return Menus::tr("&Undo Settings Change");
     switch (*kind) {
     case MutationKind::Add: return Menus::tr("&Undo Add");
     case MutationKind::Edit: return Menus::tr("&Undo Edit");
-    case MutationKind::Import: return Menus::tr("&Undo Import");
+    case MutationKind::BulkInsert: return Menus::tr("&Undo Import");
     case MutationKind::Delete: break;
     }
     return Menus::tr("&Undo Delete");
@@ -54,14 +54,14 @@ QString redoText(const std::optional<MutationKind> &kind, const QString &collect
 {
     if (!kind)
         return Menus::tr("&Redo");
-    if (kind != MutationKind::Import && collection == trackerCollection().name)
+    if (kind != MutationKind::BulkInsert && collection == trackerCollection().name)
         return Menus::tr("&Redo Tracker Change");
-    if (kind != MutationKind::Import && collection == settingCollection().name)
+    if (kind != MutationKind::BulkInsert && collection == settingCollection().name)
         return Menus::tr("&Redo Settings Change");
     switch (*kind) {
     case MutationKind::Add: return Menus::tr("&Redo Add");
     case MutationKind::Edit: return Menus::tr("&Redo Edit");
-    case MutationKind::Import: return Menus::tr("&Redo Import");
+    case MutationKind::BulkInsert: return Menus::tr("&Redo Import");
     case MutationKind::Delete: break;
     }
     return Menus::tr("&Redo Delete");

@@ -41,7 +41,7 @@ OperationResult rejectedResult(ProblemCode code, const QString &detail, const St
 void writeRecord(RecordRepository &records, StoredRecord &record)
 {
     records.write(record);
-    failpoint(Failpoint::ServerEntryWritten);
+    failpoint(Failpoint::ServerRecordWritten);
 }
 
 Decoded<OperationResult> createRecord(RecordRepository &records, const RecordOperation &operation,

@@ -141,7 +141,7 @@ Result<bool> ChangeApplier::applyRecord(Transaction &transaction, const RemoteRe
             return applyToRemoved(transaction, *tombstone, remote, page.history);
     }
     if (remote.server.deleted) {
-        if (remote.id.isDerived()) // The tombstone prevents an import from adding the record again.
+        if (remote.id.isDerived()) // The tombstone prevents a bulk insertion from adding the record again.
             TRY(m_context.records.updateTombstone(transaction, remote.id, remote.server.version));
         return false;
     }

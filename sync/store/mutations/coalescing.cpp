@@ -200,8 +200,8 @@ CoalescingPlan coalesce(const Mutation &mutation, const std::optional<ServerStat
             return createPlan(mutation, Supersedes::Nothing);
         return changePlan(mutation, Supersedes::Nothing, baseVersionOf(mutation, *server), mutation.base);
     }
-    // If the server has the record, another device has imported it, so the undo must not delete it.
-    if (mutation.revertsImport && operations.last().yieldsToServer && !pending.mayHaveArrived &&
+    // If the server has the record, another device has inserted it, so the undo must not delete it.
+    if (mutation.revertsBulkInsert && operations.last().yieldsToServer && !pending.mayHaveArrived &&
         operations.last().state != OperationState::Sending)
         return noOperationPlan(Supersedes::AllOperations);
     // If both sides of a conflict become equal, the user has nothing to choose.

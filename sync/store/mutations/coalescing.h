@@ -22,7 +22,7 @@ struct Mutation
     bool isUndo = false;               ///< restores an earlier state, even if that is rejected or in conflict
     bool resolvesConflict = false;     ///< the user has chosen this state to end a conflict
     QStringList unseenFields = {};     ///< would overwrite remote values that the user has not seen
-    bool revertsImport = false;        ///< a deletion that undoes the import of the record
+    bool revertsBulkInsert = false;    ///< a deletion that undoes the bulk insertion of the record
 
     bool isDeletion() const { return !fields; }
 };

@@ -116,7 +116,7 @@ Result<void> FailedOperations::sendAsNew(Transaction &transaction, const RecordI
     const Record &record = *stored;
     Mutation mutation{record.deleted ? std::nullopt : std::optional(fieldsToResend(record, pending)),
                       record.fields, serverVersion(record), false, pending.hasConflict()};
-    // If the server already has an imported record, edits queued behind its create need a merge base.
+    // If the server already has an inserted record, edits queued behind its create need a merge base.
     if (!record.deleted && pending.head()->type == OperationType::Create)
         mutation.base = pending.head()->fields.value_or(mutation.base);
     return m_writer.write(transaction, record, mutation, pending);

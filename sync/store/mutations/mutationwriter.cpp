@@ -67,7 +67,7 @@ Result<void> MutationWriter::add(Transaction &transaction, const Collection &col
     TRY(m_context.records.insert(transaction, record));
     if (localOnly)
         return {};
-    failpoint(Failpoint::EntryInserted);
+    failpoint(Failpoint::RecordInserted);
     const auto appended = m_context.queue.append(transaction, operation);
     failpoint(Failpoint::OperationInserted);
     return appended;
@@ -277,7 +277,7 @@ Result<void> MutationWriter::write(Transaction &transaction, const Record &befor
 
     TRY(saveRevisions(transaction, before, mutation));
     const bool localOnly = m_context.account.isLocalOnly();
-    // The tombstone prevents another import from adding the record again.
+    // The tombstone prevents another insertion from adding the record again.
     if (localOnly && mutation.isDeletion())
         return before.id.isDerived() ? m_context.records.replaceWithTombstone(transaction, before.id)
                                      : m_context.records.remove(transaction, before.id);
@@ -285,7 +285,7 @@ Result<void> MutationWriter::write(Transaction &transaction, const Record &befor
     TRY(m_context.records.updateLocalState(transaction, before.id, fields, mutation.isDeletion()));
     if (localOnly)
         return {};
-    failpoint(Failpoint::EntryInserted);
+    failpoint(Failpoint::RecordInserted);
     TRY(enqueue(transaction, before, mutation, pending));
     failpoint(Failpoint::OperationInserted);
     return m_context.updateSyncStatus(transaction, before.id, RevisionReason::Edited);
@@ -304,10 +304,10 @@ Result<void> MutationWriter::saveRevisions(Transaction &transaction, const Recor
     }
     if (before.deleted || mutation.fields == before.fields)
         return {};
-    const RevisionReason reason = mutation.revertsImport  ? RevisionReason::ImportUndone
-                                  : mutation.isDeletion() ? RevisionReason::Deleted
-                                  : isResolution          ? RevisionReason::ConflictResolved
-                                                          : RevisionReason::Edited;
+    const RevisionReason reason = mutation.revertsBulkInsert ? RevisionReason::BulkInsertUndone
+                                  : mutation.isDeletion()    ? RevisionReason::Deleted
+                                  : isResolution             ? RevisionReason::ConflictResolved
+                                                             : RevisionReason::Edited;
     return m_context.revisions.append(transaction, before, reason, now);
 }
 

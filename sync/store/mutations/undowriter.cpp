@@ -99,7 +99,7 @@ Result<void> UndoWriter::revert(Transaction &transaction, MutationKind kind, con
         return {};
     Mutation mutation =
         isChangedSince ? conflictingUndoMutation(restored, change, record) : undoMutation(restored, record);
-    mutation.revertsImport = kind == MutationKind::Import && !restored && !isChangedSince;
+    mutation.revertsBulkInsert = kind == MutationKind::BulkInsert && !restored && !isChangedSince;
     TRY(m_writer.write(transaction, record, mutation, pending));
     result.changes.append({change.id, record.fields, restored, change.collection});
     return {};

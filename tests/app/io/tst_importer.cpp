@@ -213,7 +213,7 @@ void TestImporter::resumesAfterCrash()
     QCOMPARE(installation.dataFolder(), paths().path());
     const StoreFixture fixture(paths().databasePath()); // Signs in, so that the import queues operations.
     // Crash in the middle of a transaction, after several batches have been committed.
-    installation.setEnvironment(u"DAYBOOK_CRASH_AT"_s, u"entry-inserted:1100"_s);
+    installation.setEnvironment(u"DAYBOOK_CRASH_AT"_s, u"record-inserted:1100"_s);
     QCOMPARE(installation.runCli({u"import"_s, file}).exitCode, failpointExitCode);
     const qsizetype before = storedFields(paths()).size();
     QVERIFY(before > 0 && before < 1100);
@@ -578,7 +578,7 @@ void TestImporter::undoesEntriesAndTrackerInOneStep()
         const ImportReport report = runImport(paths(), file);
         QCOMPARE(report.added, 2);
         QCOMPARE(unwrap(store->trackers()).forCategory(report.preview.first().category).fields.size(), 2);
-        store->recordUndo(MutationKind::Import, report.changes);
+        store->recordUndo(MutationKind::BulkInsert, report.changes);
         unwrap(store->undo());
         QVERIFY(storedFields(paths()).isEmpty() && unwrap(store->trackers()).listed().isEmpty());
     }

@@ -119,13 +119,13 @@ void TestBulkEdits::undoesImportInOneStep()
 {
     const int count = testSize(250, 1'200);
     importAndWait(count);
-    QCOMPARE(menuText("undoAction"), undoText(MutationKind::Import));
+    QCOMPARE(menuText("undoAction"), undoText(MutationKind::BulkInsert));
     press(Qt::Key_Z, Qt::ControlModifier);
-    QTRY_COMPARE_WITH_TIMEOUT(menuText("redoAction"), redoText(MutationKind::Import), longTimeoutMs);
+    QTRY_COMPARE_WITH_TIMEOUT(menuText("redoAction"), redoText(MutationKind::BulkInsert), longTimeoutMs);
     QCOMPARE(entryCount(), 0);
     QCOMPARE(menuText("undoAction"), QString());
     press(Qt::Key_Z, Qt::ControlModifier | Qt::ShiftModifier);
-    QTRY_COMPARE_WITH_TIMEOUT(menuText("undoAction"), undoText(MutationKind::Import), longTimeoutMs);
+    QTRY_COMPARE_WITH_TIMEOUT(menuText("undoAction"), undoText(MutationKind::BulkInsert), longTimeoutMs);
     QCOMPARE(entryCount(), count);
     WAIT_COMPARE(table().model()->rowCount(), count);
 }
@@ -208,7 +208,7 @@ void TestBulkEdits::undoesEntryAddedDuringImportFirst()
     QCOMPARE(menuText("undoAction"), undoText(MutationKind::Add));
     press(Qt::Key_Z, Qt::ControlModifier);
     WAIT_COMPARE(entryCount(), count);
-    QCOMPARE(menuText("undoAction"), undoText(MutationKind::Import));
+    QCOMPARE(menuText("undoAction"), undoText(MutationKind::BulkInsert));
 }
 
 void TestBulkEdits::quitDuringBulkEditPromptsAndCancels()

@@ -179,7 +179,7 @@ private:
     {
         const auto importer = writer(account);
         unwrap(importer->add({derivedEntry()}));
-        store.recordUndo(MutationKind::Import, importer->undoableChanges());
+        store.recordUndo(MutationKind::BulkInsert, importer->undoableChanges());
         return importer->undoableChanges().value(0).id;
     }
     RecordId importEntry()

@@ -119,7 +119,7 @@ private Q_SLOTS:
     {
         QStringList texts{undoText({}), redoText({})};
         for (const auto kind :
-             {MutationKind::Add, MutationKind::Edit, MutationKind::Delete, MutationKind::Import})
+             {MutationKind::Add, MutationKind::Edit, MutationKind::Delete, MutationKind::BulkInsert})
             texts << undoText(kind) << redoText(kind);
         for (const QString &collection : {trackerCollection().name, settingCollection().name})
             texts << undoText(MutationKind::Edit, collection) << redoText(MutationKind::Edit, collection);
