@@ -3,7 +3,6 @@
 #include "app/profile/accountregistry.h"
 #include "app/scenarios/scenarios.h"
 #include "models/store/daybookschema.h"
-#include "sync/store/opendatabase.h"
 #include "ui/diagnostics/databaseerrordialog.h"
 #include "ui/inspector/inspectordock.h"
 #include "ui/presentation/errortext.h"
@@ -40,8 +39,7 @@ Application::~Application()
 Result<void> Application::start()
 {
     TRY(openProfile(nullptr));
-    TRY_ASSIGN(const auto connection, openDatabase(m_paths.databasePath(), daybookSchema()));
-    if (const auto writable = connection->checkWritable(); !writable)
+    if (const auto writable = m_database.store().checkWritable(); !writable)
         m_window.setProfileNotice(errorText(writable.error()));
     connectSingleInstance();
     connectNotifier();

@@ -2,7 +2,7 @@
 
 #include "app/profile/accountregistry.h"
 #include "sync/client/database.h"
-#include "sync/store/integrity/recovery.h"
+#include "sync/store/maintenance/maintenance.h"
 #include "ui/account/removedatadialog.h"
 
 namespace daybook {

@@ -2,7 +2,7 @@
 
 #include "app/profile/profilepaths.h"
 #include "models/store/daybookschema.h"
-#include "sync/store/integrity/recovery.h"
+#include "sync/store/maintenance/maintenance.h"
 #include "sync/widgets/support/jobqueue.h"
 #include "ui/diagnostics/databaseerrordialog.h"
 

@@ -116,14 +116,16 @@ add_library(daybook_store STATIC
   store/history/daysofuse.cpp store/history/daysofuse.h
   store/history/rollbackrepair.cpp store/history/rollbackrepair.h
   store/integrity/btreescanner.cpp store/integrity/btreescanner.h
-  store/integrity/databaseinfo.cpp store/integrity/databaseinfo.h
+  store/integrity/databaseinfo.cpp
   store/integrity/integritycheck.cpp store/integrity/integritycheck.h
   store/integrity/queuecheck.cpp store/integrity/queuecheck.h
   store/integrity/queuerepair.cpp store/integrity/queuerepair.h
-  store/integrity/recovery.cpp store/integrity/recovery.h
+  store/integrity/recovery.cpp
   store/maintenance/accountremoval.cpp store/maintenance/accountremoval.h
-  store/maintenance/backup.cpp store/maintenance/backup.h
+  store/maintenance/backup.cpp
   store/maintenance/lostrecords.cpp store/maintenance/lostrecords.h
+  store/maintenance/housekeeping.cpp
+  store/maintenance/maintenance.h
   store/maintenance/secureerase.cpp store/maintenance/secureerase.h
   store/maintenance/snapshots.cpp store/maintenance/snapshots.h
   store/mutations/changeapplier.cpp store/mutations/changeapplier.h

@@ -4,9 +4,7 @@
 #include "app/profile/automaticbackup.h"
 #include "models/store/daybookschema.h"
 #include "sync/core/text.h"
-#include "sync/store/maintenance/backup.h"
-#include "sync/store/maintenance/lostrecords.h"
-#include "sync/store/maintenance/snapshots.h"
+#include "sync/store/maintenance/maintenance.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>

@@ -4,11 +4,7 @@
 #include "app/profile/automaticbackup.h"
 #include "app/profile/supportreport.h"
 #include "models/store/daybookschema.h"
-#include "sync/store/integrity/integritycheck.h"
-#include "sync/store/integrity/recovery.h"
-#include "sync/store/maintenance/lostrecords.h"
-#include "sync/store/maintenance/snapshots.h"
-#include "sync/store/opendatabase.h"
+#include "sync/store/maintenance/maintenance.h"
 
 #include <QJsonArray>
 
@@ -23,8 +19,7 @@ namespace {
 Result<IntegrityReport> checkDatabase(const CommandContext &context)
 {
     context.console.showProgress(u"Checking the database..."_s);
-    TRY_ASSIGN(const auto connection, openDatabase(context.paths.databasePath(), daybookSchema()));
-    return checkIntegrity(*connection, daybookSchema());
+    return checkIntegrity(context.paths.database());
 }
 
 /// Counts all violations. IntegrityReport::violations lists only the first few for each invariant.

@@ -3,8 +3,7 @@
 #include "app/inspector/diagnosticrows.h"
 #include "app/profile/supportreport.h"
 #include "models/store/daybookschema.h"
-#include "sync/store/integrity/integritycheck.h"
-#include "sync/store/opendatabase.h"
+#include "sync/store/maintenance/maintenance.h"
 #include "sync/store/recordstore.h"
 
 #include <QDir>
@@ -78,8 +77,7 @@ void Diagnostics::verify()
 {
     m_verifyQueue.run(
         [database = m_database](const Progress &) -> Result<IntegrityReport> {
-            TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
-            return checkIntegrity(*connection, daybookSchema());
+            return checkIntegrity(database);
         },
         [this](const Result<IntegrityReport> &report, bool) {
             if (!report) {

@@ -4,7 +4,7 @@
 #include "app/profile/accountregistry.h"
 #include "models/store/daybookschema.h"
 #include "sync/core/logging.h"
-#include "sync/queue/retention.h"
+#include "sync/store/maintenance/maintenance.h"
 
 namespace daybook {
 

@@ -7,7 +7,7 @@
 #include "app/profile/profilepaths.h"
 #include "models/store/daybookschema.h"
 #include "sync/core/logging.h"
-#include "sync/store/maintenance/snapshots.h"
+#include "sync/store/maintenance/maintenance.h"
 
 #include <QDir>
 #include <QSettings>

@@ -2,9 +2,7 @@
 
 #include "models/store/daybookschema.h"
 #include "sync/core/filesync.h"
-#include "sync/store/maintenance/backup.h"
-#include "sync/store/opendatabase.h"
-#include "sync/store/rotatingfolder.h"
+#include "sync/store/maintenance/maintenance.h"
 
 #include <QCryptographicHash>
 #include <QDir>
@@ -121,19 +119,11 @@ Result<void> AutomaticBackup::writeIfDue(QSettings &settings, Instant now) const
         TRY(createBackupFolder(QFileInfo(ownPath).path()));
     TRY(createBackupFolder(ownPath));
 
-    const RotatingFolder folder(ownPath);
-    TRY_ASSIGN(const auto connection, openDatabase(m_paths.databasePath(), daybookSchema()));
-    TRY_ASSIGN(const QString stamp, changeStamp(*connection, daybookSchema(), m_account.id));
-    if (!folder.isDailyCopyDue(now) && stamp == settings.value(backupStampKey).toString())
+    TRY_ASSIGN(const auto stamp, writeRotatingBackup(m_paths.database(m_account.id), ownPath,
+                                                     settings.value(backupStampKey).toString(), now));
+    if (!stamp)
         return {};
-    if (stamp.isEmpty() && !folder.copies().isEmpty()) // After a loss, the newest backup must not be empty.
-        return {};
-    TRY(folder.removePartialFiles());
-    TRY(folder.add(*connection, now, Snapshot::Reason::Daily, [this](const QString &path) -> Result<void> {
-        TRY(writeBackup(m_paths.database(m_account.id), path, {}));
-        return {};
-    }));
-    settings.setValue(backupStampKey, stamp);
+    settings.setValue(backupStampKey, *stamp);
     settings.setValue(backupSuccessKey, toEpochMilliseconds(now));
     return {};
 }

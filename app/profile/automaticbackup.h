@@ -29,8 +29,7 @@ public:
     /// Deletes the setting. The backups are kept, because they may be the last copy of the records.
     Result<void> removeSetting() const;
 
-    /// Writes a backup if the folder has none from today or the records have changed, and then rotates like
-    /// RotatingFolder. Updates the status. Does nothing if the backup is off.
+    /// Calls writeRotatingBackup() and updates the status. Does nothing if the backup is off.
     Result<void> update(Instant now) const;
 
 private:

@@ -1,9 +1,7 @@
 #include "app/profile/supportreport.h"
 
 #include "sync/core/text.h"
-#include "sync/store/integrity/databaseinfo.h"
-#include "sync/store/integrity/integritycheck.h"
-#include "sync/store/opendatabase.h"
+#include "sync/store/maintenance/maintenance.h"
 #include "sync/store/recordstore.h"
 
 #include <QSysInfo>
@@ -127,9 +125,8 @@ Result<QString> supportReport(const RecordStore &store, std::optional<Millisecon
     const Instant now = database.clock->now();
     TRY_ASSIGN(const auto invalidRecords, store.invalidRecords());
     TRY_ASSIGN(const auto metrics, store.metrics());
-    TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
-    TRY_ASSIGN(const auto info, readDatabaseInfo(*connection, database.account));
-    TRY_ASSIGN(const auto integrity, checkIntegrity(*connection, database.schema));
+    TRY_ASSIGN(const auto info, readDatabaseInfo(database));
+    TRY_ASSIGN(const auto integrity, checkIntegrity(database));
     QString text =
         QStringLiteral("Daybook support report. It contains no values, notes, names or addresses.\n\n");
     text += formatSystemInfo(info, now);

@@ -5,8 +5,7 @@
 #include "sync/client/changefeedreader.h"
 #include "sync/client/network/networktransport.h"
 #include "sync/client/network/requestbuilder.h"
-#include "sync/store/integrity/integritycheck.h"
-#include "sync/store/opendatabase.h"
+#include "sync/store/maintenance/maintenance.h"
 #include "ui/inspector/inspectordock.h"
 
 #include <QDeadlineTimer>
@@ -105,8 +104,7 @@ Result<void> ScenarioRun::compareWithServer(const QStringList &values)
     if (found != values)
         return scenarioFailure(
             tr("The server has the values %1 instead of %2.").arg(found.join(u", "_s), values.join(u", "_s)));
-    TRY_ASSIGN(const auto connection, openDatabase(m_paths.databasePath(), daybookSchema()));
-    TRY_ASSIGN(const IntegrityReport report, checkIntegrity(*connection, daybookSchema()));
+    TRY_ASSIGN(const IntegrityReport report, checkIntegrity(m_paths.database()));
     if (!report.isClean())
         return scenarioFailure(report.violations.first().detail);
     printScenarioLine(u"  ✓ "_s +

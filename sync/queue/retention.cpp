@@ -4,7 +4,6 @@
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/history/daysofuse.h"
-#include "sync/store/opendatabase.h"
 #include "sync/testhooks/failpoint.h"
 
 namespace daybook {
@@ -133,28 +132,6 @@ Result<bool> Retention::reclaimSpace()
     TRY(selectAll(*m_context.connection, incrementalVacuumSql, readNumber));
     TRY_ASSIGN(const auto after, freePages(*m_context.connection));
     return after < before;
-}
-
-Result<void> purgeExpiredData(const DatabaseHandle &database, const Progress &progress)
-{
-    constexpr int rowsPerTransaction = 200;
-    TRY_ASSIGN(auto connection, openDatabase(database.path, database.schema));
-    TRY_ASSIGN(const auto accounts,
-               selectAll(*connection, QStringLiteral("SELECT account_id FROM accounts"), readNumber));
-
-    for (const qint64 account : accounts) {
-        TRY_ASSIGN(const auto context,
-                   StoreContext::open(std::move(connection), database.withAccount(AccountId(account))));
-        Retention retention(*context);
-        while (!progress.isCanceled()) {
-            TRY_ASSIGN(const auto hasMore, retention.step(rowsPerTransaction));
-            if (!hasMore)
-                break;
-            context->connection->yieldWriteLock();
-        }
-        connection = std::move(context->connection); // Each new connection would parse the schema again.
-    }
-    return {};
 }
 
 } // namespace daybook

@@ -50,11 +50,4 @@ private:
     std::optional<RecordId> m_historyPosition = RecordId();
 };
 
-/// Runs a complete Retention pass for every account, including signed-out accounts and the local-only
-/// account.
-///
-/// Blocks the calling thread, and lets other connections write between its transactions.
-/// Stops early if \p progress cancels it.
-Result<void> purgeExpiredData(const DatabaseHandle &database, const Progress &progress);
-
 } // namespace daybook

@@ -4,9 +4,11 @@
 
 #include <QSet>
 
+#include <array>
+
 namespace daybook {
 
-/// An automatic copy of a database. See snapshots.h.
+/// An automatic copy of a database. See createDailySnapshot().
 struct Snapshot
 {
     enum class Reason { Daily, Migration, AutomaticBackup };
@@ -16,6 +18,11 @@ struct Snapshot
     Reason reason = Reason::Daily;
     qint64 serial = 0; ///< orders the copies regardless of the clock; 0 in a file of version 1.0
 };
+
+/// Returns the folder with the snapshots of the database at \p databasePath. The folder may not exist.
+QString snapshotFolder(const QString &databasePath);
+/// Returns the snapshots of the database, newest first. Reads only the file names.
+QList<Snapshot> listSnapshots(const QString &databasePath);
 
 /// The state of the automatic backup of one account.
 struct AutomaticBackupStatus
@@ -58,5 +65,29 @@ constexpr QLatin1StringView tooNew("BACKUP_TOO_NEW");
 constexpr QLatin1StringView otherAccount("BACKUP_OTHER_ACCOUNT"); ///< see RestoreRequest::allowsOtherAccount
 constexpr QLatin1StringView noRecords("BACKUP_NO_RECORDS");       ///< has none that the account may read
 } // namespace backupcode
+
+/// Describes a row that violates an invariant.
+struct Violation
+{
+    int invariant = 0; ///< 1 to 9 as listed in queue.md; 0 for SQLite's own checks
+    QString detail;    ///< contains ids and counts, but no user data
+
+    bool operator==(const Violation &) const = default;
+};
+
+constexpr int maxViolationsPerInvariant = 100;
+
+/// The result of checkIntegrity().
+struct IntegrityReport
+{
+    qint64 records = 0;
+    qint64 operations = 0;
+    qint64 attempts = 0;
+    std::array<qint64, 10> violationCounts{}; ///< per invariant, including unlisted violations
+    QList<Violation> violations;              ///< at most maxViolationsPerInvariant per invariant
+
+    void add(int invariant, const QString &detail);
+    bool isClean() const { return violations.isEmpty(); }
+};
 
 } // namespace daybook

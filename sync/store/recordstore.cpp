@@ -154,6 +154,8 @@ const Account &RecordStore::account() const { return d->context->account; }
 
 DatabaseHandle RecordStore::handle() const { return d->context->handle(); }
 
+Result<void> RecordStore::checkWritable() const { return context().connection->checkWritable(); }
+
 const Schema &RecordStore::schema() const { return d->context->schema; }
 
 // --- Transactions ----------------------------------------------------------------------------------------

@@ -41,6 +41,9 @@ public:
     const Schema &schema() const;
     DatabaseHandle handle() const; ///< opens the same account in another thread
 
+    /// Fails with the cause, such as DiskFull or StoreReadOnly, if the file could be opened only for reading.
+    Result<void> checkWritable() const;
+
     /// Runs \p work, which returns void or Result<void>, so that its changes are stored together or not at
     /// all.
     ///

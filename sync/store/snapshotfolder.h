@@ -14,10 +14,6 @@ class QTemporaryDir;
 
 namespace daybook {
 
-/// Returns the folder with the snapshots of the database at \p databasePath. The folder may not exist.
-QString snapshotFolder(const QString &databasePath);
-/// Returns the snapshots of the database, newest first. Reads only the file names.
-QList<Snapshot> listSnapshots(const QString &databasePath);
 /// Returns true if the database does not exist, although it has snapshots.
 Result<bool> isDatabaseMissing(const QString &databasePath);
 /// Keeps other callers from changing the snapshots. Fails with StoreBusy after \p timeout.

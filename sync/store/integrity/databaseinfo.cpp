@@ -1,21 +1,23 @@
-#include "sync/store/integrity/databaseinfo.h"
+#include "sync/store/maintenance/maintenance.h"
 
 #include "sync/queue/attemptlog.h"
 #include "sync/sql/statement.h"
+#include "sync/store/opendatabase.h"
 
 namespace daybook {
 
-Result<DatabaseInfo> readDatabaseInfo(Connection &connection, AccountId account)
+Result<DatabaseInfo> readDatabaseInfo(const DatabaseHandle &database)
 {
+    TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
     TRY_ASSIGN(const auto schemaVersion,
-               selectOne(connection, QStringLiteral("PRAGMA user_version"), readNumber));
+               selectOne(*connection, QStringLiteral("PRAGMA user_version"), readNumber));
     TRY_ASSIGN(const auto sqliteVersion,
-               selectOne(connection, QStringLiteral("SELECT sqlite_version()"), readText));
+               selectOne(*connection, QStringLiteral("SELECT sqlite_version()"), readText));
     TRY_ASSIGN(const auto accounts,
-               selectOne(connection,
+               selectOne(*connection,
                          QStringLiteral("SELECT count(*) FROM accounts WHERE server_origin <> ''"),
                          readNumber));
-    TRY_ASSIGN(const auto attempts, AttemptLog(connection, account).latest(maxReportedAttempts));
+    TRY_ASSIGN(const auto attempts, AttemptLog(*connection, database.account).latest(maxReportedAttempts));
     return DatabaseInfo{schemaVersion, sqliteVersion, accounts, attempts};
 }
 

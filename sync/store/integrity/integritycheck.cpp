@@ -4,6 +4,7 @@
 #include "sync/sql/transaction.h"
 #include "sync/store/collectiontable.h"
 #include "sync/store/integrity/queuecheck.h"
+#include "sync/store/opendatabase.h"
 
 namespace daybook {
 
@@ -237,6 +238,12 @@ Result<IntegrityReport> checkIntegrity(Connection &connection, const Schema &sch
         TRY(runCheck(connection, schema, check, report));
     TRY(checkOperations(connection, schema, report));
     return report;
+}
+
+Result<IntegrityReport> checkIntegrity(const DatabaseHandle &database)
+{
+    TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
+    return checkIntegrity(*connection, database.schema);
 }
 
 } // namespace daybook

@@ -1,4 +1,4 @@
-#include "sync/store/integrity/recovery.h"
+#include "sync/store/maintenance/maintenance.h"
 
 #include "sync/core/filesync.h"
 #include "sync/core/storecode.h"

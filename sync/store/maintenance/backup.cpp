@@ -1,4 +1,4 @@
-#include "sync/store/maintenance/backup.h"
+#include "sync/store/maintenance/maintenance.h"
 
 #include "sync/core/storecode.h"
 #include "sync/protocol/fieldcodec.h"
@@ -388,6 +388,18 @@ private:
     qint64 m_matchedCount = 0; ///< records of the backup that exist in the target account
 };
 
+/// Returns a text that changes when a record of \p account is added, edited or deleted. The text is empty if
+/// the account has neither records nor revisions.
+Result<QString> changeStamp(Connection &connection, const Schema &schema, AccountId account)
+{
+    TRY_ASSIGN(const qint64 count, liveRecordCount(connection, schema, account));
+    // Each edit and each deletion adds a revision.
+    return selectOne(connection,
+                     u"SELECT nullif(printf('%d %d %d', ?, max(history_id), max(replaced_at)), '0 0 0') "
+                     "FROM record_history WHERE account_id = ?"_s,
+                     readText, count, account);
+}
+
 } // namespace
 
 Result<qint64> writeBackup(const DatabaseHandle &database, const QString &path, const Progress &progress)
@@ -413,14 +425,23 @@ Result<qint64> writeBackup(const DatabaseHandle &database, const QString &path, 
         u"Cannot write %1. Check the permissions and the free space, or choose another location"_s.arg(path));
 }
 
-Result<QString> changeStamp(Connection &connection, const Schema &schema, AccountId account)
+Result<std::optional<QString>> writeRotatingBackup(const DatabaseHandle &database, const QString &folder,
+                                                   const QString &stamp, Instant now)
 {
-    TRY_ASSIGN(const qint64 count, liveRecordCount(connection, schema, account));
-    // Each edit and each deletion adds a revision.
-    return selectOne(connection,
-                     u"SELECT nullif(printf('%d %d %d', ?, max(history_id), max(replaced_at)), '0 0 0') "
-                     "FROM record_history WHERE account_id = ?"_s,
-                     readText, count, account);
+    const RotatingFolder backups(folder);
+    TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
+    TRY_ASSIGN(const QString currentStamp, changeStamp(*connection, database.schema, database.account));
+    if (!backups.isDailyCopyDue(now) && currentStamp == stamp)
+        return std::optional<QString>();
+    if (currentStamp.isEmpty() &&
+        !backups.copies().isEmpty()) // After a loss, the newest backup must not be empty.
+        return std::optional<QString>();
+    TRY(backups.removePartialFiles());
+    TRY(backups.add(*connection, now, Snapshot::Reason::Daily, [&](const QString &path) -> Result<void> {
+        TRY(writeBackup(database, path, {}));
+        return {};
+    }));
+    return std::optional(currentStamp);
 }
 
 Result<RestoreReport> restoreBackup(const DatabaseHandle &database, const RestoreRequest &request,

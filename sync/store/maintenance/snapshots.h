@@ -1,26 +1,17 @@
 #pragma once
 
 #include "sync/store/databasehandle.h"
+#include "sync/store/maintenance/maintenance.h"
 #include "sync/store/snapshotfolder.h"
 
 #include <functional>
 #include <memory>
 
 /// \file
-/// Takes the daily snapshots, and erases data from snapshots. The functions block, and several threads and
+/// Erases data from snapshots. The functions block, and several threads and
 /// processes may call them concurrently.
 
 namespace daybook {
-
-/// Returns true if the database exists, unless its last daily snapshot is from the local date of \p now.
-bool isDailySnapshotDue(const QString &databasePath, Instant now);
-/// Calls renewDailySnapshot() if the daily snapshot is due.
-Result<void> createDailySnapshot(const DatabaseHandle &database, Instant now);
-/// Writes a daily snapshot unless the database is empty, and then rotates; see RotatingFolder. Does not block
-/// writers.
-///
-/// Does nothing while another caller is changing the snapshots. On failure, all snapshots are kept.
-Result<void> renewDailySnapshot(const DatabaseHandle &database, Instant now);
 
 /// Erases data from all snapshots. Call this after erasing the same data from the database itself.
 ///

@@ -1,5 +1,5 @@
 #include "models/store/daybookschema.h"
-#include "sync/store/integrity/recovery.h"
+#include "sync/store/maintenance/maintenance.h"
 #include "sync/store/opendatabase.h"
 #include "tests/support/files.h"
 #include "tests/support/fulldisk.h"

@@ -1,5 +1,4 @@
-#include "sync/store/integrity/recovery.h"
-
+#include "sync/store/maintenance/maintenance.h"
 #include "tests/support/files.h"
 #include "tests/support/storefixture.h"
 #include "tests/support/testcollections.h"

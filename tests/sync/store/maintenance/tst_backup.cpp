@@ -1,4 +1,4 @@
-#include "sync/store/maintenance/backup.h"
+#include "sync/store/maintenance/maintenance.h"
 #include "sync/store/maintenance/snapshots.h"
 #include "tests/support/files.h"
 #include "tests/support/storescenario.h"
