@@ -144,12 +144,12 @@ Result<ExitCode> runExport(const CommandContext &context, const ExportArguments 
     }};
     if (arguments.path == "-"_L1) {
         // A program that reads the output may write to the same terminal, so show no progress.
-        TRY(streamEntries(context.paths, account.id, scope, console.isJson(),
+        TRY(streamEntries(context.paths.database(account.id), scope, console.isJson(),
                           [&console](const QByteArray &chunk) { console.writeData(chunk); }));
         return ExitCode::Success;
     }
 
-    TRY_ASSIGN(const qint64 count, exportEntries(context.paths, account.id, scope, arguments.path,
+    TRY_ASSIGN(const qint64 count, exportEntries(context.paths.database(account.id), scope, arguments.path,
                                                  ExistingFile::Fail, showProgress));
     QString text = u"Exported %1.\n"_s.arg(formatEntryCount(count));
     if (!account.isLocalOnly() && !account.signedIn && scope.isEverything())

@@ -326,7 +326,7 @@ Result<ExitCode> runImport(const CommandContext &context, const ImportRequest &a
     TRY_ASSIGN(const Account account, context.accounts.current());
     TRY_ASSIGN(const ImportRequest request, withStandardInput(arguments));
     const ImportReport report =
-        importFile(context.paths, account.id, request, {[&console](const Progress::Value &value) {
+        importFile(context.paths.database(account.id), request, {[&console](const Progress::Value &value) {
                        console.showProgress((value.count > 0 ? u"Importing: %1%"_s : u"Reading: %1%"_s)
                                                 .arg(qRound(value.fraction * 100)));
                    }});

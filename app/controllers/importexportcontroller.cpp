@@ -123,7 +123,7 @@ void ImportExportController::startImport(const ImportRequest &request)
     m_jobs.run(
         [paths = m_paths, account = m_session.account().id,
          request](const Progress &progress) -> Result<ImportReport> {
-            ImportReport report = daybook::importFile(paths, account, request, progress);
+            ImportReport report = daybook::importFile(paths.database(account), request, progress);
             if (report.importedCount() + report.series.size() > UndoHistory::maxChanges)
                 report.notices +=
                     tr("An import of more than %L1 entries cannot be undone.").arg(UndoHistory::maxChanges);
@@ -206,7 +206,7 @@ void ImportExportController::startExport(const QString &path, const ExportScope 
     m_jobs.cancelAll();
     m_jobs.run(
         [paths = m_paths, account = m_session.account().id, path, scope](const Progress &progress) {
-            return exportEntries(paths, account, scope, path, ExistingFile::Replace, progress);
+            return exportEntries(paths.database(account), scope, path, ExistingFile::Replace, progress);
         },
         [this, path](const Result<qint64> &count, bool) {
             m_exportDialog.reset();

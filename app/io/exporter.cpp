@@ -1,7 +1,6 @@
 #include "app/io/exporter.h"
 
 #include "app/io/exportformatter.h"
-#include "app/profile/profilepaths.h"
 #include "models/store/entrycursor.h"
 #include "models/store/entrystore.h"
 #include "sync/core/filesync.h"
@@ -27,9 +26,9 @@ bool isJsonPath(const QString &path)
     return path.endsWith(QLatin1StringView(".json"), Qt::CaseInsensitive);
 }
 
-Result<TrackerList> loadTrackers(const ProfilePaths &paths, AccountId account)
+Result<TrackerList> loadTrackers(const DatabaseHandle &database)
 {
-    TRY_ASSIGN(const auto store, EntryStore::open(paths.database(account)));
+    TRY_ASSIGN(const auto store, EntryStore::open(database));
     return store->trackers();
 }
 
@@ -40,11 +39,11 @@ struct PreparedExport
     ExportFormatter formatter;
 };
 
-Result<PreparedExport> prepareExport(const ProfilePaths &paths, AccountId account, const ExportScope &scope,
-                                     bool isJson, const Progress &progress)
+Result<PreparedExport> prepareExport(const DatabaseHandle &database, const ExportScope &scope, bool isJson,
+                                     const Progress &progress)
 {
-    TRY_ASSIGN(const TrackerList trackers, loadTrackers(paths, account));
-    TRY_ASSIGN(auto cursor, EntryCursor::open(paths.database(account), scope, progress));
+    TRY_ASSIGN(const TrackerList trackers, loadTrackers(database));
+    TRY_ASSIGN(auto cursor, EntryCursor::open(database, scope, progress));
     ExportFormatter formatter(
         isJson, scope.isEverything() ? ExportFormatter::Everything : ExportFormatter::Part, trackers);
     while (!isJson) {
@@ -114,10 +113,10 @@ Result<void> writeExportFile(const QString &path, QByteArray content, ExistingFi
     return writeFile(path, existing, [&content] { return std::exchange(content, {}); });
 }
 
-Result<void> writeEntries(const ProfilePaths &paths, AccountId account, const QList<Record> &entries,
-                          const QString &path, ExistingFile existing)
+Result<void> writeEntries(const DatabaseHandle &database, const QList<Record> &entries, const QString &path,
+                          ExistingFile existing)
 {
-    TRY_ASSIGN(const TrackerList trackers, loadTrackers(paths, account));
+    TRY_ASSIGN(const TrackerList trackers, loadTrackers(database));
     ExportFormatter formatter(isJsonPath(path), ExportFormatter::UnsyncedChanges, trackers);
     formatter.addColumnsFor(entries);
     QByteArray text = formatter.header() + formatter.format(entries);
@@ -125,10 +124,10 @@ Result<void> writeEntries(const ProfilePaths &paths, AccountId account, const QL
     return writeFile(path, existing, [&text] { return std::exchange(text, {}); });
 }
 
-Result<qint64> exportEntries(const ProfilePaths &paths, AccountId account, const ExportScope &scope,
-                             const QString &path, ExistingFile existing, const Progress &progress)
+Result<qint64> exportEntries(const DatabaseHandle &database, const ExportScope &scope, const QString &path,
+                             ExistingFile existing, const Progress &progress)
 {
-    TRY_ASSIGN(auto source, prepareExport(paths, account, scope, isJsonPath(path), progress));
+    TRY_ASSIGN(auto source, prepareExport(database, scope, isJsonPath(path), progress));
     QByteArray header = source.formatter.header();
     bool isComplete = false;
     qint64 count = 0;
@@ -145,10 +144,10 @@ Result<qint64> exportEntries(const ProfilePaths &paths, AccountId account, const
     return count;
 }
 
-Result<void> streamEntries(const ProfilePaths &paths, AccountId account, const ExportScope &scope,
-                           bool isJson, const std::function<void(const QByteArray &)> &write)
+Result<void> streamEntries(const DatabaseHandle &database, const ExportScope &scope, bool isJson,
+                           const std::function<void(const QByteArray &)> &write)
 {
-    TRY_ASSIGN(auto source, prepareExport(paths, account, scope, isJson, {}));
+    TRY_ASSIGN(auto source, prepareExport(database, scope, isJson, {}));
     write(source.formatter.header());
     for (;;) {
         TRY_ASSIGN(const auto entries, source.cursor->next());

@@ -2,7 +2,6 @@
 
 #include "app/io/exportformatter.h"
 #include "app/io/savedimportoptions.h"
-#include "app/profile/profilepaths.h"
 #include "models/io/csv/csvimport.h"
 #include "models/io/jsonarraysplitter.h"
 #include "models/store/entrystore.h"
@@ -331,17 +330,17 @@ private:
 };
 
 /// Fails only if the import cannot start.
-Result<ImportReport> openAndImport(const ProfilePaths &paths, AccountId account, const ImportRequest &request,
+Result<ImportReport> openAndImport(const DatabaseHandle &database, const ImportRequest &request,
                                    const Progress &progress)
 {
-    TRY_ASSIGN(const auto writer, ImportWriter::open(paths.database(account), request.skipDuplicates));
-    TRY_ASSIGN(const auto store, EntryStore::open(paths.database(account)));
+    TRY_ASSIGN(const auto writer, ImportWriter::open(database, request.skipDuplicates));
+    TRY_ASSIGN(const auto store, EntryStore::open(database));
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     TRY_ASSIGN(const AccountSettings settings, store->settings());
     if (request.restoresDeleted)
         writer->restoreDeletedEntries();
     ImportReport report = ImportRun(request, *writer, *store, {trackers, settings.dayStartHour},
-                                    SavedImportOptions(paths, account), progress)
+                                    SavedImportOptions(database), progress)
                               .run();
     if (const auto synced = report.importedCount() + report.removed > 0 && request.writeEntries
                                 ? writer->flush()
@@ -353,10 +352,10 @@ Result<ImportReport> openAndImport(const ProfilePaths &paths, AccountId account,
 
 } // namespace
 
-ImportReport importFile(const ProfilePaths &paths, AccountId account, const ImportRequest &request,
+ImportReport importFile(const DatabaseHandle &database, const ImportRequest &request,
                         const Progress &progress)
 {
-    const auto result = openAndImport(paths, account, request, progress);
+    const auto result = openAndImport(database, request, progress);
     if (result)
         return *result;
     ImportReport report;

@@ -1,16 +1,16 @@
 #include "app/io/savedimportoptions.h"
 
-#include "app/profile/profilepaths.h"
-
 #include <QFile>
+#include <QFileInfo>
 #include <QSettings>
 
 using namespace Qt::StringLiterals;
 
 namespace daybook {
 
-SavedImportOptions::SavedImportOptions(const ProfilePaths &paths, AccountId account)
-    : m_path(u"%1/import-options-%2.ini"_s.arg(paths.path(), QString::number(account.key())))
+SavedImportOptions::SavedImportOptions(const DatabaseHandle &database)
+    : m_path(u"%1/import-options-%2.ini"_s.arg(QFileInfo(database.path).path(),
+                                               QString::number(database.account.key())))
 {
 }
 

@@ -1,17 +1,16 @@
 #pragma once
 
 #include "models/io/importoptions.h"
+#include "sync/store/databasehandle.h"
 
 namespace daybook {
-
-class ProfilePaths;
 
 /// Stores the user's choices for each header of a CSV file, in one INI file per account. They are not synced.
 /// Usable in any thread.
 class SavedImportOptions
 {
 public:
-    SavedImportOptions(const ProfilePaths &paths, AccountId account);
+    SavedImportOptions(const DatabaseHandle &database);
 
     /// Returns the options for files with the given CsvImport::signature(). Omits invalid members.
     std::optional<ImportOptions> find(const QByteArray &signature) const;

@@ -24,7 +24,8 @@ Result<void> moveImportOptions(const ProfilePaths &paths, AccountId target)
     for (const AccountId source : sources) {
         TRY_ASSIGN(const qint64 count, accounts.recordCount(source));
         if (count == 0)
-            TRY(SavedImportOptions(paths, source).moveTo(SavedImportOptions(paths, target)));
+            TRY(SavedImportOptions(paths.database(source))
+                    .moveTo(SavedImportOptions(paths.database(target))));
     }
     return {};
 }
@@ -33,7 +34,7 @@ Result<void> moveImportOptions(const ProfilePaths &paths, AccountId target)
 Result<void> removeAccountFiles(const ProfilePaths &paths, const Account &account)
 {
     TRY(moveImportOptions(paths, account.id)); // Version 1.0 or a crash may have left them behind.
-    TRY(SavedImportOptions(paths, account.id).removeAll());
+    TRY(SavedImportOptions(paths.database(account.id)).removeAll());
     if (QDir folder(paths.secondDevicePath(account.id)); !folder.removeRecursively())
         return Error{ErrorKind::StoreReadOnly, QStringLiteral("cannot remove %1").arg(folder.path())};
     TRY(AutomaticBackup(paths, account).removeSetting());
@@ -95,7 +96,7 @@ Result<QList<Record>> exportUnsynced(const ProfilePaths &paths, AccountId id, co
         return unsynced;
     // An import cannot apply changes to trackers and settings again, so they stay queued.
     unsynced.removeIf([](const Record &record) { return record.collection.name != entryCollection().name; });
-    TRY(writeEntries(paths, id, unsynced, exportPath, existing));
+    TRY(writeEntries(paths.database(id), unsynced, exportPath, existing));
     return unsynced;
 }
 

@@ -2,7 +2,7 @@
 
 #include "sync/server/common/crypto.h"
 #include "sync/server/common/response.h"
-#include "sync/server/records/retentionjob.h"
+#include "sync/server/common/timerthread.h"
 #include "sync/server/storage/transactionalhandler.h"
 
 #include <QUuid>

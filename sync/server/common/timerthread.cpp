@@ -39,4 +39,18 @@ void TimerThread::run(const std::stop_token &stopToken)
     }
 }
 
+void interruptibleSleep(std::chrono::steady_clock::duration duration, const std::stop_token &stopToken)
+{
+    std::mutex mutex;
+    std::unique_lock lock(mutex);
+    std::condition_variable_any condition;
+    condition.wait_for(lock, stopToken, duration, [] { return false; });
+}
+
+void pauseBetweenBatches(std::chrono::steady_clock::time_point startedAt, const std::stop_token &stopToken)
+{
+    constexpr int pauseFactor = 3;
+    interruptibleSleep(pauseFactor * (std::chrono::steady_clock::now() - startedAt), stopToken);
+}
+
 } // namespace daybook::server

@@ -30,4 +30,11 @@ private:
     std::jthread m_thread;
 };
 
+/// Sleeps for \p duration, or until a stop is requested.
+void interruptibleSleep(std::chrono::steady_clock::duration duration, const std::stop_token &stopToken);
+/// Sleeps three times as long as the batch that began at \p startedAt, so that other processes can acquire
+/// the write lock.
+void pauseBetweenBatches(std::chrono::steady_clock::time_point startedAt,
+                         const std::stop_token &stopToken = {});
+
 } // namespace daybook::server

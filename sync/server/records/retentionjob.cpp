@@ -1,6 +1,7 @@
 #include "sync/server/records/retentionjob.h"
 
 #include "sync/protocol/flatformat.h"
+#include "sync/server/common/timerthread.h"
 #include "sync/server/records/recordrepository.h"
 #include "sync/testhooks/failpoint.h"
 
@@ -10,8 +11,6 @@ namespace daybook::server {
 namespace {
 
 constexpr int retentionBatchSize = 500;
-/// The ratio of pause time to working time.
-constexpr int pauseFactor = 3;
 
 /// The serial numbers of the idempotency records in one batch.
 struct SerialRange
@@ -19,14 +18,6 @@ struct SerialRange
     qint64 after = 0;
     qint64 last = 0;
 };
-
-void interruptibleSleep(std::chrono::steady_clock::duration duration, const std::stop_token &stopToken)
-{
-    std::mutex mutex;
-    std::unique_lock lock(mutex);
-    std::condition_variable_any condition;
-    condition.wait_for(lock, stopToken, duration, [] { return false; });
-}
 
 /// Returns the last serial number of the batch that follows \p after, or 0 if no idempotency records follow.
 qint64 lastSerialOfBatch(Transaction &transaction, qint64 after)
@@ -167,11 +158,6 @@ TransactionExecutor::Outcome RetentionJob::run(const std::stop_token &stopToken)
     }
     return m_executor.writeBlocking(
         [this](Transaction &transaction) { m_authenticator.sessions(transaction).purgeIdle(); });
-}
-
-void pauseBetweenBatches(std::chrono::steady_clock::time_point startedAt, const std::stop_token &stopToken)
-{
-    interruptibleSleep(pauseFactor * (std::chrono::steady_clock::now() - startedAt), stopToken);
 }
 
 } // namespace daybook::server

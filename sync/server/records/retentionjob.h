@@ -35,9 +35,4 @@ private:
     std::jthread m_thread;
 };
 
-/// Sleeps three times as long as the batch that began at \p startedAt, so that other processes can acquire
-/// the write lock.
-void pauseBetweenBatches(std::chrono::steady_clock::time_point startedAt,
-                         const std::stop_token &stopToken = {});
-
 } // namespace daybook::server

@@ -108,11 +108,11 @@ private:
     static ImportReport runImport(const ProfilePaths &folder, const QString &file, bool writes = true,
                                   const Progress &progress = {})
     {
-        return importFile(folder, accountOf(folder), {file, {}, true, writes}, progress);
+        return importFile(folder.database(accountOf(folder)), {file, {}, true, writes}, progress);
     }
     static Result<qint64> exportAll(const ProfilePaths &folder, const QString &file)
     {
-        return exportEntries(folder, accountOf(folder), {}, file, ExistingFile::Fail, {});
+        return exportEntries(folder.database(accountOf(folder)), {}, file, ExistingFile::Fail, {});
     }
     static QList<EntryFields> storedFields(const ProfilePaths &folder)
     {
@@ -361,7 +361,7 @@ void TestImporter::exportsScopeWithValuesAndNames()
              2);
     const auto exported = [this](const ExportScope &scope, bool isJson = false) {
         QByteArray text;
-        unwrap(streamEntries(paths(), accountOf(paths()), scope, isJson,
+        unwrap(streamEntries(paths().database(accountOf(paths())), scope, isJson,
                              [&text](const QByteArray &chunk) { text += chunk; }));
         return withoutIds(text);
     };
@@ -401,7 +401,7 @@ void TestImporter::resolvesTrackerNames()
     QCOMPARE(storedFields(paths()).first().category, u"a"_s);
     ImportRequest request{write("Date,Value\n2026-04-03,1\n"), {}, true, true};
     request.options.tracker = u"Renamed"_s;
-    QCOMPARE(importFile(paths(), accountOf(paths()), request, {}).duplicates, 1);
+    QCOMPARE(importFile(paths().database(accountOf(paths())), request, {}).duplicates, 1);
 }
 
 void TestImporter::keepsValuesThatFileCannotExpress_data()
@@ -447,7 +447,7 @@ void TestImporter::restoresChangesExportedAtSignOut()
     unwrap(fixture.edit(id, fieldsWith(130)));
     const auto erase = unwrap(SecureErase::open(fixture.handle()));
     const QList<Record> unsyncedEntries = unwrap(erase->unsyncedRecords());
-    unwrap(writeEntries(paths(), fixture.account.id, unsyncedEntries, file, ExistingFile::Fail));
+    unwrap(writeEntries(paths().database(fixture.account.id), unsyncedEntries, file, ExistingFile::Fail));
     QCOMPARE(unwrap(erase->discard(unsyncedEntries)), 1);
     QCOMPARE(storedFields(paths()), QList{fieldsWith(120)});
     QCOMPARE(runImport(paths(), file).changed, 1);
@@ -491,7 +491,7 @@ void TestImporter::keepsServerStateOfExportedConflict()
     const auto erase = unwrap(SecureErase::open(fixture.handle()));
     const QList<Record> unsyncedEntries = unwrap(erase->unsyncedRecords());
     const QString file = m_folder->filePath(QStringLiteral("left.json"));
-    unwrap(writeEntries(paths(), fixture.account.id, unsyncedEntries, file, ExistingFile::Fail));
+    unwrap(writeEntries(paths().database(fixture.account.id), unsyncedEntries, file, ExistingFile::Fail));
     unwrap(erase->discard(unsyncedEntries));
     QCOMPARE(runImport(paths(), file).changed, 1);
     const Lease lease = fixture.lease();
@@ -593,7 +593,7 @@ void TestImporter::remembersOptionsPerHeaderAndAccount()
                            .trackers = {{u"Mood"_s, u"Spirit"_s}}},
                           true,
                           true};
-    QCOMPARE(importFile(paths(), accountOf(paths()), request, {}).added, 1);
+    QCOMPARE(importFile(paths().database(accountOf(paths())), request, {}).added, 1);
     // The saved date order applies only if the file is ambiguous.
     for (const char *row : {"03/03/2026,1,2", "03/04/2026,1,2", "15/03/2026,1,2"}) {
         const EntryFields entry = runImport(paths(), write(header + row)).preview.value(0);
@@ -605,7 +605,7 @@ void TestImporter::remembersOptionsPerHeaderAndAccount()
     QVERIFY(runImport(paths("other"), write(header + "03/05/2026,1,2")).question);
     request.options = {};
     request.usesSavedOptions = false;
-    QVERIFY(importFile(paths(), accountOf(paths()), request, {}).question);
+    QVERIFY(importFile(paths().database(accountOf(paths())), request, {}).question);
 }
 
 void TestImporter::reportsBadRows_data()
@@ -652,7 +652,7 @@ void TestImporter::reportsUnavailableDatabase()
 {
     const QString file = write("03.04.2026;1,5\n");
     const ImportReport report =
-        importFile(ProfilePaths(file), accountOf(paths()), {file, {}, true, true}, {});
+        importFile(ProfilePaths(file).database(accountOf(paths())), {file, {}, true, true}, {});
     QVERIFY(report.error && report.isWriteRequested);
 }
 
@@ -665,11 +665,11 @@ void TestImporter::diskFullLosesNoData()
     const auto connection = *openDatabase(paths().databasePath(), daybookSchema());
     {
         const FullDisk fullDisk;
-        const ImportReport report = importFile(paths(), account, {file, {}, true, true}, {});
+        const ImportReport report = importFile(paths().database(account), {file, {}, true, true}, {});
         QVERIFY(report.error);
         QCOMPARE(report.error->kind, ErrorKind::DiskFull);
         const auto exportResult =
-            exportEntries(paths(), account, {}, path("all.csv"), ExistingFile::Replace, {});
+            exportEntries(paths().database(account), {}, path("all.csv"), ExistingFile::Replace, {});
         QVERIFY(!exportResult && exportResult.error().detail.contains(path("all.csv")));
     }
     QCOMPARE(read("all.csv"), QByteArray("earlier"));
