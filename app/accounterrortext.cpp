@@ -1,6 +1,6 @@
 #include "app/accounterrortext.h"
 
-#include "sync/record/attempt.h"
+#include "sync/record/operation.h"
 #include "sync/widgets/support/timetext.h"
 #include "ui/presentation/errortext.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/core/accounterror.h"
+#include "sync/core/account.h"
 #include "ui/account/formutils.h"
 
 namespace daybook {

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/profile/profilepaths.h"
-#include "sync/record/backuptypes.h"
+#include "sync/record/reports.h"
 #include "sync/widgets/support/jobqueue.h"
 #include "ui/widgets/dialogpointer.h"
 

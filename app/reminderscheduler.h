@@ -1,7 +1,7 @@
 #pragma once
 
 #include "models/tracker/trackerlist.h"
-#include "sync/record/recordsource.h"
+#include "sync/record/query.h"
 
 #include <QObject>
 

@@ -3,7 +3,7 @@
 #include "app/jobs/reportloader.h"
 #include "app/profile/profilepaths.h"
 #include "models/store/entrystore.h"
-#include "sync/core/random.h"
+#include "sync/core/clock.h"
 
 #include <QJsonDocument>
 

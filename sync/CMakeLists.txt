@@ -1,10 +1,9 @@
 # Value types and pure functions. Depends only on Qt Core.
 add_library(daybook_core STATIC
   core/account.h
-  core/accounterror.h
   core/checkpoint.cpp core/checkpoint.h
   core/clock.cpp core/clock.h
-  core/credential.cpp core/credential.h
+  core/credential.cpp
   core/dateformat.cpp core/dateformat.h
   core/decimal.cpp core/decimal.h
   core/filesync.cpp core/filesync.h
@@ -12,39 +11,36 @@ add_library(daybook_core STATIC
   core/logging.cpp core/logging.h
   core/offsetdatetime.cpp core/offsetdatetime.h
   core/outputcheck.cpp core/outputcheck.h
-  core/progress.h
-  core/random.cpp core/random.h
+  core/random.cpp
   core/result.h
-  core/serveraddress.cpp core/serveraddress.h
-  core/servercertificate.h
-  core/storecode.h
+  core/serveraddress.cpp
+
+
   core/text.cpp core/text.h
   core/textsearch.cpp core/textsearch.h
-  inspection/fault.cpp inspection/fault.h
-  inspection/faulthit.h
-  inspection/har.cpp inspection/har.h
-  inspection/httpexchange.h
-  inspection/requestpurpose.h
-  record/attempt.cpp record/attempt.h
-  record/backuptypes.h
+  inspection/fault.cpp
+  inspection/har.cpp
+
+
+  record/attempt.cpp
   record/collection.cpp record/collection.h
-  record/conflict.cpp record/conflict.h
-  record/field.cpp record/field.h
-  record/fieldjson.h
-  record/fields.cpp record/fields.h
-  record/insertion.h
+  record/conflict.cpp
+  record/field.cpp
+  record/fields.cpp
+  inspection/inspection.h
+  record/reports.h
+  store/mutations/undohistory.cpp
   record/merge.cpp record/merge.h
   record/operation.cpp record/operation.h
   record/query.cpp record/query.h
   record/querydata.cpp record/querydata.h
-  record/queuediagnostics.h
   record/record.cpp record/record.h
   record/recorddetails.h
-  record/recorddifference.h
-  record/recordsource.h
-  record/recoveryreport.h
-  record/servicestatus.h
-  record/syncstate.cpp record/syncstate.h
+
+
+
+
+  record/syncstate.cpp
   testhooks/failpoint.cpp testhooks/failpoint.h)
 target_link_libraries(daybook_core PUBLIC $<BUILD_INTERFACE:daybook_options> Qt6::Core)
 
@@ -103,7 +99,7 @@ add_library(daybook_store STATIC
   store/snapshotfolder.cpp store/snapshotfolder.h
   store/collectiontable.cpp store/collectiontable.h
   store/queryscan.cpp store/queryscan.h
-  store/recordcursor.cpp store/recordcursor.h
+  store/recordcursor.cpp
   store/recordreader.cpp store/recordreader.h
   store/recordstore.cpp store/recordstore.h
   store/recordtable.cpp store/recordtable.h
@@ -133,7 +129,7 @@ add_library(daybook_store STATIC
   store/mutations/failedoperations.cpp store/mutations/failedoperations.h
   store/mutations/mutationwriter.cpp store/mutations/mutationwriter.h
   store/mutations/reconciler.cpp store/mutations/reconciler.h
-  store/mutations/undohistory.cpp store/mutations/undohistory.h
+  
   store/mutations/undowriter.cpp store/mutations/undowriter.h)
 target_link_libraries(daybook_store PUBLIC daybook_core Qt6::Sql PRIVATE daybook_protocol)
 # Embeds schema.sql in the library.

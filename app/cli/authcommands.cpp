@@ -6,7 +6,7 @@
 #include "app/platform/passwordprompt.h"
 #include "app/profile/accountregistry.h"
 #include "models/store/daybookschema.h"
-#include "sync/core/serveraddress.h"
+#include "sync/core/account.h"
 #include "sync/core/text.h"
 
 #include <QTextStream>

@@ -2,11 +2,10 @@
 
 #include "models/tracker/trackerlist.h"
 #include "sync/core/account.h"
-#include "sync/core/credential.h"
-#include "sync/inspection/faulthit.h"
-#include "sync/record/conflict.h"
-#include "sync/record/queuediagnostics.h"
-#include "sync/record/recorddifference.h"
+#include "sync/inspection/inspection.h"
+#include "sync/record/operation.h"
+#include "sync/record/recorddetails.h"
+#include "sync/record/reports.h"
 
 #include <QJsonArray>
 #include <QJsonObject>

@@ -1,7 +1,7 @@
 #include "app/cli/sharedoptions.h"
 
 #include "models/tracker/valuetext.h"
-#include "sync/core/serveraddress.h"
+#include "sync/core/account.h"
 
 namespace daybook {
 

@@ -2,7 +2,7 @@
 
 #include "app/profile/profilepaths.h"
 #include "sync/core/account.h"
-#include "sync/record/backuptypes.h"
+#include "sync/record/reports.h"
 #include "sync/widgets/support/jobqueue.h"
 
 #include <QTimer>

@@ -3,7 +3,7 @@
 #include "app/profile/profilepaths.h"
 #include "models/io/exportscope.h"
 #include "models/io/importtypes.h"
-#include "sync/store/mutations/undohistory.h"
+#include "sync/record/recorddetails.h"
 #include "sync/widgets/support/refreshscheduler.h"
 #include "ui/widgets/dialogpointer.h"
 

@@ -1,6 +1,6 @@
 #include "app/inspector/diagnosticrows.h"
 
-#include "sync/record/queuediagnostics.h"
+#include "sync/record/operation.h"
 #include "sync/record/record.h"
 #include "sync/widgets/support/attempttext.h"
 #include "sync/widgets/support/problemtext.h"

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/inspector/diagnostics.h"
-#include "sync/inspection/har.h"
+#include "sync/inspection/inspection.h"
 #include "sync/widgets/syncinspector.h"
 
 namespace daybook {

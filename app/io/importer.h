@@ -1,7 +1,7 @@
 #pragma once
 
 #include "models/io/importtypes.h"
-#include "sync/core/progress.h"
+#include "sync/core/result.h"
 #include "sync/store/databasehandle.h"
 
 #include <functional>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "sync/core/ids.h"
-#include "sync/core/progress.h"
+#include "sync/core/result.h"
 #include "sync/store/databasehandle.h"
 #include "ui/report/reportdocument.h"
 

@@ -1,7 +1,6 @@
 #pragma once
 
 #include "sync/core/account.h"
-#include "sync/core/credential.h"
 #include "sync/core/result.h"
 
 #include <QStringList>

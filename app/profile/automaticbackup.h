@@ -2,7 +2,7 @@
 
 #include "app/profile/profilepaths.h"
 #include "sync/core/result.h"
-#include "sync/record/backuptypes.h"
+#include "sync/record/reports.h"
 
 class QSettings;
 

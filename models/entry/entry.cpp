@@ -1,8 +1,8 @@
 #include "models/entry/entry.h"
 
 #include "sync/core/textsearch.h"
-#include "sync/record/fieldjson.h"
-#include "sync/record/recordsource.h"
+#include "sync/record/collection.h"
+#include "sync/record/query.h"
 
 using namespace Qt::StringLiterals;
 

@@ -2,7 +2,7 @@
 
 #include "models/entry/entry.h"
 #include "models/io/importedentry.h"
-#include "sync/record/insertion.h"
+#include "sync/record/record.h"
 
 #include <QHash>
 #include <QSet>

@@ -1,7 +1,7 @@
 #include "models/store/importwriter.h"
 
 #include "models/entry/entry.h"
-#include "sync/record/fieldjson.h"
+#include "sync/record/collection.h"
 #include "sync/store/recordstore.h"
 
 #include <algorithm>

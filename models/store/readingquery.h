@@ -2,7 +2,7 @@
 
 #include "models/statistics/statistics.h"
 #include "models/tracker/trackerlist.h"
-#include "sync/core/progress.h"
+#include "sync/core/result.h"
 
 namespace daybook {
 

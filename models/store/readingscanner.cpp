@@ -1,7 +1,7 @@
 #include "models/store/readingscanner.h"
 
 #include "models/entry/entryfilter.h"
-#include "sync/record/fieldjson.h"
+#include "sync/record/collection.h"
 #include "sync/store/recordreader.h"
 
 #include <QDateTime>

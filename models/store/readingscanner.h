@@ -1,7 +1,7 @@
 #pragma once
 
 #include "models/statistics/reading.h"
-#include "sync/core/progress.h"
+#include "sync/core/result.h"
 
 namespace daybook {
 

@@ -1,7 +1,7 @@
 #include "models/tracker/tracker.h"
 
 #include "models/entry/fieldtext.h"
-#include "sync/record/fieldjson.h"
+#include "sync/record/collection.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>

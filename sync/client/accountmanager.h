@@ -1,11 +1,9 @@
 #pragma once
 
 #include "sync/core/account.h"
-#include "sync/core/accounterror.h"
-#include "sync/core/credential.h"
-#include "sync/core/progress.h"
+#include "sync/core/result.h"
 #include "sync/record/record.h"
-#include "sync/record/recorddifference.h"
+#include "sync/record/reports.h"
 #include "sync/store/databasehandle.h"
 
 #include <QFuture>

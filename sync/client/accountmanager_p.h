@@ -3,7 +3,7 @@
 #include "sync/client/accountmanager.h"
 #include "sync/client/auth/credentialstore.h"
 #include "sync/client/network/transport.h"
-#include "sync/inspection/fault.h"
+#include "sync/inspection/inspection.h"
 
 #include <QPointer>
 

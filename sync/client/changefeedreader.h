@@ -3,7 +3,7 @@
 #include "sync/client/auth/credentialstore.h"
 #include "sync/client/auth/tokenprovider.h"
 #include "sync/client/network/transport.h"
-#include "sync/core/progress.h"
+#include "sync/core/result.h"
 #include "sync/protocol/changemessages.h"
 
 #include <QDeadlineTimer>

@@ -3,7 +3,7 @@
 #include "sync/client/auth/tokenprovider.h"
 #include "sync/client/requestoutcome.h"
 #include "sync/client/syncphase.h"
-#include "sync/record/servicestatus.h"
+#include "sync/core/account.h"
 
 namespace daybook {
 

@@ -1,10 +1,8 @@
 #pragma once
 
 #include "sync/client/accountmanager.h"
-#include "sync/inspection/fault.h"
-#include "sync/inspection/faulthit.h"
-#include "sync/inspection/httpexchange.h"
-#include "sync/record/servicestatus.h"
+#include "sync/core/account.h"
+#include "sync/inspection/inspection.h"
 #include "sync/store/recordstore.h"
 
 #include <QObject>

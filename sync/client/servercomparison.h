@@ -2,8 +2,8 @@
 
 #include "sync/client/auth/credentialstore.h"
 #include "sync/client/network/transport.h"
-#include "sync/core/progress.h"
-#include "sync/record/recorddifference.h"
+#include "sync/core/result.h"
+#include "sync/record/reports.h"
 #include "sync/store/databasehandle.h"
 
 #include <functional>

@@ -3,10 +3,10 @@
 #include "sync/client/auth/tokenstore.h"
 #include "sync/client/network/transport.h"
 #include "sync/client/retry/abstracttimer.h"
+#include "sync/core/account.h"
 #include "sync/core/ids.h"
 #include "sync/core/result.h"
-#include "sync/record/attempt.h"
-#include "sync/record/servicestatus.h"
+#include "sync/record/operation.h"
 #include "sync/store/databasehandle.h"
 
 #include <QObject>

@@ -2,7 +2,7 @@
 
 #include "sync/client/retry/responseclassifier.h"
 #include "sync/client/syncphase.h"
-#include "sync/core/random.h"
+#include "sync/core/clock.h"
 #include "sync/queue/backoffstate.h"
 
 #include <QSet>

@@ -10,7 +10,7 @@
 #include "sync/client/syncstatemachine.h"
 #include "sync/core/ids.h"
 #include "sync/core/result.h"
-#include "sync/record/attempt.h"
+#include "sync/record/operation.h"
 
 #include <QObject>
 

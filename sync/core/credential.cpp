@@ -1,4 +1,4 @@
-#include "sync/core/credential.h"
+#include "sync/core/account.h"
 
 #include <algorithm>
 

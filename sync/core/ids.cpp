@@ -1,6 +1,6 @@
 #include "sync/core/ids.h"
 
-#include "sync/core/random.h"
+#include "sync/core/clock.h"
 
 #include <QCryptographicHash>
 #include <QtEndian>

@@ -1,4 +1,4 @@
-#include "sync/core/random.h"
+#include "sync/core/clock.h"
 
 #include <QRandomGenerator>
 

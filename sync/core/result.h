@@ -4,6 +4,7 @@
 #include <QString>
 
 #include <cstdlib>
+#include <functional>
 #include <optional>
 #include <type_traits>
 #include <utility>
@@ -96,6 +97,51 @@ public:
 private:
     Error m_error;
     bool m_hasValue = true;
+};
+
+/// The values of Error::code for failures of the storage.
+namespace storecode {
+
+/// The system could not read or write a file. The content may be intact. The kind is StoreUnavailable.
+constexpr QLatin1StringView ioError("IO_ERROR");
+/// The database was opened only for reading. See Connection::checkWritable(). The kind is DiskFull.
+constexpr QLatin1StringView openedOnFullDisk("OPENED_ON_FULL_DISK");
+/// The file has a schema from before version 1.0, and was not modified.
+constexpr QLatin1StringView tooOld("DATABASE_TOO_OLD");
+
+} // namespace storecode
+
+/// Connects a long, blocking function to its caller: the function reports its progress, and the caller can
+/// cancel it. A default-constructed object ignores the reports and never cancels.
+///
+/// Both callbacks are optional, and run in the thread of the long function.
+struct Progress
+{
+    /// The amount of completed work.
+    struct Value
+    {
+        qint64 count = 0;    ///< records so far, if the function counts them
+        double fraction = 0; ///< from 0 to 1, if the function knows its size
+    };
+
+    std::function<void(const Value &)> onReport = {};
+    std::function<bool()> shouldCancel = {}; ///< called often, so it must be fast
+
+    bool isCanceled() const { return shouldCancel && shouldCancel(); }
+
+    /// Fails with Canceled if isCanceled() returns true.
+    Result<void> check() const { return isCanceled() ? canceledError() : Result<void>(); }
+
+    /// Passes \p value to the caller, and then works like check().
+    Result<void> report(const Value &value) const
+    {
+        if (onReport)
+            onReport(value);
+        return check();
+    }
+
+    /// Returns the error of a canceled function.
+    static Error canceledError() { return {ErrorKind::Canceled, QStringLiteral("the task was canceled")}; }
 };
 
 } // namespace daybook

@@ -1,4 +1,4 @@
-#include "sync/inspection/fault.h"
+#include "sync/inspection/inspection.h"
 
 #include <QRegularExpression>
 #include <QStringList>

@@ -1,4 +1,4 @@
-#include "sync/inspection/har.h"
+#include "sync/inspection/inspection.h"
 
 #include <QCoreApplication>
 #include <QJsonArray>

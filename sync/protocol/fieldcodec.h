@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/record/fieldjson.h"
+#include "sync/record/collection.h"
 
 namespace daybook {
 

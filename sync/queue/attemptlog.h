@@ -2,8 +2,8 @@
 
 #include "sync/core/account.h"
 #include "sync/core/result.h"
-#include "sync/record/attempt.h"
-#include "sync/record/syncstate.h"
+#include "sync/record/operation.h"
+#include "sync/record/record.h"
 
 #include <QList>
 

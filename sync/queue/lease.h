@@ -2,7 +2,6 @@
 
 #include "sync/core/clock.h"
 #include "sync/queue/historyposition.h"
-#include "sync/record/attempt.h"
 #include "sync/record/operation.h"
 
 #include <QList>

@@ -3,7 +3,7 @@
 #include "sync/queue/backoffstate.h"
 #include "sync/queue/payload.h"
 #include "sync/queue/queuemetrics.h"
-#include "sync/record/syncstate.h"
+#include "sync/record/record.h"
 #include "sync/sql/connection.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/accountrepository.h"

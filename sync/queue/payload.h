@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/core/random.h"
+#include "sync/core/clock.h"
 #include "sync/core/result.h"
 #include "sync/record/operation.h"
 

@@ -2,7 +2,7 @@
 
 #include "sync/core/account.h"
 #include "sync/core/result.h"
-#include "sync/record/queuediagnostics.h"
+#include "sync/record/operation.h"
 
 namespace daybook {
 

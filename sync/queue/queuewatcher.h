@@ -1,7 +1,7 @@
 #pragma once
 
 #include "sync/queue/queuelisting.h"
-#include "sync/record/queuediagnostics.h"
+#include "sync/record/operation.h"
 
 #include <functional>
 #include <map>

@@ -1,4 +1,4 @@
-#include "sync/record/attempt.h"
+#include "sync/record/operation.h"
 
 namespace daybook {
 

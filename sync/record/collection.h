@@ -1,12 +1,141 @@
 #pragma once
 
-#include "sync/record/field.h"
+#include "sync/core/decimal.h"
+#include "sync/core/offsetdatetime.h"
+#include "sync/core/result.h"
 
 #include <QList>
+#include <QMap>
+#include <QString>
+#include <QStringList>
+#include <QVariant>
 
+#include <initializer_list>
 #include <optional>
+#include <variant>
+
+/// \file
+/// The description of records, their exact values, and a lossless JSON form of the values.
 
 namespace daybook {
+
+/// A serialized JSON array or object, or a number that Decimal cannot represent.
+struct JsonText
+{
+    QByteArray json; ///< UTF-8; RecordStore converts it to the canonical form of encodeFields()
+
+    bool operator==(const JsonText &) const = default;
+};
+
+/// The exact value of one field, as it is stored and synced. std::monostate means that the field is absent.
+///
+/// Each JSON value has one form, so a client keeps the fields that it does not describe. For example, a
+/// Field::Date is text, and a Field::Real is a Decimal if it has few digits. See Field::toVariant().
+using FieldValue = std::variant<std::monostate, QString, Decimal, OffsetDateTime, bool, JsonText>;
+
+/// The content of a record: values by field name. Implicitly shared.
+///
+/// Empty text is equivalent to an absent field, and is not stored. An instance can contain fields that the
+/// record's Collection does not describe, because a newer client wrote them.
+class Fields
+{
+public:
+    Fields() = default;
+    Fields(std::initializer_list<std::pair<QString, FieldValue>> values);
+
+    /// Sets the field \p name. Removes it if \p value is std::monostate or empty text.
+    Fields &set(const QString &name, const FieldValue &value);
+    FieldValue value(const QString &name) const;
+
+    /// Returns the field \p name, or a default-constructed value if it is absent or has another type.
+    template<typename T>
+    T get(const QString &name) const
+    {
+        const T *typed = std::get_if<T>(find(name));
+        return typed ? *typed : T();
+    }
+
+    bool contains(const QString &name) const { return find(name) != nullptr; }
+    bool isEmpty() const { return m_values.isEmpty(); }
+    QStringList names() const; ///< in ascending order
+
+    auto begin() const { return m_values.cbegin(); }
+    auto end() const { return m_values.cend(); }
+
+    /// Also compares the UTC offsets of times. See differingFields().
+    friend bool operator==(const Fields &a, const Fields &b);
+
+private:
+    const FieldValue *find(const QString &name) const;
+
+    /// Sorted by name. A record has few fields, and a list needs one allocation for all of them.
+    QList<std::pair<QString, FieldValue>> m_values;
+};
+
+/// Returns the names of the fields in which \p a and \p b differ, ignoring UTC offsets, in ascending order.
+QStringList differingFields(const Fields &a, const Fields &b);
+
+QDebug operator<<(QDebug debug, const Fields &fields);
+
+/// Describes one field of a Collection, and converts its values.
+///
+/// | Type | toVariant() returns | fromVariant() also accepts |
+/// | --- | --- | --- |
+/// | Text | QString | |
+/// | Boolean | bool | |
+/// | Integer | qint64 | other integers, and whole doubles up to 2^53 |
+/// | Real | double | Decimal, and integers up to 2^53 |
+/// | Decimal | double | Decimal and integers |
+/// | Date | QDate | |
+/// | DateTime | QDateTime with its UTC offset | |
+/// | TextSet | QStringList, sorted and without duplicates | a QVariantList of strings |
+/// | Map | QVariantMap | QVariantHash and QJsonObject |
+/// | Json | QJsonValue | QJsonDocument, and the containers of Qt's JSON and variant types |
+///
+/// A null QVariant means that the field is absent. So do empty text, an empty set and an empty map.
+struct Field
+{
+    /// The values are stored and must not change.
+    enum Type : int {
+        Text = 1,
+        Boolean = 4,
+        Integer = 6,  ///< signed, with 64 bits
+        Real = 7,     ///< a finite double
+        Decimal = 2,  ///< exact; at most 15 digits, of which `scale` follow the decimal point
+        Date = 8,     ///< in the years 1 to 9999
+        DateTime = 3, ///< in the years 1 to 9999, with milliseconds and a UTC offset in whole minutes
+        TextSet = 9,  ///< additions and removals of different devices are merged
+        Map = 10,     ///< at most 64 JSON values, which are merged by key
+        Json = 5,     ///< an array or object, which is merged as one value
+    };
+
+    static constexpr int defaultScale = 3; ///< the scale of the class Decimal
+    static constexpr int maximumScale = 15;
+
+    QString name; ///< the JSON member; see isValidFieldName()
+    Type type = Text;
+    bool isRequired = false;      ///< a field that is added after a release must be optional
+    int maximumCodePoints = 2000; ///< applies to a Text, and to each element of a TextSet
+    int mergeGroup = 0;           ///< fields with the same nonzero group are merged as a unit
+    int scale = defaultScale;     ///< the number of fraction digits of a Decimal
+
+    /// Returns true if \p value is present and is a value of this type.
+    bool accepts(const FieldValue &value) const;
+    /// Checks the presence, type and length of \p value. The error names the field.
+    Result<void> check(const FieldValue &value) const;
+
+    /// Converts \p value to the form in which it is stored and synced. Never rounds, and never parses text.
+    ///
+    /// Fails and names the field if \p value has another type or cannot be stored exactly. Does not apply
+    /// `isRequired` and `maximumCodePoints`; see check().
+    Result<FieldValue> fromVariant(const QVariant &value) const;
+    /// Converts \p value for the application. Returns a null QVariant unless accepts() is true.
+    QVariant toVariant(const FieldValue &value) const;
+
+    bool operator==(const Field &) const = default;
+};
+
+QDebug operator<<(QDebug debug, const Field &field);
 
 /// The maximum number of collections in a Schema, and in one account on the server.
 constexpr int maximumCollections = 32;
@@ -82,5 +211,23 @@ struct Schema
     /// Checks the descriptors. Fails with InvalidArgument and names the collection and the field.
     Result<void> check() const;
 };
+
+/// Returns \p fields as a JSON object in canonical form: no whitespace, members in ascending order, times in
+/// RFC 3339, and decimals without exponents or trailing zeros.
+QByteArray encodeFields(const Fields &fields);
+/// Returns \p value as JSON in the form of encodeFields().
+QByteArray encodeFieldValue(const FieldValue &value);
+
+/// Parses the JSON object \p json. Members that are null or empty text are omitted.
+///
+/// The values are not validated. \p collection only decides which strings are times, so a field that it does
+/// not describe is encoded again without loss. Fails with InvalidArgument if \p json is not an object.
+Result<Fields> decodeFields(const Collection &collection, const QByteArray &json);
+/// Parses a JSON array of objects, each like decodeFields().
+Result<QList<Fields>> decodeFieldsList(const Collection &collection, const QByteArray &json);
+
+/// Validates \p fields for saving, including their size, and returns them with each JsonText in canonical
+/// form. The error names the field.
+Result<Fields> prepareFields(const Collection &collection, const Fields &fields);
 
 } // namespace daybook

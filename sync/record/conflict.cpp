@@ -1,4 +1,4 @@
-#include "sync/record/conflict.h"
+#include "sync/record/recorddetails.h"
 
 #include "sync/record/merge.h"
 

@@ -1,4 +1,4 @@
-#include "sync/record/field.h"
+#include "sync/record/collection.h"
 
 #include "sync/core/text.h"
 

@@ -1,12 +1,58 @@
 #pragma once
 
+#include "sync/core/clock.h"
 #include "sync/core/ids.h"
 #include "sync/record/collection.h"
-#include "sync/record/syncstate.h"
+
+#include <QMetaType>
+#include <QString>
 
 #include <optional>
+#include <span>
 
 namespace daybook {
+
+struct Operation;
+
+/// The sync state that a record's badge shows.
+///
+/// It is derived from the record's unfinished operations and cached in the record's row, so that filters and
+/// counts need only one query. The integrity check verifies the cache. The values are stored and must not
+/// change.
+enum class SyncState {
+    Synced = 0,         ///< the local state matches the server state
+    Pending = 1,        ///< queued and ready to be sent
+    Sending = 2,        ///< a request is in flight
+    AwaitingReply = 3,  ///< sent without a valid response; the server may have applied it
+    RetryWaiting = 4,   ///< backing off after a temporary error
+    NeedsAttention = 5, ///< rejected, quarantined or failing for a day; the user can retry or discard it
+    Conflict = 6,       ///< changed concurrently on another device; the user must resolve it
+    LocalOnly = 7,      ///< belongs to the local-only account and is never synced
+};
+
+/// The sync state of a record, with the details that the UI needs to explain it.
+struct SyncStatus
+{
+    SyncState state = SyncState::LocalOnly;
+    QString errorCode;                    ///< a protocol or client error code; empty if nothing failed
+    std::optional<Instant> nextAttemptAt; ///< set while the operation is backing off
+
+    bool operator==(const SyncStatus &) const = default;
+};
+
+/// Returns the status of a record with the operations \p unfinished, oldest first.
+///
+/// The first operation determines the status, because it blocks the others. Set \p localOnly if the record
+/// belongs to the local-only account.
+SyncStatus deriveSyncStatus(std::span<const Operation> unfinished, bool localOnly);
+
+/// Returns true if the outcome of \p operation is unknown, so the server may have applied it.
+bool isAwaitingResponse(const Operation &operation);
+
+constexpr bool isUnsynced(SyncState state)
+{
+    return state != SyncState::Synced && state != SyncState::LocalOnly;
+}
 
 /// The last known state of a record on the server.
 struct ServerState
@@ -63,6 +109,56 @@ struct InvalidRecord
     QString detail; ///< names the invalid field; never contains a value
 
     bool operator==(const InvalidRecord &) const = default;
+};
+
+/// A record for RecordStore::insert().
+struct NewRecord
+{
+    RecordId id; ///< null to generate an id
+    Fields fields;
+};
+
+/// Describes whether an account uses a record id, as far as this device knows.
+enum class IdState {
+    Unused,
+    Present, ///< a record has the id; this includes a deletion that is in conflict
+    Deleted, ///< the local-only account remembers only the deletions of RecordId::derived() ids
+};
+
+/// Specifies what happens if a new record has an id that is already in use.
+struct InsertPolicy
+{
+    /// Applies to IdState::Present.
+    enum class IfPresent { Keep, Overwrite };
+    /// Applies to IdState::Deleted.
+    enum class IfDeleted {
+        Skip,
+        Restore,
+        /// Restores the record if this device has deleted it. Otherwise the record is created, and the
+        /// deletion on the server becomes a conflict.
+        RestoreOwn,
+    };
+    /// Applies if the next sync finds other values or a deletion under the id.
+    enum class IfOnServer {
+        /// The user decides, unless Collection::mergeCreates combines the records. The creation cannot be
+        /// undone, because that could delete the record of another device.
+        Conflict,
+        Adopt, ///< the record takes the server state, unless it has been changed since its creation
+    };
+
+    IfPresent ifPresent = IfPresent::Keep;
+    IfDeleted ifDeleted = IfDeleted::Skip;
+    IfOnServer ifOnServer = IfOnServer::Conflict;
+};
+
+/// The effect of inserting one record.
+enum class InsertOutcome { Created, Restored, Overwritten, Kept, Skipped };
+
+/// The id and the effect of an inserted record.
+struct InsertResult
+{
+    RecordId id;
+    InsertOutcome outcome = InsertOutcome::Created;
 };
 
 } // namespace daybook

@@ -1,10 +1,12 @@
 #pragma once
 
-#include "sync/record/attempt.h"
 #include "sync/record/operation.h"
 #include "sync/record/record.h"
 
 #include <QList>
+
+/// \file
+/// The history of a record: its revisions, its conflict and the undo stack.
 
 namespace daybook {
 
@@ -100,6 +102,102 @@ struct UndoState
     QString redoCollection = {};
 
     bool operator==(const UndoState &) const = default;
+};
+
+/// The local and server states of a record whose concurrent changes cannot be merged automatically.
+struct RecordConflict
+{
+    RecordId id;
+    std::optional<Fields> base;          ///< the merge base; empty if unknown
+    std::optional<Fields> local;         ///< empty if the record was deleted locally
+    std::optional<Fields> remote;        ///< empty if the record no longer exists on the server
+    std::optional<qint64> serverVersion; ///< empty if the server has no version of the record
+    Collection collection = {};
+    bool isRaisedByRepair = false; ///< the server lost a state that this device had synced
+    /// False if `base` may not be an ancestor of both sides. Each difference is then a conflict.
+    bool isBaseReliable = true;
+
+    /// Returns the fields in which the user must choose a side, or an empty list if one side is a deletion.
+    QStringList conflictingFields() const;
+
+    bool operator==(const RecordConflict &) const = default;
+};
+
+/// Returns the conflict of the record in \p details, or no value if the record has no conflict.
+std::optional<RecordConflict> findConflict(const RecordDetails &details);
+
+/// The user's resolution of a RecordConflict. Fields that the collection does not describe keep their values
+/// from the server.
+struct ConflictResolution
+{
+    RecordId id;
+    std::optional<qint64> serverVersion; ///< the server version that the user compared with
+    std::optional<Fields> fields;        ///< the resolved fields; empty to delete the record
+    std::optional<Fields> duplicate;     ///< if set, saved as an additional new record
+
+    bool operator==(const ConflictResolution &) const = default;
+};
+
+/// Specifies the side of a conflict that the user keeps.
+enum class KeptVersion {
+    Local,
+    Remote,
+    Both, ///< the record takes the server state, and the local state, unless deleted, becomes a new record
+};
+
+/// Returns the resolution of \p conflict that keeps the version \p kept.
+///
+/// KeptVersion::Local and KeptVersion::Remote apply only to the conflicting fields, and the other changes of
+/// both sides are merged. They apply to the whole record if the merged record would be invalid.
+///
+/// Returns no value for KeptVersion::Both if the collection has Collection::mergeCreates, because a record
+/// with a natural key cannot exist twice.
+std::optional<ConflictResolution> makeResolution(const RecordConflict &conflict, KeptVersion kept);
+
+/// Holds the undo and redo stacks of a RecordStore in memory.
+///
+/// The redo stack stores the inverse changes that undo made, so redo is the same operation as undo.
+class UndoHistory
+{
+public:
+    enum class Direction { Undo, Redo };
+
+    // The oldest mutations are dropped beyond these limits.
+    static constexpr qsizetype maxMutations = 100;
+    static constexpr qsizetype maxChanges = 200'000; ///< total over all mutations
+
+    const UndoState &state() const { return m_state; }
+
+    /// Pushes a new mutation and clears the redo stack. Set \p isSequence if a record has several \p changes,
+    /// so that they are reverted in reverse order.
+    void record(MutationKind kind, const QList<RecordChange> &changes, bool isSequence = false);
+
+    /// Appends the mutations of \p later, which were made after all mutations in this history.
+    void append(const UndoHistory &later);
+
+    /// Returns the changes to revert next, or an empty list if the stack is empty.
+    QList<RecordChange> next(Direction direction) const;
+    /// Records that next() was reverted by \p inverse, which is pushed on the opposite stack. The
+    /// \p remaining changes stay on the original stack.
+    void markReverted(Direction direction, const QList<RecordChange> &inverse,
+                      const QList<RecordChange> &remaining);
+
+private:
+    struct RecordedMutation
+    {
+        MutationKind kind;
+        QList<RecordChange> changes; ///< in the order in which they are reverted
+        bool isSequence = false;
+    };
+    using MutationStack = QList<RecordedMutation>;
+
+    MutationStack &stack(Direction direction) { return direction == Direction::Undo ? m_undo : m_redo; }
+    void trim();
+    void updateState();
+
+    MutationStack m_undo; ///< both stacks are oldest first
+    MutationStack m_redo;
+    UndoState m_state;
 };
 
 } // namespace daybook

@@ -1,6 +1,5 @@
-#include "sync/record/syncstate.h"
+#include "sync/record/record.h"
 
-#include "sync/record/attempt.h"
 #include "sync/record/operation.h"
 
 namespace daybook {

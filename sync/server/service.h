@@ -1,7 +1,7 @@
 #pragma once
 
+#include "sync/core/account.h"
 #include "sync/core/clock.h"
-#include "sync/core/credential.h"
 #include "sync/core/result.h"
 #include "sync/record/collection.h"
 #include "sync/server/common/metrics.h"

@@ -1,6 +1,6 @@
 #include "sync/sql/connection.h"
 
-#include "sync/core/storecode.h"
+#include "sync/core/result.h"
 #include "sync/sql/sqlerror.h"
 #include "sync/sql/statement.h"
 

@@ -1,6 +1,6 @@
 #include "sync/sql/sqlerror.h"
 
-#include "sync/core/storecode.h"
+#include "sync/core/result.h"
 
 #include <QFileInfo>
 

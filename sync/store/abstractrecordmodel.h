@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/record/recordsource.h"
+#include "sync/record/query.h"
 
 #include <QAbstractTableModel>
 #include <QSet>

@@ -2,7 +2,6 @@
 
 #include "sync/core/clock.h"
 #include "sync/core/ids.h"
-#include "sync/core/random.h"
 #include "sync/record/collection.h"
 
 namespace daybook {

@@ -1,7 +1,7 @@
 #include "sync/store/opendatabase.h"
 
 #include "sync/core/logging.h"
-#include "sync/record/recoveryreport.h"
+#include "sync/record/reports.h"
 #include "sync/store/collectionlayout.h"
 #include "sync/store/collectiontable.h"
 #include "sync/store/migrator.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/core/progress.h"
+#include "sync/core/result.h"
 #include "sync/core/textsearch.h"
 #include "sync/record/querydata.h"
 #include "sync/sql/statement.h"

@@ -1,4 +1,4 @@
-#include "sync/store/recordcursor.h"
+#include "sync/store/recordreader.h"
 
 #include "sync/store/collectiontable.h"
 #include "sync/store/queryscan.h"

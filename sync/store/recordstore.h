@@ -1,15 +1,11 @@
 #pragma once
 
 #include "sync/core/account.h"
-#include "sync/core/progress.h"
-#include "sync/record/attempt.h"
-#include "sync/record/conflict.h"
-#include "sync/record/insertion.h"
+#include "sync/core/result.h"
 #include "sync/record/operation.h"
-#include "sync/record/queuediagnostics.h"
+#include "sync/record/record.h"
 #include "sync/record/recorddetails.h"
 #include "sync/store/databasehandle.h"
-#include "sync/store/mutations/undohistory.h"
 #include "sync/store/recordreader.h"
 
 #include <QObject>

@@ -2,7 +2,7 @@
 
 #include "sync/queue/attemptlog.h"
 #include "sync/queue/operationqueue.h"
-#include "sync/record/conflict.h"
+#include "sync/record/recorddetails.h"
 #include "sync/store/databasehandle.h"
 #include "sync/store/history/checkpointlog.h"
 #include "sync/store/recordtable.h"

@@ -1,7 +1,7 @@
 #include "sync/widgets/syncbadgedelegate.h"
 
 #include "sync/client/recordmodel.h"
-#include "sync/record/attempt.h"
+#include "sync/record/operation.h"
 #include "sync/widgets/support/problemtext.h"
 #include "sync/widgets/support/themedicon.h"
 #include "sync/widgets/support/timetext.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/record/syncstate.h"
+#include "sync/record/record.h"
 
 #include <QIcon>
 #include <QStyledItemDelegate>

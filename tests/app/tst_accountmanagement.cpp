@@ -1,7 +1,6 @@
-#include "app/application.h"
-
 #include "app/accounterrortext.h"
-#include "sync/record/attempt.h"
+#include "app/application.h"
+#include "sync/record/operation.h"
 #include "sync/widgets/support/inlinemessage.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/app/windowdriver.h"

@@ -1,7 +1,6 @@
 #include "models/store/daybookschema.h"
 #include "models/store/entrystore.h"
 #include "sync/core/clock.h"
-#include "sync/core/random.h"
 #include "sync/store/opendatabase.h"
 #include "sync/store/syncstore.h"
 #include "tests/bench/benchmarks.h"

@@ -1,6 +1,5 @@
 #include "models/store/daybookschema.h"
 #include "sync/core/clock.h"
-#include "sync/core/random.h"
 #include "sync/protocol/changemessages.h"
 #include "sync/protocol/endpoints.h"
 #include "sync/protocol/messages.h"

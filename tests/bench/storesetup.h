@@ -1,7 +1,7 @@
 #pragma once
 
 #include "sync/core/account.h"
-#include "sync/core/random.h"
+#include "sync/core/clock.h"
 #include "sync/core/result.h"
 #include "sync/record/operation.h"
 #include "tests/bench/durations.h"

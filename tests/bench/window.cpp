@@ -7,7 +7,6 @@
 #include "models/store/daybookschema.h"
 #include "models/store/entrystore.h"
 #include "sync/core/clock.h"
-#include "sync/core/random.h"
 #include "sync/store/accountrepository.h"
 #include "sync/store/opendatabase.h"
 #include "ui/mainwindow/mainwindow.h"

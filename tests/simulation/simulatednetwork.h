@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/core/random.h"
+#include "sync/core/clock.h"
 #include "tests/simulation/coverage.h"
 #include "tests/simulation/simulatedprocess.h"
 #include "tests/simulation/simulatedserver.h"

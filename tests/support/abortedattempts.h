@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/record/attempt.h"
+#include "sync/record/operation.h"
 #include "sync/sql/connection.h"
 #include "sync/sql/statement.h"
 

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "models/entry/entryfilter.h"
-#include "sync/core/progress.h"
+#include "sync/core/result.h"
+#include "sync/record/query.h"
 #include "sync/record/querydata.h"
-#include "sync/record/recordsource.h"
 
 #include <QHash>
 

@@ -4,7 +4,6 @@
 #include "sync/protocol/fieldcodec.h"
 #include "sync/protocol/fingerprint.h"
 #include "sync/protocol/messages.h"
-#include "sync/record/attempt.h"
 #include "sync/record/operation.h"
 #include "sync/sql/statement.h"
 

@@ -1,6 +1,6 @@
 #include "ui/account/signindialog.h"
 
-#include "sync/core/serveraddress.h"
+#include "sync/core/account.h"
 #include "sync/widgets/support/widgetutils.h"
 #include "ui/widgets/dialogsize.h"
 #include "ui_signindialog.h"

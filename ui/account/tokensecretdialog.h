@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/core/credential.h"
+#include "sync/core/account.h"
 
 #include <QDialog>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/record/backuptypes.h"
+#include "sync/record/reports.h"
 
 #include <QWidget>
 

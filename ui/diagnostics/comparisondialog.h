@@ -1,7 +1,7 @@
 #pragma once
 
 #include "models/tracker/trackerlist.h"
-#include "sync/record/recorddifference.h"
+#include "sync/record/reports.h"
 
 #include <QDialog>
 

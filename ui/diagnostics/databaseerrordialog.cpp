@@ -1,6 +1,6 @@
 #include "ui/diagnostics/databaseerrordialog.h"
 
-#include "sync/core/storecode.h"
+#include "sync/core/result.h"
 #include "sync/widgets/support/widgetutils.h"
 #include "ui/presentation/errortext.h"
 

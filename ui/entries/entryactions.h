@@ -1,7 +1,7 @@
 #pragma once
 
 #include "models/tracker/trackerlist.h"
-#include "sync/record/conflict.h"
+#include "sync/record/recorddetails.h"
 #include "ui/widgets/dialogpointer.h"
 
 #include <QObject>

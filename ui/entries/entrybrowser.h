@@ -2,7 +2,6 @@
 
 #include "models/entry/entryfilter.h"
 #include "sync/core/clock.h"
-#include "sync/record/conflict.h"
 #include "sync/record/recorddetails.h"
 #include "ui/details/availableactions.h"
 #include "ui/presentation/accountstate.h"

@@ -1,8 +1,8 @@
 #include "ui/presentation/errortext.h"
 
-#include "sync/core/storecode.h"
-#include "sync/record/attempt.h"
-#include "sync/record/backuptypes.h"
+#include "sync/core/result.h"
+#include "sync/record/operation.h"
+#include "sync/record/reports.h"
 #include "sync/widgets/support/problemtext.h"
 
 #include <QCoreApplication>

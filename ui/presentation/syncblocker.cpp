@@ -1,6 +1,6 @@
 #include "ui/presentation/syncblocker.h"
 
-#include "sync/record/attempt.h"
+#include "sync/record/operation.h"
 #include "sync/widgets/support/problemtext.h"
 
 #include <QCoreApplication>

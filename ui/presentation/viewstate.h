@@ -1,9 +1,8 @@
 #pragma once
 
 #include "sync/core/account.h"
-#include "sync/inspection/fault.h"
+#include "sync/inspection/inspection.h"
 #include "sync/record/recorddetails.h"
-#include "sync/record/servicestatus.h"
 
 #include <QStringList>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/core/progress.h"
+#include "sync/core/result.h"
 #include "ui/report/pagelayout.h"
 #include "ui/report/report.h"
 

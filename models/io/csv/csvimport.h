@@ -3,7 +3,7 @@
 #include "models/io/csv/roledetector.h"
 #include "models/io/csv/trackerplanner.h"
 #include "models/io/importedentry.h"
-#include "sync/core/progress.h"
+#include "sync/core/result.h"
 
 #include <list>
 #include <memory>

@@ -3,7 +3,7 @@
 #include "models/io/csv/numberparser.h"
 #include "models/io/csv/sourcetable.h"
 #include "models/io/csv/timecolumnreader.h"
-#include "sync/core/progress.h"
+#include "sync/core/result.h"
 
 namespace daybook {
 

@@ -3,8 +3,6 @@
 #include "sync/client/auth/tokenstore.h"
 #include "sync/client/network/transport.h"
 #include "sync/core/account.h"
-#include "sync/core/accounterror.h"
-#include "sync/core/credential.h"
 
 #include <QObject>
 

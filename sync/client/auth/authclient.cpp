@@ -3,7 +3,7 @@
 #include "sync/client/auth/replyerror.h"
 #include "sync/client/network/requestbuilder.h"
 #include "sync/client/retry/responseclassifier.h"
-#include "sync/core/serveraddress.h"
+#include "sync/core/account.h"
 #include "sync/protocol/messages.h"
 #include "sync/testhooks/failpoint.h"
 

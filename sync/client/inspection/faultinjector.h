@@ -1,7 +1,7 @@
 #pragma once
 
 #include "sync/client/inspection/trafficlog.h"
-#include "sync/inspection/faulthit.h"
+#include "sync/inspection/inspection.h"
 
 #include <QSet>
 

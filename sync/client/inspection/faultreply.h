@@ -1,7 +1,7 @@
 #pragma once
 
 #include "sync/client/network/transport.h"
-#include "sync/inspection/fault.h"
+#include "sync/inspection/inspection.h"
 
 namespace daybook {
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "sync/client/network/transport.h"
-#include "sync/inspection/httpexchange.h"
+#include "sync/inspection/inspection.h"
 
 #include <QMutex>
 #include <QObject>

@@ -1,6 +1,6 @@
 #include "sync/client/network/proxy.h"
 
-#include "sync/core/serveraddress.h"
+#include "sync/core/account.h"
 
 #include <QDeadlineTimer>
 #include <QEventLoop>

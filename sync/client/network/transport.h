@@ -1,8 +1,8 @@
 #pragma once
 
+#include "sync/core/account.h"
 #include "sync/core/clock.h"
-#include "sync/core/servercertificate.h"
-#include "sync/inspection/requestpurpose.h"
+#include "sync/inspection/inspection.h"
 
 #include <QByteArray>
 #include <QList>

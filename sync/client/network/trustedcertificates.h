@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/core/servercertificate.h"
+#include "sync/core/account.h"
 
 #include <QString>
 

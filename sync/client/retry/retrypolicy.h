@@ -1,7 +1,6 @@
 #pragma once
 
 #include "sync/core/clock.h"
-#include "sync/core/random.h"
 
 #include <optional>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/core/random.h"
+#include "sync/core/clock.h"
 #include "sync/server/common/metrics.h"
 #include "sync/server/records/outbox.h"
 #include "sync/server/storage/transactionexecutor.h"

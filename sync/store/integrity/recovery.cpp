@@ -1,7 +1,7 @@
 #include "sync/store/maintenance/maintenance.h"
 
 #include "sync/core/filesync.h"
-#include "sync/core/storecode.h"
+#include "sync/core/result.h"
 #include "sync/sql/connection.h"
 #include "sync/sql/sqlerror.h"
 #include "sync/sql/statement.h"

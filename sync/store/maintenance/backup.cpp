@@ -1,6 +1,6 @@
 #include "sync/store/maintenance/maintenance.h"
 
-#include "sync/core/storecode.h"
+#include "sync/core/result.h"
 #include "sync/protocol/fieldcodec.h"
 #include "sync/sql/connection.h"
 #include "sync/sql/sqlerror.h"

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "sync/core/progress.h"
-#include "sync/record/attempt.h"
-#include "sync/record/backuptypes.h"
+#include "sync/core/result.h"
+#include "sync/record/operation.h"
+#include "sync/record/reports.h"
 #include "sync/store/databasehandle.h"
 
 /// \file

@@ -1,6 +1,6 @@
 #include "sync/store/maintenance/snapshots.h"
 
-#include "sync/core/storecode.h"
+#include "sync/core/result.h"
 #include "sync/sql/connection.h"
 #include "sync/sql/statement.h"
 #include "sync/store/collectiontable.h"

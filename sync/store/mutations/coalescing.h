@@ -1,6 +1,5 @@
 #pragma once
 
-#include "sync/record/attempt.h"
 #include "sync/record/merge.h"
 #include "sync/record/operation.h"
 #include "sync/record/record.h"

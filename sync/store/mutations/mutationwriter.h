@@ -1,9 +1,8 @@
 #pragma once
 
-#include "sync/record/conflict.h"
-#include "sync/record/insertion.h"
+#include "sync/record/record.h"
+#include "sync/record/recorddetails.h"
 #include "sync/store/mutations/coalescing.h"
-#include "sync/store/mutations/undohistory.h"
 #include "sync/store/storecontext.h"
 
 namespace daybook {

@@ -1,4 +1,4 @@
-#include "sync/store/mutations/undohistory.h"
+#include "sync/record/recorddetails.h"
 
 namespace daybook {
 

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "sync/record/recorddetails.h"
 #include "sync/store/mutations/mutationwriter.h"
-#include "sync/store/mutations/undohistory.h"
 
 #include <utility>
 

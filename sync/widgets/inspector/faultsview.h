@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/inspection/fault.h"
+#include "sync/inspection/inspection.h"
 
 #include <QWidget>
 

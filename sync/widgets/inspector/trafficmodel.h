@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/inspection/httpexchange.h"
+#include "sync/inspection/inspection.h"
 #include "sync/widgets/inspector/inspectormodel.h"
 
 namespace daybook {

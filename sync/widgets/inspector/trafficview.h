@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/inspection/har.h"
+#include "sync/inspection/inspection.h"
 #include "sync/widgets/inspector/trafficmodel.h"
 
 #include <QWidget>

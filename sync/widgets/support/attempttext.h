@@ -1,6 +1,5 @@
 #pragma once
 
-#include "sync/record/attempt.h"
 #include "sync/record/operation.h"
 
 #include <QIcon>

@@ -7,7 +7,7 @@
 #include "models/store/daybookschema.h"
 #include "models/store/entrycursor.h"
 #include "models/store/entrystore.h"
-#include "sync/core/random.h"
+#include "sync/core/clock.h"
 #include "sync/store/integrity/integritycheck.h"
 #include "sync/store/maintenance/secureerase.h"
 #include "sync/store/opendatabase.h"

@@ -1,6 +1,6 @@
 #include "app/recoveryflow.h"
 #include "models/store/daybookschema.h"
-#include "sync/core/storecode.h"
+#include "sync/core/result.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/integrity/integritycheck.h"

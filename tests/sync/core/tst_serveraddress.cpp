@@ -1,4 +1,4 @@
-#include "sync/core/serveraddress.h"
+#include "sync/core/account.h"
 #include "tests/support/testing.h"
 
 namespace daybook::tst_serveraddress {

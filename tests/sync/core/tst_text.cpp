@@ -1,5 +1,5 @@
+#include "sync/core/clock.h"
 #include "sync/core/ids.h"
-#include "sync/core/random.h"
 #include "sync/core/text.h"
 #include "tests/support/testing.h"
 

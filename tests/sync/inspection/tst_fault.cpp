@@ -1,6 +1,5 @@
-#include "sync/inspection/fault.h"
-
-#include "sync/core/random.h"
+#include "sync/core/clock.h"
+#include "sync/inspection/inspection.h"
 #include "tests/support/testing.h"
 
 namespace daybook::tst_fault {

@@ -1,4 +1,3 @@
-#include "sync/record/attempt.h"
 #include "sync/record/operation.h"
 #include "tests/support/testing.h"
 

@@ -1,7 +1,5 @@
-#include "ui/presentation/syncblocker.h"
-
 #include "sync/protocol/problem.h"
-#include "sync/record/attempt.h"
+#include "sync/record/operation.h"
 #include "sync/widgets/support/problemtext.h"
 #include "sync/widgets/support/themedicon.h"
 #include "sync/widgets/support/timetext.h"
@@ -9,6 +7,7 @@
 #include "tests/support/testing.h"
 #include "tests/ui/textchecks.h"
 #include "ui/presentation/errortext.h"
+#include "ui/presentation/syncblocker.h"
 
 #include <QImage>
 #include <QPalette>

@@ -1,5 +1,5 @@
 #include "sync/client/network/requestbuilder.h"
-#include "sync/inspection/har.h"
+#include "sync/inspection/inspection.h"
 #include "sync/protocol/batchmessages.h"
 #include "tests/support/testing.h"
 #include "tests/sync/client/inspection/faultfixture.h"

@@ -1,4 +1,4 @@
-#include "sync/core/random.h"
+#include "sync/core/clock.h"
 #include "sync/server/common/response.h"
 #include "tests/support/entrygenerators.h"
 #include "tests/support/testing.h"

@@ -1,10 +1,18 @@
 #pragma once
 
 #include "sync/core/account.h"
+#include "sync/core/ids.h"
+#include "sync/record/collection.h"
 
 #include <QSet>
+#include <QString>
 
+#include <algorithm>
 #include <array>
+#include <optional>
+
+/// \file
+/// The requests and results of backups, verification and recovery.
 
 namespace daybook {
 
@@ -88,6 +96,57 @@ struct IntegrityReport
 
     void add(int invariant, const QString &detail);
     bool isClean() const { return violations.isEmpty(); }
+};
+
+/// The Error::code of a StoreCorrupt error if the database has snapshots, but the file itself is missing.
+constexpr QLatin1StringView databaseMissingCode("DATABASE_MISSING");
+
+/// The result of recovering a damaged database.
+struct RecoveryReport
+{
+    QString damagedFilePath;         ///< the preserved damaged file; empty if the file was missing
+    qint64 recordCount = 0;          ///< records in the recovered database
+    qint64 unsyncedCount = 0;        ///< recovered records with unsynced changes
+    std::optional<qint64> lostCount; ///< records that could not be read; empty if unknown
+};
+
+/// A record whose synced local state differs from its state on the server.
+struct RecordDifference
+{
+    enum class Kind {
+        MissingOnServer,  ///< the server has neither the record nor a tombstone
+        DifferentContent, ///< the server has other fields or a tombstone, and no pull will deliver them
+        MissingLocally,   ///< only the server has the record, and no pull will deliver it
+        NotDownloaded,    ///< added, changed or deleted on the server; the next pull applies the change
+    };
+
+    Kind kind = Kind::MissingOnServer;
+    Collection collection;
+    RecordId id;
+    std::optional<Fields> local;  ///< empty if the record does not exist locally
+    std::optional<Fields> remote; ///< empty if the record is missing or deleted on the server
+};
+
+/// The result of compareWithServer().
+struct ServerComparison
+{
+    QList<RecordDifference> differences; ///< ordered by kind, then by id
+    qint64 comparedCount = 0;            ///< synced local records
+    qint64 unsyncedCount = 0;            ///< records with unfinished operations, which are not compared
+
+    qint64 count(RecordDifference::Kind kind) const
+    {
+        return std::ranges::count(differences, kind, &RecordDifference::kind);
+    }
+    /// Returns the number of differences other than NotDownloaded. See RecordStore::requestRepair().
+    qint64 mismatchCount() const { return differences.size() - count(RecordDifference::Kind::NotDownloaded); }
+    /// Returns the number of records whose local state may exist nowhere else: unsynced records, and the
+    /// differences MissingOnServer and DifferentContent.
+    qint64 unconfirmedCount() const
+    {
+        using enum RecordDifference::Kind;
+        return unsyncedCount + count(MissingOnServer) + count(DifferentContent);
+    }
 };
 
 } // namespace daybook
