@@ -1,21 +1,16 @@
 # Code that daybook and daybook-cli share.
 add_library(daybook_profile STATIC
-  io/exporter.cpp io/exporter.h
-  io/exportformatter.cpp io/exportformatter.h
-  io/importer.cpp io/importer.h
-  io/savedimportoptions.cpp io/savedimportoptions.h
   platform/passwordprompt.cpp platform/passwordprompt.h
   platform/platform.cpp platform/platform.h
-  platform/singleinstance.cpp platform/singleinstance.h
   platform/terminationsignals.cpp platform/terminationsignals.h
   profile/accountregistry.cpp profile/accountregistry.h
   profile/accountselector.cpp profile/accountselector.h
   profile/automaticbackup.cpp profile/automaticbackup.h
   profile/profilepaths.cpp profile/profilepaths.h
+  profile/singleinstance.cpp profile/singleinstance.h
   profile/supportreport.cpp profile/supportreport.h)
 target_link_libraries(daybook_profile
-  PUBLIC daybook_entrystore daybook_io daybook_client Qt6::Network
-  PRIVATE daybook_protocol)
+  PUBLIC daybook_exchange daybook_client Qt6::Network)
 
 add_subdirectory(cli)
 add_subdirectory(examples/minimal EXCLUDE_FROM_ALL)
@@ -27,38 +22,38 @@ endif()
 
 # The desktop application without main(), so that tests can link it.
 add_library(daybook_application STATIC
-  accountcontroller.cpp accountcontroller.h
-  accounterrortext.cpp accounterrortext.h
-  accountsession.cpp accountsession.h
-  application.cpp application.h
-  backupcontroller.cpp backupcontroller.h
-  dataremovalcontroller.cpp dataremovalcontroller.h
-  comparisoncontroller.cpp comparisoncontroller.h
-  credentialcontroller.cpp credentialcontroller.h
-  entrycontroller.cpp entrycontroller.h
-  preferences.cpp preferences.h
-  recoveryflow.cpp recoveryflow.h
-  reminderscheduler.cpp reminderscheduler.h
-  reportcontroller.cpp reportcontroller.h
-  trackercontroller.cpp trackercontroller.h
+  controllers/accountcontroller.cpp controllers/accountcontroller.h
+  controllers/accounterrortext.cpp controllers/accounterrortext.h
+  controllers/accountsession.cpp controllers/accountsession.h
+  controllers/backupcontroller.cpp controllers/backupcontroller.h
   controllers/backupscheduler.cpp controllers/backupscheduler.h
+  controllers/comparisoncontroller.cpp controllers/comparisoncontroller.h
+  controllers/credentialcontroller.cpp controllers/credentialcontroller.h
+  controllers/dataremovalcontroller.cpp controllers/dataremovalcontroller.h
+  controllers/diagnosticrows.cpp controllers/diagnosticrows.h
+  controllers/diagnostics.cpp controllers/diagnostics.h
+  controllers/entrycontroller.cpp controllers/entrycontroller.h
   controllers/importexportcontroller.cpp controllers/importexportcontroller.h
+  controllers/inspectorcontroller.cpp controllers/inspectorcontroller.h
+  controllers/preferences.cpp controllers/preferences.h
+  controllers/reminderscheduler.cpp controllers/reminderscheduler.h
+  controllers/reportcontroller.cpp controllers/reportcontroller.h
   controllers/settingscontroller.cpp controllers/settingscontroller.h
   controllers/signincontroller.cpp controllers/signincontroller.h
   controllers/signoutcontroller.cpp controllers/signoutcontroller.h
+  controllers/trackercontroller.cpp controllers/trackercontroller.h
+  desktop/application.cpp desktop/application.h
+  desktop/recoveryflow.cpp desktop/recoveryflow.h
+  desktop/scenariolauncher.cpp desktop/scenariolauncher.h
+  desktop/scenariorun.cpp desktop/scenariorun.h
+  desktop/scenarios.cpp desktop/scenarios.h
+  desktop/seconddevice.cpp desktop/seconddevice.h
   desktop/workspace.cpp desktop/workspace.h
-  inspector/diagnosticrows.cpp inspector/diagnosticrows.h
-  inspector/diagnostics.cpp inspector/diagnostics.h
-  inspector/inspectorcontroller.cpp inspector/inspectorcontroller.h
-  inspector/scenariolauncher.cpp inspector/scenariolauncher.h
-  inspector/seconddevice.cpp inspector/seconddevice.h
   jobs/accounttransferjob.cpp jobs/accounttransferjob.h
   jobs/bulkeditjob.cpp jobs/bulkeditjob.h
   jobs/reportloader.cpp jobs/reportloader.h
   jobs/statisticsloader.cpp jobs/statisticsloader.h
-  jobs/whenfinished.h
-  scenarios/scenariorun.cpp scenarios/scenariorun.h
-  scenarios/scenarios.cpp scenarios/scenarios.h)
+  jobs/whenfinished.h)
 target_link_libraries(daybook_application PUBLIC daybook_profile daybook_protocol daybook_ui Qt6::Concurrent)
 if(DAYBOOK_NOTIFICATIONS)
   find_package(Qt6 REQUIRED COMPONENTS DBus)
@@ -69,7 +64,7 @@ endif()
 
 add_executable(daybook
   main.cpp
-  reportcommand.cpp reportcommand.h)
+  desktop/reportcommand.cpp desktop/reportcommand.h)
 target_link_libraries(daybook PRIVATE daybook_application)
 
 set_target_properties(daybook_profile daybook_application daybook PROPERTIES AUTOMOC ON)

@@ -33,16 +33,19 @@ set_source_files_properties(statistics/rational.cpp PROPERTIES SKIP_UNITY_BUILD_
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(uchardet REQUIRED IMPORTED_TARGET uchardet)
 add_library(daybook_io STATIC
-  io/csv/columnprofile.cpp io/csv/columnprofile.h
   io/csvformat.cpp io/csvformat.h
-  io/csv/csvimport.cpp io/csv/csvimport.h
-  io/csv/csvreader.cpp io/csv/csvreader.h
   io/datetimeparser.cpp io/datetimeparser.h
   io/exportscope.h
   io/importedentry.h
   io/importoptions.cpp io/importoptions.h
   io/importtypes.cpp io/importtypes.h
   io/jsonarraysplitter.cpp io/jsonarraysplitter.h
+  io/textencoding.cpp io/textencoding.h
+  io/timeresolver.cpp io/timeresolver.h
+  io/vocabulary.cpp io/vocabulary.h
+  io/csv/columnprofile.cpp io/csv/columnprofile.h
+  io/csv/csvimport.cpp io/csv/csvimport.h
+  io/csv/csvreader.cpp io/csv/csvreader.h
   io/csv/numberparser.cpp io/csv/numberparser.h
   io/csv/roledetector.cpp io/csv/roledetector.h
   io/csv/runningbalance.cpp io/csv/runningbalance.h
@@ -50,23 +53,28 @@ add_library(daybook_io STATIC
   io/csv/sourcetable.h
   io/csv/tablefinder.cpp io/csv/tablefinder.h
   io/csv/tablereader.cpp io/csv/tablereader.h
-  io/textencoding.cpp io/textencoding.h
   io/csv/timecolumnreader.cpp io/csv/timecolumnreader.h
-  io/timeresolver.cpp io/timeresolver.h
-  io/csv/trackerplanner.cpp io/csv/trackerplanner.h
-  io/csv/vocabulary.cpp io/csv/vocabulary.h)
+  io/csv/trackerplanner.cpp io/csv/trackerplanner.h)
 target_link_libraries(daybook_io PUBLIC daybook_tracker PRIVATE PkgConfig::uchardet)
 
 # Entry queries and commands on the SQLite database.
 add_library(daybook_entrystore STATIC
+  exchange/importedrowindex.cpp exchange/importedrowindex.h
+  exchange/importwriter.cpp exchange/importwriter.h
   store/daybookschema.cpp store/daybookschema.h
   store/entrycursor.cpp store/entrycursor.h
   store/entrystore.cpp store/entrystore.h
-  store/importedrowindex.cpp store/importedrowindex.h
-  store/importwriter.cpp store/importwriter.h
   store/readingquery.cpp store/readingquery.h
   store/readingscanner.cpp store/readingscanner.h)
 target_link_libraries(daybook_entrystore PUBLIC daybook_tracker daybook_store PRIVATE daybook_protocol)
+
+# Imports and exports files.
+add_library(daybook_exchange STATIC
+  exchange/exporter.cpp exchange/exporter.h
+  exchange/exportformatter.cpp exchange/exportformatter.h
+  exchange/importer.cpp exchange/importer.h
+  exchange/savedimportoptions.cpp exchange/savedimportoptions.h)
+target_link_libraries(daybook_exchange PUBLIC daybook_entrystore daybook_io PRIVATE daybook_protocol)
 
 # Item models. They read through the RecordSource interface.
 add_library(daybook_items STATIC
@@ -79,4 +87,5 @@ add_library(daybook_items STATIC
 target_link_libraries(daybook_items PUBLIC daybook_tracker daybook_store)
 
 set_target_properties(daybook_entrystore daybook_items PROPERTIES AUTOMOC ON)
-daybook_use_pch(core daybook_entry daybook_tracker daybook_io daybook_entrystore daybook_items)
+daybook_use_pch(core daybook_entry daybook_tracker daybook_io daybook_entrystore daybook_exchange daybook_items)
+

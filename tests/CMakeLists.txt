@@ -10,12 +10,13 @@ daybook_test_group(core FOLDERS sync/core sync/inspection sync/record models/ent
   LINK daybook_io LABELS asan)
 daybook_test_group(protocol FOLDERS sync/protocol LINK daybook_entry daybook_protocol rapidcheck LABELS asan)
 daybook_test_group(store
-  FOLDERS sync/sql sync/queue sync/store models/store
-  LINK daybook_entrystore daybook_protocol rapidcheck
+  FOLDERS sync/sql sync/schema sync/tables sync/mutations sync/store sync/maintenance models/store models/exchange
+  LINK daybook_profile daybook_protocol rapidcheck
   LABELS asan)
 # QAbstractItemModelTester needs Qt GUI types.
 daybook_test_group(items WIDGETS FOLDERS models/items LINK daybook_items LABELS asan)
-daybook_test_group(client FOLDERS sync/client LINK daybook_client daybook_entrystore daybook_protocol LABELS asan)
+daybook_test_group(client FOLDERS sync/network sync/account sync/client
+  LINK daybook_client daybook_entrystore daybook_protocol LABELS asan)
 daybook_test_group(ui WIDGETS LINK daybook_ui daybook_client daybook_protocol LABELS asan_long)
 daybook_test_group(bench SOURCES bench/durations.cpp)
 

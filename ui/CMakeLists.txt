@@ -9,6 +9,9 @@ add_library(daybook_ui STATIC
   account/signindialog.cpp account/signindialog.h account/signindialog.ui
   account/signoutdialog.cpp account/signoutdialog.h account/signoutdialog.ui
   account/tokensecretdialog.cpp account/tokensecretdialog.h
+  actions/availableactions.cpp actions/availableactions.h
+  actions/destination.h
+  actions/mainwindowactions.cpp actions/mainwindowactions.h
   backup/backupbanners.cpp backup/backupbanners.h
   backup/backupfolderedit.cpp backup/backupfolderedit.h
   backup/restoredialog.cpp backup/restoredialog.h
@@ -23,7 +26,6 @@ add_library(daybook_ui STATIC
   conflict/wrappingradiobutton.cpp conflict/wrappingradiobutton.h
   details/attemptproxymodel.cpp details/attemptproxymodel.h
   details/attemptreport.cpp details/attemptreport.h
-  details/availableactions.cpp details/availableactions.h
   details/historyview.cpp details/historyview.h
   details/syncdetailspanel.cpp details/syncdetailspanel.h
   diagnostics/comparisondialog.cpp diagnostics/comparisondialog.h diagnostics/comparisondialog.ui
@@ -63,7 +65,6 @@ add_library(daybook_ui STATIC
   inspector/scenariosview.cpp inspector/scenariosview.h
   mainwindow/bannerarea.cpp mainwindow/bannerarea.h
   mainwindow/mainwindow.cpp mainwindow/mainwindow.h
-  mainwindow/mainwindowactions.cpp mainwindow/mainwindowactions.h
   mainwindow/notificationpolicy.cpp mainwindow/notificationpolicy.h
   mainwindow/statusbarbuttons.cpp mainwindow/statusbarbuttons.h
   mainwindow/syncstatusbar.cpp mainwindow/syncstatusbar.h
@@ -90,11 +91,10 @@ add_library(daybook_ui STATIC
   report/reportdialog.cpp report/reportdialog.h
   report/reportdocument.cpp report/reportdocument.h
   report/reporttables.cpp report/reporttables.h
-  sidebar/destination.h
+  settings/settingsdialog.cpp settings/settingsdialog.h
   sidebar/sidebar.cpp sidebar/sidebar.h
   sidebar/sidebardelegate.cpp sidebar/sidebardelegate.h
   sidebar/sidebarmodel.cpp sidebar/sidebarmodel.h
-  settings/settingsdialog.cpp settings/settingsdialog.h
   trackers/trackeractions.cpp trackers/trackeractions.h
   trackers/trackerchoicedialog.cpp trackers/trackerchoicedialog.h
   trackers/trackerdialog.cpp trackers/trackerdialog.h

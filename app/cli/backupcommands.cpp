@@ -4,7 +4,7 @@
 #include "app/profile/automaticbackup.h"
 #include "models/store/daybookschema.h"
 #include "sync/core/text.h"
-#include "sync/store/maintenance/maintenance.h"
+#include "sync/maintenance/maintenance.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>

@@ -2,7 +2,7 @@
 
 #include "app/platform/passwordprompt.h"
 #include "app/platform/platform.h"
-#include "app/platform/singleinstance.h"
+#include "app/profile/singleinstance.h"
 
 namespace daybook {
 

@@ -3,7 +3,7 @@
 #include "app/cli/commandline.h"
 #include "app/profile/profilepaths.h"
 #include "models/store/entrystore.h"
-#include "sync/client/accountmanager.h"
+#include "sync/account/accountmanager.h"
 
 namespace daybook {
 

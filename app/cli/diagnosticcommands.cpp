@@ -4,7 +4,7 @@
 #include "app/profile/automaticbackup.h"
 #include "app/profile/supportreport.h"
 #include "models/store/daybookschema.h"
-#include "sync/store/maintenance/maintenance.h"
+#include "sync/maintenance/maintenance.h"
 
 #include <QJsonArray>
 

@@ -1,8 +1,8 @@
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
 #include "app/cli/sharedoptions.h"
-#include "app/io/exporter.h"
 #include "app/platform/platform.h"
+#include "models/exchange/exporter.h"
 #include "sync/core/text.h"
 
 #include <QJsonArray>

@@ -1,7 +1,7 @@
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
 #include "app/cli/sharedoptions.h"
-#include "app/io/importer.h"
+#include "models/exchange/importer.h"
 #include "models/io/textencoding.h"
 #include "models/io/timeresolver.h"
 #include "sync/core/text.h"

@@ -3,7 +3,7 @@
 #include "app/profile/accountregistry.h"
 #include "models/store/daybookschema.h"
 #include "sync/core/outputcheck.h"
-#include "sync/store/maintenance/maintenance.h"
+#include "sync/maintenance/maintenance.h"
 
 #include <QCoreApplication>
 #include <QTimer>

@@ -2,7 +2,7 @@
 #include "app/cli/formatting.h"
 #include "app/cli/sampledata.h"
 #include "app/cli/sharedoptions.h"
-#include "models/store/importwriter.h"
+#include "models/exchange/importwriter.h"
 #include "models/tracker/trackertemplates.h"
 #include "sync/core/text.h"
 

@@ -1,9 +1,9 @@
 #include "app/controllers/backupscheduler.h"
 
 #include "app/profile/automaticbackup.h"
-#include "sync/client/accountmanager.h"
+#include "sync/account/accountmanager.h"
 #include "sync/core/logging.h"
-#include "sync/store/maintenance/maintenance.h"
+#include "sync/maintenance/maintenance.h"
 #include "ui/backup/backupbanners.h"
 #include "ui/mainwindow/bannerarea.h"
 #include "ui/mainwindow/mainwindow.h"

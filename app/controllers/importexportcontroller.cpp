@@ -1,8 +1,8 @@
 #include "app/controllers/importexportcontroller.h"
 
-#include "app/accountsession.h"
-#include "app/io/exporter.h"
-#include "app/io/importer.h"
+#include "app/controllers/accountsession.h"
+#include "models/exchange/exporter.h"
+#include "models/exchange/importer.h"
 #include "sync/widgets/support/inlinemessage.h"
 #include "sync/widgets/support/savefiledialog.h"
 #include "ui/entries/entrybrowser.h"

@@ -1,7 +1,7 @@
 #include "app/controllers/settingscontroller.h"
 
 #include "app/controllers/backupscheduler.h"
-#include "app/preferences.h"
+#include "app/controllers/preferences.h"
 #include "models/store/entrystore.h"
 #include "ui/backup/backupfolderedit.h"
 #include "ui/mainwindow/mainwindow.h"

@@ -1,7 +1,7 @@
 #include "app/controllers/signincontroller.h"
 
-#include "app/accountcontroller.h"
-#include "app/accounterrortext.h"
+#include "app/controllers/accountcontroller.h"
+#include "app/controllers/accounterrortext.h"
 #include "app/jobs/whenfinished.h"
 #include "app/profile/accountregistry.h"
 #include "sync/client/database.h"

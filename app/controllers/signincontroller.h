@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/profile/profilepaths.h"
-#include "sync/client/accountmanager.h"
+#include "sync/account/accountmanager.h"
 #include "ui/widgets/dialogpointer.h"
 
 #include <QObject>

@@ -1,7 +1,7 @@
 #include "app/controllers/signoutcontroller.h"
 
-#include "app/accountcontroller.h"
-#include "app/accountsession.h"
+#include "app/controllers/accountcontroller.h"
+#include "app/controllers/accountsession.h"
 #include "sync/widgets/support/inlinemessage.h"
 #include "ui/account/signoutdialog.h"
 #include "ui/mainwindow/mainwindow.h"

@@ -1,17 +1,17 @@
 #pragma once
 
-#include "app/accountsession.h"
-#include "app/backupcontroller.h"
-#include "app/comparisoncontroller.h"
+#include "app/controllers/accountsession.h"
+#include "app/controllers/backupcontroller.h"
+#include "app/controllers/comparisoncontroller.h"
+#include "app/controllers/credentialcontroller.h"
+#include "app/controllers/entrycontroller.h"
 #include "app/controllers/importexportcontroller.h"
+#include "app/controllers/inspectorcontroller.h"
+#include "app/controllers/reportcontroller.h"
 #include "app/controllers/settingscontroller.h"
 #include "app/controllers/signoutcontroller.h"
-#include "app/credentialcontroller.h"
-#include "app/entrycontroller.h"
-#include "app/inspector/inspectorcontroller.h"
-#include "app/inspector/seconddevice.h"
-#include "app/reportcontroller.h"
-#include "app/trackercontroller.h"
+#include "app/controllers/trackercontroller.h"
+#include "app/desktop/seconddevice.h"
 
 #include <QObject>
 

@@ -1,10 +1,10 @@
 #include "app/jobs/accounttransferjob.h"
 
-#include "app/io/exporter.h"
 #include "app/profile/accountregistry.h"
+#include "models/exchange/exporter.h"
 #include "models/store/daybookschema.h"
 #include "sync/core/logging.h"
-#include "sync/store/maintenance/maintenance.h"
+#include "sync/maintenance/maintenance.h"
 
 namespace daybook {
 

@@ -2,7 +2,7 @@
 
 #include "sync/core/ids.h"
 #include "sync/core/result.h"
-#include "sync/store/databasehandle.h"
+#include "sync/record/databasehandle.h"
 #include "ui/report/reportdocument.h"
 
 #include <memory>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "models/store/readingquery.h"
-#include "sync/store/databasehandle.h"
+#include "sync/record/databasehandle.h"
 #include "sync/widgets/support/refreshscheduler.h"
 
 #include <QObject>

@@ -1,13 +1,13 @@
 #include "app/profile/accountregistry.h"
 
-#include "app/io/exporter.h"
-#include "app/io/savedimportoptions.h"
 #include "app/profile/accountselector.h"
 #include "app/profile/automaticbackup.h"
 #include "app/profile/profilepaths.h"
+#include "models/exchange/exporter.h"
+#include "models/exchange/savedimportoptions.h"
 #include "models/store/daybookschema.h"
 #include "sync/core/logging.h"
-#include "sync/store/maintenance/maintenance.h"
+#include "sync/maintenance/maintenance.h"
 
 #include <QDir>
 #include <QSettings>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/client/accountmanager.h"
+#include "sync/account/accountmanager.h"
 
 namespace daybook {
 

@@ -1,7 +1,7 @@
 #include "app/profile/accountselector.h"
 
 #include "app/profile/profilepaths.h"
-#include "sync/client/accountmanager.h"
+#include "sync/account/accountmanager.h"
 
 #include <QDate>
 #include <QRegularExpression>

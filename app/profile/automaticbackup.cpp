@@ -2,7 +2,7 @@
 
 #include "models/store/daybookschema.h"
 #include "sync/core/filesync.h"
-#include "sync/store/maintenance/maintenance.h"
+#include "sync/maintenance/maintenance.h"
 
 #include <QCryptographicHash>
 #include <QDir>

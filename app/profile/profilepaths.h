@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/store/databasehandle.h"
+#include "sync/record/databasehandle.h"
 
 #include <QString>
 

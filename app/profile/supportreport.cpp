@@ -1,7 +1,7 @@
 #include "app/profile/supportreport.h"
 
 #include "sync/core/text.h"
-#include "sync/store/maintenance/maintenance.h"
+#include "sync/maintenance/maintenance.h"
 #include "sync/store/recordstore.h"
 
 #include <QSysInfo>

@@ -1,7 +1,7 @@
 #include "app/server/backup.h"
 
 #include "sync/server/auth/accountservice.h"
-#include "sync/server/storage/integritycheck.h"
+#include "sync/server/records/integritycheck.h"
 #include "sync/server/storage/migrations.h"
 #include "sync/server/storage/postgresdatabase.h"
 

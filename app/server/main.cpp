@@ -8,8 +8,8 @@
 #include "sync/server/api/requestlog.h"
 #include "sync/server/common/timerthread.h"
 #include "sync/server/http/httpserver.h"
+#include "sync/server/records/integritycheck.h"
 #include "sync/server/service.h"
-#include "sync/server/storage/integritycheck.h"
 #include "sync/server/storage/migrations.h"
 #include "sync/server/storage/postgresdatabase.h"
 

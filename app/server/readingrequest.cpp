@@ -2,7 +2,7 @@
 
 #include "models/tracker/accountsettings.h"
 #include "models/tracker/trackerlist.h"
-#include "sync/protocol/json/objectreader.h"
+#include "sync/protocol/objectreader.h"
 
 #include <QTimeZone>
 

@@ -1,6 +1,6 @@
 #include "models/io/textencoding.h"
 
-#include "models/io/csv/vocabulary.h"
+#include "models/io/vocabulary.h"
 
 #include <QRegularExpression>
 #include <QStringDecoder>

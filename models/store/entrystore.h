@@ -5,7 +5,7 @@
 #include "models/tracker/calendar.h"
 #include "models/tracker/trackerlist.h"
 #include "models/tracker/unusualvalue.h"
-#include "sync/store/databasehandle.h"
+#include "sync/record/databasehandle.h"
 #include "sync/store/recordstore.h"
 
 #include <QStringList>

@@ -1,6 +1,6 @@
 #include "sync/client/connectionmonitor.h"
 
-#include "sync/client/retry/httpdate.h"
+#include "sync/network/httpdate.h"
 
 #include <algorithm>
 #include <utility>

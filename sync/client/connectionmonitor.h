@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/client/auth/tokenprovider.h"
+#include "sync/account/tokenprovider.h"
 #include "sync/client/requestoutcome.h"
 #include "sync/client/syncphase.h"
 #include "sync/core/account.h"

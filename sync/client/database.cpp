@@ -1,8 +1,8 @@
 #include "sync/client/database.h"
 
-#include "sync/client/accountmanager_p.h"
-#include "sync/client/inspection/faultinjector.h"
+#include "sync/account/accountmanager_p.h"
 #include "sync/client/syncservice.h"
+#include "sync/network/faultinjector.h"
 #include "sync/protocol/messages.h"
 
 #include <QNetworkInformation>

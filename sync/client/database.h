@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/client/accountmanager.h"
+#include "sync/account/accountmanager.h"
 #include "sync/core/account.h"
 #include "sync/inspection/inspection.h"
 #include "sync/store/recordstore.h"

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "sync/protocol/changemessages.h"
-#include "sync/store/pulltypes.h"
+#include "sync/tables/pulltypes.h"
 
 #include <map>
 

@@ -1,7 +1,7 @@
 #include "sync/client/puller.h"
 
-#include "sync/client/network/requestbuilder.h"
 #include "sync/core/logging.h"
+#include "sync/network/requestbuilder.h"
 #include "sync/protocol/changemessages.h"
 
 #include <algorithm>

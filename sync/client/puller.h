@@ -1,8 +1,8 @@
 #pragma once
 
+#include "sync/client/adaptivelimit.h"
 #include "sync/client/ownchanges.h"
 #include "sync/client/requestoutcome.h"
-#include "sync/client/retry/adaptivelimit.h"
 #include "sync/store/syncstore.h"
 
 namespace daybook {

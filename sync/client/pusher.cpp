@@ -1,7 +1,7 @@
 #include "sync/client/pusher.h"
 
-#include "sync/client/network/requestbuilder.h"
-#include "sync/client/retry/retrypolicy.h"
+#include "sync/network/requestbuilder.h"
+#include "sync/network/retrypolicy.h"
 #include "sync/protocol/batchmessages.h"
 #include "sync/testhooks/failpoint.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "sync/client/adaptivelimit.h"
 #include "sync/client/requestoutcome.h"
-#include "sync/client/retry/adaptivelimit.h"
 #include "sync/client/syncstatemachine.h"
 #include "sync/store/syncstore.h"
 

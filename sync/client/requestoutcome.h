@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/client/retry/responseclassifier.h"
+#include "sync/network/responseclassifier.h"
 
 namespace daybook {
 

@@ -1,10 +1,10 @@
 #include "sync/client/syncservice.h"
 
 #include "sync/client/leaseowner.h"
-#include "sync/client/network/networktransport.h"
-#include "sync/client/retry/eventlooptimer.h"
 #include "sync/client/syncworker.h"
 #include "sync/core/logging.h"
+#include "sync/network/eventlooptimer.h"
+#include "sync/network/networktransport.h"
 #include "sync/store/syncstore.h"
 
 #include <QTimer>

@@ -1,13 +1,13 @@
 #pragma once
 
-#include "sync/client/auth/tokenstore.h"
-#include "sync/client/network/transport.h"
-#include "sync/client/retry/abstracttimer.h"
+#include "sync/account/tokenstore.h"
 #include "sync/core/account.h"
 #include "sync/core/ids.h"
 #include "sync/core/result.h"
+#include "sync/network/abstracttimer.h"
+#include "sync/network/transport.h"
+#include "sync/record/databasehandle.h"
 #include "sync/record/operation.h"
-#include "sync/store/databasehandle.h"
 
 #include <QObject>
 #include <QThread>

@@ -1,8 +1,8 @@
 #include "sync/client/syncstatemachine.h"
 
-#include "sync/client/retry/abstracttimer.h"
-#include "sync/client/retry/retrypolicy.h"
 #include "sync/core/logging.h"
+#include "sync/network/abstracttimer.h"
+#include "sync/network/retrypolicy.h"
 
 #include <utility>
 

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "sync/client/retry/responseclassifier.h"
 #include "sync/client/syncphase.h"
 #include "sync/core/clock.h"
-#include "sync/queue/backoffstate.h"
+#include "sync/network/responseclassifier.h"
+#include "sync/tables/backoffstate.h"
 
 #include <QSet>
 

@@ -1,7 +1,7 @@
 #include "sync/client/syncworker.h"
 
-#include "sync/client/retry/retrypolicy.h"
 #include "sync/core/logging.h"
+#include "sync/network/retrypolicy.h"
 
 #include <algorithm>
 

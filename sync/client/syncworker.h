@@ -1,15 +1,15 @@
 #pragma once
 
-#include "sync/client/auth/tokenprovider.h"
-#include "sync/client/auth/tokenstore.h"
+#include "sync/account/tokenprovider.h"
+#include "sync/account/tokenstore.h"
 #include "sync/client/connectionmonitor.h"
 #include "sync/client/idlepurge.h"
 #include "sync/client/puller.h"
 #include "sync/client/pusher.h"
-#include "sync/client/retry/abstracttimer.h"
 #include "sync/client/syncstatemachine.h"
 #include "sync/core/ids.h"
 #include "sync/core/result.h"
+#include "sync/network/abstracttimer.h"
 #include "sync/record/operation.h"
 
 #include <QObject>

@@ -1,9 +1,9 @@
 #include "sync/protocol/batchmessages.h"
 
 #include "sync/protocol/flatformat.h"
-#include "sync/protocol/json/jsonwriter.h"
-#include "sync/protocol/json/objectreader.h"
+#include "sync/protocol/jsonwriter.h"
 #include "sync/protocol/membernames.h"
+#include "sync/protocol/objectreader.h"
 #include "sync/protocol/recordcodec.h"
 
 namespace daybook {

@@ -1,6 +1,6 @@
-#include "sync/protocol/json/jsonwriter.h"
-#include "sync/protocol/json/objectreader.h"
+#include "sync/protocol/jsonwriter.h"
 #include "sync/protocol/messages.h"
+#include "sync/protocol/objectreader.h"
 
 using namespace Qt::StringLiterals;
 

@@ -1,8 +1,8 @@
 #include "sync/protocol/credentialmessages.h"
 
-#include "sync/protocol/json/jsonwriter.h"
-#include "sync/protocol/json/objectreader.h"
+#include "sync/protocol/jsonwriter.h"
 #include "sync/protocol/messages.h"
+#include "sync/protocol/objectreader.h"
 
 namespace daybook {
 namespace {

@@ -1,8 +1,8 @@
 #include "sync/protocol/fieldcodec.h"
 
 #include "sync/protocol/flatformat.h"
-#include "sync/protocol/json/jsonreader.h"
-#include "sync/protocol/json/jsonwriter.h"
+#include "sync/protocol/jsonreader.h"
+#include "sync/protocol/jsonwriter.h"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #include "sync/protocol/problem.h"
 
-#include "sync/protocol/json/jsonwriter.h"
-#include "sync/protocol/json/objectreader.h"
+#include "sync/protocol/jsonwriter.h"
+#include "sync/protocol/objectreader.h"
 #include "sync/protocol/recordcodec.h"
 
 #include <QRegularExpression>

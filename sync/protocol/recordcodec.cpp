@@ -2,9 +2,9 @@
 
 #include "sync/protocol/fieldcodec.h"
 #include "sync/protocol/flatformat.h"
-#include "sync/protocol/json/jsonwriter.h"
-#include "sync/protocol/json/objectreader.h"
+#include "sync/protocol/jsonwriter.h"
 #include "sync/protocol/membernames.h"
+#include "sync/protocol/objectreader.h"
 
 using namespace Qt::StringLiterals;
 

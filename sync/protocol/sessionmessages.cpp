@@ -1,8 +1,8 @@
 #include "sync/core/account.h"
 #include "sync/core/text.h"
-#include "sync/protocol/json/jsonwriter.h"
-#include "sync/protocol/json/objectreader.h"
+#include "sync/protocol/jsonwriter.h"
 #include "sync/protocol/messages.h"
+#include "sync/protocol/objectreader.h"
 
 #include <QRegularExpression>
 

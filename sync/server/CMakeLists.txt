@@ -18,6 +18,7 @@ add_library(daybook_server_core STATIC
   api/recordcontroller.cpp api/recordcontroller.h
   api/requestlog.cpp api/requestlog.h
   api/router.cpp api/router.h
+  auth/accounthistory.cpp auth/accounthistory.h
   auth/accountservice.cpp auth/accountservice.h
   auth/authenticator.cpp auth/authenticator.h
   auth/passwordworker.cpp auth/passwordworker.h
@@ -31,9 +32,9 @@ add_library(daybook_server_core STATIC
   common/response.cpp common/response.h
   common/responsebudget.cpp common/responsebudget.h
   common/timerthread.cpp common/timerthread.h
-  records/accounthistory.cpp records/accounthistory.h
   records/changecursor.cpp records/changecursor.h
   records/idempotencygate.cpp records/idempotencygate.h
+  records/integritycheck.cpp records/integritycheck.h
   records/outbox.cpp records/outbox.h
   records/recordcommands.cpp records/recordcommands.h
   records/recorddraft.h
@@ -42,7 +43,6 @@ add_library(daybook_server_core STATIC
   records/retentionjob.cpp records/retentionjob.h
   storage/database.cpp storage/database.h
   storage/fairqueue.h
-  storage/integritycheck.cpp storage/integritycheck.h
   storage/migrations.cpp storage/migrations.h
   storage/postgresdatabase.cpp storage/postgresdatabase.h
   storage/postgresnotifier.cpp storage/postgresnotifier.h

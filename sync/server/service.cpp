@@ -8,8 +8,8 @@
 #include "sync/server/api/router.h"
 #include "sync/server/common/crypto.h"
 #include "sync/server/common/response.h"
+#include "sync/server/records/integritycheck.h"
 #include "sync/server/records/retentionjob.h"
-#include "sync/server/storage/integritycheck.h"
 #include "sync/server/webhooks/webhookdispatcher.h"
 #include "sync/server/webhooks/webhookrepository.h"
 

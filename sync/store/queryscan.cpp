@@ -1,7 +1,7 @@
 #include "sync/store/queryscan.h"
 
 #include "sync/sql/sqlerror.h"
-#include "sync/store/storecontext.h"
+#include "sync/tables/storecontext.h"
 
 #include <algorithm>
 

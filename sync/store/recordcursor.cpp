@@ -1,6 +1,6 @@
 #include "sync/store/recordreader.h"
 
-#include "sync/store/collectiontable.h"
+#include "sync/schema/collectiontable.h"
 #include "sync/store/queryscan.h"
 
 namespace daybook {

@@ -1,10 +1,10 @@
 #pragma once
 
 #include "sync/core/account.h"
+#include "sync/record/databasehandle.h"
 #include "sync/record/operation.h"
 #include "sync/record/query.h"
 #include "sync/record/record.h"
-#include "sync/store/databasehandle.h"
 
 #include <memory>
 

@@ -1,16 +1,16 @@
 #include "sync/store/recordstore.h"
 
 #include "sync/core/logging.h"
+#include "sync/mutations/changeapplier.h"
+#include "sync/mutations/failedoperations.h"
+#include "sync/mutations/undowriter.h"
 #include "sync/protocol/fieldcodec.h"
-#include "sync/queue/queuemetrics.h"
-#include "sync/queue/queuewatcher.h"
 #include "sync/sql/connection.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
-#include "sync/store/mutations/changeapplier.h"
-#include "sync/store/mutations/failedoperations.h"
-#include "sync/store/mutations/undowriter.h"
-#include "sync/store/storecontext.h"
+#include "sync/tables/queuemetrics.h"
+#include "sync/tables/queuewatcher.h"
+#include "sync/tables/storecontext.h"
 #include "sync/testhooks/failpoint.h"
 
 #include <QScopeGuard>

@@ -2,10 +2,10 @@
 
 #include "sync/core/account.h"
 #include "sync/core/result.h"
+#include "sync/record/databasehandle.h"
 #include "sync/record/operation.h"
 #include "sync/record/record.h"
 #include "sync/record/recorddetails.h"
-#include "sync/store/databasehandle.h"
 #include "sync/store/recordreader.h"
 
 #include <QObject>

@@ -2,13 +2,13 @@
 add_library(daybook_widgets STATIC
   syncbadgedelegate.cpp syncbadgedelegate.h
   syncinspector.cpp syncinspector.h
-  inspector/faultsview.cpp inspector/faultsview.h
-  inspector/inspectormodel.cpp inspector/inspectormodel.h
-  inspector/inspectortable.cpp inspector/inspectortable.h
-  inspector/queuemodel.cpp inspector/queuemodel.h
-  inspector/queueview.cpp inspector/queueview.h
-  inspector/trafficmodel.cpp inspector/trafficmodel.h
-  inspector/trafficview.cpp inspector/trafficview.h
+  faultsview.cpp faultsview.h
+  inspectormodel.cpp inspectormodel.h
+  inspectortable.cpp inspectortable.h
+  queuemodel.cpp queuemodel.h
+  queueview.cpp queueview.h
+  trafficmodel.cpp trafficmodel.h
+  trafficview.cpp trafficview.h
   support/accessibility.cpp support/accessibility.h
   support/attempttext.cpp support/attempttext.h
   support/elidedlabel.cpp support/elidedlabel.h

@@ -2,14 +2,14 @@
 
 #include "sync/client/database.h"
 #include "sync/store/recordreader.h"
-#include "sync/widgets/inspector/faultsview.h"
-#include "sync/widgets/inspector/queueview.h"
-#include "sync/widgets/inspector/trafficview.h"
+#include "sync/widgets/faultsview.h"
+#include "sync/widgets/queueview.h"
 #include "sync/widgets/support/inlinemessage.h"
 #include "sync/widgets/support/refreshscheduler.h"
 #include "sync/widgets/support/savefiledialog.h"
 #include "sync/widgets/support/themedicon.h"
 #include "sync/widgets/support/widgetutils.h"
+#include "sync/widgets/trafficview.h"
 
 #include <QAction>
 #include <QBoxLayout>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "app/application.h"
+#include "app/desktop/application.h"
 #include "sync/widgets/support/inlinemessage.h"
 #include "tests/app/windowdriver.h"
 #include "tests/support/storefixture.h"

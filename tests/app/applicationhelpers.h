@@ -1,6 +1,6 @@
 #pragma once
 
-#include "app/application.h"
+#include "app/desktop/application.h"
 #include "tests/app/windowdriver.h"
 
 namespace daybook {

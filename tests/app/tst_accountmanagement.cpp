@@ -1,5 +1,5 @@
-#include "app/accounterrortext.h"
-#include "app/application.h"
+#include "app/controllers/accounterrortext.h"
+#include "app/desktop/application.h"
 #include "sync/record/operation.h"
 #include "sync/widgets/support/inlinemessage.h"
 #include "tests/app/applicationhelpers.h"

@@ -1,5 +1,5 @@
 #include "app/profile/automaticbackup.h"
-#include "sync/store/maintenance/snapshots.h"
+#include "sync/maintenance/snapshots.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/support/files.h"
 #include "tests/support/filesearch.h"

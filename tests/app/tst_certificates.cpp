@@ -1,9 +1,8 @@
-#include "app/application.h"
-
+#include "app/desktop/application.h"
 #include "models/store/daybookschema.h"
-#include "sync/client/network/networktransport.h"
-#include "sync/store/integrity/integritycheck.h"
-#include "sync/store/opendatabase.h"
+#include "sync/maintenance/integritycheck.h"
+#include "sync/network/networktransport.h"
+#include "sync/schema/opendatabase.h"
 #include "tests/app/windowdriver.h"
 #include "tests/support/installation.h"
 #include "tests/support/serverprocess.h"

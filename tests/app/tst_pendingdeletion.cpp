@@ -1,4 +1,4 @@
-#include "app/application.h"
+#include "app/desktop/application.h"
 #include "models/items/entrytablemodel.h"
 #include "tests/integration/systemfixture.h"
 #include "tests/support/testing.h"

@@ -1,4 +1,4 @@
-#include "app/preferences.h"
+#include "app/controllers/preferences.h"
 
 #include "app/profile/profilepaths.h"
 #include "tests/support/testing.h"

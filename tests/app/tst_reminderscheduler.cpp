@@ -1,6 +1,6 @@
-#include "app/reminderscheduler.h"
+#include "app/controllers/reminderscheduler.h"
 
-#include "app/preferences.h"
+#include "app/controllers/preferences.h"
 #include "app/profile/profilepaths.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/listentrysource.h"

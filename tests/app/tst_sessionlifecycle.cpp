@@ -1,4 +1,4 @@
-#include "app/application.h"
+#include "app/desktop/application.h"
 #include "app/profile/accountregistry.h"
 #include "sync/widgets/support/inlinemessage.h"
 #include "tests/app/applicationhelpers.h"

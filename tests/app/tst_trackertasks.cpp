@@ -1,5 +1,4 @@
-#include "app/application.h"
-
+#include "app/desktop/application.h"
 #include "sync/widgets/support/inlinemessage.h"
 #include "tests/app/keyboarddriver.h"
 #include "tests/app/windowdriver.h"

@@ -1,15 +1,14 @@
-#include "app/application.h"
-
+#include "app/desktop/application.h"
 #include "models/store/daybookschema.h"
-#include "sync/store/integrity/integritycheck.h"
-#include "sync/store/opendatabase.h"
+#include "sync/maintenance/integritycheck.h"
+#include "sync/schema/opendatabase.h"
 #include "sync/widgets/support/inlinemessage.h"
 #include "tests/app/windowdriver.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
+#include "ui/actions/mainwindowactions.h"
 #include "ui/conflict/conflictdialog.h"
 #include "ui/entries/entrytableview.h"
-#include "ui/mainwindow/mainwindowactions.h"
 #include "ui/mainwindow/syncstatusbar.h"
 
 #include <QAction>

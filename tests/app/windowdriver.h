@@ -1,6 +1,6 @@
 #pragma once
 
-#include "app/application.h"
+#include "app/desktop/application.h"
 #include "tests/support/testing.h"
 #include "tests/ui/widgetlookup.h"
 #include "ui/account/signindialog.h"

@@ -1,7 +1,7 @@
 #include "app/profile/profilepaths.h"
 #include "models/store/daybookschema.h"
+#include "sync/schema/opendatabase.h"
 #include "sync/sql/statement.h"
-#include "sync/store/opendatabase.h"
 #include "tests/bench/benchmarks.h"
 #include "tests/bench/samples.h"
 #include "tests/bench/storesetup.h"

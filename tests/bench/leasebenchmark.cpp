@@ -1,7 +1,7 @@
 #include "models/store/daybookschema.h"
 #include "models/store/entrystore.h"
 #include "sync/core/clock.h"
-#include "sync/store/opendatabase.h"
+#include "sync/schema/opendatabase.h"
 #include "sync/store/syncstore.h"
 #include "tests/bench/benchmarks.h"
 #include "tests/bench/samples.h"

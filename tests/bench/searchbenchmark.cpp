@@ -1,7 +1,7 @@
 #include "models/entry/entryfilter.h"
 #include "models/store/daybookschema.h"
+#include "sync/schema/opendatabase.h"
 #include "sync/sql/statement.h"
-#include "sync/store/opendatabase.h"
 #include "sync/store/recordreader.h"
 #include "tests/bench/benchmarks.h"
 #include "tests/bench/storesetup.h"

@@ -4,13 +4,13 @@
 //
 // Drives the main window and prints the median, 99th percentile and maximum event loop stall in milliseconds.
 
-#include "app/application.h"
+#include "app/desktop/application.h"
 #include "app/jobs/statisticsloader.h"
 #include "app/profile/profilepaths.h"
 #include "models/store/daybookschema.h"
-#include "sync/client/auth/credentialstore.h"
+#include "sync/account/credentialstore.h"
 #include "sync/core/clock.h"
-#include "sync/widgets/inspector/inspectortable.h"
+#include "sync/widgets/inspectortable.h"
 #include "tests/bench/eventloopmonitor.h"
 #include "tests/bench/syncrunner.h"
 #include "ui/importexport/importdialog.h"

@@ -1,8 +1,8 @@
 #include "models/store/daybookschema.h"
 #include "models/store/entrystore.h"
 #include "models/store/readingquery.h"
+#include "sync/schema/opendatabase.h"
 #include "sync/sql/statement.h"
-#include "sync/store/opendatabase.h"
 #include "tests/bench/benchmarks.h"
 #include "tests/bench/storesetup.h"
 

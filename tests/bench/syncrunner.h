@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/profile/profilepaths.h"
-#include "sync/client/auth/authclient.h"
+#include "sync/account/authclient.h"
 #include "sync/client/syncservice.h"
 #include "sync/core/account.h"
 #include "sync/core/clock.h"

@@ -2,7 +2,7 @@
 
 #include "app/profile/profilepaths.h"
 #include "models/store/daybookschema.h"
-#include "sync/store/maintenance/snapshots.h"
+#include "sync/maintenance/snapshots.h"
 #include "sync/store/syncstore.h"
 #include "tests/bench/report.h"
 #include "tests/bench/samples.h"

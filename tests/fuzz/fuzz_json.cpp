@@ -1,5 +1,5 @@
-#include "sync/protocol/json/jsonreader.h"
-#include "sync/protocol/json/jsonwriter.h"
+#include "sync/protocol/jsonreader.h"
+#include "sync/protocol/jsonwriter.h"
 
 #include <cstdlib>
 

@@ -1,7 +1,7 @@
 #include "app/profile/profilepaths.h"
 #include "models/store/daybookschema.h"
+#include "sync/schema/opendatabase.h"
 #include "sync/sql/statement.h"
-#include "sync/store/opendatabase.h"
 #include "tests/integration/systemfixture.h"
 #include "tests/support/files.h"
 #include "tests/support/testing.h"

@@ -1,6 +1,6 @@
+#include "sync/schema/migrator.h"
 #include "sync/sql/connection.h"
 #include "sync/sql/statement.h"
-#include "sync/store/migrator.h"
 #include "tests/support/files.h"
 #include "tests/support/installation.h"
 #include "tests/support/testing.h"

@@ -1,10 +1,10 @@
 #include "tests/simulation/device.h"
 
+#include "sync/schema/collectiontable.h"
+#include "sync/schema/opendatabase.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
-#include "sync/store/accountrepository.h"
-#include "sync/store/collectiontable.h"
-#include "sync/store/opendatabase.h"
+#include "sync/tables/accountrepository.h"
 #include "tests/support/storefixture.h"
 
 #include <QFile>

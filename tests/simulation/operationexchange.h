@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/client/network/transport.h"
+#include "sync/network/transport.h"
 
 namespace daybook {
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/client/retry/abstracttimer.h"
+#include "sync/network/abstracttimer.h"
 #include "sync/testhooks/failpoint.h"
 #include "tests/simulation/scheduler.h"
 

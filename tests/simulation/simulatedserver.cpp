@@ -1,6 +1,6 @@
 #include "tests/simulation/simulatedserver.h"
 
-#include "sync/client/network/requestbuilder.h"
+#include "sync/network/requestbuilder.h"
 #include "sync/protocol/endpoints.h"
 #include "sync/protocol/fieldcodec.h"
 #include "sync/protocol/messages.h"

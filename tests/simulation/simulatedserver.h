@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/client/network/transport.h"
+#include "sync/network/transport.h"
 #include "sync/testhooks/failpoint.h"
 #include "tests/sync/server/servicefixture.h"
 

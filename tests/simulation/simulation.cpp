@@ -1,10 +1,10 @@
 #include "tests/simulation/simulation.h"
 
+#include "sync/maintenance/integritycheck.h"
 #include "sync/protocol/endpoints.h"
 #include "sync/protocol/flatformat.h"
 #include "sync/sql/statement.h"
-#include "sync/store/integrity/integritycheck.h"
-#include "sync/store/recordtable.h"
+#include "sync/tables/recordtable.h"
 #include "tests/simulation/expectations.h"
 #include "tests/simulation/operationexchange.h"
 #include "tests/support/storefixture.h"

@@ -1,9 +1,9 @@
 #pragma once
 
+#include "sync/record/databasehandle.h"
+#include "sync/schema/opendatabase.h"
 #include "sync/sql/transaction.h"
-#include "sync/store/accountrepository.h"
-#include "sync/store/databasehandle.h"
-#include "sync/store/opendatabase.h"
+#include "sync/tables/accountrepository.h"
 #include "tests/support/testing.h"
 
 #include <QFuture>

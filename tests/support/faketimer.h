@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/client/retry/abstracttimer.h"
+#include "sync/network/abstracttimer.h"
 
 #include <algorithm>
 #include <optional>

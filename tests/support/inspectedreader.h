@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/store/storecontext.h"
+#include "sync/tables/storecontext.h"
 #include "tests/support/storefixture.h"
 
 namespace daybook {

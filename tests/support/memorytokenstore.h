@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/client/auth/tokenstore.h"
+#include "sync/account/tokenstore.h"
 
 #include <memory>
 #include <utility>

@@ -2,14 +2,14 @@
 
 #include "models/store/daybookschema.h"
 #include "models/store/entrystore.h"
+#include "sync/maintenance/integritycheck.h"
+#include "sync/schema/collectiontable.h"
+#include "sync/schema/opendatabase.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
-#include "sync/store/accountrepository.h"
-#include "sync/store/collectiontable.h"
-#include "sync/store/integrity/integritycheck.h"
-#include "sync/store/opendatabase.h"
-#include "sync/store/revisionlog.h"
 #include "sync/store/syncstore.h"
+#include "sync/tables/accountrepository.h"
+#include "sync/tables/revisionlog.h"
 #include "tests/support/fakeclock.h"
 
 #include <QRegularExpression>

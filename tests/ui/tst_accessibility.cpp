@@ -1,4 +1,4 @@
-#include "sync/widgets/inspector/faultsview.h"
+#include "sync/widgets/faultsview.h"
 #include "sync/widgets/support/elidedlabel.h"
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"

@@ -3,7 +3,7 @@
 #include "models/entry/entryfilter.h"
 #include "sync/core/clock.h"
 #include "sync/record/recorddetails.h"
-#include "ui/details/availableactions.h"
+#include "ui/actions/availableactions.h"
 #include "ui/presentation/accountstate.h"
 
 #include <QPointer>

@@ -3,10 +3,10 @@
 #include "sync/widgets/support/accessibility.h"
 #include "sync/widgets/support/inlinemessage.h"
 #include "sync/widgets/support/widgetutils.h"
+#include "ui/actions/mainwindowactions.h"
 #include "ui/backup/backupbanners.h"
 #include "ui/diagnostics/invalidrecordsbanner.h"
 #include "ui/inspector/faultbanner.h"
-#include "ui/mainwindow/mainwindowactions.h"
 #include "ui/widgets/banner.h"
 
 #include <QAction>

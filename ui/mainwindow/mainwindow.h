@@ -1,7 +1,7 @@
 #pragma once
 
 #include "sync/core/clock.h"
-#include "ui/mainwindow/mainwindowactions.h"
+#include "ui/actions/mainwindowactions.h"
 #include "ui/mainwindow/notificationpolicy.h"
 #include "ui/presentation/accountstate.h"
 

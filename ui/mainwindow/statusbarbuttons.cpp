@@ -1,7 +1,7 @@
 #include "ui/mainwindow/statusbarbuttons.h"
 
 #include "sync/widgets/support/widgetutils.h"
-#include "ui/mainwindow/mainwindowactions.h"
+#include "ui/actions/mainwindowactions.h"
 #include "ui/mainwindow/syncstatusbar.h"
 
 #include <QAction>

@@ -1,7 +1,7 @@
 #include "ui/mainwindow/trayicon.h"
 
 #include "sync/widgets/support/themedicon.h"
-#include "ui/mainwindow/mainwindowactions.h"
+#include "ui/actions/mainwindowactions.h"
 #include "ui/mainwindow/syncstatusbar.h"
 #include "ui/presentation/theme.h"
 

@@ -1,9 +1,9 @@
 #include "ui/pages/pagearea.h"
 
 #include "sync/widgets/support/widgetutils.h"
+#include "ui/actions/mainwindowactions.h"
 #include "ui/editor/entryform.h"
 #include "ui/entries/entrybrowser.h"
-#include "ui/mainwindow/mainwindowactions.h"
 #include "ui/overview/overviewpage.h"
 #include "ui/pages/entrypage.h"
 #include "ui/pages/sidebardrawer.h"

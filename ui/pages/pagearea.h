@@ -1,7 +1,7 @@
 #pragma once
 
+#include "ui/actions/destination.h"
 #include "ui/presentation/accountstate.h"
-#include "ui/sidebar/destination.h"
 
 #include <QWidget>
 

@@ -2,8 +2,8 @@
 
 #include "models/statistics/statistics.h"
 #include "sync/widgets/syncbadgedelegate.h"
+#include "ui/actions/destination.h"
 #include "ui/presentation/viewstate.h"
-#include "ui/sidebar/destination.h"
 
 #include <QAbstractListModel>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "models/io/csv/vocabulary.h"
 #include "models/io/datetimeparser.h"
+#include "models/io/vocabulary.h"
 #include "models/tracker/calendar.h"
 #include "sync/core/decimal.h"
 

@@ -1,6 +1,6 @@
 #include "models/io/csv/numberparser.h"
 
-#include "models/io/csv/vocabulary.h"
+#include "models/io/vocabulary.h"
 #include "models/tracker/tracker.h"
 
 #include <QRegularExpression>

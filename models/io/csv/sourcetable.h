@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/io/csv/vocabulary.h"
+#include "models/io/vocabulary.h"
 #include "sync/record/record.h"
 
 // The values that TableReader has read from a table, before they are divided into entries.

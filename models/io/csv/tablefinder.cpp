@@ -1,9 +1,9 @@
 #include "models/io/csv/tablefinder.h"
 
 #include "models/io/csv/numberparser.h"
-#include "models/io/csv/vocabulary.h"
 #include "models/io/datetimeparser.h"
 #include "models/io/timeresolver.h"
+#include "models/io/vocabulary.h"
 
 #include <QMap>
 #include <QRegularExpression>

@@ -1,7 +1,7 @@
 #include "sync/server/api/requestlog.h"
 
 #include "sync/protocol/endpoints.h"
-#include "sync/protocol/json/jsonwriter.h"
+#include "sync/protocol/jsonwriter.h"
 #include "sync/server/api/router.h"
 #include "sync/server/common/crypto.h"
 #include "sync/server/records/recordoperation.h"

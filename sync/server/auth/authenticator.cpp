@@ -1,8 +1,8 @@
 #include "sync/server/auth/authenticator.h"
 
 #include "sync/protocol/endpoints.h"
+#include "sync/server/auth/accounthistory.h"
 #include "sync/server/common/response.h"
-#include "sync/server/records/accounthistory.h"
 
 namespace daybook::server {
 namespace {

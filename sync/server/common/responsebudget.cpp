@@ -1,6 +1,6 @@
 #include "sync/server/common/responsebudget.h"
 
-#include "sync/protocol/json/jsonreader.h"
+#include "sync/protocol/jsonreader.h"
 
 namespace daybook::server {
 namespace {

@@ -1,8 +1,8 @@
 #include "sync/server/records/changecursor.h"
 
 #include "sync/protocol/flatformat.h"
+#include "sync/server/auth/accounthistory.h"
 #include "sync/server/common/crypto.h"
-#include "sync/server/records/accounthistory.h"
 #include "sync/server/records/recordrepository.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "sync/server/records/outbox.h"
 
 #include "sync/protocol/changemessages.h"
-#include "sync/protocol/json/jsonwriter.h"
+#include "sync/protocol/jsonwriter.h"
 
 #include <QUuid>
 

@@ -1,15 +1,14 @@
-#include "app/application.h"
-
+#include "app/desktop/application.h"
 #include "models/store/daybookschema.h"
+#include "sync/maintenance/integritycheck.h"
+#include "sync/schema/opendatabase.h"
 #include "sync/sql/transaction.h"
-#include "sync/store/integrity/integritycheck.h"
-#include "sync/store/opendatabase.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/app/windowdriver.h"
 #include "tests/support/testing.h"
+#include "ui/actions/mainwindowactions.h"
 #include "ui/entries/entrytableview.h"
 #include "ui/importexport/importdialog.h"
-#include "ui/mainwindow/mainwindowactions.h"
 
 #include <QAction>
 #include <QMessageBox>

@@ -1,6 +1,6 @@
 #include "tests/integration/robustness/httpsystem.h"
 
-#include "sync/client/network/networktransport.h"
+#include "sync/network/networktransport.h"
 
 #include <QCoreApplication>
 #include <QDeadlineTimer>

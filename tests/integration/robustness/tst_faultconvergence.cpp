@@ -1,6 +1,6 @@
 #include "tests/integration/robustness/inprocesssystem.h"
 #include "tests/support/testing.h"
-#include "tests/sync/client/inspection/faultfixture.h"
+#include "tests/sync/network/faultfixture.h"
 
 namespace daybook::tst_faultconvergence {
 

@@ -1,8 +1,7 @@
-#include "models/store/daybookschema.h"
-#include "sync/store/opendatabase.h"
-#include "tests/integration/robustness/inprocesssystem.h"
-
 #include "models/items/datetimeformat.h"
+#include "models/store/daybookschema.h"
+#include "sync/schema/opendatabase.h"
+#include "tests/integration/robustness/inprocesssystem.h"
 #include "tests/support/storefixture.h"
 #include "tests/support/testing.h"
 

@@ -1,4 +1,4 @@
-#include "sync/client/network/networktransport.h"
+#include "sync/network/networktransport.h"
 #include "tests/integration/robustness/httpsystem.h"
 #include "tests/support/testing.h"
 #include "tests/sync/server/twouserservice.h"

@@ -1,6 +1,6 @@
 #include "models/store/daybookschema.h"
-#include "sync/store/maintenance/maintenance.h"
-#include "sync/store/opendatabase.h"
+#include "sync/maintenance/maintenance.h"
+#include "sync/schema/opendatabase.h"
 #include "tests/support/files.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/storefixture.h"

@@ -1,4 +1,4 @@
-#include "sync/client/retry/retryafter.h"
+#include "sync/network/retryafter.h"
 #include "sync/server/common/response.h"
 #include "tests/integration/robustness/inprocesssystem.h"
 #include "tests/support/testing.h"

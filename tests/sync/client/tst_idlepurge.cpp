@@ -1,8 +1,7 @@
 #include "models/store/daybookschema.h"
 #include "sync/client/idlepurge.h"
-
-#include "sync/queue/retention.h"
-#include "sync/store/opendatabase.h"
+#include "sync/schema/opendatabase.h"
+#include "sync/store/retention.h"
 #include "tests/support/syncfixture.h"
 #include "tests/support/testing.h"
 

@@ -1,4 +1,4 @@
-#include "sync/client/network/requestbuilder.h"
+#include "sync/network/requestbuilder.h"
 #include "tests/support/syncfixture.h"
 #include "tests/support/testing.h"
 

@@ -1,7 +1,6 @@
 #include "models/store/daybookschema.h"
 #include "sync/client/syncworker.h"
-
-#include "sync/store/opendatabase.h"
+#include "sync/schema/opendatabase.h"
 #include "tests/support/syncfixture.h"
 #include "tests/support/testing.h"
 

@@ -1,8 +1,8 @@
 #include "models/store/daybookschema.h"
+#include "sync/schema/migrator.h"
+#include "sync/schema/opendatabase.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
-#include "sync/store/migrator.h"
-#include "sync/store/opendatabase.h"
 #include "tests/support/files.h"
 #include "tests/support/testing.h"
 

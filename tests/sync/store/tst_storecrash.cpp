@@ -1,5 +1,5 @@
 #include "models/store/daybookschema.h"
-#include "sync/store/opendatabase.h"
+#include "sync/schema/opendatabase.h"
 #include "sync/testhooks/failpoint.h"
 #include "tests/support/storescenario.h"
 #include "tests/support/testing.h"

@@ -1,4 +1,4 @@
-#include "sync/widgets/inspector/trafficview.h"
+#include "sync/widgets/trafficview.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/inspector/inspectordock.h"
 

@@ -1,4 +1,5 @@
-#include "sync/widgets/inspector/trafficmodel.h"
+#include "sync/widgets/trafficmodel.h"
+
 #include "tests/support/testing.h"
 
 namespace daybook::tst_trafficmodel {

@@ -4,11 +4,11 @@
 #include "sync/widgets/support/inlinemessage.h"
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
+#include "ui/actions/mainwindowactions.h"
 #include "ui/details/syncdetailspanel.h"
 #include "ui/inspector/faultbanner.h"
 #include "ui/inspector/inspectordock.h"
 #include "ui/mainwindow/bannerarea.h"
-#include "ui/mainwindow/mainwindowactions.h"
 #include "ui/presentation/errortext.h"
 
 #include <QLabel>

@@ -1,0 +1,227 @@
+#include "app/controllers/accountcontroller.h"
+
+#include "app/controllers/preferences.h"
+#include "app/profile/accountregistry.h"
+#include "sync/client/database.h"
+#include "sync/widgets/support/inlinemessage.h"
+#include "ui/account/accountprompts.h"
+#include "ui/mainwindow/mainwindow.h"
+#include "ui/widgets/prompts.h"
+
+#include <QAction>
+
+namespace daybook {
+
+AccountController::AccountController(ProfilePaths paths, Preferences &preferences, Database &database,
+                                     MainWindow &window, QObject *parent)
+    : QObject(parent),
+      m_paths(std::move(paths)),
+      m_preferences(preferences),
+      m_database(database),
+      m_window(window),
+      m_transfer(m_paths),
+      m_removal(m_paths, database, window)
+{
+    connectSignOut();
+    connectLocalEntries();
+}
+
+void AccountController::startMaintenance()
+{
+    m_removal.resume();
+    m_transfer.purgeExpiredData();
+    warnAboutPreviousAddress();
+}
+
+void AccountController::reload()
+{
+    const AccountId previous = account().id;
+    if (const auto reloaded = m_database.reload(); !reloaded)
+        Q_EMIT failed(reloaded.error());
+    if (account().id != previous)
+        promptAboutLocalData();
+    else if (m_localEntryCount > 0)
+        updateLocalEntryCount();
+}
+
+void AccountController::updateLocalEntryCount()
+{
+    m_localEntryCount = 0;
+    m_hasReplacedEntries = false;
+    m_signedOutAccounts.clear();
+    // Counting can be slow, and without an account there is nowhere to move the entries.
+    if (!account().isLocalOnly()) {
+        if (const auto summary = profileSummary(m_paths)) {
+            m_localEntryCount = summary->localEntryCount;
+            m_hasReplacedEntries = summary->hasReplacedEntries;
+            m_signedOutAccounts = summary->signedOutAccounts;
+            // Some entries that the user declined to move no longer exist. Lower the stored count, so that
+            // new local entries cause a prompt.
+            if (m_localEntryCount < m_preferences.declinedLocalEntryCount())
+                m_preferences.setDeclinedLocalEntryCount(m_localEntryCount);
+        }
+    }
+    Q_EMIT localEntryCountUpdated();
+}
+
+void AccountController::finishSignIn(const SignInResult &result, bool isSignUp)
+{
+    promptAboutLocalData(isSignUp);
+    if (result.isNew)
+        offerToReplaceAccounts(result.previous.id);
+    if (result.outcome == SignInResult::Outcome::ServerChanged) {
+        const QString &origin = result.account.serverOrigin;
+        if (result.arePreviousTokensRemoved)
+            m_window.showSuccess(tr("The server address is now %1.").arg(origin));
+        else
+            m_window.message().showError(
+                tr("The server address is now %1. The previous session is no longer used, but "
+                   "could not be removed from this device.")
+                    .arg(origin));
+    }
+    if (result.duplicate)
+        moveLocalEntries(result.duplicate);
+}
+
+void AccountController::connectSignOut()
+{
+    connect(&m_removal, &DataRemovalController::removalEnded, this,
+            &AccountController::updateLocalEntryCount);
+    connect(&m_database.accounts(), &AccountManager::sessionEnded, this, [this](const EndedSession &session) {
+        if (!session.removal)
+            m_window.showWarning(tr("The previous session could not be removed from this device. Check that "
+                                    "the keychain is unlocked, then restart Daybook to try again."));
+        if (session.hadTokens && !session.isRevoked)
+            m_window.showWarning(
+                tr("The server did not confirm the sign-out, so the previous session may still "
+                   "be valid. To end it, sign in and choose Account > Devices and API Tokens."));
+    });
+    connect(&m_transfer, &AccountTransferJob::exported, this, &AccountController::finishDiscard);
+    connect(&m_transfer, &AccountTransferJob::failed, this, &AccountController::handleSignOutError);
+    connect(&m_transfer, &AccountTransferJob::discardFailed, this, &AccountController::failed);
+}
+
+void AccountController::connectLocalEntries()
+{
+    connect(m_window.windowActions().moveLocalEntries, &QAction::triggered, this,
+            [this] { askAboutLocalEntries(true); });
+    connect(&m_database, &Database::accountAboutToChange, &m_transfer, &AccountTransferJob::cancelMove);
+    connect(&m_transfer, &AccountTransferJob::entriesMoved, this, [this] {
+        m_database.reloadRecords();
+        updateLocalEntryCount();
+    });
+}
+
+void AccountController::signOut()
+{
+    if (const auto signedOut = m_database.signOut(); !signedOut)
+        handleSignOutError(signedOut.error());
+}
+
+/// Signs out first, so that the sync service cannot send the changes while they are being discarded.
+void AccountController::finishDiscard(AccountId id, const QList<Record> &unsynced, bool isExported)
+{
+    if (account().id == id) // Another process may have switched accounts during the export.
+        signOut();
+    if (account().id != id) // Keep the changes if signing out failed.
+        m_transfer.discardUnsynced(id, unsynced, isExported);
+}
+
+/// Shows \p error and cancels a pending export, because the sign-out dialog lets the user choose again.
+void AccountController::handleSignOutError(const Error &error)
+{
+    m_transfer.cancelExport();
+    Q_EMIT signOutFailed(error);
+}
+
+/// Offers to move new local entries into the account, and warns if an earlier account with the same username
+/// and server left entries. Called once after each sign-in.
+void AccountController::promptAboutLocalData(bool isNewAccount)
+{
+    if (account().isLocalOnly())
+        return;
+    if (m_localEntryCount > m_preferences.declinedLocalEntryCount())
+        askAboutLocalEntries(isNewAccount);
+    for (const SignedOutAccountSummary &summary : std::as_const(m_signedOutAccounts)) {
+        if (summary.isReplaced && !summary.transferCommand.isEmpty())
+            warnAboutOrphanedAccount(summary);
+    }
+    warnAboutPreviousAddress();
+}
+
+void AccountController::askAboutLocalEntries(bool movesByDefault)
+{
+    openLocalEntriesPrompt(
+        &m_window, {account().username, m_localEntryCount, m_hasReplacedEntries, movesByDefault},
+        [this] { moveLocalEntries(); },
+        [this] { m_preferences.setDeclinedLocalEntryCount(m_localEntryCount); });
+}
+
+/// Handles accounts with the username of the new current account at other addresses, whose server may have
+/// lost its database. A username does not prove identity, so only the \p previous account, which was still
+/// signed in, is offered for upload.
+void AccountController::offerToReplaceAccounts(AccountId previous)
+{
+    for (const SignedOutAccountSummary &summary : std::as_const(m_signedOutAccounts)) {
+        if (summary.transferCommand.isEmpty())
+            continue;
+        if (summary.account.id == previous)
+            askAboutReplacedAccount(summary);
+        else
+            warnAboutOrphanedAccount(summary);
+    }
+}
+
+/// Asks whether to upload the entries of the previous account, which the current account may replace.
+void AccountController::askAboutReplacedAccount(const SignedOutAccountSummary &summary)
+{
+    const auto replace = [this, source = summary.account.id] {
+        if (const auto marked = m_database.accounts().markReplaced(source, account().id); !marked)
+            Q_EMIT failed(marked.error());
+        else
+            moveLocalEntries(source);
+    };
+    openConfirmation(&m_window,
+                     tr("Does this account replace “%1” at %2?")
+                         .arg(summary.account.username, summary.account.serverOrigin),
+                     tr("If that server lost its database, you can upload the %Ln entry(s) on this device "
+                        "to %1. Otherwise, cancel to keep the accounts separate.",
+                        nullptr, static_cast<int>(summary.recordCount))
+                         .arg(account().serverOrigin),
+                     tr("Upload Entries"), replace);
+}
+
+/// Warns that this device has entries of a signed-out account with the username of the current account.
+void AccountController::warnAboutOrphanedAccount(const SignedOutAccountSummary &summary)
+{
+    m_window.message().showError(
+        tr("This device has %Ln entry(s) of an earlier account “%1” at %2. Choose Account > "
+           "Switch Account to see how to upload or export them.",
+           nullptr, static_cast<int>(summary.recordCount))
+            .arg(summary.account.username, summary.account.serverOrigin));
+}
+
+/// Warns about unsynced changes that an older release left behind when the user signed in at a new address.
+void AccountController::warnAboutPreviousAddress()
+{
+    for (const SignedOutAccountSummary &summary : std::as_const(m_signedOutAccounts)) {
+        if (summary.account.serverAccountId == account().serverAccountId && summary.unsyncedCount > 0)
+            m_window.message().showError(
+                tr("This device has %Ln unsynced entry(s) for the address %1. If the server has "
+                   "moved from there, choose Account > Change Server Address and confirm the current "
+                   "address.",
+                   nullptr, static_cast<int>(summary.unsyncedCount))
+                    .arg(summary.account.serverOrigin));
+    }
+}
+
+void AccountController::moveLocalEntries(std::optional<AccountId> onlySource)
+{
+    // The move cannot be undone. Clear the undo history, or Undo would revert an earlier edit instead.
+    m_database.store().takeUndoHistory();
+    m_transfer.moveLocalEntries(account().id, onlySource);
+}
+
+Account AccountController::account() const { return m_database.account(); }
+
+} // namespace daybook

@@ -1,0 +1,88 @@
+#pragma once
+
+#include "app/controllers/dataremovalcontroller.h"
+#include "app/jobs/accounttransferjob.h"
+#include "app/profile/profilepaths.h"
+#include "sync/account/accountmanager.h"
+
+#include <QObject>
+
+namespace daybook {
+
+class Database;
+class MainWindow;
+class Preferences;
+
+/// Carries out the work that follows a sign-in or sign-out, and that can continue when the account changes:
+/// moving local entries into an account, exporting or discarding unsynced changes, and removing data.
+///
+/// Local entries are entries that were recorded while no user was signed in, and the entries of a deleted
+/// account that the current account replaces. See AccountManager::transferSources(). Lives on the GUI
+/// thread.
+class AccountController final : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// \p preferences, \p database and \p window must outlive the controller.
+    AccountController(ProfilePaths paths, Preferences &preferences, Database &database, MainWindow &window,
+                      QObject *parent = nullptr);
+
+    /// Starts purging expired data and resuming interrupted account removals in the background.
+    void startMaintenance();
+    /// Updates the session and the local entry count after another process has signed in, signed out or moved
+    /// local entries.
+    void reload();
+    /// Offers to move the data of earlier accounts into the account of \p result, which has just signed in.
+    void finishSignIn(const SignInResult &result, bool isSignUp);
+
+    /// Signs out, and keeps the unsynced changes on this device.
+    void signOut();
+    /// Exports the unsynced changes to \p exportPath unless it is empty, signs out, and discards the changes.
+    void discardAndSignOut(const QString &exportPath) { m_transfer.exportUnsynced(account().id, exportPath); }
+    /// See DataRemovalController::remove().
+    void removeData(const Account &account) { m_removal.remove(account); }
+    /// Blocks until a sign-out that is waiting for its export has been carried out.
+    ///
+    /// Call this before the application exits. Otherwise the next start would send changes that the user has
+    /// chosen to discard.
+    void finishPendingSignOut() { m_transfer.finishExport(); }
+
+    /// Returns the number of local entries, or 0 if no user is signed in.
+    qint64 localEntryCount() const { return m_localEntryCount; }
+    /// Counts the local entries and emits localEntryCountUpdated().
+    void updateLocalEntryCount();
+    /// Asks whether to move the counted local entries, and warns about the data of signed-out accounts.
+    void promptAboutLocalData(bool isNewAccount = false);
+
+Q_SIGNALS:
+    void localEntryCountUpdated();
+    /// Emitted if signing out, the export before it, or moving local entries fails.
+    void signOutFailed(const daybook::Error &error);
+    void failed(const daybook::Error &error); ///< Emitted for other errors.
+
+private:
+    void connectSignOut();
+    void connectLocalEntries();
+    void finishDiscard(AccountId id, const QList<Record> &unsynced, bool isExported);
+    void handleSignOutError(const Error &error);
+    void askAboutLocalEntries(bool movesByDefault);
+    void offerToReplaceAccounts(AccountId previous);
+    void askAboutReplacedAccount(const SignedOutAccountSummary &summary);
+    void warnAboutOrphanedAccount(const SignedOutAccountSummary &summary);
+    void warnAboutPreviousAddress();
+    void moveLocalEntries(std::optional<AccountId> onlySource = {});
+    Account account() const;
+
+    ProfilePaths m_paths;
+    Preferences &m_preferences;
+    Database &m_database;
+    MainWindow &m_window;
+    AccountTransferJob m_transfer;
+    DataRemovalController m_removal;
+    qint64 m_localEntryCount = 0;
+    bool m_hasReplacedEntries = false;
+    QList<SignedOutAccountSummary> m_signedOutAccounts; ///< Updated together with the local entry count.
+};
+
+} // namespace daybook

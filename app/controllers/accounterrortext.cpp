@@ -1,0 +1,73 @@
+#include "app/controllers/accounterrortext.h"
+
+#include "sync/record/operation.h"
+#include "sync/widgets/support/timetext.h"
+#include "ui/presentation/errortext.h"
+
+#include <QCoreApplication>
+
+namespace daybook {
+
+namespace {
+
+/// Provides the translation context.
+struct AccountErrorText
+{
+    Q_DECLARE_TR_FUNCTIONS(AccountErrorText)
+};
+
+FormError::Field toFormField(AccountError::Field field)
+{
+    switch (field) {
+    case AccountError::Field::Username: return FormError::Field::Username;
+    case AccountError::Field::DisplayName: return FormError::Field::DisplayName;
+    case AccountError::Field::Password: return FormError::Field::Password;
+    case AccountError::Field::CurrentPassword: return FormError::Field::CurrentPassword;
+    case AccountError::Field::TokenName: return FormError::Field::TokenName;
+    case AccountError::Field::None: break;
+    }
+    return FormError::Field::None;
+}
+
+QString invalidFieldText(const AccountError &error)
+{
+    if (error.code == QLatin1StringView("USERNAME_TAKEN"))
+        return AccountErrorText::tr("This username is already taken. Choose another username, or sign in.");
+    constexpr qsizetype maxReasonLength = 200; // Keeps the dialog on the screen.
+    //: %1 is the server's explanation in English.
+    return AccountErrorText::tr("The server rejected this value: %1")
+        .arg(error.serverReason.simplified().left(maxReasonLength));
+}
+
+} // namespace
+
+FormError toFormError(const AccountError &error)
+{
+    if (error.code == workingOfflineCode)
+        return {AccountErrorText::tr("You are working offline. Turn off Sync > Work Offline and try again.")};
+    switch (error.reason) {
+    case AccountError::Reason::InvalidField: return {invalidFieldText(error), toFormField(error.field)};
+    case AccountError::Reason::RateLimited:
+        if (!error.retryAfter)
+            return {AccountErrorText::tr("There have been too many attempts. Try again later.")};
+        //: %1 is a duration, for example "30 s".
+        return {AccountErrorText::tr("There have been too many attempts. Try again in %1.")
+                    .arg(durationText(*error.retryAfter))};
+    case AccountError::Reason::SessionEnded:
+        return {AccountErrorText::tr("Your session has ended. Close this dialog and sign in again.")};
+    case AccountError::Reason::AccountDisabled:
+        return {AccountErrorText::tr("The server administrator has disabled this account. Ask the "
+                                     "administrator to enable it. The entries on this device are kept.")};
+    case AccountError::Reason::NoConnection:
+        if (error.code == clientcode::notReachable)
+            return {AccountErrorText::tr("The server cannot be reached. Check the address and your "
+                                         "connection, then try again.")};
+        break;
+    case AccountError::Reason::WrongPassword:
+    case AccountError::Reason::NoKeychain:
+    case AccountError::Reason::Other: break;
+    }
+    return {errorText(error)};
+}
+
+} // namespace daybook

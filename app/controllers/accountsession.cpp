@@ -1,0 +1,99 @@
+#include "app/controllers/accountsession.h"
+
+namespace daybook {
+
+namespace {
+
+constexpr Milliseconds viewStateInterval(100);
+
+/// Reads the parts of the view state that are in the database. The time grows with the length of the queue.
+ViewState readStoreState(const RecordStore &store)
+{
+    ViewState state;
+    if (const auto summary = store.queueSummary())
+        state.queue = *summary;
+    else
+        state.service.lastErrorCode = QStringLiteral("STORE_FAILED");
+    state.isQueueKnown = state.service.lastErrorCode.isEmpty();
+    if (const auto counts = store.recordCounts())
+        state.entryCounts = *counts;
+    if (state.entryCounts.needAttention > 0) {
+        if (const auto causes = store.failureGroups())
+            state.failureGroups = *causes;
+    }
+    if (const auto hasPulled = store.hasPulled())
+        state.hasPulled = *hasPulled;
+    if (const auto invalidRecords = store.invalidRecords())
+        state.invalidRecordCount = invalidRecords->size();
+    return state;
+}
+
+} // namespace
+
+Result<std::unique_ptr<RecordStore>> AccountSession::openStore(const DatabaseHandle &handle)
+{
+    TRY_ASSIGN(std::unique_ptr<RecordStore> store, EntryStore::open(handle));
+    return store;
+}
+
+AccountSession::AccountSession(Database &database, const Clock &clock)
+    : m_database(database),
+      m_store(static_cast<EntryStore &>(database.store())),
+      m_model(m_store, clock),
+      m_viewStateRefresh({.delay = viewStateInterval})
+{
+    connect(&m_viewStateRefresh, &RefreshScheduler::due, this, &AccountSession::updateViewStateInBackground);
+    connect(&database, &Database::recordsChanged, this, &AccountSession::recordsChanged);
+    connect(this, &AccountSession::recordsChanged, &m_model, &EntryTableModel::recordsChanged);
+    connect(this, &AccountSession::recordsChanged, &m_viewStateRefresh, &RefreshScheduler::schedule);
+    connect(&database, &Database::reloaded, &m_model, &EntryTableModel::refresh);
+    connect(&database, &Database::reloaded, &m_viewStateRefresh, &RefreshScheduler::schedule);
+    connect(&database, &Database::statusChanged, &m_viewStateRefresh, &RefreshScheduler::schedule);
+    connect(&database, &Database::faultHit, &m_viewStateRefresh, &RefreshScheduler::schedule);
+    connect(&database, &Database::inspectionChanged, this, &AccountSession::updateViewState);
+    connect(&m_store, &EntryStore::undoStateChanged, this, &AccountSession::updateViewState);
+}
+
+ViewState AccountSession::viewState() const { return withSessionState(readStoreState(m_store)); }
+
+/// Adds the state of the undo stack and the sync service to \p state.
+ViewState AccountSession::withSessionState(ViewState state) const
+{
+    using enum ServiceStatus::Connection;
+    state.account = m_store.account();
+    state.undo = m_store.undoState();
+    if (state.account.isLocalOnly())
+        return state;
+    state.faults = m_database.faults();
+    state.isSingleStepping = m_database.isSingleStepping();
+    ServiceStatus &service = state.service;
+    const QString readErrorCode = std::exchange(service, m_database.status()).lastErrorCode;
+    if (service.lastErrorCode.isEmpty())
+        service.lastErrorCode = readErrorCode;
+    if (service.connection == WorkingOffline || service.connection == SignInNeeded)
+        service.isAccountDisabled = false; // The user must resolve these conditions first.
+    if (!service.lastSyncedAt)
+        service.lastSyncedAt = state.queue.lastAcknowledgedAt;
+    return state;
+}
+
+void AccountSession::updateViewState()
+{
+    m_viewStateRefresh.cancel(); // Its result would be older.
+    Q_EMIT viewStateChanged(viewState());
+}
+
+void AccountSession::updateViewStateInBackground()
+{
+    m_viewStateRefresh.run(
+        [handle = m_store.handle()](const Progress &) -> Result<ViewState> {
+            TRY_ASSIGN(const auto store, EntryStore::open(handle));
+            return readStoreState(*store);
+        },
+        [this](const Result<ViewState> &state) {
+            // The open connection may still work if a new one cannot be opened.
+            Q_EMIT viewStateChanged(state ? withSessionState(*state) : viewState());
+        });
+}
+
+} // namespace daybook

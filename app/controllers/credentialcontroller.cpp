@@ -1,0 +1,244 @@
+#include "app/controllers/credentialcontroller.h"
+
+#include "app/controllers/accounterrortext.h"
+#include "app/jobs/whenfinished.h"
+#include "app/profile/accountselector.h"
+#include "sync/client/database.h"
+#include "ui/account/changepassworddialog.h"
+#include "ui/account/credentialsdialog.h"
+#include "ui/account/newtokendialog.h"
+#include "ui/account/tokensecretdialog.h"
+#include "ui/mainwindow/mainwindow.h"
+
+#include <QAction>
+#include <QMessageBox>
+
+namespace daybook {
+
+CredentialController::CredentialController(const Clock &clock, Database &database, MainWindow &window,
+                                           QObject *parent)
+    : QObject(parent),
+      m_clock(clock),
+      m_database(database),
+      m_window(window)
+{
+    connect(window.windowActions().changePassword, &QAction::triggered, this,
+            &CredentialController::openPasswordDialog);
+    connect(window.windowActions().credentials, &QAction::triggered, this,
+            &CredentialController::openCredentialsDialog);
+}
+
+CredentialController::~CredentialController()
+{
+    delete m_passwordDialog;
+    delete m_credentialsDialog;
+}
+
+/// Calls \p function of the AccountManager with \p arguments, and later \p onSuccess or \p onError. In
+/// offline mode, only calls \p onError.
+template<typename Handler, typename T, typename... Parameters, typename... Arguments>
+void CredentialController::request(const Handler &onSuccess, const ErrorHandler &onError,
+                                   AccountFuture<T> (AccountManager::*function)(Parameters...),
+                                   const Arguments &...arguments)
+{
+    if (m_database.isWorkingOffline())
+        return onError(Error{ErrorKind::Network, {}, workingOfflineCode});
+    whenFinished((m_database.accounts().*function)(arguments...), this,
+                 [onSuccess, onError](const AccountResult<T> &result) {
+                     if (!result)
+                         onError(result.error());
+                     else if constexpr (std::is_void_v<T>)
+                         onSuccess();
+                     else
+                         onSuccess(*result);
+                 });
+}
+
+void CredentialController::openPasswordDialog()
+{
+    m_passwordDialog = new ChangePasswordDialog(&m_window);
+    m_passwordDialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(m_passwordDialog, &ChangePasswordDialog::changeRequested, this,
+            &CredentialController::changePassword);
+    m_passwordDialog->open();
+    const auto showNotice = [dialog = m_passwordDialog](const QList<Credential> &devices,
+                                                        const QList<Credential> &tokens) {
+        if (dialog)
+            dialog->setTokenNotice(tokenRevocationNotice(tokensAffectedByPasswordChange(devices + tokens)));
+    };
+    requestCredentials(showNotice, [](const AccountError &) {}); // The dialog also states the general rule.
+}
+
+void CredentialController::changePassword(const QString &currentPassword, const QString &newPassword)
+{
+    const auto onSuccess = [this, dialog = m_passwordDialog] {
+        if (dialog)
+            dialog->accept();
+        m_window.showSuccess(tr("Your password was changed, and your other devices were signed out."));
+        offerRevocation(tokensAffectedByPasswordChange);
+    };
+    const auto onError = [this, dialog = m_passwordDialog](const AccountError &error) {
+        FormError formError = toFormError(error);
+        if (error.reason == AccountError::Reason::WrongPassword)
+            formError = {tr("The current password is incorrect."), FormError::Field::CurrentPassword};
+        else if (error.code == clientcode::noReply)
+            formError = {tr("The server did not respond, so the password may or may not have been changed. "
+                            "Try again with the same passwords.")};
+        if (dialog)
+            dialog->showError(formError);
+        else
+            m_window.showWarning(tr("The password change was not confirmed. %1").arg(formError.text));
+    };
+    request(onSuccess, onError, &AccountManager::changePassword, currentPassword, newPassword);
+}
+
+void CredentialController::openCredentialsDialog()
+{
+    m_credentialsDialog = new CredentialsDialog(m_clock, &m_window);
+    m_credentialsDialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(m_credentialsDialog, &CredentialsDialog::refreshRequested, this,
+            &CredentialController::loadCredentials);
+    connect(m_credentialsDialog, &CredentialsDialog::revokeRequested, this,
+            [this](const Credential &credential) { revoke({credential}); });
+    connect(m_credentialsDialog, &CredentialsDialog::newTokenRequested, this,
+            &CredentialController::openNewTokenDialog);
+    m_credentialsDialog->open();
+    loadCredentials();
+}
+
+void CredentialController::loadCredentials()
+{
+    if (!m_credentialsDialog)
+        return;
+    m_credentialsDialog->showBusy();
+    const auto onError = [dialog = m_credentialsDialog](const AccountError &error) {
+        if (dialog)
+            dialog->showError(toFormError(error).text);
+    };
+    const auto onSuccess = [dialog = m_credentialsDialog](const QList<Credential> &devices,
+                                                          const QList<Credential> &tokens) {
+        if (dialog)
+            dialog->setCredentials(devices, tokens);
+    };
+    requestCredentials(onSuccess, onError);
+}
+
+void CredentialController::requestCredentials(const ListHandler &onSuccess, const ErrorHandler &onError)
+{
+    const auto loadTokens = [this, onSuccess, onError](const QList<Credential> &devices) {
+        const auto onListed = [onSuccess, devices](const QList<Credential> &tokens) {
+            onSuccess(devices, tokens);
+        };
+        request(onListed, onError, &AccountManager::apiTokens);
+    };
+    request(loadTokens, onError, &AccountManager::devices);
+}
+
+/// Reloads the credentials, and offers to revoke the affected tokens that are still valid. These include
+/// read-only tokens if the server has version 1.0, or if the device has signed itself out in the meantime.
+void CredentialController::offerRevocation(const TokenFilter &affectedTokens)
+{
+    const auto onSuccess = [this, affectedTokens](const QList<Credential> &devices,
+                                                  const QList<Credential> &tokens) {
+        if (m_credentialsDialog)
+            m_credentialsDialog->setCredentials(devices, tokens);
+        const QList<Credential> affected = affectedTokens(devices + tokens);
+        if (affected.isEmpty())
+            return;
+        const QMessageBox *box = openTokenRevocationOffer(
+            affected, [this, affected] { revoke(affected); }, dialogParent());
+        connect(this, &QObject::destroyed, box, &QDialog::reject);
+    };
+    requestCredentials(onSuccess, [this](const AccountError &error) {
+        showAccessWarning(tr("The API tokens of signed-out devices could not be checked. Review them in "
+                             "Account > Devices and API Tokens. %1")
+                              .arg(toFormError(error).text));
+    });
+}
+
+/// Revokes one device, or one or more API tokens in order. Stops at the first error.
+void CredentialController::revoke(const QList<Credential> &credentials)
+{
+    if (m_credentialsDialog)
+        m_credentialsDialog->showBusy();
+    const Credential &credential = credentials.first();
+    const auto onSuccess = [this, credential, remaining = credentials.mid(1)] {
+        if (m_credentialsDialog)
+            m_credentialsDialog->showRevoked(credential);
+        if (credential.scope == AccessScope::Device)
+            offerRevocation([id = credential.id](const QList<Credential> &all) {
+                return tokensAffectedBySignOut(all, id);
+            });
+        else if (!remaining.isEmpty())
+            revoke(remaining);
+        else if (m_credentialsDialog)
+            loadCredentials();
+        else
+            m_window.showSuccess(tr("The API tokens were revoked."));
+    };
+    const auto onError = [this, onSuccess](const AccountError &error) {
+        if (error.kind == ErrorKind::NotFound) // Another device or an earlier attempt has revoked it.
+            onSuccess();
+        else
+            showAccessWarning(tr("The device or API token may still have access to your account. %1")
+                                  .arg(toFormError(error).text));
+    };
+    request(onSuccess, onError,
+            credential.scope == AccessScope::Device ? &AccountManager::signOutDevice
+                                                    : &AccountManager::revokeApiToken,
+            credential.id);
+}
+
+void CredentialController::showAccessWarning(const QString &text)
+{
+    if (m_credentialsDialog)
+        m_credentialsDialog->showError(text);
+    else
+        m_window.showWarning(text);
+}
+
+QWidget *CredentialController::dialogParent() const
+{
+    return m_credentialsDialog ? static_cast<QWidget *>(m_credentialsDialog) : &m_window;
+}
+
+void CredentialController::openNewTokenDialog()
+{
+    m_newTokenDialog = new NewTokenDialog(m_credentialsDialog);
+    m_newTokenDialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(m_newTokenDialog, &NewTokenDialog::createRequested, this, &CredentialController::createToken);
+    m_newTokenDialog->open();
+}
+
+void CredentialController::createToken(const QString &name, AccessScope scope)
+{
+    const auto onSuccess = [this, dialog = m_newTokenDialog](const NewApiToken &token) {
+        if (dialog)
+            dialog->accept();
+        loadCredentials();
+        showToken(token);
+    };
+    const auto onError = [this, dialog = m_newTokenDialog](const AccountError &error) {
+        FormError formError = toFormError(error);
+        if (error.code == clientcode::noReply) {
+            formError = {tr("The server did not respond. If the token appears in the list, revoke it and "
+                            "create it again.")};
+            loadCredentials();
+        }
+        if (dialog)
+            dialog->showError(formError);
+    };
+    request(onSuccess, onError, &AccountManager::createApiToken, name, scope);
+}
+
+void CredentialController::showToken(const NewApiToken &token)
+{
+    const QStringList command =
+        exampleCurlCommand(m_database.account().serverOrigin, token.credential.scope, token.secret);
+    auto *dialog = new TokenSecretDialog(token, command.join(QLatin1StringView(" \\\n  ")), dialogParent());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(this, &QObject::destroyed, dialog, &QDialog::reject);
+    dialog->open();
+}
+
+} // namespace daybook

@@ -1,0 +1,63 @@
+#pragma once
+
+#include "sync/account/accountmanager.h"
+
+#include <QObject>
+#include <QPointer>
+
+#include <functional>
+
+namespace daybook {
+
+class ChangePasswordDialog;
+class CredentialsDialog;
+class Database;
+class MainWindow;
+class NewTokenDialog;
+
+/// Carries out Change Password and Devices and API Tokens by connecting their dialogs to AccountManager.
+///
+/// Closing a dialog does not abort its request, because the server may already have executed it. The
+/// destructor closes the dialogs and ignores the remaining responses. Lives on the GUI thread.
+class CredentialController final : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// \p clock, \p database and \p window must outlive the controller.
+    CredentialController(const Clock &clock, Database &database, MainWindow &window,
+                         QObject *parent = nullptr);
+    ~CredentialController() override;
+
+private:
+    using ErrorHandler = std::function<void(const AccountError &)>;
+    using ListHandler =
+        std::function<void(const QList<Credential> &devices, const QList<Credential> &tokens)>;
+    using TokenFilter = std::function<QList<Credential>(const QList<Credential> &)>;
+
+    void openPasswordDialog();
+    void changePassword(const QString &currentPassword, const QString &newPassword);
+    void openCredentialsDialog();
+    void loadCredentials();
+    void requestCredentials(const ListHandler &onSuccess, const ErrorHandler &onError);
+    void offerRevocation(const TokenFilter &affectedTokens);
+    void revoke(const QList<Credential> &credentials);
+    void showAccessWarning(const QString &text);
+    QWidget *dialogParent() const;
+    void openNewTokenDialog();
+    void createToken(const QString &name, AccessScope scope);
+    void showToken(const NewApiToken &token);
+
+    template<typename Handler, typename T, typename... Parameters, typename... Arguments>
+    void request(const Handler &onSuccess, const ErrorHandler &onError,
+                 AccountFuture<T> (AccountManager::*function)(Parameters...), const Arguments &...arguments);
+
+    const Clock &m_clock;
+    Database &m_database;
+    MainWindow &m_window;
+    QPointer<ChangePasswordDialog> m_passwordDialog;
+    QPointer<CredentialsDialog> m_credentialsDialog;
+    QPointer<NewTokenDialog> m_newTokenDialog;
+};
+
+} // namespace daybook

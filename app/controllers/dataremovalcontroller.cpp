@@ -1,0 +1,113 @@
+#include "app/controllers/dataremovalcontroller.h"
+
+#include "app/profile/accountregistry.h"
+#include "sync/client/database.h"
+#include "sync/maintenance/maintenance.h"
+#include "ui/account/removedatadialog.h"
+
+namespace daybook {
+
+DataRemovalController::DataRemovalController(ProfilePaths paths, Database &database, QWidget &window,
+                                             QObject *parent)
+    : QObject(parent),
+      m_paths(std::move(paths)),
+      m_database(database),
+      m_window(window)
+{
+}
+
+DataRemovalController::~DataRemovalController()
+{
+    m_comparison.cancel();
+    m_queue.waitForDone();
+}
+
+void DataRemovalController::remove(const Account &account)
+{
+    if (m_dialog)
+        return;
+    openDialog(account.username);
+    connect(m_dialog, &RemoveDataDialog::removalConfirmed, this,
+            [this, account] { scheduleRemoval(account, true); });
+    if (account.id != m_database.account().id)
+        m_dialog->warnAboutSignedOutAccount();
+    else if (m_database.isWorkingOffline())
+        m_dialog->warnAboutOfflineMode();
+    else
+        compare(account);
+}
+
+void DataRemovalController::resume()
+{
+    m_queue.run([paths = m_paths](const Progress &) { return resumeRemovals(paths); },
+                [this](const Result<void> &result, bool) {
+                    if (result || m_dialog)
+                        return;
+                    openDialog({});
+                    m_dialog->showIncomplete(result.error());
+                });
+}
+
+void DataRemovalController::openDialog(const QString &username)
+{
+    m_dialog = new RemoveDataDialog(username, &m_window);
+    m_dialog->setAttribute(Qt::WA_DeleteOnClose);
+    if (!damagedDatabaseFiles(m_paths.databasePath()).isEmpty())
+        m_dialog->addDamagedFilesNote();
+    connect(m_dialog, &RemoveDataDialog::retryRequested, this, &DataRemovalController::finishRemoval);
+    connect(m_dialog, &RemoveDataDialog::finished, this, [this] {
+        m_comparison.cancel();
+        m_dialog.clear();
+    });
+    m_dialog->open();
+}
+
+void DataRemovalController::compare(const Account &account)
+{
+    m_comparison =
+        m_queue.run([&accounts = m_database.accounts(), id = account.id](
+                        const Progress &progress) { return accounts.compareWithServer(id, progress); },
+                    [this, account](const Result<ServerComparison> &comparison, bool isCanceled) {
+                        if (isCanceled || !m_dialog)
+                            return;
+                        if (!comparison)
+                            m_dialog->warnAboutFailedComparison(comparison.error());
+                        else if (comparison->unconfirmedCount() > 0)
+                            m_dialog->warnAboutUnconfirmedEntries(comparison->unconfirmedCount());
+                        else
+                            scheduleRemoval(account, false);
+                    },
+                    [this](const Progress::Value &progress) {
+                        if (m_dialog)
+                            m_dialog->setComparedCount(progress.count);
+                    });
+}
+
+void DataRemovalController::scheduleRemoval(const Account &account, bool isLossConfirmed)
+{
+    const auto scheduled = m_database.accounts().scheduleRemoval(account.id, isLossConfirmed);
+    if (scheduled)
+        finishRemoval();
+    else if (scheduled.error().kind != ErrorKind::Stale)
+        m_dialog->showNotRemoved(scheduled.error());
+    else if (const auto queue =
+                 m_database.store().queueSummary()) // A change was saved during the comparison.
+        m_dialog->warnAboutUnconfirmedEntries(queue->unfinished());
+    else
+        m_dialog->showNotRemoved(queue.error());
+}
+
+void DataRemovalController::finishRemoval()
+{
+    m_dialog->showRemoving();
+    m_queue.run([paths = m_paths](const Progress &) { return finishRemovals(paths); },
+                [this](const Result<void> &result, bool) {
+                    Q_EMIT removalEnded();
+                    if (m_dialog && result)
+                        m_dialog->showRemoved();
+                    else if (m_dialog)
+                        m_dialog->showIncomplete(result.error());
+                });
+}
+
+} // namespace daybook

@@ -1,0 +1,115 @@
+#include "app/controllers/diagnostics.h"
+
+#include "app/controllers/diagnosticrows.h"
+#include "app/profile/supportreport.h"
+#include "models/store/daybookschema.h"
+#include "sync/maintenance/maintenance.h"
+#include "sync/store/recordstore.h"
+
+#include <QDir>
+#include <QLocale>
+#include <QSaveFile>
+
+#include <numeric>
+
+namespace daybook {
+
+namespace {
+
+VerificationResult toVerificationResult(const IntegrityReport &report)
+{
+    const QLocale locale;
+    const qint64 problemCount =
+        std::accumulate(report.violationCounts.begin(), report.violationCounts.end(), qint64(0));
+    const QString verdict = report.isClean() ? Diagnostics::tr("No problems were found.")
+                                             : Diagnostics::tr("%Ln problem(s) were found.", nullptr,
+                                                               static_cast<int>(problemCount));
+    const QString totals = Diagnostics::tr("Records: %1, operations: %2, attempts: %3")
+                               .arg(locale.toString(report.records), locale.toString(report.operations),
+                                    locale.toString(report.attempts));
+    VerificationResult result;
+    result.isClean = report.isClean();
+    result.summary = verdict + u'\n' + totals;
+    for (const Violation &violation : report.violations)
+        result.violations +=
+            Diagnostics::tr("Invariant %1: %2").arg(violation.invariant).arg(violation.detail);
+    return result;
+}
+
+Result<void> writeReportFile(const QString &path, const QString &text)
+{
+    QSaveFile file(path);
+    if (file.open(QIODevice::WriteOnly) && file.write(text.toUtf8()) >= 0 && file.commit())
+        return {};
+    return Error{ErrorKind::InvalidArgument, Diagnostics::tr("cannot save the report to “%1”: %2")
+                                                 .arg(QDir::toNativeSeparators(path), file.errorString())};
+}
+
+} // namespace
+
+Diagnostics::Diagnostics(DatabaseHandle database, QObject *parent)
+    : QObject(parent),
+      m_database(std::move(database))
+{
+}
+
+void Diagnostics::loadMetrics(const Context &context)
+{
+    using Metrics = std::pair<QueueMetrics, QList<InvalidRecord>>;
+    m_metricsQueue.run(
+        [database = m_database, account = context.account](const Progress &) -> Result<Metrics> {
+            TRY_ASSIGN(const auto store, RecordStore::open(database.withAccount(account)));
+            TRY_ASSIGN(const auto queue, store->metrics());
+            TRY_ASSIGN(const auto invalidRecords, store->invalidRecords());
+            return Metrics{queue, invalidRecords};
+        },
+        [this, context](const Result<Metrics> &metrics, bool) {
+            if (metrics)
+                Q_EMIT metricsLoaded(
+                    invalidRecordRows(metrics->second) +
+                    diagnosticRows(metrics->first, context.clockOffset, SystemClock().now()));
+            else
+                Q_EMIT failed(metrics.error());
+        });
+}
+
+void Diagnostics::verify()
+{
+    m_verifyQueue.run(
+        [database = m_database](const Progress &) -> Result<IntegrityReport> {
+            return checkIntegrity(database);
+        },
+        [this](const Result<IntegrityReport> &report, bool) {
+            if (!report) {
+                Q_EMIT failed(report.error());
+                return;
+            }
+            Q_EMIT verified(toVerificationResult(*report));
+            if (report->violationCounts[0] > 0) // Invariant 0 covers damage to the file itself.
+                Q_EMIT corruptionDetected({ErrorKind::StoreCorrupt, report->violations.first().detail});
+        });
+}
+
+void Diagnostics::saveReport(const Context &context, const QString &path)
+{
+    m_reportQueue.run(
+        [database = m_database, context, path](const Progress &) -> Result<void> {
+            TRY_ASSIGN(const auto store, RecordStore::open(database.withAccount(context.account)));
+            TRY_ASSIGN(const auto text, supportReport(*store, context.clockOffset));
+            return writeReportFile(path, text);
+        },
+        [this, path](const Result<void> &result, bool) {
+            if (result)
+                Q_EMIT reportSaved(path);
+            else
+                Q_EMIT failed(result.error());
+        });
+}
+
+void Diagnostics::abandonAccountJobs()
+{
+    m_metricsQueue.abandonAll();
+    m_reportQueue.abandonAll();
+}
+
+} // namespace daybook

@@ -1,0 +1,416 @@
+#include "app/controllers/entrycontroller.h"
+
+#include "app/controllers/accountsession.h"
+#include "sync/widgets/support/inlinemessage.h"
+#include "ui/conflict/conflictdialog.h"
+#include "ui/details/syncdetailspanel.h"
+#include "ui/editor/entryeditdialog.h"
+#include "ui/editor/entryform.h"
+#include "ui/entries/entrybrowser.h"
+#include "ui/entries/failuresummary.h"
+#include "ui/entries/recentlydeleteddialog.h"
+#include "ui/mainwindow/mainwindow.h"
+#include "ui/overview/overviewpage.h"
+#include "ui/pages/entrypage.h"
+#include "ui/pages/pagearea.h"
+#include "ui/presentation/entrytext.h"
+#include "ui/presentation/errortext.h"
+
+#include <QAction>
+
+#include <algorithm>
+#include <utility>
+
+namespace daybook {
+
+namespace {
+
+constexpr int maxLabelSuggestions = 50;
+
+/// Describes the effect of reverting \p changes, which must not be empty.
+QString revertedText(const QList<RecordChange> &changes, const TrackerList &trackers, const QLocale &locale)
+{
+    const auto isEntry = [](const RecordChange &change) {
+        return change.collection == entryCollection().name;
+    };
+    const auto count = static_cast<int>(std::ranges::count_if(changes, isEntry));
+    if (count == 0) {
+        const RecordChange &change = changes.first();
+        const auto tracker = Tracker::from(change.before.value_or(Fields()));
+        if (change.collection != trackerCollection().name || !tracker)
+            return EntryController::tr("The settings were changed back.");
+        const bool isRemoved = tracker->isHidden && !trackers.forCategory(tracker->key).latestEntryAt;
+        return (isRemoved ? EntryController::tr("The tracker “%1” was removed.")
+                          : EntryController::tr("The previous state of the tracker “%1” was restored."))
+            .arg(tracker->title());
+    }
+    const RecordChange &change = *std::ranges::find_if(changes, isEntry);
+    if (count > 1)
+        return !change.before ? EntryController::tr("%Ln entry(s) moved to Recently Deleted.", nullptr, count)
+               : !change.after ? EntryController::tr("%Ln entry(s) restored.", nullptr, count)
+                               : EntryController::tr("%Ln entry(s) changed back.", nullptr, count);
+    const Fields &fields = change.before ? *change.before : *change.after;
+    const QString text = !change.before  ? EntryController::tr("“%1” (%2) was moved to Recently Deleted.")
+                         : !change.after ? EntryController::tr("“%1” (%2) was restored.")
+                                         : EntryController::tr("The entry was changed back to “%1” (%2).");
+    return text.arg(headlineText(entryCollection(), fields, trackers, locale),
+                    recordedAtText(entryCollection(), fields, locale));
+}
+
+} // namespace
+
+EntryController::EntryController(AccountSession &session, MainWindow &window, QObject *parent)
+    : QObject(parent),
+      m_session(session),
+      m_window(window),
+      m_entryActions(window.windowActions(), window.browser(), this)
+{
+    window.setEntryModel(&session.model());
+    window.pages().setLookup(this);
+    connect(&session, &AccountSession::recordsChanged, this, &EntryController::handleEntriesChanged);
+    connect(&session.database(), &Database::reloaded, this, &EntryController::updateDetails);
+    connect(&window.state(), &AccountState::statusChanged, this, &EntryController::handleStatus);
+    connect(&window.browser(), &EntryBrowser::detailsRequested, this,
+            [this](const std::optional<RecordId> &id) {
+                m_detailsId = id;
+                updateDetails();
+            });
+    connectForms();
+    connectEntryActions();
+    connectWindowActions();
+    connectBulkEdit();
+}
+
+EntryController::~EntryController()
+{
+    m_editor.reset(); // It uses this object as its EntryLookup.
+    m_conflictDialog.reset();
+    m_window.pages().setLookup(nullptr);
+    m_window.setEntryModel(nullptr);
+}
+
+bool EntryController::hasUnsavedEdit() const
+{
+    return m_editor && m_editor->isVisible() && m_editor->hasUnsavedChanges();
+}
+
+/// Returns true on success. Otherwise shows the error in \p view, which keeps the user's input.
+template<typename Value, typename View>
+bool EntryController::reportIfFailed(const Result<Value> &result, View &view)
+{
+    if (result)
+        return true;
+    view.showError(errorText(result.error()));
+    Q_EMIT storeFailed(result.error());
+    return false;
+}
+
+bool EntryController::reportIfFailed(const Result<void> &result)
+{
+    return reportIfFailed(result, m_window.message());
+}
+
+void EntryController::connectForms()
+{
+    PageArea &pages = m_window.pages();
+    connect(&pages.entryPage().form(), &EntryForm::saveRequested, this, &EntryController::addFromForm);
+    connect(&pages, &PageArea::quickAddRequested, this, &EntryController::addFromOverview);
+    connect(&m_window.browser().detailsPanel(), &SyncDetailsPanel::restoreRequested, this,
+            [this](const RecordEdit &edit) {
+                if (reportIfFailed(store().update(edit)))
+                    m_window.message().clear();
+            });
+    const FailureSummary *failures = &m_window.browser().failureSummary();
+    connect(failures, &FailureSummary::retryCauseRequested, this, &EntryController::retryRejectedChanges);
+    connect(failures, &FailureSummary::discardCauseRequested, this, &EntryController::discardRejectedChanges);
+}
+
+void EntryController::connectEntryActions()
+{
+    const EntryActions *actions = &m_entryActions;
+    connect(actions, &EntryActions::editorRequested, this, &EntryController::openEditor);
+    connect(actions, &EntryActions::conflictDialogRequested, this, &EntryController::openConflictDialog);
+    connect(actions, &EntryActions::deleteRequested, this, &EntryController::deleteEntries);
+    connect(actions, &EntryActions::moveRequested, this, &EntryController::moveEntries);
+    connect(actions, &EntryActions::labelChangeRequested, this,
+            [this](const QList<RecordId> &ids, const QString &label) {
+                applyEdit(ids.size(),
+                          [ids, label](EntryStore &target) { return target.setLabel(ids, label); });
+            });
+    connect(actions, &EntryActions::retryRequested, this,
+            [this](const RecordId &id) { reportIfFailed(m_session.database().retry(id)); });
+    connect(actions, &EntryActions::undoDeletionRequested, this,
+            [this](const RecordId &id) { reportIfFailed(store().undoDeletion(id)); });
+    connect(actions, &EntryActions::sendAsNewRequested, this,
+            [this](const RecordId &id) { reportIfFailed(store().sendAsNew(id)); });
+    connect(actions, &EntryActions::discardRequested, this,
+            [this](const RecordId &id) { reportIfFailed(store().discardChange(id)); });
+    connect(actions, &EntryActions::failed, &m_window.message(), &InlineMessage::showError);
+}
+
+void EntryController::connectWindowActions()
+{
+    const MainWindowActions &actions = m_window.windowActions();
+    connect(actions.undo, &QAction::triggered, this, [this] { revert(UndoHistory::Direction::Undo); });
+    connect(actions.redo, &QAction::triggered, this, [this] { revert(UndoHistory::Direction::Redo); });
+    connect(&m_window.message(), &InlineMessage::suggestionChosen, this,
+            [redo = actions.redo] { redo->trigger(); });
+    connect(actions.recentlyDeleted, &QAction::triggered, this, &EntryController::openRecentlyDeleted);
+}
+
+void EntryController::connectBulkEdit()
+{
+    connect(&m_bulkEdit, &BulkEditJob::recordsChanged, this,
+            [this] { m_session.database().reloadRecords(); });
+    connect(&m_bulkEdit, &BulkEditJob::finished, this,
+            [this](const Result<void> &result, const UndoHistory &history) {
+                m_session.updateViewState();
+                store().restoreUndoHistory(history);
+                m_session.database().reloadRecords();
+                m_bulkEditHandlers.takeFirst()(result);
+            });
+}
+
+void EntryController::addFromForm(const EntryFields &fields)
+{
+    EntryPage &page = m_window.pages().entryPage();
+    const auto id = store().addEntry(fields);
+    if (!reportIfFailed(id, page.form()))
+        return;
+    m_window.message().clear();
+    if (!page.finishAdding(*id))
+        m_window.showSuccess(tr("The entry was saved, but the current filter hides it."));
+}
+
+void EntryController::addFromOverview(const EntryFields &fields)
+{
+    OverviewPage &page = *m_window.pages().overviewPage();
+    if (!reportIfFailed(store().addEntry(fields), page))
+        return;
+    m_window.message().clear();
+    page.entryAdded();
+}
+
+void EntryController::openEditor(const Entry &entry)
+{
+    if (m_editor)
+        return;
+    auto *editor =
+        new EntryEditDialog(entry, m_window.state().trackers(), this, *store().handle().clock, &m_window);
+    m_editor.reset(editor);
+    connect(editor, &EntryEditDialog::saveRequested, this, [this, editor](const RecordEdit &edit) {
+        if (!reportIfFailed(store().update(edit), *editor))
+            return;
+        m_window.message().clear();
+        editor->accept();
+    });
+    editor->open();
+}
+
+void EntryController::openConflictDialog(const RecordConflict &conflict)
+{
+    if (m_conflictDialog)
+        return;
+    auto *dialog = new ConflictDialog(conflict, m_window.state().trackers(), &m_window);
+    m_conflictDialog.reset(dialog);
+    connect(dialog, &ConflictDialog::resolveRequested, this, &EntryController::resolveConflict);
+    connect(dialog, &ConflictDialog::resolveAllRequested, this, &EntryController::resolveAllConflicts);
+    dialog->open();
+    dialog->setConflictCount(m_window.state().status().entryCounts.conflicts);
+}
+
+void EntryController::resolveConflict(const ConflictResolution &resolution)
+{
+    m_isResolving = true;
+    const Result<void> result = store().resolveConflict(resolution);
+    m_isResolving = false;
+    if (!reportIfFailed(result, *m_conflictDialog.get())) {
+        updateDetails(); // Another process may have changed the entry.
+        return;
+    }
+    m_window.message().clear();
+    m_conflictDialog->accept();
+}
+
+void EntryController::resolveAllConflicts(KeptVersion kept)
+{
+    m_window.message().clear();
+    applyEdit(m_session.viewState().entryCounts.conflicts, [kept](EntryStore &target) -> Result<void> {
+        TRY(target.resolveAllConflicts(kept));
+        return {};
+    });
+}
+
+void EntryController::deleteEntries(const QList<RecordId> &ids)
+{
+    applyEdit(ids.size(), [ids](EntryStore &target) { return target.remove(ids); });
+}
+
+void EntryController::moveEntries(const QList<RecordId> &ids, const Tracker &target)
+{
+    applyEdit(
+        ids.size(), [ids, target](EntryStore &entries) { return entries.moveEntries(ids, target); },
+        [this, count = static_cast<int>(ids.size()), title = target.title()](const Result<void> &result) {
+            if (reportIfFailed(result))
+                m_window.showSuccess(tr("%Ln entry(s) moved to “%1”.", nullptr, count).arg(title));
+        });
+}
+
+void EntryController::revert(UndoHistory::Direction direction)
+{
+    const bool isUndo = direction == UndoHistory::Direction::Undo;
+    const UndoState state = store().undoState();
+    applyEdit(isUndo ? state.undoRecordCount : state.redoRecordCount,
+              isUndo ? &EntryStore::undo : &EntryStore::redo,
+              [this, isUndo, changes = store().changesToRevert(direction)](const Result<void> &result) {
+                  if (reportIfFailed(result))
+                      showReverted(changes, isUndo);
+              });
+}
+
+/// Names the effect of reverting \p changes, which must not be empty. Offers Redo if \p isUndo is true.
+void EntryController::showReverted(const QList<RecordChange> &changes, bool isUndo)
+{
+    m_session.updateViewState();
+    m_undoState = store().undoState();
+    m_revertedText = revertedText(changes, m_window.state().trackers(), m_window.locale());
+    if (isUndo && m_undoState.redo)
+        m_window.message().showOffer(m_revertedText, tr("Redo"));
+    else
+        m_window.showSuccess(m_revertedText);
+}
+
+void EntryController::openRecentlyDeleted()
+{
+    m_deletedDialog.reset(new RecentlyDeletedDialog(&m_window));
+    connect(m_deletedDialog.get(), &RecentlyDeletedDialog::restoreRequested, this,
+            &EntryController::restoreEntries);
+    m_deletedDialog->open();
+    loadDeletedEntries();
+}
+
+void EntryController::loadDeletedEntries()
+{
+    using Contents = std::pair<QList<DeletedRecord>, TrackerList>;
+    m_deletedEntryJobs.abandonAll();
+    m_deletedEntryJobs.run(
+        [database = store().handle()](const Progress &) -> Result<Contents> {
+            TRY_ASSIGN(const auto reader, EntryStore::open(database));
+            TRY_ASSIGN(const auto entries, reader->deletedRecords(entryCollection().name));
+            TRY_ASSIGN(const auto trackers, reader->trackers());
+            return Contents(entries, trackers);
+        },
+        [this](const Result<Contents> &contents, bool) {
+            if (m_deletedDialog && contents)
+                m_deletedDialog->setEntries(contents->first, contents->second);
+            else if (m_deletedDialog)
+                m_deletedDialog->showError(readErrorText(contents.error()));
+        });
+}
+
+void EntryController::restoreEntries(const QList<RecordId> &ids)
+{
+    applyEdit(
+        ids.size(), [ids](EntryStore &target) { return target.undoDeletions(ids); },
+        [this, count = ids.size()](const Result<void> &result) {
+            if (!m_deletedDialog) {
+                reportIfFailed(result);
+                return;
+            }
+            if (result)
+                m_deletedDialog->showRestored(count);
+            else
+                m_deletedDialog->showError(errorText(result.error()));
+            loadDeletedEntries();
+        });
+}
+
+void EntryController::confirmDiscard(const RecordId &id)
+{
+    if (const auto record = store().record(id))
+        m_entryActions.confirmDiscard(*record);
+    else
+        m_window.showError(record.error());
+}
+
+void EntryController::retryRejectedChanges(const QString &errorCode)
+{
+    applyEdit(m_session.viewState().entryCounts.needAttention,
+              [errorCode](EntryStore &target) -> Result<void> {
+                  TRY(target.retryRejectedChanges(errorCode));
+                  return {};
+              });
+}
+
+void EntryController::discardRejectedChanges(const QString &errorCode)
+{
+    applyEdit(m_session.viewState().entryCounts.needAttention,
+              [errorCode](EntryStore &target) -> Result<void> {
+                  TRY(target.discardRejectedChanges(errorCode));
+                  return {};
+              });
+}
+
+void EntryController::applyEdit(qsizetype entryCount, const BulkEditJob::Edit &edit, ResultHandler onFinished)
+{
+    if (!onFinished)
+        onFinished = [this](const Result<void> &result) { reportIfFailed(result); };
+    if (entryCount <= BulkEditJob::maxSynchronousEntries) {
+        onFinished(edit(store()));
+        return;
+    }
+    m_bulkEditHandlers += onFinished;
+    m_bulkEdit.start(store(), edit);
+    m_session.updateViewState();
+}
+
+QStringList EntryController::labels(const QString &key) const
+{
+    const auto found = store().labels(key, maxLabelSuggestions);
+    return found ? *found : QStringList();
+}
+
+AdjacentEntries EntryController::adjacentEntries(const Tracker &tracker, const OffsetDateTime &time,
+                                                 const RecordId &excludedId) const
+{
+    const auto found = store().adjacentEntries(tracker, time, excludedId);
+    return found ? *found : AdjacentEntries();
+}
+
+void EntryController::handleEntriesChanged(const QList<RecordId> &ids)
+{
+    if (m_detailsId && ids.contains(*m_detailsId))
+        updateDetails();
+}
+
+void EntryController::handleStatus(const ViewState &status)
+{
+    if (status.undo != m_undoState && m_window.message().text() == m_revertedText)
+        m_window.message().clear(); // Its Redo button would refer to another step.
+    if (m_conflictDialog)
+        m_conflictDialog->setConflictCount(status.entryCounts.conflicts);
+}
+
+void EntryController::updateDetails()
+{
+    if (!m_detailsId) {
+        showDetails(std::nullopt);
+        return;
+    }
+    if (const auto details = store().details(*m_detailsId))
+        showDetails(*details);
+    else if (details.error().kind == ErrorKind::NotFound)
+        showDetails(std::nullopt);
+}
+
+void EntryController::showDetails(const std::optional<RecordDetails> &details)
+{
+    m_window.browser().setDetails(details);
+    // If the user's own resolution ended the conflict, the dialog must not report it as an outside change.
+    if (m_conflictDialog && !m_isResolving)
+        m_conflictDialog->setConflict(m_window.browser().conflict());
+}
+
+EntryStore &EntryController::store() const { return m_session.store(); }
+
+} // namespace daybook

@@ -1,0 +1,106 @@
+#pragma once
+
+#include "app/jobs/bulkeditjob.h"
+#include "sync/record/databasehandle.h"
+#include "ui/editor/entrylookup.h"
+#include "ui/entries/entryactions.h"
+#include "ui/widgets/dialogpointer.h"
+
+#include <QObject>
+
+#include <optional>
+
+namespace daybook {
+
+class AccountSession;
+class ConflictDialog;
+class EntryEditDialog;
+class MainWindow;
+class RecentlyDeletedDialog;
+struct ViewState;
+
+/// Shows the entries of one account in the main window, and carries out the commands for them: adding,
+/// editing, undo, retry and conflict resolution. Also keeps the sync details current, and supplies the
+/// editors with suggestions.
+///
+/// Large edits run in the background. Lives on the GUI thread.
+class EntryController final : public QObject, public EntryLookup
+{
+    Q_OBJECT
+
+public:
+    using ResultHandler = std::function<void(const Result<void> &)>;
+
+    /// \p session and \p window must outlive the controller.
+    EntryController(AccountSession &session, MainWindow &window, QObject *parent = nullptr);
+    /// Removes the account from the window. See MainWindow::setEntryModel().
+    ~EntryController() override;
+
+    /// Returns true if the editor is open and has unsaved input.
+    bool hasUnsavedEdit() const;
+    bool isBulkEditRunning() const { return m_bulkEdit.isBusy(); }
+    /// Runs \p edit immediately, or in the background if \p entryCount exceeds
+    /// BulkEditJob::maxSynchronousEntries.
+    ///
+    /// Afterwards calls \p onFinished on the GUI thread, unless the controller has been destroyed. Without \p
+    /// onFinished, the window shows a failure.
+    void applyEdit(qsizetype entryCount, const BulkEditJob::Edit &edit, ResultHandler onFinished = {});
+
+    /// Asks whether to discard the unsynced changes of the record \p id, and then discards them.
+    void confirmDiscard(const RecordId &id);
+
+    QStringList labels(const QString &key) const override;
+    AdjacentEntries adjacentEntries(const Tracker &tracker, const OffsetDateTime &time,
+                                    const RecordId &excludedId) const override;
+
+Q_SIGNALS:
+    /// Emitted after the user has been shown \p error, so that the application can offer recovery.
+    void storeFailed(const daybook::Error &error);
+
+private:
+    void connectForms();
+    void connectEntryActions();
+    void connectWindowActions();
+    void connectBulkEdit();
+
+    void addFromForm(const EntryFields &fields);
+    void addFromOverview(const EntryFields &fields);
+    void openEditor(const Entry &entry);
+    void openConflictDialog(const RecordConflict &conflict);
+    void resolveConflict(const ConflictResolution &resolution);
+    void resolveAllConflicts(KeptVersion kept);
+    void deleteEntries(const QList<RecordId> &ids);
+    void moveEntries(const QList<RecordId> &ids, const Tracker &target);
+    void revert(UndoHistory::Direction direction);
+    void showReverted(const QList<RecordChange> &changes, bool isUndo);
+    void openRecentlyDeleted();
+    void loadDeletedEntries();
+    void restoreEntries(const QList<RecordId> &ids);
+    void retryRejectedChanges(const QString &errorCode);
+    void discardRejectedChanges(const QString &errorCode);
+
+    void handleEntriesChanged(const QList<RecordId> &ids);
+    void handleStatus(const ViewState &status);
+    void updateDetails();
+    void showDetails(const std::optional<RecordDetails> &details);
+    template<typename Value, typename View>
+    bool reportIfFailed(const Result<Value> &result, View &view);
+    bool reportIfFailed(const Result<void> &result);
+    EntryStore &store() const;
+
+    AccountSession &m_session;
+    MainWindow &m_window;
+    EntryActions m_entryActions;
+    std::optional<RecordId> m_detailsId;     ///< The record that the Sync Details panel shows.
+    QList<ResultHandler> m_bulkEditHandlers; ///< One for each queued bulk edit, oldest first.
+    QString m_revertedText;                  ///< The last message of showReverted().
+    UndoState m_undoState;                   ///< The state to which that message refers.
+    bool m_isResolving = false;              ///< The resolution from the conflict dialog is being stored.
+    DialogPointer<EntryEditDialog> m_editor;
+    DialogPointer<ConflictDialog> m_conflictDialog;
+    DialogPointer<RecentlyDeletedDialog> m_deletedDialog;
+    BulkEditJob m_bulkEdit;
+    JobQueue m_deletedEntryJobs;
+};
+
+} // namespace daybook

@@ -1,0 +1,77 @@
+#include "app/controllers/inspectorcontroller.h"
+
+#include "app/controllers/accountsession.h"
+#include "app/controllers/entrycontroller.h"
+#include "ui/inspector/inspectordock.h"
+#include "ui/mainwindow/bannerarea.h"
+#include "ui/mainwindow/mainwindow.h"
+#include "ui/presentation/entrytext.h"
+#include "ui/presentation/errortext.h"
+
+namespace daybook {
+
+InspectorController::InspectorController(AccountSession &session, MainWindow &window,
+                                         EntryController &entries, Diagnostics &diagnostics, QObject *parent)
+    : QObject(parent),
+      m_session(session),
+      m_window(window),
+      m_entries(entries),
+      m_database(session.database()),
+      m_diagnostics(diagnostics)
+{
+    connect(&window, &MainWindow::inspectorCreated, this, &InspectorController::connectInspector);
+    connect(&window.banners(), &BannerArea::inspectorResetRequested, this, [this] {
+        m_database.setFaults({});
+        m_database.setSingleStepping(false);
+    });
+    if (!window.hasInspector())
+        return;
+    connectInspector();
+    if (m_inspector->diagnostics().isVisible())
+        m_diagnostics.loadMetrics(diagnosticsContext());
+}
+
+InspectorController::~InspectorController()
+{
+    m_diagnostics.abandonAccountJobs();
+    if (m_inspector)
+        m_inspector->syncInspector().setHooks({});
+}
+
+void InspectorController::connectInspector()
+{
+    m_inspector = &m_window.inspector();
+    m_inspector->syncInspector().setHooks({
+        .describeRecord =
+            [this](const Collection &collection, const Fields &fields) {
+                return headlineText(collection, fields, m_window.state().trackers(), QLocale());
+            },
+        .confirmDiscard = [this](const RecordId &id) { m_entries.confirmDiscard(id); },
+        .showError = [this](SyncInspector::Task task, const Error &error) { showError(task, error); },
+        .showSuccess = [this](const QString &text) { m_window.showSuccess(text); },
+    });
+    connect(m_inspector, &InspectorDock::secondDeviceRequested, this,
+            &InspectorController::secondDeviceRequested);
+
+    DiagnosticsView &view = m_inspector->diagnostics();
+    connect(&view, &DiagnosticsView::metricsRequested, this,
+            [this] { m_diagnostics.loadMetrics(diagnosticsContext()); });
+    connect(&view, &DiagnosticsView::saveReportRequested, this,
+            [this](const QString &path) { m_diagnostics.saveReport(diagnosticsContext(), path); });
+}
+
+void InspectorController::showError(SyncInspector::Task task, const Error &error)
+{
+    switch (task) {
+    case SyncInspector::Task::ReadQueue: m_window.showWarning(diagnosticsErrorText(error)); break;
+    case SyncInspector::Task::ExportTraffic: m_window.showWarning(errorText(error)); break;
+    case SyncInspector::Task::ChangeRecord: m_window.showError(error); Q_EMIT storeFailed(error);
+    }
+}
+
+Diagnostics::Context InspectorController::diagnosticsContext() const
+{
+    return {m_session.account().id, m_database.status().clockOffset};
+}
+
+} // namespace daybook

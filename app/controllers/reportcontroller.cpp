@@ -1,0 +1,103 @@
+#include "app/controllers/reportcontroller.h"
+
+#include "app/jobs/reportloader.h"
+#include "models/exchange/exporter.h"
+#include "models/store/entrystore.h"
+#include "ui/mainwindow/mainwindow.h"
+#include "ui/pages/entrypage.h"
+#include "ui/pages/pagearea.h"
+#include "ui/report/reportdialog.h"
+
+#include <QAction>
+#include <QDir>
+
+namespace daybook {
+
+ReportController::ReportController(const EntryStore &store, MainWindow &window, QObject *parent)
+    : QObject(parent),
+      m_store(store),
+      m_window(window)
+{
+    connect(window.windowActions().report, &QAction::triggered, this, [this] {
+        openDialog(m_window.pages().currentTrackerKey(), m_window.pages().entryPage().period());
+    });
+}
+
+void ReportController::openDialog(const std::optional<QString> &trackerKey, const Period &period)
+{
+    if (m_dialog)
+        return;
+    const Result<TrackerList> trackers = m_store.trackers();
+    const Result<AccountSettings> settings = m_store.settings();
+    if (!trackers || !settings) {
+        const Error error = trackers ? settings.error() : trackers.error();
+        m_window.showError(error);
+        Q_EMIT storeFailed(error);
+        return;
+    }
+    const Calendar calendar(*settings);
+    const QList<Tracker> listed = trackers->listed();
+    ReportRequest request{
+        .range = period.range, .name = m_store.account().displayName, .paperSize = defaultPaperSize()};
+    for (const Tracker &tracker : listed) {
+        if (trackerKey ? foldCategory(tracker.key) == foldCategory(*trackerKey)
+                       : tracker.latestEntryAt && !tracker.isArchived)
+            request.trackerKeys += tracker.key;
+    }
+
+    m_dialog.reset(new ReportDialog(listed, calendar, calendar.dayAt(m_store.handle().clock->now()), request,
+                                    &m_window));
+    connect(m_dialog.get(), &ReportDialog::documentRequested, this,
+            [this, calendar](const ReportRequest &changed) { load(changed, calendar); });
+    connect(m_dialog.get(), &ReportDialog::saveRequested, this, &ReportController::save);
+    connect(m_dialog.get(), &ReportDialog::printRequested, this, &ReportController::print);
+    connect(m_dialog.get(), &QDialog::finished, this, [this] {
+        m_jobs.abandonAll();
+        m_dialog.reset();
+    });
+    m_dialog->open();
+}
+
+void ReportController::load(const ReportRequest &request, const Calendar &calendar)
+{
+    m_jobs.abandonAll();
+    m_jobs.run(
+        [database = m_store.handle(), request, calendar, now = m_store.handle().clock->now()](
+            const Progress &progress) { return loadReport(database, request, calendar, now, progress); },
+        [this, request](const Result<Document> &document, bool) {
+            m_dialog->setDocument(request, document);
+        });
+}
+
+void ReportController::save(const Document &document, const QString &path)
+{
+    m_jobs.run(
+        [document, path](const Progress &progress) -> Result<void> {
+            TRY_ASSIGN(const QByteArray pdf, document->toPdf(progress));
+            return writeExportFile(path, pdf, ExistingFile::Replace);
+        },
+        [this, path](const Result<void> &result, bool) {
+            finish(result, tr("The report was saved to %1.").arg(QDir::toNativeSeparators(path)));
+        });
+}
+
+void ReportController::print(const Document &document, const std::shared_ptr<QPrinter> &printer)
+{
+    m_jobs.run([document, printer](const Progress &progress) { return document->print(*printer, progress); },
+               [this](const Result<void> &result, bool) {
+                   finish(result, tr("The report was sent to the printer."));
+               });
+}
+
+/// Closes the dialog and reports \p successText, or shows the error in the dialog.
+void ReportController::finish(const Result<void> &result, const QString &successText)
+{
+    if (!result) {
+        m_dialog->showOutputError(result.error());
+        return;
+    }
+    m_dialog->accept();
+    m_window.showSuccess(successText);
+}
+
+} // namespace daybook

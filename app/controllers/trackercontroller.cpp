@@ -1,0 +1,138 @@
+#include "app/controllers/trackercontroller.h"
+
+#include "app/controllers/accountsession.h"
+#include "app/controllers/entrycontroller.h"
+#include "ui/mainwindow/bannerarea.h"
+#include "ui/mainwindow/mainwindow.h"
+#include "ui/pages/entrypage.h"
+#include "ui/pages/pagearea.h"
+#include "ui/presentation/errortext.h"
+#include "ui/trackers/trackeractions.h"
+
+namespace daybook {
+
+namespace {
+
+/// Gives the first sync time to download today's entries from other devices.
+constexpr std::chrono::seconds firstReminderDelay(3);
+
+} // namespace
+
+TrackerController::TrackerController(AccountSession &session, MainWindow &window, EntryController &entries,
+                                     Preferences &preferences, QObject *parent)
+    : QObject(parent),
+      m_clock(*session.store().handle().clock),
+      m_session(session),
+      m_window(window),
+      m_entries(entries),
+      m_loader(session.store().handle()),
+      m_reminders(m_clock, preferences)
+{
+    EntryPage *page = &window.pages().entryPage();
+    connect(page, &EntryPage::statisticsRequested, &m_loader, &StatisticsLoader::setRequest);
+    connect(&m_loader, &StatisticsLoader::statisticsLoaded, page, &EntryPage::setStatistics);
+    connect(&m_loader, &StatisticsLoader::overviewLoaded, this, &TrackerController::showOverview);
+    connect(&m_loader, &StatisticsLoader::loadFailed, this, &TrackerController::showReadError);
+    connect(&session.database(), &Database::reloaded, &m_loader, &StatisticsLoader::scheduleReload);
+    connect(&session, &AccountSession::recordsChanged, &m_loader, &StatisticsLoader::scheduleReload);
+    // The store reports only the user's own changes, which must appear without the cooldown.
+    connect(&session.store(), &EntryStore::recordsChanged, &m_loader, &StatisticsLoader::reload);
+    connect(&m_reminders, &ReminderScheduler::reminderChanged, &window, &MainWindow::setReminder);
+    connect(&window.banners(), &BannerArea::reminderDismissed, &m_reminders, &ReminderScheduler::dismiss);
+    connect(&m_minuteTimer, &QTimer::timeout, this, &TrackerController::checkTime);
+    connectCommands();
+
+    m_reminders.setAccount(session.account().id, &session.store());
+    readTrackers();
+    m_today = window.state().calendar().dayAt(m_clock.now());
+    m_minuteTimer.setSingleShot(true);
+    m_minuteTimer.setTimerType(Qt::PreciseTimer);
+    m_minuteTimer.start(firstReminderDelay);
+}
+
+void TrackerController::connectCommands()
+{
+    const TrackerActions *actions = &m_window.trackerActions();
+    connect(actions, &TrackerActions::saveRequested, this,
+            [this](const Tracker &tracker) { finishRequest(m_session.store().saveTracker(tracker)); });
+    connect(actions, &TrackerActions::mergeRequested, this,
+            [this](const Tracker &source, const Tracker &target) {
+                applyToEntries(source, [source, target](EntryStore &store) {
+                    return store.mergeTracker(source, target);
+                });
+            });
+    connect(actions, &TrackerActions::deleteRequested, this, [this](const Tracker &tracker) {
+        applyToEntries(tracker, [tracker](EntryStore &store) { return store.deleteTracker(tracker); });
+    });
+}
+
+/// Runs \p edit, which changes all entries of \p tracker, in the background if there are many.
+void TrackerController::applyToEntries(const Tracker &tracker, const BulkEditJob::Edit &edit)
+{
+    const auto ids =
+        m_session.store().entryIds({.category = tracker.key}, {}, BulkEditJob::maxSynchronousEntries + 1);
+    if (!ids)
+        return finishRequest(ids.error());
+    m_entries.applyEdit(ids->size(), edit, [this](const Result<void> &result) {
+        m_loader.reload(); // A load that started during the edit would bring the tracker back.
+        finishRequest(result);
+    });
+}
+
+void TrackerController::finishRequest(const Result<void> &result)
+{
+    if (!result) {
+        m_window.trackerActions().requestFailed(result.error());
+        Q_EMIT storeFailed(result.error());
+        return;
+    }
+    readTrackers();
+    m_window.trackerActions().requestSucceeded();
+}
+
+void TrackerController::readTrackers()
+{
+    const auto trackers = m_session.store().trackers();
+    const auto settings = m_session.store().settings();
+    if (trackers && settings) // Otherwise the loader reports the error.
+        showTrackers(*trackers, *settings);
+}
+
+void TrackerController::showTrackers(const TrackerList &trackers, const AccountSettings &settings)
+{
+    if (m_window.state().calendar().settings() != settings)
+        m_window.state().setCalendar(Calendar(settings));
+    m_window.state().setTrackers(trackers);
+    m_reminders.setTrackers(trackers, settings.dayStartHour);
+    if (m_areRemindersStarted)
+        m_reminders.check();
+}
+
+void TrackerController::showOverview(const TrackerOverview &overview)
+{
+    showTrackers(overview.trackers, overview.settings);
+    m_window.state().setSummaries(overview.summaries);
+    m_window.state().setUnsyncedRecords(overview.unsyncedRecords);
+}
+
+void TrackerController::showReadError(const Error &error)
+{
+    m_window.showWarning(readErrorText(error));
+    Q_EMIT storeFailed(error);
+}
+
+/// Runs at the start of each minute. A timer for the next event would be late after a suspend or a clock
+/// change.
+void TrackerController::checkTime()
+{
+    constexpr Milliseconds minute = std::chrono::minutes(1);
+    const Instant now = m_clock.now();
+    m_minuteTimer.start(minute - now.time_since_epoch() % minute);
+    const QDate today = m_window.state().calendar().dayAt(now);
+    if (std::exchange(m_today, today) != today)
+        m_loader.reload();
+    m_areRemindersStarted = true;
+    m_reminders.check();
+}
+
+} // namespace daybook

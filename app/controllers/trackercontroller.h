@@ -1,0 +1,57 @@
+#pragma once
+
+#include "app/controllers/reminderscheduler.h"
+#include "app/jobs/bulkeditjob.h"
+#include "app/jobs/statisticsloader.h"
+#include "sync/record/databasehandle.h"
+
+#include <QObject>
+#include <QTimer>
+
+namespace daybook {
+
+class AccountSession;
+class EntryController;
+class MainWindow;
+
+/// Keeps the main window's trackers, calendar, statistics and reminders current for one account, and carries
+/// out the requests of TrackerActions. Lives on the GUI thread.
+class TrackerController final : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// Shows the trackers of \p session before it returns, and starts loading their summaries. The objects
+    /// passed by reference must outlive the controller.
+    TrackerController(AccountSession &session, MainWindow &window, EntryController &entries,
+                      Preferences &preferences, QObject *parent = nullptr);
+
+    /// Updates the window's trackers and calendar without waiting for the background load.
+    void readTrackers();
+
+Q_SIGNALS:
+    /// Emitted after the window has shown \p error, so that the application can offer recovery.
+    void storeFailed(const daybook::Error &error);
+
+private:
+    void connectCommands();
+    void applyToEntries(const Tracker &tracker, const BulkEditJob::Edit &edit);
+    void finishRequest(const Result<void> &result);
+
+    void showTrackers(const TrackerList &trackers, const AccountSettings &settings);
+    void showOverview(const TrackerOverview &overview);
+    void showReadError(const Error &error);
+    void checkTime();
+
+    const Clock &m_clock;
+    AccountSession &m_session;
+    MainWindow &m_window;
+    EntryController &m_entries;
+    StatisticsLoader m_loader;
+    ReminderScheduler m_reminders;
+    QDate m_today; ///< the day for which the statistics were last requested
+    QTimer m_minuteTimer;
+    bool m_areRemindersStarted = false;
+};
+
+} // namespace daybook

@@ -1,0 +1,69 @@
+#include "app/desktop/recoveryflow.h"
+
+#include "app/profile/profilepaths.h"
+#include "models/store/daybookschema.h"
+#include "sync/maintenance/maintenance.h"
+#include "sync/widgets/support/jobqueue.h"
+#include "ui/diagnostics/databaseerrordialog.h"
+
+#include <QCoreApplication>
+#include <QEventLoop>
+#include <QProgressDialog>
+
+#include <optional>
+
+namespace daybook {
+
+namespace {
+
+/// Provides the translation context.
+struct RecoveryFlow
+{
+    Q_DECLARE_TR_FUNCTIONS(RecoveryFlow)
+};
+
+/// Returns nothing if the application is asked to exit during the recovery.
+std::optional<Result<RecoveryReport>> recoverWithProgress(const DatabaseHandle &database)
+{
+    std::optional<Result<RecoveryReport>> report;
+    QProgressDialog progress(RecoveryFlow::tr("Recovering entries…"), {}, 0, 0);
+    progress.setMinimumDuration(0);
+    progress.show();
+    QEventLoop loop;
+    JobQueue queue;
+    queue.run([database](const Progress &) { return recoverDatabase(database); },
+              [&](const Result<RecoveryReport> &result, bool) {
+                  report = result;
+                  loop.quit();
+              });
+    loop.exec();
+    return report;
+}
+
+} // namespace
+
+bool handleDatabaseError(const Error &error, const ProfilePaths &paths)
+{
+    DatabaseErrorDialog dialog(error, paths.path());
+    dialog.exec();
+    return dialog.selectedAction() == DatabaseErrorDialog::Action::Recover
+               ? runRecovery(paths)
+               : dialog.selectedAction() == DatabaseErrorDialog::Action::Retry;
+}
+
+bool runRecovery(const ProfilePaths &paths)
+{
+    const auto report = recoverWithProgress(paths.database());
+    if (!report)
+        return false;
+    if (!*report)
+        return handleDatabaseError(report->error(), paths);
+    if ((*report)->damagedFilePath.isEmpty()) // The file was missing. The main window offers the snapshots.
+        return true;
+    QMessageBox box(QMessageBox::Information, {}, recoveryReportText(**report), QMessageBox::Ok);
+    box.setTextFormat(Qt::PlainText);
+    box.exec();
+    return true;
+}
+
+} // namespace daybook

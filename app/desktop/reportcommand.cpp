@@ -1,0 +1,44 @@
+#include "app/desktop/reportcommand.h"
+
+#include "app/jobs/reportloader.h"
+#include "app/profile/profilepaths.h"
+#include "models/store/entrystore.h"
+#include "sync/core/clock.h"
+
+#include <QJsonDocument>
+
+#include <cstdio>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+Result<void> runReportCommand(const ProfilePaths &paths, const QString &request)
+{
+    const QJsonDocument json = QJsonDocument::fromJson(request.toUtf8());
+    const QString paper = json["paper"_L1].toString();
+    const QStringList trackerKeys = json["trackers"_L1].toVariant().toStringList();
+    if (trackerKeys.isEmpty() || !json["account"_L1].isDouble())
+        return Error{ErrorKind::InvalidArgument,
+                     u"invalid report request; use 'daybook-cli export FILE.pdf'"_s};
+    const AccountId account(json["account"_L1].toInteger());
+    TRY_ASSIGN(const auto store, EntryStore::open(paths.database(account)));
+    TRY_ASSIGN(const AccountSettings settings, store->settings());
+
+    const ReportRequest report{.trackerKeys = trackerKeys,
+                               .range = {QDate::fromString(json["from"_L1].toString(), Qt::ISODate),
+                                         QDate::fromString(json["to"_L1].toString(), Qt::ISODate)},
+                               .name = store->account().displayName,
+                               .includesNotes = json["notes"_L1].toBool(true),
+                               .paperSize = paper.isEmpty()        ? defaultPaperSize()
+                                            : paper == "letter"_L1 ? PaperSize::Letter
+                                                                   : PaperSize::A4};
+    TRY_ASSIGN(const auto document,
+               loadReport(paths.database(account), report, Calendar(settings), systemClock().now(), {}));
+    TRY_ASSIGN(const QByteArray pdf, document->toPdf());
+    // checkStandardOutputAtExit() reports a failed write.
+    std::fwrite(pdf.constData(), 1, static_cast<std::size_t>(pdf.size()), stdout);
+    return {};
+}
+
+} // namespace daybook

@@ -1,0 +1,162 @@
+#include "models/exchange/exporter.h"
+
+#include "models/exchange/exportformatter.h"
+#include "models/store/entrycursor.h"
+#include "models/store/entrystore.h"
+#include "sync/core/filesync.h"
+
+#include <QCoreApplication>
+#include <QFileInfo>
+#include <QSaveFile>
+
+#include <utility>
+
+namespace daybook {
+
+namespace {
+
+/// Provides the translation context.
+struct Exporter
+{
+    Q_DECLARE_TR_FUNCTIONS(Exporter)
+};
+
+bool isJsonPath(const QString &path)
+{
+    return path.endsWith(QLatin1StringView(".json"), Qt::CaseInsensitive);
+}
+
+Result<TrackerList> loadTrackers(const DatabaseHandle &database)
+{
+    TRY_ASSIGN(const auto store, EntryStore::open(database));
+    return store->trackers();
+}
+
+/// An export that is ready to be written.
+struct PreparedExport
+{
+    std::unique_ptr<EntryCursor> cursor;
+    ExportFormatter formatter;
+};
+
+Result<PreparedExport> prepareExport(const DatabaseHandle &database, const ExportScope &scope, bool isJson,
+                                     const Progress &progress)
+{
+    TRY_ASSIGN(const TrackerList trackers, loadTrackers(database));
+    TRY_ASSIGN(auto cursor, EntryCursor::open(database, scope, progress));
+    ExportFormatter formatter(
+        isJson, scope.isEverything() ? ExportFormatter::Everything : ExportFormatter::Part, trackers);
+    while (!isJson) {
+        TRY_ASSIGN(const auto entries, cursor->next());
+        TRY(progress.check());
+        if (entries.isEmpty())
+            break;
+        formatter.addColumnsFor(entries);
+    }
+    cursor->rewind();
+    return PreparedExport{std::move(cursor), formatter};
+}
+
+Error writeError(const QString &path, const QString &reason)
+{
+    return {ErrorKind::InvalidArgument,
+            Exporter::tr("Cannot write the entries to %1 (%2). Choose another location.").arg(path, reason),
+            QStringLiteral("FILE_ERROR")};
+}
+
+/// Returns the next chunk of a file, or an empty array at the end.
+using ChunkSource = std::function<Result<QByteArray>()>;
+
+/// Writes a file atomically. Flushes the content before the rename and the directory after it.
+Result<void> writeDurably(const QString &path, const ChunkSource &nextChunk)
+{
+    QSaveFile file(path);
+    const auto lastError = [&] {
+        return writeError(path,
+                          file.error() == QFileDevice::NoError ? qt_error_string() : file.errorString());
+    };
+    if (!file.open(QIODevice::WriteOnly) ||
+        !file.setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner))
+        return lastError();
+    for (;;) {
+        TRY_ASSIGN(const auto chunk, nextChunk());
+        if (chunk.isEmpty())
+            break;
+        if (file.write(chunk) != chunk.size())
+            return lastError();
+    }
+    if (file.flush() && syncFile(file.handle()) && file.commit() &&
+        syncFolder(QFileInfo(path).canonicalPath()))
+        return {};
+    return lastError();
+}
+
+Result<void> writeFile(const QString &path, ExistingFile existing, const ChunkSource &nextChunk)
+{
+    QFile placeholder(path); // Reserves the name, so that no other process can create the file.
+    if (existing == ExistingFile::Fail && !placeholder.open(QIODevice::WriteOnly | QIODevice::NewOnly))
+        return placeholder.exists()
+                   ? Error{ErrorKind::InvalidArgument,
+                           Exporter::tr("The file %1 already exists. Choose another name.").arg(path),
+                           QStringLiteral("FILE_ERROR")}
+                   : writeError(path, placeholder.errorString());
+    const auto written = writeDurably(path, nextChunk);
+    if (!written && placeholder.isOpen())
+        placeholder.remove();
+    return written;
+}
+
+} // namespace
+
+Result<void> writeExportFile(const QString &path, QByteArray content, ExistingFile existing)
+{
+    return writeFile(path, existing, [&content] { return std::exchange(content, {}); });
+}
+
+Result<void> writeEntries(const DatabaseHandle &database, const QList<Record> &entries, const QString &path,
+                          ExistingFile existing)
+{
+    TRY_ASSIGN(const TrackerList trackers, loadTrackers(database));
+    ExportFormatter formatter(isJsonPath(path), ExportFormatter::UnsyncedChanges, trackers);
+    formatter.addColumnsFor(entries);
+    QByteArray text = formatter.header() + formatter.format(entries);
+    text += formatter.footer();
+    return writeFile(path, existing, [&text] { return std::exchange(text, {}); });
+}
+
+Result<qint64> exportEntries(const DatabaseHandle &database, const ExportScope &scope, const QString &path,
+                             ExistingFile existing, const Progress &progress)
+{
+    TRY_ASSIGN(auto source, prepareExport(database, scope, isJsonPath(path), progress));
+    QByteArray header = source.formatter.header();
+    bool isComplete = false;
+    qint64 count = 0;
+    TRY(writeFile(path, existing, [&]() -> Result<QByteArray> {
+        if (isComplete)
+            return QByteArray();
+        TRY_ASSIGN(const auto entries, source.cursor->next());
+        count += entries.size();
+        TRY(progress.report({count}));
+        isComplete = entries.isEmpty();
+        return std::exchange(header, {}) +
+               (isComplete ? source.formatter.footer() : source.formatter.format(entries));
+    }));
+    return count;
+}
+
+Result<void> streamEntries(const DatabaseHandle &database, const ExportScope &scope, bool isJson,
+                           const std::function<void(const QByteArray &)> &write)
+{
+    TRY_ASSIGN(auto source, prepareExport(database, scope, isJson, {}));
+    write(source.formatter.header());
+    for (;;) {
+        TRY_ASSIGN(const auto entries, source.cursor->next());
+        if (entries.isEmpty())
+            break;
+        write(source.formatter.format(entries));
+    }
+    write(source.formatter.footer());
+    return {};
+}
+
+} // namespace daybook

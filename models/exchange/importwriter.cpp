@@ -1,0 +1,337 @@
+#include "models/exchange/importwriter.h"
+
+#include "models/entry/entry.h"
+#include "sync/record/collection.h"
+#include "sync/store/recordstore.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace daybook {
+
+namespace {
+
+/// Returns true if the local state of \p record is the server state with \p version.
+bool hasServerVersion(const Record &record, qint64 version)
+{
+    return !record.deleted && record.server && record.server->version == version &&
+           record.server->fields == record.fields;
+}
+
+/// Returns the fields of \p entry together with the parts of \p stored that the file cannot express.
+Fields withStoredParts(const ImportedEntry &entry, const Fields &stored)
+{
+    Fields fields = entryCollection().withUnknownFields(entry.fields, stored);
+    const QString name = QStringLiteral("values");
+    if (!entry.valueKeys || !stored.contains(name))
+        return fields;
+    EntryFields merged = EntryFields::from(stored);
+    for (const QString &key : *entry.valueKeys)
+        merged.values.remove(key);
+    merged.values.insert(EntryFields::from(entry.fields).values);
+    return fields.set(name, Fields(merged).value(name));
+}
+
+} // namespace
+
+Result<std::unique_ptr<ImportWriter>> ImportWriter::open(const DatabaseHandle &database, bool skipDuplicates)
+{
+    TRY_ASSIGN(auto store, RecordStore::open(database));
+    // An fsync after every batch would dominate the import time and delay other writers.
+    TRY(store->setFlushesEachCommit(false));
+    return std::unique_ptr<ImportWriter>(new ImportWriter(std::move(store), skipDuplicates));
+}
+
+ImportWriter::ImportWriter(std::unique_ptr<RecordStore> store, bool skipDuplicates)
+    : m_store(std::move(store)),
+      m_skipDuplicates(skipDuplicates),
+      m_comparedFields(entryCollection().fields),
+      m_rowIndex(*m_store)
+{
+}
+
+ImportWriter::~ImportWriter() = default;
+
+void ImportWriter::ignoreField(const QString &name)
+{
+    m_comparedFields.removeIf([&name](const Field &field) { return field.name == name; });
+}
+
+Result<qint64> ImportWriter::add(const QList<ImportedEntry> &entries)
+{
+    TRY(loadRevisions());
+    qint64 added = 0;
+    TRY(m_store->transaction([&]() -> Result<void> {
+        m_derivedRecords.clear();
+        TRY_ASSIGN(added, process(entries, false));
+        return insertDerivedRecords();
+    }));
+    // The undo step is named after its first change, which should be an entry.
+    for (const auto changes = m_store->takeUndoHistory().next(UndoHistory::Direction::Undo);
+         const RecordChange &change : changes) {
+        if (change.collection != entryCollection().name)
+            m_undoableTrackerChanges += change;
+        else if (m_undoableChanges.size() <= UndoHistory::maxChanges)
+            m_undoableChanges += change;
+    }
+    return added;
+}
+
+Result<void> ImportWriter::flush() { return m_store->flush(); }
+
+Result<qint64> ImportWriter::count(const QList<ImportedEntry> &entries)
+{
+    TRY(loadRevisions());
+    return process(entries, true);
+}
+
+Result<qint64> ImportWriter::undo(const QList<ImportedEntry> &entries, bool isDryRun)
+{
+    QList<RecordChange> changes;
+    for (const ImportedEntry &entry : entries) {
+        TRY_ASSIGN(const auto stored, findRecord(entry.source ? *entry.id : RecordId()));
+        if (!stored || stored->deleted)
+            continue;
+        // Other options can give an unedited entry other fields.
+        TRY_ASSIGN(const auto revisions, m_store->revisions(stored->id));
+        const bool isFirstVersion = !stored->server || stored->server->version <= 1;
+        if (stored->fields == entry.fields || (revisions.isEmpty() && isFirstVersion))
+            changes.append({stored->id, std::nullopt, stored->fields, entryCollection().name});
+    }
+    if (isDryRun || changes.isEmpty())
+        return changes.size();
+    m_store->recordUndo(MutationKind::BulkInsert, changes);
+    // Stale means that an entry has just been changed, and is kept.
+    if (const auto undone = m_store->undo(); !undone && undone.error().kind != ErrorKind::Stale)
+        return undone.error();
+    return m_store->takeUndoHistory().next(UndoHistory::Direction::Redo).size();
+}
+
+/// Returns an empty value if the record \p id does not exist.
+Result<std::optional<Record>> ImportWriter::findRecord(const RecordId &id) const
+{
+    const auto record = m_store->record(id);
+    if (!record && record.error().kind != ErrorKind::NotFound)
+        return record.error();
+    return record ? std::optional(*record) : std::nullopt;
+}
+
+Result<qint64> ImportWriter::process(const QList<ImportedEntry> &entries, bool isDryRun)
+{
+    m_outcomes.clear();
+    TRY(m_rowIndex.lookUp(entries));
+    qint64 accepted = 0;
+    for (const ImportedEntry &entry : entries) {
+        if (!entry.source) // The decision depends on the entries that the earlier rows have added.
+            TRY(insertDerivedRecords());
+        TRY_ASSIGN(const Decision decision, entry.source ? decideForDerivedId(entry) : decide(entry));
+        m_outcomes += decision.outcome;
+        if (decision.outcome != ImportOutcome::Added && decision.outcome != ImportOutcome::Changed)
+            continue;
+        ++accepted;
+        if (!isDryRun)
+            TRY(write(entry, decision));
+    }
+    return accepted;
+}
+
+Result<ImportWriter::Decision> ImportWriter::decide(const ImportedEntry &entry)
+{
+    TRY_ASSIGN(const auto existing, entryToEdit(entry));
+    if (existing)
+        return Decision{.outcome = ImportOutcome::Changed, .edited = existing};
+    TRY_ASSIGN(const auto id, idToAdd(entry));
+    return id ? Decision{ImportOutcome::Added, *id} : Decision{ImportOutcome::Existing};
+}
+
+Result<ImportWriter::Decision> ImportWriter::decideForDerivedId(const ImportedEntry &entry)
+{
+    using State = ImportedRowIndex::State;
+    TRY_ASSIGN(const State state, m_rowIndex.stateOf(*entry.id));
+    const Decision addition{ImportOutcome::Added, state == State::Present ? RecordId() : *entry.id};
+    if (!m_skipDuplicates)
+        return addition;
+    // Daybook's own format has all fields, so only equal content is a duplicate.
+    TRY_ASSIGN(const bool hasContent, entry.source->isDaybookFormat ? isDuplicate(entry)
+                                      : state == State::Unknown     ? m_rowIndex.takeSimilarEntry(entry)
+                                                                    : Result<bool>(false));
+    if (hasContent || state == State::Present)
+        return Decision{ImportOutcome::Existing};
+    return state == State::Deleted && !m_restoresDeleted ? Decision{ImportOutcome::Deleted} : addition;
+}
+
+Result<void> ImportWriter::write(const ImportedEntry &entry, const Decision &decision)
+{
+    if (decision.edited)
+        return applyEdit(*decision.edited, entry);
+    if (const auto tracker =
+            m_trackerChanges.constFind(entry.fields.get<QString>(QStringLiteral("category")));
+        tracker != m_trackerChanges.cend()) {
+        TRY(m_store->apply(MutationKind::BulkInsert, {*tracker}));
+        m_trackerChanges.erase(tracker);
+    }
+    if (entry.source) {
+        m_derivedRecords.append({decision.id, entry.fields});
+        return {};
+    }
+    // The newest revision of a deleted entry is its last state.
+    TRY_ASSIGN(const auto revisions,
+               decision.id.isNull() ? QList<Revision>() : m_store->revisions(decision.id));
+    const Fields fields =
+        revisions.isEmpty() ? entry.fields : withStoredParts(entry, revisions.first().fields);
+    TRY(m_store->insert(entryCollection().name, {{decision.id, fields}},
+                        {.ifDeleted = InsertPolicy::IfDeleted::RestoreOwn}));
+    return {};
+}
+
+Result<void> ImportWriter::insertDerivedRecords()
+{
+    if (!m_derivedRecords.isEmpty())
+        TRY(m_store->insert(
+            entryCollection().name, std::exchange(m_derivedRecords, {}),
+            {.ifDeleted = InsertPolicy::IfDeleted::Restore, .ifOnServer = InsertPolicy::IfOnServer::Adopt}));
+    return {};
+}
+
+/// Returns the stored entry to which the exported edit \p entry applies. Returns an empty value if the row is
+/// not an edit, the entry does not exist, or an earlier import has applied the edit.
+Result<std::optional<Record>> ImportWriter::entryToEdit(const ImportedEntry &entry)
+{
+    if (!m_skipDuplicates || !entry.id || !entry.baseVersion)
+        return std::optional<Record>();
+    TRY_ASSIGN(auto stored, findRecord(*entry.id));
+    if (!stored)
+        return stored;
+    const Record &current = *stored;
+    const bool isApplied = current.fields == withStoredParts(entry, current.fields) ||
+                           (!hasServerVersion(current, *entry.baseVersion) &&
+                            m_revisions.value(contentKey(entry.fields)).notDiscarded.contains(current.id));
+    if (isApplied || (current.deleted && current.sync.state != SyncState::Conflict))
+        return std::optional<Record>();
+    countOccurrence(entry.fields); // The edited entry must not also match a later row as a duplicate.
+    return stored;
+}
+
+/// Applies the exported edit \p entry to \p stored.
+Result<void> ImportWriter::applyEdit(const Record &stored, const ImportedEntry &entry)
+{
+    const Fields fields = withStoredParts(entry, stored.fields);
+    if (stored.sync.state == SyncState::Conflict) // The edit becomes a revision.
+        addRevision(stored.id, fields, stored.fields, RevisionReason::Merged);
+    else
+        addRevision(stored.id, stored.fields, fields, RevisionReason::Edited);
+    return m_store->replayEdit(stored.id, fields, *entry.baseVersion);
+}
+
+qint64 ImportWriter::countOccurrence(const Fields &fields)
+{
+    return ++m_occurrences[qHash(contentKey(fields))];
+}
+
+/// Returns the id under which \p entry is added: a null id if it needs a new one, or nothing if it is
+/// skipped.
+Result<std::optional<RecordId>> ImportWriter::idToAdd(const ImportedEntry &entry)
+{
+    const std::optional<RecordId> skipped;
+    TRY_ASSIGN(const auto stored,
+               entry.id ? findRecord(*entry.id) : Result<std::optional<Record>>(std::nullopt));
+    const bool isInUse = stored && (!stored->deleted || stored->sync.state == SyncState::Conflict);
+    const RecordId id = entry.id && !isInUse ? *entry.id : RecordId();
+    if (!m_skipDuplicates)
+        return std::optional(id);
+    const bool isPresent = isInUse && !entry.baseVersion;
+    if (isPresent && (stored->deleted ||
+                      stored->fields != entryCollection().withUnknownFields(entry.fields, stored->fields)))
+        return skipped;
+    TRY_ASSIGN(const auto duplicate, isDuplicate(entry));
+    const size_t hash = qHash(contentKey(entry.fields));
+    if (duplicate) {
+        if (!id.isNull())
+            m_skippedIds.insert(hash, id);
+        return skipped;
+    }
+    if (!isPresent)
+        return std::optional(id);
+    // This row matches a stored entry by id. If an earlier row with another id was skipped because its
+    // content matched the same stored entry, add the earlier row now.
+    return m_skippedIds.contains(hash) ? std::optional(m_skippedIds.take(hash)) : skipped;
+}
+
+/// Counts \p entry as read and returns true if it is a duplicate. The nth row with the same content is a
+/// duplicate if the account has at least n entries with that content.
+Result<bool> ImportWriter::isDuplicate(const ImportedEntry &entry)
+{
+    TRY_ASSIGN(const qint64 stored, countStoredEntries(entry.fields));
+    // An edited entry also matches by its revisions, except for a discarded change that this row is meant to
+    // apply again.
+    const FormerOwners edited = m_revisions.value(contentKey(entry.fields));
+    return stored + (entry.baseVersion ? edited.notDiscarded : edited.all).size() >=
+           countOccurrence(entry.fields);
+}
+
+/// Returns the number of entries whose compared fields equal \p fields. Uses the index on the time.
+Result<qint64> ImportWriter::countStoredEntries(const Fields &fields) const
+{
+    const Fields content = comparedContent(fields);
+    Query query = Query(entryCollection().name).orderBy(QStringLiteral("recordedAt"));
+    QStringList jsonNames; // Compared here, because only Fields has their exact form.
+    for (const Field &field : m_comparedFields) {
+        if (field.type == Field::Json)
+            jsonNames += field.name;
+        else
+            query = query.where(field.name, Query::Equal, field.toVariant(content.value(field.name)));
+    }
+    TRY_ASSIGN(RecordCursor cursor, m_store->cursor(query, jsonNames));
+    for (qint64 count = 0;;) {
+        TRY_ASSIGN(const bool hasRecord, cursor.next());
+        if (!hasRecord)
+            return count;
+        bool isEqual = true;
+        for (int i = 0; i < jsonNames.size(); ++i)
+            isEqual = isEqual && cursor.value(i) == content.value(jsonNames[i]);
+        count += isEqual ? 1 : 0;
+    }
+}
+
+/// Reads the revisions of all existing entries once, because the history has no index on their content.
+Result<void> ImportWriter::loadRevisions()
+{
+    if (m_isHistoryLoaded || !m_skipDuplicates)
+        return {};
+    TRY(m_store->forEachRevision(
+        entryCollection().name, [this](const Record &current, const Revision &revision) {
+            m_rowIndex.addRevision(current.id, revision.fields);
+            addRevision(current.id, revision.fields, current.fields, revision.reason);
+        }));
+    m_isHistoryLoaded = true;
+    return {};
+}
+
+void ImportWriter::addRevision(const RecordId &id, const Fields &revision, const Fields &current,
+                               RevisionReason reason)
+{
+    const QByteArray key = contentKey(revision);
+    if (key == contentKey(current))
+        return;
+    m_revisions[key].all += id;
+    if (reason != RevisionReason::Discarded)
+        m_revisions[key].notDiscarded += id;
+}
+
+QByteArray ImportWriter::contentKey(const Fields &fields) const
+{
+    return encodeFields(comparedContent(fields));
+}
+
+Fields ImportWriter::comparedContent(const Fields &fields) const
+{
+    Fields content;
+    for (const Field &field : m_comparedFields) {
+        const FieldValue value = fields.value(field.name);
+        const auto *time = std::get_if<OffsetDateTime>(&value);
+        content.set(field.name, time ? OffsetDateTime{time->instant, {}} : value);
+    }
+    return content;
+}
+
+} // namespace daybook

@@ -1,0 +1,127 @@
+#pragma once
+
+#include "models/exchange/importedrowindex.h"
+#include "models/io/importedentry.h"
+#include "sync/record/databasehandle.h"
+#include "sync/record/recorddetails.h"
+
+#include <QHash>
+#include <QList>
+#include <QSet>
+
+#include <memory>
+
+namespace daybook {
+
+class RecordStore;
+
+/// The effect of one ImportedEntry.
+enum class ImportOutcome {
+    Added,
+    Changed,  ///< an exported unsynced edit was applied
+    Existing, ///< skipped because the account has the entry
+    Deleted,  ///< skipped because the user has deleted the entry
+};
+
+/// Decides which imported entries an account lacks, and adds them. Use it only in the thread that
+/// created it.
+class ImportWriter
+{
+public:
+    /// Opens the database like EntryStore::open().
+    ///
+    /// If \p skipDuplicates is true, rows whose id or content the account already has are skipped, even if
+    /// the stored entry was edited later. Each stored entry matches only one row: two equal rows become two
+    /// entries, and importing the same file again adds nothing.
+    static Result<std::unique_ptr<ImportWriter>> open(const DatabaseHandle &database, bool skipDuplicates);
+    ~ImportWriter();
+
+    /// Excludes the field \p name from duplicate detection, because the file has no column for it. Call this
+    /// before add() and count().
+    void ignoreField(const QString &name);
+    /// Adds entries with a derived id even if the user has deleted them.
+    void restoreDeletedEntries() { m_restoresDeleted = true; }
+    /// Sets the changes, by category, that add() applies together with the first entry of that category.
+    void setTrackerChanges(const QHash<QString, RecordChange> &changes) { m_trackerChanges = changes; }
+    /// Sets the derived ids of all entries that will be passed to add() or count(). Call it before them.
+    void setDerivedIds(const QSet<RecordId> &ids) { m_rowIndex.setFileIds(ids); }
+    /// Imports \p entries and returns the number that were not skipped. Uses one transaction, so the list
+    /// should be short.
+    ///
+    /// Entries keep their exported ids; see "Importing an export" in queue.md. An exported unsynced edit is
+    /// applied again, and becomes a conflict if its entry has changed on the server since.
+    Result<qint64> add(const QList<ImportedEntry> &entries);
+    /// Writes all added entries to disk. Until then, a power failure can lose the entries added since the
+    /// last durable commit of any connection.
+    Result<void> flush();
+    /// Returns the changes that add() made, for the undo history. The list stops growing once it exceeds
+    /// UndoHistory::maxChanges.
+    ///
+    /// Excludes entries that the server may already have had before the import.
+    QList<RecordChange> undoableChanges() const { return m_undoableChanges + m_undoableTrackerChanges; }
+    /// Returns the number that add() would return, without writing.
+    Result<qint64> count(const QList<ImportedEntry> &entries);
+    /// Returns the outcome for each entry of the last call to add() or count().
+    const QList<ImportOutcome> &outcomes() const { return m_outcomes; }
+    /// See ImportedRowIndex::possibleDuplicateCount().
+    qint64 possibleDuplicateCount() const { return m_rowIndex.possibleDuplicateCount(); }
+    /// Deletes those of \p entries that have a derived id and are unchanged since their import, and returns
+    /// their number. Only counts them if \p isDryRun is true.
+    Result<qint64> undo(const QList<ImportedEntry> &entries, bool isDryRun);
+
+private:
+    /// The ids of the entries that had some content in an earlier revision, but have other content now.
+    struct FormerOwners
+    {
+        QSet<RecordId> all;
+        QSet<RecordId> notDiscarded; ///< excludes entries that had the content only in a discarded change
+    };
+
+    /// Describes how one entry is imported.
+    struct Decision
+    {
+        ImportOutcome outcome = ImportOutcome::Added;
+        RecordId id = {};                  ///< null if the entry needs a new id
+        std::optional<Record> edited = {}; ///< set for ImportOutcome::Changed
+    };
+
+    ImportWriter(std::unique_ptr<RecordStore> store, bool skipDuplicates);
+    /// Decides on each of \p entries, and applies the decision unless \p isDryRun is true.
+    Result<qint64> process(const QList<ImportedEntry> &entries, bool isDryRun);
+    Result<Decision> decide(const ImportedEntry &entry);
+    Result<Decision> decideForDerivedId(const ImportedEntry &entry);
+    Result<void> write(const ImportedEntry &entry, const Decision &decision);
+    Result<std::optional<RecordId>> idToAdd(const ImportedEntry &entry);
+    Result<void> insertDerivedRecords();
+    Result<std::optional<Record>> findRecord(const RecordId &id) const;
+    Result<bool> isDuplicate(const ImportedEntry &entry);
+    Result<std::optional<Record>> entryToEdit(const ImportedEntry &entry);
+    Result<void> applyEdit(const Record &stored, const ImportedEntry &entry);
+    Result<qint64> countStoredEntries(const Fields &fields) const;
+    Result<void> loadRevisions();
+    void addRevision(const RecordId &id, const Fields &revision, const Fields &current,
+                     RevisionReason reason);
+    /// Returns the compared fields of \p fields, without UTC offsets.
+    Fields comparedContent(const Fields &fields) const;
+    QByteArray contentKey(const Fields &fields) const; ///< comparedContent() in serialized form
+    /// Counts a row with \p fields and returns how many such rows have been read.
+    qint64 countOccurrence(const Fields &fields);
+
+    std::unique_ptr<RecordStore> m_store;
+    bool m_skipDuplicates;
+    QList<Field> m_comparedFields;
+    QHash<QByteArray, FormerOwners> m_revisions; ///< by content key
+    bool m_isHistoryLoaded = false;
+    QHash<size_t, qint64> m_occurrences; ///< number of rows read, by content hash
+    /// Unused ids of rows that were skipped because of their content, by content hash.
+    QMultiHash<size_t, RecordId> m_skippedIds;
+    ImportedRowIndex m_rowIndex;
+    bool m_restoresDeleted = false;
+    QHash<QString, RecordChange> m_trackerChanges; ///< those that are not applied yet
+    QList<ImportOutcome> m_outcomes;
+    QList<NewRecord> m_derivedRecords; ///< accepted rows with a derived id, which are inserted together
+    QList<RecordChange> m_undoableChanges;
+    QList<RecordChange> m_undoableTrackerChanges;
+};
+
+} // namespace daybook

@@ -1,0 +1,374 @@
+#include "models/io/vocabulary.h"
+
+#include "models/tracker/tracker.h"
+#include "sync/core/textsearch.h"
+
+#include <QHash>
+#include <QRegularExpression>
+#include <QSet>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace daybook {
+
+namespace {
+
+constexpr qsizetype maxPhraseLength = 100;
+
+/// Each pattern matches whole words. An asterisk matches the rest of a word, an underscore is a space, and a
+/// leading equals sign requires the whole phrase to match.
+constexpr std::pair<Term, QStringView> termPatterns[] = {
+    {Term::Date,
+     u"date* *datum* data fecha dato dia jour day tag *stag päivä* *päivä tarih* tanggal дата* *timestamp* "
+     u"zeitstempel zeitpunkt horodat* epoch unix* recorded* created* *날짜* *일시* *일자* *거래일* *日期* "
+     u"*日付* *日時* *取引日* *年月日*"},
+    {Term::SecondaryDate,
+     u"value valuta* valeur valor wertstellung rente* interest end ende fin to bis stop updated "
+     u"modified birth* geburts* due creat* expir* settle* export* system"},
+    {Term::TimeOfDay,
+     u"time *zeit heure hora horario ora orario tijd* tid aika kello* czas godzina čas saat время hour "
+     u"start* begin* from von *시간* *시각* *時間* *时间* *時刻*"},
+    {Term::Hour, u"=hour =hora =heure =stunde =uur =ora =godzina"},
+    {Term::Duration,
+     u"duration *dauer durée duración duração durata duur *sleep* *schlaf* sommeil sueño sonno slaap "
+     u"elapsed moving total length pace awake in_bed hours stunden screen work* arbeit* *수면* *睡眠*"},
+    {Term::Zone, u"timezone zone zeitzone tz offset fuseau *시간대*"},
+    {Term::Value,
+     u"=value =state =wert =messwert =valeur =valor =valore =waarde =värde =wartość =hodnota =значение "
+     u"=qty =quantity =값 =수치 =측정값 =値 =值"},
+    {Term::Money,
+     u"amount* *betrag* umsatz montant importe monto cantidad importo *bedrag* belopp* beløp beløb summa "
+     u"määrä kwota částka objem suma сумма összeg tutar* cost costs kosten gross "
+     u"brutto *금액* *金額* *金额*"},
+    {Term::Price, u"price *preis* prix precio prezzo prijs rate kurs per pro *단가*"},
+    {Term::Converted, u"original* local foreign ursprünglich* fremdwährung* oorspr*"},
+    {Term::Debit,
+     u"debit* débito debet* debe withdraw* paid_out money_out amount_out =out outflow* outgoing expense* "
+     u"spent purchase* kauf achat compra otto terhelés soll *belastung* lastschrift* ausgabe* ausgang "
+     u"*ausgang dépense* cargo* gasto* saída* "
+     u"despesa* addebit* uscit* dare uttag ut obciążen* wydat* výdaj* расход* списани* borç *출금* *지출* "
+     u"*찾으신* *出金* *支出* *支払* *引出*"},
+    {Term::Credit,
+     u"credit* crédito kredit haber deposit* paid_in money_in amount_in =in inflow* incoming income refund* "
+     u"erstattung pano jóváírás haben "
+     u"gutschrift* einnahme* eingang *eingang recette* revenu* abono* ingreso* entrada* receita* accredit* "
+     u"entrat* avere insättning* inn uznani* wpływ* příjem приход* доход* зачислени* alacak *입금* *수입* "
+     u"*맡기신* *入金* *收入* *収入* *預り* *預かり* *預入*"},
+    {Term::Balance,
+     u"balance bal *saldo* solde kontostand egyenleg zůstatek zostatok bakiye остаток баланс *잔액* *잔고* "
+     u"*残高* *余额* *餘額*"},
+    {Term::CarriedBalance,
+     u"opening_balance closing_balance beginning_balance ending_balance starting_balance "
+     u"previous_balance brought_forward carried_forward anfangssaldo endsaldo schlusssaldo "
+     u"alter_kontostand neuer_kontostand saldo_inicial saldo_final saldo_anterior saldo_iniziale "
+     u"saldo_finale solde_initial solde_final ancien_solde nouveau_solde"},
+    {Term::Total, u"total* subtotal sum summe gesamt* totaal somme suma summa razem celkem итого всего "
+                  u"*합계* *총계* *소계* *合計* *合计*"},
+    {Term::Statistic,
+     u"average avg mean durchschnitt mittelwert moyenne promedio min max minimum maximum *평균*"},
+    {Term::Identifier,
+     u"id uuid no nr num number *nummer numéro número numer číslo номер account acct konto compte "
+     u"cuenta conto rekening *rekening iban bic blz bankleitzahl *code código serial ref reference "
+     u"*referenz kenmerk check cheque card mcc zip plz symbol =vs =ks =ss type typ =status =index =row "
+     u"=line =zeile =n =pos =year =month =week =day =jahr =monat =kw flag color colour version ver lat "
+     u"latitude lon lng longitude prm pdl cups mpan mprn ean *번호* *番号* *编号* *순번* *코드*"},
+    {Term::Count, u"number_of no_of nr_of número_de count anzahl"},
+    {Term::Status, u"=status =state =statut =estado =stato =статус *상태* *状态*"},
+    {Term::Failed,
+     u"failed declined reverted cancelled canceled denied rejected fehlgeschlagen abgelehnt storniert "
+     u"annulé refusé cancelado rechazado *실패* *失败* *交易关闭*"},
+    {Term::Unit, u"unit units uom *einheit unité unidad unità eenheid enhet jednostka currency ccy *währung "
+                 u"devise moneda "
+                 u"divisa moeda =valuta munt waluta měna валюта *단위* *통화* *単位* *通貨* *币种*"},
+    {Term::Tracker, u"=tracker =series =트래커"},
+    {Term::Category,
+     u"category kategorie catégorie categoría categorie kategori kategoria категория *분류* *카테고리*"},
+    {Term::Source,
+     u"entity* =sensor sensor_name sensor_id =user user_no user_name =person =benutzer =meter meter_name "
+     u"meter_id meter_number =zähler zählernummer =register =channel =room =raum =vehicle =fahrzeug =사용자"},
+    {Term::SeriesName,
+     u"name type typ metric measure* parameter variable feature* habit activity messgröße nom nombre "
+     u"*항목* *종류* *이름*"},
+    {Term::Note,
+     u"note* notiz* nota* comment* kommentar* remark* *merkung* memo description desc beschreibung "
+     u"descrip* descriz* descrição *omschrijving* mededeling* libellé concepto verwendungszweck *text "
+     u"payee merchant details narrative particulars opis tytuł zpráva poznámka описание комментарий "
+     u"*메모* *비고* *적요* *내용* *摘要* *備考* *备注* *メモ*"},
+    {Term::Systolic, u"sys systol* sistol* sist sbp skurczowe bovendruk систол* верхнее *수축기* *최고혈압* "
+                     u"*최고_혈압* *最高血圧* "
+                     u"*収縮期* *收缩压*"},
+    {Term::Diastolic, u"dia diastol* diast dbp rozkurczowe onderdruk диастол* нижнее *이완기* *최저혈압* "
+                      u"*최저_혈압* *最低血圧* "
+                      u"*拡張期* *舒张压*"},
+    {Term::Pulse,
+     u"pul puls* pouls polso pols heart_rate heartrate hr herzfrequenz hartslag tętno пульс *맥박* *심박* "
+     u"*脈拍* *心率*"},
+    {Term::Pressure,
+     u"pressure bp rr blutdruck tension tensión presión pressione pressão bloeddruk blodtryck ciśnienie "
+     u"tlak давление *혈압* *血圧* *血压*"},
+    {Term::Weight,
+     u"=weight =body_weight =gewicht =körpergewicht =poids =peso =vikt =vægt =vekt =paino =waga =hmotnost "
+     u"=вес =체중 =몸무게 =体重"},
+    {Term::Glucose,
+     u"glucose glukose blood_sugar blutzucker glycémie glucosa glicemia bg глюкоз* *혈당* *血糖*"},
+    {Term::Body, u"weight bmi imc *fat *fett* muscle muskel* bone knochen* water wasser lbm bmr waist hip "
+                 u"chest neck thigh "
+                 u"biceps caliper* *체지방* *근육*"},
+    {Term::Sum,
+     u"steps step_count schritte* pas pasos passi stappen distance distanz strecke *calories kalorien floors "
+     u"insulin carb* kohlenhydrat* consumption usage *verbrauch consommation consumo verbruik förbrukning "
+     u"expense* ausgabe* spent *걸음* *사용량* *지출* *歩数* *使用量*"},
+    {Term::Steps, u"steps step_count schritte* pas pasos passi stappen *calories kalorien *걸음* *歩数*"},
+    {Term::Meter,
+     u"reading meter *stand zähler* odo odometer mileage index compteur lectura lettura energy energie "
+     u"electricity strom gas water wasser *지침* *검침*"},
+};
+
+/// The words of one line are spellings of the same unit.
+constexpr QStringView unitSpellings[] = {u"kg kgs кг",
+                                         u"g gram grams gramm",
+                                         u"mg",
+                                         u"µg μg ug mcg",
+                                         u"lb lbs pounds",
+                                         u"oz",
+                                         u"st",
+                                         u"mmhg",
+                                         u"kpa",
+                                         u"hpa mbar mb",
+                                         u"pa",
+                                         u"bar",
+                                         u"psi",
+                                         u"inhg",
+                                         u"bpm /min 1/min beats/min",
+                                         u"mmol",
+                                         u"mol",
+                                         u"dl",
+                                         u"ml",
+                                         u"l liter liters litre litres",
+                                         u"gal gallons",
+                                         u"m³ m3",
+                                         u"m² m2",
+                                         u"ft³ ft3 cf",
+                                         u"ccf",
+                                         u"therm therms",
+                                         u"w",
+                                         u"kw",
+                                         u"wh",
+                                         u"kwh",
+                                         u"mwh",
+                                         u"kvarh",
+                                         u"gj",
+                                         u"mj",
+                                         u"kj",
+                                         u"kcal cal",
+                                         u"v",
+                                         u"°c ℃ ºc degc celsius c",
+                                         u"°f ℉ ºf degf fahrenheit f",
+                                         u"% percent pct %rh",
+                                         u"ppm",
+                                         u"ppb",
+                                         u"db dba",
+                                         u"lx lux",
+                                         u"mm",
+                                         u"cm",
+                                         u"m meters metres",
+                                         u"km",
+                                         u"mi miles",
+                                         u"ft",
+                                         u"in inch inches",
+                                         u"mph",
+                                         u"kmh km/h kph",
+                                         u"mpg",
+                                         u"ms",
+                                         u"s sec secs seconds",
+                                         u"min mins minutes",
+                                         u"h hr hrs hours std",
+                                         u"u iu ie unit units",
+                                         u"steps",
+                                         u"count",
+                                         u"€ eur euro euros",
+                                         u"£ gbp",
+                                         u"$ usd us$",
+                                         u"₩ krw 원",
+                                         u"¥ jpy 円",
+                                         u"zł pln",
+                                         u"kč czk",
+                                         u"₽ rub руб",
+                                         u"₹ inr rs rs.",
+                                         u"r$ brl"};
+
+const QHash<QString, qsizetype> &unitIndexes()
+{
+    static const auto indexes = [] {
+        QHash<QString, qsizetype> result;
+        for (qsizetype i = 0; i < std::ssize(unitSpellings); ++i) {
+            for (const QStringView spelling : unitSpellings[i].split(u' '))
+                result.insert(spelling.toString(), i);
+        }
+        return result;
+    }();
+    return indexes;
+}
+
+/// Returns the substrings of Phrase::words() that mean \p term. An equals sign marks a complete phrase.
+const QStringList &needlesOf(Term term)
+{
+    static const auto needles = [] {
+        std::array<QStringList, std::size(termPatterns)> result;
+        for (const auto &[meaning, patterns] : termPatterns) {
+            for (const QString &pattern : foldText(patterns.toString()).split(u' ')) {
+                QString needle = u' ' + pattern + u' ';
+                result.at(static_cast<size_t>(meaning)) +=
+                    needle.replace(u'_', u' ').remove(u" *"_s).remove(u"* "_s).replace(u" ="_s, u"= "_s);
+            }
+        }
+        return result;
+    }();
+    return needles.at(static_cast<size_t>(term));
+}
+
+bool isOneOf(QStringView text, std::initializer_list<QStringView> words)
+{
+    return std::ranges::any_of(words, [text](QStringView word) {
+        return word.size() == text.size() && word.compare(text, Qt::CaseInsensitive) == 0;
+    });
+}
+
+} // namespace
+
+Phrase::Phrase(QStringView text)
+{
+    QString spaced;
+    QChar previous;
+    for (const QChar c : text.left(maxPhraseLength)) {
+        if ((previous.isLower() && c.isUpper()) || (previous.isLetter() && c.isDigit()))
+            spaced += u' ';
+        spaced += c.isLetterOrNumber() || c.isMark() ? c : u' ';
+        previous = c;
+    }
+    m_words = u' ' + foldText(spaced).simplified() + u' ';
+}
+
+bool Phrase::has(Term term) const
+{
+    return std::ranges::any_of(needlesOf(term), [this](QStringView needle) {
+        return needle.startsWith(u'=') ? m_words == needle.sliced(1) : m_words.contains(needle);
+    });
+}
+
+bool Phrase::hasAny(std::initializer_list<Term> terms) const
+{
+    return std::ranges::any_of(terms, [this](Term term) { return has(term); });
+}
+
+bool Phrase::isKnown() const
+{
+    return std::ranges::any_of(termPatterns, [this](const auto &entry) { return has(entry.first); });
+}
+
+bool Phrase::namesMeasurement() const
+{
+    using enum Term;
+    return hasAny({Value, Money, Systolic, Diastolic, Pulse, Pressure, Weight, Glucose, Body, Sum, Meter});
+}
+
+ColumnName ColumnName::parse(QStringView text)
+{
+    static const QRegularExpression bracketed(
+        uR"(^(.*?)[\s_]*[(\[（]\s*(?:in |en )?([^()\[\]]*?)\s*[)\]）](.*)$)"_s);
+    static const QRegularExpression trailing(uR"(^(.+?)(?:,? in | en |[\s_,]+|(?=[%°]))([^\s_]+)$)"_s);
+    QString name = text.left(maxPhraseLength).toString().simplified();
+    if (name.size() > 1 && name.startsWith(u'#'))
+        name = name.sliced(1).trimmed();
+    if (name.count(u'.') > 2 && !name.contains(u' ') &&
+        !name.endsWith(u'.')) // A name such as com.example.app.weight.
+        name = name.section(u'.', -1);
+    QString unit;
+    if (const auto match = bracketed.match(name); match.hasMatch() && isUnit(match.capturedView(2))) {
+        unit = match.captured(2);
+        name = (match.captured(1) + match.captured(3)).simplified();
+    } else if (const auto last = trailing.match(name); last.hasMatch()) {
+        // These units are more often ordinary words, as in "Vitamin C", "Paid in" and "Total steps".
+        const QStringView word = last.capturedView(2);
+        const bool isWord = (word.size() == 1 && word.front().isLetter()) ||
+                            isOneOf(word, {u"in", u"min", u"st", u"hr", u"steps", u"count", u"unit", u"units",
+                                           u"ms", u"bar", u"cal"});
+        if (!isWord && isUnit(word)) {
+            unit = word.toString();
+            name = last.captured(1);
+        }
+    }
+    if (unit.isEmpty() && name.size() > 1 && isUnit(name) && !Phrase(name).isKnown())
+        unit = name;
+    if (name.isEmpty())
+        name = unit;
+    return {name, unit, Phrase(name)};
+}
+
+bool isUnit(QStringView text)
+{
+    if (text.isEmpty() || text.size() > maximumUnitCodePoints)
+        return false;
+    if (unitIndexes().contains(text.toString().toLower()) || isCurrency(text))
+        return true;
+    const qsizetype slash = text.indexOf(u'/');
+    const QStringView divisor = text.sliced(slash + 1);
+    return slash > 0 && isUnit(text.first(slash)) &&
+           isUnit(divisor.startsWith(u"100") ? divisor.sliced(3) : divisor);
+}
+
+bool isCurrency(QStringView text)
+{
+    static const QSet<QString> codes = [] {
+        const QStringList list =
+            u"AED ARS AUD BGN BRL CAD CHF CLP CNY COP CZK DKK EGP EUR GBP HKD HUF IDR ILS INR ISK JPY KES "
+            u"KRW KZT MXN "
+            u"MYR NGN NOK NZD PEN PHP PKR PLN RON RSD RUB SAR SEK SGD THB TRY TWD UAH USD VND ZAR Eur eur "
+            u"usd gbp chf Euro euro EURO Euros euros Dollars dollars "
+            u"kr kr. Kr Fr. Ft Kč zł lei TL Rp Rs Rs. RM руб 원 円 元"_s.split(u' ');
+        return QSet(list.begin(), list.end());
+    }();
+    const auto isSymbol = [](QChar c) { return c.category() == QChar::Symbol_Currency; };
+    if (text.size() <= 4 && std::ranges::any_of(text, isSymbol))
+        return std::ranges::all_of(text, [&](QChar c) { return isSymbol(c) || c.isUpper(); });
+    return codes.contains(text.toString());
+}
+
+bool isSameUnit(const QString &a, const QString &b)
+{
+    return a.compare(b, Qt::CaseInsensitive) == 0 ||
+           unitIndexes().value(a.toLower(), -1) == unitIndexes().value(b.toLower(), -2);
+}
+
+bool isMissingValue(QStringView text)
+{
+    if (!text.isEmpty() && text.front().isDigit())
+        return false;
+    const auto *rest =
+        std::ranges::find_if_not(text, [](QChar c) { return QStringView(u"-–—−'?/:* ").contains(c); });
+    return rest == text.end() || (rest != text.begin() && isUnit({rest, text.end()})) ||
+           isOneOf(text, {u"null", u"(null)", u"nil", u"none", u"nan", u"na", u"n/a", u"n.a.", u"#n/a",
+                          u"k.a.", u"undefined", u"unknown", u"unavailable", u"no data", u"not measured"});
+}
+
+bool isFlag(QStringView text)
+{
+    return isOneOf(text, {u"true", u"false", u"yes", u"no", u"y", u"n", u"ja", u"nein", u"oui", u"non"});
+}
+
+int directionOf(QStringView text)
+{
+    if (isOneOf(text, {u"-", u"d", u"dr", u"db", u"dbit", u"s", u"af", u"uit"}))
+        return -1;
+    if (isOneOf(text, {u"+", u"c", u"cr", u"crdt", u"h", u"k", u"bij"}))
+        return 1;
+    // A longer text is a description, such as "Credit card payment".
+    const Phrase phrase(text);
+    return phrase.words().count(u' ') > 2 && !phrase.words().startsWith(u" money ")
+               ? 0
+               : int(phrase.has(Term::Credit)) - int(phrase.has(Term::Debit));
+}
+
+} // namespace daybook

@@ -1,0 +1,602 @@
+#include "sync/account/accountmanager.h"
+
+#include "sync/account/accountclient.h"
+#include "sync/account/accountmanager_p.h"
+#include "sync/account/authclient.h"
+#include "sync/account/servercomparison.h"
+#include "sync/core/logging.h"
+#include "sync/maintenance/accountremoval.h"
+#include "sync/maintenance/accounttransfer.h"
+#include "sync/maintenance/secureerase.h"
+#include "sync/network/faultinjector.h"
+#include "sync/network/networktransport.h"
+#include "sync/protocol/problem.h"
+#include "sync/schema/opendatabase.h"
+#include "sync/sql/transaction.h"
+#include "sync/tables/accountrepository.h"
+#include "sync/tables/backoffstate.h"
+#include "sync/testhooks/failpoint.h"
+
+#include <QCoreApplication>
+#include <QFileInfo>
+#include <QFutureWatcher>
+#include <QPromise>
+
+#include <algorithm>
+
+namespace daybook {
+
+template<typename Work>
+auto AccountManagerPrivate::read(const Work &work) const
+    -> std::invoke_result_t<Work, const AccountRepository &>
+{
+    TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
+    return std::invoke(work, AccountRepository(*connection));
+}
+
+template<typename Work>
+auto AccountManagerPrivate::write(const Work &work) const
+    -> std::invoke_result_t<Work, AccountRepository &, Transaction &>
+{
+    TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
+    AccountRepository accounts(*connection);
+    return runInTransaction(*connection,
+                            [&](Transaction &transaction) { return work(accounts, transaction); });
+}
+
+namespace {
+
+/// Holds the promise of an asynchronous function, and is the parent of the objects that do its work. Deletes
+/// itself after it has finished or was canceled. The destructor cancels an unfinished future.
+template<typename T>
+class PendingCall : public QObject
+{
+public:
+    explicit PendingCall(QObject *parent) : QObject(parent)
+    {
+        m_promise.start();
+        connect(&m_watcher, &QFutureWatcherBase::canceled, this, &QObject::deleteLater);
+        m_watcher.setFuture(QFuture<void>(future()));
+    }
+
+    QFuture<T> future() const { return m_promise.future(); }
+    bool isCanceled() const { return m_promise.isCanceled(); }
+
+    void finish(const T &result)
+    {
+        m_promise.addResult(result);
+        m_promise.finish();
+        deleteLater();
+    }
+
+private:
+    QPromise<T> m_promise;
+    QFutureWatcher<void> m_watcher;
+};
+
+/// Runs one sign-in. Each step checks for cancellation, because the object is deleted only later.
+class SignInCall final : public PendingCall<AccountResult<SignInResult>>
+{
+public:
+    /// If \p movedAccountId is not empty, the user has confirmed that this account has a new address.
+    SignInCall(AccountManagerPrivate &manager, const SignInInput &input, QString movedAccountId = {})
+        : PendingCall(&manager.q),
+          m_manager(manager),
+          m_input(input),
+          m_movedAccountId(std::move(movedAccountId)),
+          m_client(manager.createTransport())
+    {
+        if (!manager.signIn.isFinished())
+            manager.signIn.cancel();
+        manager.signIn = QFuture<void>(future());
+        connect(&m_client, &AuthClient::signedUp, this, &SignInCall::signIn);
+        connect(&m_client, &AuthClient::failed, this, &SignInCall::finish);
+        connect(&m_client, &AuthClient::signedIn, this, [this](const AuthClient::Session &session) {
+            m_session = session;
+            if (const auto handled = isCanceled() ? Result<void>() : handleSession(); !handled)
+                finish(handled.error());
+        });
+    }
+
+    AccountFuture<SignInResult> signIn()
+    {
+        if (m_manager.database.path.isEmpty())
+            finish(notOpenError());
+        else if (!isCanceled())
+            m_client.signIn(m_input.server, m_input.username, m_input.password);
+        return future();
+    }
+
+    AccountFuture<SignInResult> signUp(const QString &displayName)
+    {
+        if (m_manager.database.path.isEmpty())
+            finish(notOpenError());
+        else
+            m_client.signUp(m_input.server, m_input.username, m_input.password, displayName);
+        return future();
+    }
+
+private:
+    using Outcome = SignInResult::Outcome;
+
+    /// Decides what the new session means for the accounts in the database.
+    Result<void> handleSession()
+    {
+        const Account &remote = m_session.account;
+        return m_manager.read([&](const AccountRepository &accounts) -> Result<void> {
+            TRY_ASSIGN(const Account current, accounts.current());
+            TRY_ASSIGN(const auto moved, accounts.atOtherAddress(remote));
+            TRY_ASSIGN(const bool isKnown, accounts.isKnown(remote));
+            const bool isMoveConfirmed = !m_movedAccountId.isEmpty();
+            if (isMoveConfirmed && remote.serverAccountId != m_movedAccountId) {
+                revoke({Outcome::DifferentAccount, remote, current});
+            } else if (moved && isMoveConfirmed) {
+                const bool usedFile = CredentialStore(m_manager.credentialScope(*moved)).usesFile();
+                storeTokens(usedFile, [this, previous = *moved] { changeServer(previous); });
+            } else if (moved && !isKnown) {
+                revoke({Outcome::ServerMoved, remote, *moved});
+            } else {
+                storeTokens(false, [this, current, isKnown] { finish(commit(current, !isKnown)); });
+            }
+            return {};
+        });
+    }
+
+    /// Ends the new session, and finishes with \p result. A failure is harmless, because the tokens are then
+    /// lost.
+    void revoke(const SignInResult &result)
+    {
+        m_client.disconnect(this);
+        connect(&m_client, &AuthClient::signedOut, this, [this, result] { finish(result); });
+        connect(&m_client, &AuthClient::failed, this, [this, result] { finish(result); });
+        m_client.signOut(m_session.account.serverOrigin, m_session.tokens);
+    }
+
+    void storeTokens(bool usedFile, const std::function<void()> &onStored)
+    {
+        const Account &account = m_session.account;
+        // A sign-out that still waits for the keychain would remove the new tokens.
+        for (const auto &ending : std::as_const(m_manager.endingSessions)) {
+            if (ending.account.serverAccountId == account.serverAccountId)
+                delete ending.call;
+        }
+        CredentialScope scope = m_manager.credentialScope(account);
+        scope.isFileAllowed = usedFile || m_input.isTokenFileAllowed ||
+                              m_manager.options.tokenFallback == AccountOptions::TokenFallback::PrivateFile;
+        {
+            const std::lock_guard lock(m_manager.sessions->mutex);
+            m_manager.sessions->scopes[{account.serverOrigin, account.serverAccountId}] = scope;
+        }
+        auto *credentials = new CredentialStore(scope, this);
+        credentials->store(m_session.tokens, [this, credentials, onStored](const Result<void> &stored) {
+            if (!stored)
+                finish(stored.error());
+            else if (!credentials->isPersistent() &&
+                     m_manager.options.tokenFallback == AccountOptions::TokenFallback::None)
+                finish(AccountError(
+                    {ErrorKind::Credentials, QStringLiteral("no keychain is available to store the session")},
+                    AccountError::Reason::NoKeychain));
+            else if (!isCanceled())
+                onStored();
+        });
+    }
+
+    Result<SignInResult> commit(const Account &previous, bool isNew)
+    {
+        failpoint(Failpoint::SessionStored);
+        TRY_ASSIGN(const Account account,
+                   m_manager.write([this](AccountRepository &accounts, Transaction &transaction) {
+                       return accounts.signIn(transaction, m_session.account);
+                   }));
+        Account signedOut = previous;
+        signedOut.signedIn = false;
+        const bool isReplacement = isNew && AccountRepository::canReplace(signedOut, account);
+        return activate(
+            {isReplacement ? Outcome::ReplacesAccount : Outcome::SignedIn, account, signedOut, isNew});
+    }
+
+    /// Removes the previous tokens first, because nothing refers to the previous address afterward. They are
+    /// not revoked, because someone else may now control that address.
+    void changeServer(const Account &previous)
+    {
+        auto *credentials = new CredentialStore(m_manager.credentialScope(previous), this);
+        credentials->clear([this, previous](const Result<void> &cleared) {
+            if (isCanceled())
+                return;
+            const auto changed = m_manager.write(
+                [&](AccountRepository &accounts, Transaction &transaction) -> Result<SignInResult> {
+                    TRY_ASSIGN(const auto duplicate,
+                               accounts.changeServer(transaction, m_manager.database.schema, previous.id,
+                                                     m_session.account.serverOrigin));
+                    TRY_ASSIGN(const Account account, accounts.signIn(transaction, m_session.account));
+                    return SignInResult{Outcome::ServerChanged, account, previous, false, duplicate,
+                                        cleared.has_value()};
+                });
+            finish(changed ? activate(*changed) : changed);
+        });
+    }
+
+    Result<SignInResult> activate(const SignInResult &result)
+    {
+        if (result.account.id != result.previous.id || result.outcome == Outcome::ServerChanged)
+            m_manager.cancelAccountRequests();
+        if (m_manager.onSignedIn)
+            TRY(m_manager.onSignedIn(result));
+        Q_EMIT m_manager.q.signedIn();
+        return result;
+    }
+
+    AccountManagerPrivate &m_manager;
+    SignInInput m_input;
+    QString m_movedAccountId;
+    AuthClient m_client;
+    AuthClient::Session m_session;
+};
+
+/// Returns \p schema with only the collections \p names, or unchanged if the list is empty.
+Result<Schema> withCollections(Schema schema, const QStringList &names)
+{
+    for (const QString &name : names) {
+        if (std::ranges::count(schema.collections, name, &Collection::name) == 0)
+            return Error{ErrorKind::InvalidArgument,
+                         QStringLiteral("the schema has no collection named %1").arg(name)};
+    }
+    if (!names.isEmpty())
+        schema.collections.removeIf([&](const Collection &other) { return !names.contains(other.name); });
+    return schema;
+}
+
+} // namespace
+
+Error notOpenError() { return {ErrorKind::StoreUnavailable, QStringLiteral("the database is not open")}; }
+
+void AccountManagerPrivate::configure(const DatabaseHandle &handle, const AccountOptions &requested)
+{
+    database = handle;
+    if (!handle.path.isEmpty())
+        database.path = QFileInfo(handle.path).absoluteFilePath();
+    options = requested;
+    if (options.applicationName.isEmpty())
+        options.applicationName = QCoreApplication::applicationName();
+    if (options.sessionScope.isEmpty())
+        options.sessionScope = database.path;
+    if (options.certificatesPath.isEmpty() && !database.path.isEmpty())
+        options.certificatesPath = database.path + QStringLiteral(".certificates.ini");
+}
+
+Result<void> AccountManagerPrivate::shareSession(const AccountManager &owner, const Account &account)
+{
+    options = owner.d->options;
+    sessions = owner.d->sessions;
+    TRY(write([&](AccountRepository &accounts, Transaction &transaction) {
+        return accounts.signIn(transaction, account);
+    }));
+    return {};
+}
+
+CredentialScope AccountManagerPrivate::credentialScope(const Account &account) const
+{
+    const CredentialScope scope{
+        .dataFolder = options.sessionScope,
+        .serverOrigin = account.serverOrigin,
+        .serverAccountId = account.serverAccountId,
+        .isFileAllowed = options.tokenFallback == AccountOptions::TokenFallback::PrivateFile,
+        .applicationName = options.applicationName,
+    };
+    const std::lock_guard lock(sessions->mutex);
+    return sessions->scopes.try_emplace({account.serverOrigin, account.serverAccountId}, scope).first->second;
+}
+
+std::unique_ptr<Transport> AccountManagerPrivate::createTransport(const TransportDecorator &decorator) const
+{
+    std::unique_ptr<Transport> transport = std::make_unique<NetworkTransport>(
+        TrustedCertificates(options.certificatesPath), options.prepareRequest);
+    return decorator ? decorator(std::move(transport)) : std::move(transport);
+}
+
+QFuture<EndedSession> AccountManagerPrivate::endSession(const Account &account, const QList<Fault> &faults)
+{
+    endingSessions.removeIf(
+        [](const EndingSession &ending) { return ending.future.isFinished() || ending.future.isCanceled(); });
+    for (const EndingSession &ending : std::as_const(endingSessions)) {
+        if (ending.account.id == account.id && ending.account.serverOrigin == account.serverOrigin)
+            return ending.future;
+    }
+    auto *call = new PendingCall<EndedSession>(&q);
+    endingSessions.append({account, call, call->future()});
+    auto *injector = new FaultInjector(*database.clock);
+    injector->setFaults(faults);
+    auto *client = new AuthClient(createTransport(injector->decorator()), call);
+    injector->setParent(call); // Children are deleted in order, and the client uses the injector.
+    auto *credentials = new CredentialStore(credentialScope(account), call);
+
+    const auto revoke = [this, call, client, account](const Result<void> &removal,
+                                                      const std::optional<TokenPair> &tokens) {
+        const auto finish = [this, call, removal, hadTokens = tokens.has_value()](bool isRevoked) {
+            const EndedSession session{removal, hadTokens, isRevoked};
+            Q_EMIT q.sessionEnded(session);
+            call->finish(session);
+        };
+        if (!tokens)
+            return finish(false);
+        QObject::connect(client, &AuthClient::signedOut, call, [finish] { finish(true); });
+        QObject::connect(client, &AuthClient::failed, call, [finish] { finish(false); });
+        client->signOut(account.serverOrigin, *tokens);
+    };
+    credentials->load([this, credentials, account, revoke](const Result<std::optional<TokenPair>> &tokens) {
+        // Remove the tokens even if they cannot be read.
+        credentials->clear([this, account, revoke, tokens](const Result<void> &cleared) {
+            const auto markEnded = [&account](AccountRepository &accounts, Transaction &transaction) {
+                return accounts.clearPendingRevocation(transaction, account.id);
+            };
+            revoke(cleared ? write(markEnded) : cleared, tokens ? *tokens : std::nullopt);
+        });
+    });
+    return call->future();
+}
+
+void AccountManagerPrivate::removeTokens(const Account &account)
+{
+    auto *credentials = new CredentialStore(credentialScope(account), &q);
+    credentials->clear([credentials](const Result<void> &) { credentials->deleteLater(); });
+}
+
+template<typename T, typename Signal, typename Function, typename... Arguments>
+AccountFuture<T> AccountManagerPrivate::request(Signal succeeded, Function function,
+                                                const Arguments &...arguments)
+{
+    auto *call = new PendingCall<AccountResult<T>>(accountRequests.get());
+    const auto finish = [this, call](const AccountResult<T> &result) {
+        call->setParent(&q); // The continuation may sign out, which must not delete the running client.
+        call->finish(result);
+    };
+    const Result<Account> account = shownAccount ? shownAccount() : q.current();
+    if (!account) {
+        finish(account.error());
+    } else if (account->isLocalOnly()) {
+        finish(Error{ErrorKind::Credentials, QStringLiteral("no account is signed in")});
+    } else {
+        auto *client = new AccountClient(
+            *account, std::make_unique<CredentialStore>(credentialScope(*account)), createTransport(), call);
+        if constexpr (std::is_void_v<T>)
+            QObject::connect(client, succeeded, call, [finish] { finish({}); });
+        else
+            QObject::connect(client, succeeded, call, [finish](const T &value) { finish(value); });
+        QObject::connect(client, &AccountClient::failed, call,
+                         [finish](const AccountError &error) { finish(error); });
+        std::invoke(function, client, arguments...);
+    }
+    return call->future();
+}
+
+/// Commits \p work, which signs out account \p id, before anything else stops or is removed.
+Result<void> AccountManagerPrivate::commitSignOut(
+    AccountId id, const std::function<Result<void>(AccountRepository &, Transaction &)> &work)
+{
+    TRY_ASSIGN(const Account current, q.current());
+    TRY(write(work));
+    failpoint(Failpoint::SignedOutLocally);
+    if (current.id == id)
+        cancelAccountRequests();
+    return onSignedOut ? onSignedOut(id) : Result<void>();
+}
+
+AccountManager::AccountManager(const DatabaseHandle &database, const AccountOptions &options, QObject *parent)
+    : QObject(parent),
+      d(std::make_unique<AccountManagerPrivate>(*this))
+{
+    d->configure(database, options);
+}
+
+AccountManager::~AccountManager() = default;
+
+Result<Account> AccountManager::current() const { return d->read(&AccountRepository::current); }
+
+Result<Account> AccountManager::localOnly() const { return d->read(&AccountRepository::localOnly); }
+
+Result<QList<Account>> AccountManager::serverAccounts() const
+{
+    return d->read(&AccountRepository::serverAccounts);
+}
+
+Result<QList<SignedOutAccountSummary>> AccountManager::signedOutAccounts() const
+{
+    return d->read([this](const AccountRepository &accounts) {
+        return accounts.signedOutSummaries(d->database.schema);
+    });
+}
+
+Result<qint64> AccountManager::recordCount(AccountId id, const QStringList &collections) const
+{
+    TRY_ASSIGN(const Schema schema, withCollections(d->database.schema, collections));
+    return d->read([&](const AccountRepository &accounts) { return accounts.recordCount(schema, id); });
+}
+
+Result<bool> AccountManager::isDisabled(AccountId id) const
+{
+    TRY_ASSIGN(const BackoffState backoff,
+               d->read([id](const AccountRepository &accounts) { return accounts.backoffState(id); }));
+    return backoff.throttleReason == problemInfo(ProblemCode::AccountDisabled).name;
+}
+
+AccountFuture<bool> AccountManager::hasSession(const Account &account)
+{
+    auto *call = new PendingCall<AccountResult<bool>>(this);
+    auto *credentials = new CredentialStore(d->credentialScope(account), call);
+    credentials->load([call](const Result<std::optional<TokenPair>> &tokens) {
+        call->finish(tokens ? Result<bool>(tokens->has_value()) : tokens.error());
+    });
+    return call->future();
+}
+
+AccountFuture<SignInResult> AccountManager::signIn(const SignInInput &input)
+{
+    return (new SignInCall(*d, input))->signIn();
+}
+
+AccountFuture<SignInResult> AccountManager::signUp(const SignInInput &input, const QString &displayName)
+{
+    return (new SignInCall(*d, input))->signUp(displayName);
+}
+
+AccountFuture<SignInResult> AccountManager::changeServer(const SignInInput &input,
+                                                         const QString &serverAccountId)
+{
+    return (new SignInCall(*d, input, serverAccountId))->signIn();
+}
+
+Result<void> AccountManager::trustCertificate(const ServerCertificate &certificate)
+{
+    if (d->database.path.isEmpty())
+        return notOpenError();
+    if (!TrustedCertificates(d->options.certificatesPath).trust(certificate))
+        return Error{ErrorKind::StoreReadOnly, d->options.certificatesPath};
+    if (d->onCertificateTrusted)
+        d->onCertificateTrusted();
+    return {};
+}
+
+Result<void> AccountManager::signOut(AccountId id)
+{
+    TRY_ASSIGN(const Account local, localOnly());
+    if (id == local.id)
+        return {};
+    return d->commitSignOut(id, [id](AccountRepository &accounts, Transaction &transaction) {
+        return accounts.signOut(transaction, id);
+    });
+}
+
+Result<QList<Account>> AccountManager::pendingSignOuts() const
+{
+    return d->read(&AccountRepository::pendingRevocations);
+}
+
+QFuture<EndedSession> AccountManager::endSession(const Account &account)
+{
+    return d->endSession(account, {});
+}
+
+Result<QList<AccountId>> AccountManager::transferSources(AccountId target) const
+{
+    return d->read([target](const AccountRepository &accounts) { return accounts.transferSources(target); });
+}
+
+Result<qint64> AccountManager::transferableCount(const QStringList &collections) const
+{
+    TRY_ASSIGN(const Schema schema, withCollections(d->database.schema, collections));
+    return d->read(
+        [&](const AccountRepository &accounts) { return accounts.transferableRecordCount(schema); });
+}
+
+bool AccountManager::canReplace(const Account &source, const Account &target)
+{
+    return AccountRepository::canReplace(source, target);
+}
+
+Result<void> AccountManager::markReplaced(AccountId source, AccountId target)
+{
+    return d->write([&](AccountRepository &accounts, Transaction &transaction) {
+        return accounts.markReplaced(transaction, source, target);
+    });
+}
+
+Result<qint64> AccountManager::transferRecords(const DatabaseHandle &target,
+                                               std::optional<AccountId> onlySource, const Progress &progress)
+{
+    TRY_ASSIGN(const auto transfer, AccountTransfer::open(target));
+    for (qint64 count = 0;;) {
+        TRY_ASSIGN(const qint64 batchSize, transfer->transferBatch(onlySource));
+        count += batchSize;
+        if (batchSize == 0 || !progress.report({count}))
+            return count;
+    }
+}
+
+Result<QList<Record>> AccountManager::unsyncedRecords(const DatabaseHandle &account)
+{
+    TRY_ASSIGN(const auto erase, SecureErase::open(account));
+    return erase->unsyncedRecords();
+}
+
+Result<void> AccountManager::discardUnsynced(const DatabaseHandle &account, const QList<Record> &records,
+                                             InFlightPolicy policy)
+{
+    TRY_ASSIGN(const auto erase, SecureErase::open(account));
+    TRY(erase->discard(records, policy));
+    return {};
+}
+
+Result<void> AccountManager::scheduleRemoval(AccountId id, bool isLossConfirmed)
+{
+    return d->commitSignOut(id, [&](AccountRepository &accounts, Transaction &transaction) {
+        return accounts.scheduleRemoval(transaction, d->database.schema, id, isLossConfirmed);
+    });
+}
+
+Result<void> AccountManager::finishRemovals(const DatabaseHandle &database, const RemovalHandler &onRemoval)
+{
+    // If the database cannot be opened, finishPendingRemovals() reports the error.
+    if (const auto connection = openDatabase(database.path, database.schema); connection && onRemoval) {
+        TRY_ASSIGN(const auto pending, AccountRepository(**connection).pendingRemovals());
+        for (const Account &account : pending)
+            TRY(onRemoval(account));
+    }
+    return finishPendingRemovals(database);
+}
+
+Result<void> AccountManager::resumeRemovals(const DatabaseHandle &database, const RemovalHandler &onRemoval)
+{
+    if (!QFileInfo::exists(database.path))
+        return {};
+    const auto connection = openDatabase(database.path, database.schema);
+    if (!connection) // The caller sees this error when it uses the database.
+        return {};
+    const auto pending = AccountRepository(**connection).pendingRemovals();
+    if (pending && !pending->isEmpty())
+        return finishRemovals(database, onRemoval);
+    if (const auto truncated = finishPostponedTruncation(**connection); !truncated)
+        qCInfo(lcStore) << "cannot truncate the WAL:" << truncated.error().detail;
+    return {};
+}
+
+AccountFuture<void> AccountManager::changePassword(const QString &currentPassword, const QString &newPassword)
+{
+    return d->request<void>(&AccountClient::passwordChanged, &AccountClient::changePassword, currentPassword,
+                            newPassword);
+}
+
+AccountFuture<QList<Credential>> AccountManager::devices()
+{
+    return d->request<QList<Credential>>(&AccountClient::devicesListed, &AccountClient::listDevices);
+}
+
+AccountFuture<void> AccountManager::signOutDevice(const QString &id)
+{
+    return d->request<void>(&AccountClient::deviceSignedOut, &AccountClient::signOutDevice, id);
+}
+
+AccountFuture<QList<Credential>> AccountManager::apiTokens()
+{
+    return d->request<QList<Credential>>(&AccountClient::apiTokensListed, &AccountClient::listApiTokens);
+}
+
+AccountFuture<NewApiToken> AccountManager::createApiToken(const QString &name, AccessScope scope)
+{
+    return d->request<NewApiToken>(&AccountClient::apiTokenCreated, &AccountClient::createApiToken, name,
+                                   scope);
+}
+
+AccountFuture<void> AccountManager::revokeApiToken(const QString &id)
+{
+    return d->request<void>(&AccountClient::apiTokenRevoked, &AccountClient::revokeApiToken, id);
+}
+
+Result<ServerComparison> AccountManager::compareWithServer(AccountId id, const Progress &progress) const
+{
+    TRY_ASSIGN(const Account account,
+               d->read([id](const AccountRepository &accounts) { return accounts.byId(id); }));
+    return daybook::compareWithServer(d->database, account, d->credentialScope(account), d->createTransport(),
+                                      progress);
+}
+
+} // namespace daybook

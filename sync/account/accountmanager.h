@@ -1,0 +1,242 @@
+#pragma once
+
+#include "sync/core/account.h"
+#include "sync/core/result.h"
+#include "sync/record/databasehandle.h"
+#include "sync/record/record.h"
+#include "sync/record/reports.h"
+
+#include <QFuture>
+#include <QObject>
+
+#include <functional>
+#include <memory>
+
+class QNetworkRequest;
+
+namespace daybook {
+
+class AccountManagerPrivate;
+
+/// Tells AccountManager where to keep sessions, and how to connect to servers.
+struct AccountOptions
+{
+    /// Selects the location of the session tokens if the system keychain is unavailable.
+    enum class TokenFallback {
+        Memory,      ///< the user must sign in again after a restart
+        PrivateFile, ///< an unencrypted file that only the user can read
+        None,        ///< the sign-in fails with AccountError::Reason::NoKeychain
+    };
+
+    TokenFallback tokenFallback = TokenFallback::Memory;
+    /// Names the keychain service, and the folder of the token files in the user's configuration folder. The
+    /// default is QCoreApplication::applicationName(). Changing the name signs the users out.
+    QString applicationName = {};
+    /// Separates the sessions of several databases. The default is the absolute path of the database, so a
+    /// copy of the file has no session. Changing the scope signs the users out.
+    QString sessionScope = {};
+    /// The file of AccountManager::trustCertificate(). The default is next to the database.
+    QString certificatesPath = {};
+    /// Called before each request, for example to add a header for a proxy or to set a QSslConfiguration. The
+    /// library's own URL, headers and attributes take precedence. Runs in several threads at the same time.
+    std::function<void(QNetworkRequest &)> prepareRequest = {};
+};
+
+/// The input of a sign-in or sign-up.
+struct SignInInput
+{
+    QString server; ///< user input such as `https://example.org/`
+    QString username;
+    QString password;
+    bool isTokenFileAllowed = false; ///< the user has chosen TokenFallback::PrivateFile for this session
+};
+
+/// The result of a sign-in whose password the server has accepted.
+struct SignInResult
+{
+    enum class Outcome {
+        SignedIn,
+        /// Signed in to a new account with the username of `previous`, whose server may have lost it. If the
+        /// user confirms this, call AccountManager::markReplaced() and AccountManager::transferRecords().
+        ReplacesAccount,
+        /// Signed in, and the account has the new address. `previous` has the old address.
+        ServerChanged,
+        /// Not signed in. The server claims to have the account `previous`, which has another address. Any
+        /// server can claim that, so call AccountManager::changeServer() only if the user confirms the move.
+        ServerMoved,
+        /// Not signed in. AccountManager::changeServer() has found another account at the new address.
+        DifferentAccount,
+    };
+
+    Outcome outcome = Outcome::SignedIn;
+    Account account;    ///< has no local id unless isSignedIn() is true
+    Account previous;   ///< the account that was current, unless the outcome says otherwise
+    bool isNew = false; ///< the account has not signed in to this database before
+    /// For ServerChanged: a second account that version 1.0 of the library created for the new address. Pass
+    /// it to AccountManager::transferRecords().
+    std::optional<AccountId> duplicate = {};
+    bool arePreviousTokensRemoved = true; ///< for ServerChanged
+
+    bool isSignedIn() const
+    {
+        return outcome != Outcome::ServerMoved && outcome != Outcome::DifferentAccount;
+    }
+};
+
+/// The result of AccountManager::endSession().
+struct EndedSession
+{
+    Result<void> removal;   ///< after a failure, AccountManager::pendingSignOuts() still lists the account
+    bool hadTokens = false; ///< false if no tokens could be loaded, so that no request was sent
+    bool isRevoked = false; ///< the server has confirmed that the tokens are no longer valid
+};
+
+/// The result of a request to the server.
+template<typename T>
+using AccountFuture = QFuture<AccountResult<T>>;
+
+/// Signs users up, in and out of one database, stores their tokens, and moves and removes their records.
+///
+/// One account is current: the signed-in account, or otherwise the local-only account. Records change their
+/// account only through transferRecords(). The manager keeps no connection to the database, so it sees the
+/// changes of other processes. Database::accounts() provides a manager; a program that does not sync can
+/// create its own.
+///
+/// A function that returns a QFuture needs an event loop in the manager's thread, and the future finishes in
+/// that thread. Never block on it there. QFuture::cancel() aborts the request, as does the destructor; the
+/// server may already have executed it. Static functions block, and can run in any thread.
+class AccountManager final : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// Removes the application's own data of an account, such as its settings.
+    using RemovalHandler = std::function<Result<void>(const Account &)>;
+
+    /// Accesses no file yet. Ignores DatabaseHandle::account.
+    explicit AccountManager(const DatabaseHandle &database, const AccountOptions &options = {},
+                            QObject *parent = nullptr);
+    ~AccountManager() override;
+
+    // Accounts
+
+    Result<Account> current() const;
+    Result<Account> localOnly() const; ///< exists in every database
+    /// Returns the accounts that have ever signed in, most recent first.
+    Result<QList<Account>> serverAccounts() const;
+    /// Describes each signed-out account that has records or unsynced changes, most recent sign-in first.
+    /// Omits the transferSources() of the current account.
+    Result<QList<SignedOutAccountSummary>> signedOutAccounts() const;
+    /// Returns the number of records of account \p id in \p collections, or in all collections if the list is
+    /// empty. Omits deleted records.
+    Result<qint64> recordCount(AccountId id, const QStringList &collections = {}) const;
+    /// Returns true if the most recent sync of account \p id found that the server has disabled it.
+    Result<bool> isDisabled(AccountId id) const;
+    /// Reports whether the tokens of \p account can be loaded. Sends no request: syncing removes the tokens
+    /// after the server has ended the session.
+    AccountFuture<bool> hasSession(const Account &account);
+
+    // Signing in and out
+
+    /// Obtains and stores a session, makes its account current, and signs out the previous account. Check
+    /// SignInResult::outcome. Cancels an unfinished sign-in.
+    AccountFuture<SignInResult> signIn(const SignInInput &input);
+    /// Creates an account and then works like signIn(). The server must allow registration.
+    AccountFuture<SignInResult> signUp(const SignInInput &input, const QString &displayName = {});
+    /// Works like signIn(), but moves the account with \p serverAccountId to the server of \p input. Its
+    /// records and unsynced changes are kept. Neither address receives the tokens of the other.
+    AccountFuture<SignInResult> changeServer(const SignInInput &input, const QString &serverAccountId);
+    /// Trusts \p certificate permanently. Call this only after the user has confirmed its fingerprint. See
+    /// AccountError::untrustedCertificate and ServiceStatus::untrustedCertificate.
+    Result<void> trustCertificate(const ServerCertificate &certificate);
+
+    /// Signs out account \p id without waiting for the network. Its records stay in the database, and its
+    /// unsynced changes are sent after its next sign-in. Does nothing for the local-only account.
+    Result<void> signOut(AccountId id);
+    /// Returns the signed-out accounts that still need endSession(), for example after a crash.
+    Result<QList<Account>> pendingSignOuts() const;
+    /// Removes the tokens of the signed-out \p account from this device, and revokes them on its server even
+    /// if the removal fails.
+    ///
+    /// Database calls this automatically. Without a Database, call it after signing in or out, when no
+    /// process syncs the account any longer.
+    QFuture<EndedSession> endSession(const Account &account);
+
+    // Moving records between accounts
+
+    /// Returns the accounts whose records may be moved into \p target: the local-only account, the accounts
+    /// passed to markReplaced(), and an account that was signed in when \p target took its address and
+    /// username.
+    Result<QList<AccountId>> transferSources(AccountId target) const;
+    /// Returns the sum of recordCount() for the transferSources() of the current account.
+    Result<qint64> transferableCount(const QStringList &collections = {}) const;
+    /// Returns true if \p target is signed in, and \p source is another account with the same username.
+    static bool canReplace(const Account &source, const Account &target);
+    /// Adds \p source to the transferSources() of \p target. A username does not prove identity, so the user
+    /// must confirm this. Fails with InvalidArgument unless canReplace() is true.
+    Result<void> markReplaced(AccountId source, AccountId target);
+    /// Moves the records of \p onlySource, or of all transferSources(), into the account of \p target, and
+    /// queues them for upload. Call Database::reloadRecords() afterward.
+    ///
+    /// Works in batches that do not delay saves. Stops without an error after cancellation or a sign-out.
+    /// \returns the number of moved records.
+    static Result<qint64> transferRecords(const DatabaseHandle &target,
+                                          std::optional<AccountId> onlySource = {},
+                                          const Progress &progress = {});
+
+    // Removing data
+
+    /// Returns the records of \p account that have unsynced changes, including deletions, oldest change
+    /// first.
+    static Result<QList<Record>> unsyncedRecords(const DatabaseHandle &account);
+    /// Discards the changes to \p records, which come from unsyncedRecords(), and erases them from the
+    /// database and its snapshots. Skips records that have changed since. Call signOut() first, so that none
+    /// of the changes is sent in the meantime.
+    static Result<void> discardUnsynced(const DatabaseHandle &account, const QList<Record> &records,
+                                        InFlightPolicy policy = InFlightPolicy::Cancel);
+    /// Works like signOut(), and marks account \p id for finishRemovals(). A sign-in cancels the removal.
+    ///
+    /// Fails with Stale if the account has unsynced changes, unless \p isLossConfirmed is true.
+    Result<void> scheduleRemoval(AccountId id, bool isLossConfirmed);
+    /// Erases the scheduled accounts from the database and its snapshots, after calling \p onRemoval for
+    /// each. Rewrites these files. After a failure or a crash, the removal stays scheduled.
+    static Result<void> finishRemovals(const DatabaseHandle &database, const RemovalHandler &onRemoval = {});
+    /// Completes the removals and discards that an earlier process left unfinished. Call this at every start.
+    /// It is fast if there are none, and fails only if a removal is incomplete.
+    static Result<void> resumeRemovals(const DatabaseHandle &database, const RemovalHandler &onRemoval = {});
+
+    // Requests for the current account. They fail with Credentials if no user is signed in, and are canceled
+    // when the account changes.
+
+    /// Changes the password. The server signs out all other devices, and revokes the read-only tokens among
+    /// tokensAffectedByPasswordChange().
+    AccountFuture<void> changePassword(const QString &currentPassword, const QString &newPassword);
+    AccountFuture<QList<Credential>> devices(); ///< most recently used first
+    /// Ends the session \p id of another device. The server also revokes the read-only tokens among
+    /// tokensAffectedBySignOut(). Fails with NotFound if the account has no such session.
+    AccountFuture<void> signOutDevice(const QString &id);
+    AccountFuture<QList<Credential>> apiTokens(); ///< most recently used first
+    /// Creates an API token. \p scope must not be AccessScope::Device.
+    AccountFuture<NewApiToken> createApiToken(const QString &name, AccessScope scope);
+    /// Revokes the API token \p id. Fails with NotFound if the account has no such token.
+    AccountFuture<void> revokeApiToken(const QString &id);
+
+    /// Downloads all records of account \p id and compares them with its synced records. Changes no local
+    /// data, and may run during a sync.
+    ///
+    /// Blocks in a local event loop. This function is thread-safe, so that a GUI can call it in a worker
+    /// thread. Fails with Network, with Credentials if the user must sign in again, or with Canceled.
+    Result<ServerComparison> compareWithServer(AccountId id, const Progress &progress = {}) const;
+
+Q_SIGNALS:
+    /// Emitted after a successful sign-in, before its future finishes.
+    void signedIn();
+    /// Emitted when endSession() finishes. Warn the user if the session may still be usable.
+    void sessionEnded(const daybook::EndedSession &session);
+
+private:
+    friend class AccountManagerPrivate;
+    std::unique_ptr<AccountManagerPrivate> d;
+};
+
+} // namespace daybook

@@ -1,0 +1,90 @@
+#pragma once
+
+#include "sync/account/accountmanager.h"
+#include "sync/account/credentialstore.h"
+#include "sync/inspection/inspection.h"
+#include "sync/network/transport.h"
+
+#include <QPointer>
+
+#include <map>
+
+namespace daybook {
+
+class AccountRepository;
+class Transaction;
+
+/// The state of an AccountManager, and its functions for Database.
+class AccountManagerPrivate
+{
+public:
+    explicit AccountManagerPrivate(AccountManager &manager) : q(manager) {}
+    static AccountManagerPrivate &get(const AccountManager &manager) { return *manager.d; }
+
+    /// Sets the database and the options, and fills in their defaults.
+    void configure(const DatabaseHandle &handle, const AccountOptions &requested);
+    /// Adopts the options and the tokens of \p owner, and signs in \p account.
+    Result<void> shareSession(const AccountManager &owner, const Account &account);
+
+    /// Returns the location of the tokens of \p account. Thread-safe.
+    CredentialScope credentialScope(const Account &account) const;
+    /// Returns a transport that applies the options and \p decorator. Thread-safe.
+    std::unique_ptr<Transport> createTransport(const TransportDecorator &decorator) const;
+    std::unique_ptr<Transport> createTransport() const { return createTransport(transportDecorator); }
+
+    /// Works like AccountManager::endSession(). The request is subject to \p faults, and is not logged.
+    QFuture<EndedSession> endSession(const Account &account, const QList<Fault> &faults);
+    /// Removes the tokens of \p account without revoking them.
+    void removeTokens(const Account &account);
+    /// Cancels the requests for the current account, which could store refreshed tokens after a sign-out.
+    void cancelAccountRequests() { accountRequests = std::make_unique<QObject>(); }
+
+    /// Calls \p work with a repository on a new connection.
+    template<typename Work>
+    auto read(const Work &work) const -> std::invoke_result_t<Work, const AccountRepository &>;
+    /// Works like read(), but also passes a transaction.
+    template<typename Work>
+    auto write(const Work &work) const -> std::invoke_result_t<Work, AccountRepository &, Transaction &>;
+    /// Calls \p function of a new AccountClient, and returns the argument of \p succeeded or the error.
+    template<typename T, typename Signal, typename Function, typename... Arguments>
+    AccountFuture<T> request(Signal succeeded, Function function, const Arguments &...arguments);
+    Result<void> commitSignOut(AccountId id,
+                               const std::function<Result<void>(AccountRepository &, Transaction &)> &work);
+
+    /// The tokens that could not be stored persistently, and the user's consent to a file. A running sync
+    /// service reads the same TokenMemory, so another sign-in must reuse it.
+    struct Sessions
+    {
+        std::mutex mutex;
+        std::map<std::pair<QString, QString>, CredentialScope> scopes; ///< by address and server account id
+    };
+
+    /// An unfinished endSession().
+    struct EndingSession
+    {
+        Account account;
+        QPointer<QObject> call;
+        QFuture<EndedSession> future;
+    };
+
+    AccountManager &q;
+    DatabaseHandle database;
+    AccountOptions options;
+    std::shared_ptr<Sessions> sessions = std::make_shared<Sessions>();
+    QFuture<void> signIn; ///< the latest sign-in
+    QList<EndingSession> endingSessions;
+    std::unique_ptr<QObject> accountRequests = std::make_unique<QObject>(); ///< the parent of the requests
+
+    // Database sets these members.
+    TransportDecorator transportDecorator;
+    /// Returns the account that the user sees. Until Database::reload(), it can differ from the current one.
+    std::function<Account()> shownAccount;
+    std::function<Result<void>(const SignInResult &)> onSignedIn;
+    std::function<Result<void>(AccountId)> onSignedOut;
+    std::function<void()> onCertificateTrusted;
+};
+
+/// Returns the error for a Database that is used before it is open.
+Error notOpenError();
+
+} // namespace daybook

@@ -1,0 +1,65 @@
+#include "sync/account/replyerror.h"
+
+#include "sync/network/responseclassifier.h"
+
+#include <QHash>
+
+namespace daybook {
+
+namespace {
+
+AccountError::Field fieldAtPointer(const QString &pointer)
+{
+    using enum AccountError::Field;
+    static const QHash<QString, AccountError::Field> fields = {
+        {QStringLiteral("/username"), Username},
+        {QStringLiteral("/displayName"), DisplayName},
+        {QStringLiteral("/password"), Password},
+        {QStringLiteral("/newPassword"), Password},
+        {QStringLiteral("/currentPassword"), CurrentPassword},
+        {QStringLiteral("/name"), TokenName},
+    };
+    return fields.value(pointer, None);
+}
+
+} // namespace
+
+AccountError errorFromReply(const QString &origin, const TransportReply &reply)
+{
+    using Field = AccountError::Field;
+    using Reason = AccountError::Reason;
+    using Kind = ClassifiedResponse::Kind;
+    const ClassifiedResponse response = classifyFailure(reply, SystemClock().now());
+    const std::optional<Problem> problem = decodeServerProblem(reply);
+    const auto hasCode = [&problem](ProblemCode code) { return problem && problem->code == code; };
+
+    AccountError error({ErrorKind::Rejected, response.outcome.errorDetail, response.outcome.errorCode});
+    error.retryAfter = response.retryAfter;
+    error.untrustedCertificate = reply.untrustedCertificate;
+    if (problem)
+        error.serverReason = problem->errors.isEmpty() ? problem->detail : problem->errors.first().detail;
+
+    if (response.kind == Kind::SessionExpired || response.kind == Kind::AccountMismatch) {
+        error.kind = ErrorKind::Credentials;
+        error.reason =
+            hasCode(ProblemCode::InvalidCredentials) ? Reason::WrongPassword : Reason::SessionEnded;
+    } else if (hasCode(ProblemCode::AccountDisabled)) {
+        error.reason = Reason::AccountDisabled;
+    } else if (reply.status == 429) { // The limit may be that of a proxy.
+        error.reason = Reason::RateLimited;
+        error.code = problemInfo(ProblemCode::RateLimited).name;
+    } else if (response.kind != Kind::Rejected) {
+        error.kind = ErrorKind::Network;
+        error.reason = Reason::NoConnection;
+        error.detail = QStringLiteral("no valid response from %1: %2").arg(origin, error.detail);
+    } else if (hasCode(ProblemCode::UsernameTaken)) {
+        error.field = Field::Username;
+    } else if (problem && !problem->errors.isEmpty()) {
+        error.field = fieldAtPointer(problem->errors.first().pointer);
+    }
+    if (error.field != Field::None)
+        error.reason = Reason::InvalidField;
+    return error;
+}
+
+} // namespace daybook

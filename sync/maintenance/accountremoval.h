@@ -1,0 +1,19 @@
+#pragma once
+
+#include "sync/core/result.h"
+#include "sync/record/databasehandle.h"
+
+namespace daybook {
+
+/// Completes the removals that AccountRepository::scheduleRemoval() has recorded. Call this after scheduling
+/// a removal, and at every start.
+///
+/// Erases each account from the database, its free pages, its WAL and its automatic snapshots. Deletes the
+/// files that cannot be edited reliably: damaged snapshots, and the damaged databases that recoverDatabase()
+/// has kept. Rewrites the database and every snapshot, so a GUI must call it in a worker thread.
+///
+/// After a failure or a crash, the removal stays scheduled. Fails with StoreBusy if another connection keeps
+/// reading or writing beyond the busy timeout.
+Result<void> finishPendingRemovals(const DatabaseHandle &database);
+
+} // namespace daybook

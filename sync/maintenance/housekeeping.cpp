@@ -1,0 +1,31 @@
+#include "sync/maintenance/maintenance.h"
+
+#include "sync/schema/opendatabase.h"
+#include "sync/sql/statement.h"
+#include "sync/store/retention.h"
+
+namespace daybook {
+
+Result<void> purgeExpiredData(const DatabaseHandle &database, const Progress &progress)
+{
+    constexpr int rowsPerTransaction = 200;
+    TRY_ASSIGN(auto connection, openDatabase(database.path, database.schema));
+    TRY_ASSIGN(const auto accounts,
+               selectAll(*connection, QStringLiteral("SELECT account_id FROM accounts"), readNumber));
+
+    for (const qint64 account : accounts) {
+        TRY_ASSIGN(const auto context,
+                   StoreContext::open(std::move(connection), database.withAccount(AccountId(account))));
+        Retention retention(*context);
+        while (!progress.isCanceled()) {
+            TRY_ASSIGN(const auto hasMore, retention.step(rowsPerTransaction));
+            if (!hasMore)
+                break;
+            context->connection->yieldWriteLock();
+        }
+        connection = std::move(context->connection); // Each new connection would parse the schema again.
+    }
+    return {};
+}
+
+} // namespace daybook

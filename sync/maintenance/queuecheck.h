@@ -1,0 +1,11 @@
+#pragma once
+
+#include "sync/maintenance/integritycheck.h"
+
+namespace daybook {
+
+/// Checks each payload against its fingerprint (invariant 5), and each record's local state and sync status
+/// against its unfinished operations (invariant 7). Must run inside the read transaction of checkIntegrity().
+Result<void> checkOperations(Connection &connection, const Schema &schema, IntegrityReport &report);
+
+} // namespace daybook

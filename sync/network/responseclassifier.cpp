@@ -1,0 +1,477 @@
+#include "sync/network/responseclassifier.h"
+
+#include "sync/network/requestbuilder.h"
+#include "sync/network/retryafter.h"
+#include "sync/protocol/batchmessages.h"
+#include "sync/protocol/endpoints.h"
+#include "sync/protocol/flatformat.h"
+#include "sync/protocol/messages.h"
+#include "sync/record/merge.h"
+
+#include <QHash>
+
+#include <algorithm>
+
+namespace daybook {
+
+namespace {
+
+using Kind = ClassifiedResponse::Kind;
+using Completion = TransportReply::Completion;
+
+constexpr qsizetype maxErrorDetailLength = 500;
+/// The interval between probes of a disabled account, unless the response has a Retry-After header.
+constexpr Milliseconds disabledAccountRetryDelay = std::chrono::minutes(1);
+
+bool isReplayed(const TransportReply &reply) { return reply.header(header::idempotentReplayed) == "true"; }
+
+/// Returns true for statuses that pause the account, whether they come from the server or from a gateway.
+bool isThrottlingStatus(int status)
+{
+    return status == 408 || status == 425 || status == 429 || status == 502 || status == 503 || status == 504;
+}
+
+ClassifiedResponse makeResponse(Kind kind, AttemptResult result, const TransportReply &reply, QString code,
+                                const QString &detail)
+{
+    ClassifiedResponse response;
+    response.kind = kind;
+    response.outcome.result = result;
+    response.outcome.httpStatus = reply.status;
+    response.outcome.errorCode = std::move(code);
+    response.outcome.errorDetail = detail.left(maxErrorDetailLength);
+    response.outcome.replayed = isReplayed(reply);
+    return response;
+}
+
+ClassifiedResponse withoutBackoff(ClassifiedResponse response)
+{
+    response.outcome.countsTowardBackoff = false;
+    return response;
+}
+
+ClassifiedResponse acknowledgedResponse(Kind kind, const TransportReply &reply,
+                                        std::optional<ServerState> serverState)
+{
+    ClassifiedResponse result = makeResponse(kind, AttemptResult::Acknowledged, reply, {}, {});
+    result.serverState = std::move(serverState);
+    return result;
+}
+
+QLatin1StringView notReachableErrorCode(const TransportReply &reply)
+{
+    if (!reply.untrustedCertificate)
+        return reply.isProxyFailure ? clientcode::proxyFailed : clientcode::notReachable;
+    return reply.untrustedCertificate->hasChanged ? clientcode::certificateChanged
+                                                  : clientcode::certificateUntrusted;
+}
+
+ClassifiedResponse classifyIncomplete(const TransportReply &reply)
+{
+    switch (reply.completion) {
+    case Completion::NotConnected:
+        return withoutBackoff(makeResponse(Kind::NotReachable, AttemptResult::NotReachable, reply,
+                                           notReachableErrorCode(reply), reply.errorText));
+    case Completion::Aborted:
+        return withoutBackoff(
+            makeResponse(Kind::Aborted, AttemptResult::Aborted, reply, clientcode::aborted, reply.errorText));
+    case Completion::NoReply:
+    case Completion::Complete: break;
+    }
+    if (reply.status != 0) // The response started but was truncated or too large.
+        return makeResponse(Kind::Unexpected, AttemptResult::Unexpected, reply, clientcode::unexpectedReply,
+                            reply.errorText);
+    return makeResponse(Kind::Unknown, AttemptResult::Unknown, reply, clientcode::noReply, reply.errorText);
+}
+
+ClassifiedResponse unexpectedResponse(const TransportReply &reply)
+{
+    QString detail = QStringLiteral("HTTP %1, the response is not from a Daybook server").arg(reply.status);
+    if (reply.status >= 300 && reply.status < 400)
+        detail = QStringLiteral("HTTP %1, redirects are not followed").arg(reply.status);
+    else if (hasProtocolHeader(reply))
+        detail = QStringLiteral("HTTP %1, the response does not match the request").arg(reply.status);
+    return makeResponse(Kind::Unexpected, AttemptResult::Unexpected, reply, clientcode::unexpectedReply,
+                        detail);
+}
+
+QString formatProblemDetail(const QString &detail, const QList<ValidationError> &members)
+{
+    QStringList parts{detail};
+    for (const ValidationError &member : members)
+        parts.append(member.pointer + QStringLiteral(": ") + member.detail);
+    return parts.join(QStringLiteral("; "));
+}
+
+/// Classifies the errors that have the same meaning for every request. All other errors are Rejected.
+ClassifiedResponse classifyErrorCode(const TransportReply &reply, const QString &code, const QString &detail,
+                                     bool isRetryable)
+{
+    if (code == problemInfo(ProblemCode::AccountMismatch).name)
+        return withoutBackoff(
+            makeResponse(Kind::AccountMismatch, AttemptResult::Rejected, reply, code, detail));
+    if (code == problemInfo(ProblemCode::HistoryDiverged).name)
+        return withoutBackoff(
+            makeResponse(Kind::HistoryDiverged, AttemptResult::Deferred, reply, code, detail));
+    if (reply.status == 401)
+        return withoutBackoff(
+            makeResponse(Kind::SessionExpired, AttemptResult::AuthenticationFailed, reply, code, detail));
+    if (reply.status == 424)
+        return withoutBackoff(
+            makeResponse(Kind::DependencyFailed, AttemptResult::Deferred, reply, code, detail));
+    if (reply.status >= 500 || isRetryable)
+        return makeResponse(Kind::ServerError, AttemptResult::ServerError, reply, code, detail);
+    return makeResponse(Kind::Rejected, AttemptResult::Rejected, reply, code, detail);
+}
+
+/// Classifies a complete error response. \p problem is its decoded body if the error code is known.
+/// \returns no value if the response is not an error from a Daybook server.
+std::optional<ClassifiedResponse> classifyServerError(const TransportReply &reply,
+                                                      const std::optional<Problem> &problem)
+{
+    if (problem) {
+        const ProblemInfo &codeInfo = problemInfo(problem->code);
+        return classifyErrorCode(reply, codeInfo.name, formatProblemDetail(problem->detail, problem->errors),
+                                 codeInfo.retryable);
+    }
+    const auto unknown =
+        hasProtocolHeader(reply) ? decodeUnknownProblem(reply.body, reply.status) : std::nullopt;
+    if (!unknown)
+        return std::nullopt;
+    return classifyErrorCode(reply, unknown->code, formatProblemDetail(unknown->detail, unknown->errors),
+                             unknown->retryable);
+}
+
+ClassifiedResponse classifyError(const TransportReply &reply, const std::optional<Problem> &problem,
+                                 Instant now)
+{
+    if (reply.completion != Completion::Complete)
+        return classifyIncomplete(reply);
+    if (reply.status == 407)
+        return withoutBackoff(makeResponse(Kind::NotReachable, AttemptResult::NotReachable, reply,
+                                           clientcode::proxyFailed,
+                                           QStringLiteral("HTTP 407, the proxy requires authentication")));
+
+    const std::optional<Milliseconds> delay = retryAfter(reply, now);
+    const std::optional<ClassifiedResponse> rejection = classifyServerError(reply, problem);
+    const bool inProgress = problem && problem->code == ProblemCode::OperationInProgress;
+    const bool isDisabled = problem && problem->code == ProblemCode::AccountDisabled;
+    if (inProgress || isDisabled || isThrottlingStatus(reply.status) || (rejection && delay)) {
+        ClassifiedResponse deferred = rejection ? *rejection : unexpectedResponse(reply);
+        deferred.kind = inProgress ? Kind::InProgress : Kind::Throttled;
+        deferred.outcome.result = AttemptResult::Deferred;
+        deferred.outcome.countsTowardBackoff = !isDisabled;
+        if (delay > Milliseconds(0))
+            deferred.retryAfter = delay;
+        else if (isDisabled)
+            deferred.retryAfter = disabledAccountRetryDelay;
+        return deferred;
+    }
+    return rejection ? *rejection : unexpectedResponse(reply);
+}
+
+/// Returns the ETag without the weakness prefix (RFC 9110, section 8.8.3), which a proxy may add.
+QByteArray entityTag(const TransportReply &reply)
+{
+    const QByteArray tag = reply.header("ETag").value_or(QByteArray());
+    return tag.startsWith("W/") ? tag.mid(2) : tag;
+}
+
+/// Returns true if executing \p operation can result in \p status and \p version.
+bool isPossibleSuccess(const Operation &operation, int status, qint64 version)
+{
+    // Any later version is valid, because a restored server skips versions.
+    if (version <= operation.baseVersion.value_or(0))
+        return false;
+    if (operation.type == OperationType::Delete)
+        return status == 204;
+    return status == 200 || (status == 201 && operation.type == OperationType::Create);
+}
+
+/// Returns true if \p received can be a stored response to \p sent whose content the server erased after the
+/// record was deleted. The server keeps only the top-level times, and sets the top-level numbers to zero.
+bool isErased(const Fields &received, const Fields &sent)
+{
+    return std::all_of(received.begin(), received.end(), [&sent](const auto &field) {
+        const auto *time = std::get_if<OffsetDateTime>(&field.second);
+        return time ? time->instant == sent.get<OffsetDateTime>(field.first).instant
+                    : field.second == FieldValue(Decimal());
+    });
+}
+
+std::optional<ServerState> recordState(const Operation &operation, const TransportReply &reply)
+{
+    const Collection &collection = operation.collection;
+    const std::optional<RecordResource> record = decodeRecord(collection, reply.body);
+    if (!record || !operation.fields || record->id != operation.recordId ||
+        entityTag(reply) != versionTag(record->version))
+        return std::nullopt;
+    ServerState state{record->serverId, record->version, *operation.fields, false};
+    if (record->fields == state.fields)
+        return state;
+    // A request of version 1 leaves the nested fields unchanged, so they can have any value.
+    if (operation.payloadVersion == flatSchemaVersion)
+        state.fields = afterFlatRequest(collection, state.fields, record->fields);
+    // UTC offsets may differ, because the server's fingerprint ignores them.
+    const bool isSameContent = differingFields(record->fields, state.fields).isEmpty();
+    if (isReplayed(reply))
+        return isSameContent || isErased(record->fields, state.fields) ? std::optional(state) : std::nullopt;
+    state.fields = record->fields;
+    return isSameContent ? std::optional(state) : std::nullopt;
+}
+
+/// A 204 response has no body, so the ETag and Idempotent-Replayed headers must validate it.
+std::optional<ServerState> deletedState(const TransportReply &reply)
+{
+    const QByteArray tag = entityTag(reply);
+    const qint64 version = tag.size() > 2 ? tag.mid(1, tag.size() - 2).toLongLong() : 0;
+    const bool hasReplayHeader = isReplayed(reply) || reply.header(header::idempotentReplayed) == "false";
+    if (!hasReplayHeader || tag != versionTag(version))
+        return std::nullopt;
+    return ServerState{{}, version, {}, true};
+}
+
+/// Returns the server state that \p operation produced as \p version.
+ServerState stateAfterOperation(const Operation &operation, qint64 version)
+{
+    return {{}, version, operation.fields.value_or(Fields()), operation.type == OperationType::Delete};
+}
+
+/// Returns the server state in a success response, or no value if the response does not match \p operation.
+std::optional<ServerState> acknowledgedState(const Operation &operation, const TransportReply &reply)
+{
+    const auto state =
+        operation.type == OperationType::Delete ? deletedState(reply) : recordState(operation, reply);
+    return state && isPossibleSuccess(operation, reply.status, state->version) ? state : std::nullopt;
+}
+
+ServerState toServerState(const CurrentRecord &current)
+{
+    return {current.serverId, current.version, current.fields, current.deleted};
+}
+
+/// Returns the tombstone in \p problem. If there is none, assumes the version after the operation's base
+/// version.
+ServerState tombstone(const Operation &operation, const Problem &problem)
+{
+    if (problem.current && problem.current->deleted)
+        return toServerState(*problem.current);
+    return {{}, operation.baseVersion.value_or(0) + 1, {}, true};
+}
+
+/// Returns true if \p problem can be the server's response to \p operation. Versions are not compared,
+/// because a restored server can report any version.
+bool isPossibleRejection(const Operation &operation, const Problem &problem)
+{
+    // Tombstones have no id.
+    const bool isLive = problem.current && !problem.current->deleted;
+    if (isLive && problem.current->id != operation.recordId)
+        return false;
+    switch (problem.code) {
+    case ProblemCode::EntryNotFound:
+    case ProblemCode::EntryDeleted: return !isLive;
+    case ProblemCode::VersionConflict: return operation.type != OperationType::Create;
+    case ProblemCode::ClientEntryIdTaken: return operation.type == OperationType::Create;
+    default: return true;
+    }
+}
+
+ClassifiedResponse asConflict(ClassifiedResponse rejected, std::optional<ServerState> serverState)
+{
+    rejected.kind = Kind::Conflict;
+    rejected.outcome.result = AttemptResult::Conflict;
+    rejected.serverState = std::move(serverState);
+    return rejected;
+}
+
+ClassifiedResponse serverTooOldResponse(const TransportReply &reply)
+{
+    return makeResponse(
+        Kind::ServerTooOld, AttemptResult::Deferred, reply, clientcode::serverTooOld,
+        QStringLiteral("The server must be updated before this change can be sent. Contact the "
+                       "server administrator, or edit or discard the change."));
+}
+
+/// Refines \p rejected for the error codes that depend on the operation.
+ClassifiedResponse classifyRecordRejection(const Operation &operation, const TransportReply &reply,
+                                           const Problem &problem, ClassifiedResponse rejected)
+{
+    const bool isDelete = operation.type == OperationType::Delete;
+    switch (problem.code) {
+    case ProblemCode::OperationResultExpired:
+        return acknowledgedResponse(Kind::ReceiptRequired, reply, std::nullopt);
+    case ProblemCode::EntryNotFound:
+        // Assume no version for a record that was never on this server. A later upload would reuse it.
+        if (isDelete && operation.baseVersion == 0)
+            return acknowledgedResponse(Kind::AlreadyDeleted, reply, ServerState{{}, 0, {}, true});
+        if (isDelete)
+            return acknowledgedResponse(Kind::AlreadyDeleted, reply, tombstone(operation, problem));
+        return operation.type == OperationType::Update ? asConflict(rejected, std::nullopt) : rejected;
+    case ProblemCode::EntryDeleted:
+        if (isDelete)
+            return acknowledgedResponse(Kind::AlreadyDeleted, reply, tombstone(operation, problem));
+        return asConflict(rejected, tombstone(operation, problem));
+    case ProblemCode::VersionConflict:
+    case ProblemCode::ClientEntryIdTaken:
+        // Merging and resolving both require the current server state.
+        return problem.current ? asConflict(rejected, toServerState(*problem.current))
+                               : unexpectedResponse(reply);
+    case ProblemCode::SchemaVersionUnsupported:
+        return operation.payloadVersion > flatSchemaVersion ? serverTooOldResponse(reply) : rejected;
+    case ProblemCode::NotFound: // A current server accepts every collection.
+        return operation.collection.flatEndpoint ? rejected : serverTooOldResponse(reply);
+    default: return rejected;
+    }
+}
+
+/// Converts \p result to a standalone reply, which inherits the protocol and Date headers of \p batchReply.
+TransportReply toTransportReply(const BatchResult &result, const TransportReply &batchReply)
+{
+    TransportReply reply{Completion::Complete, result.status, result.headers, result.body, {}};
+    for (const char *name : {header::protocol, "Date"})
+        if (const auto value = batchReply.header(name); value && !reply.header(name))
+            reply.headers.emplaceBack(name, *value);
+    return reply;
+}
+
+/// Classifies the \p result for \p operation in \p batchReply. \p result is null if it is missing.
+ClassifiedResponse classifyResult(const Operation &operation, const BatchResult *result,
+                                  const TransportReply &batchReply, Instant now)
+{
+    if (!result || !result->confirmation)
+        return classifyResponse(operation, result ? toTransportReply(*result, batchReply) : TransportReply(),
+                                now);
+    const auto &[version, changeNumber, fingerprint, serverId] = *result->confirmation;
+    if (!operation.fields || fingerprint != operation.fingerprint.left(shortFingerprintBytes) ||
+        !isPossibleSuccess(operation, result->status, version))
+        return unexpectedResponse(toTransportReply(*result, batchReply));
+    ClassifiedResponse response =
+        acknowledgedResponse(Kind::Acknowledged, {Completion::Complete, result->status, {}, {}, {}},
+                             ServerState{serverId, version, *operation.fields, false});
+    response.changeNumber = changeNumber;
+    return response;
+}
+
+/// Makes the operation retry in a smaller batch without backoff. This also applies to an operation that needs
+/// a receipt, because receipts are requested only for single requests.
+ClassifiedResponse asBatchRejected(ClassifiedResponse response)
+{
+    response.kind = Kind::BatchRejected;
+    response.outcome.result = AttemptResult::Deferred;
+    return withoutBackoff(response);
+}
+
+} // namespace
+
+std::optional<ChangePage> parseChangePage(const Schema &schema, const TransportReply &reply)
+{
+    auto page =
+        isServerSuccess(reply) && reply.status == 200 ? decodeChangePage(schema, reply.body) : std::nullopt;
+    const bool makesNoProgress =
+        page && (page->nextCursor.isEmpty() || (page->hasMore && page->changes.empty()));
+    return makesNoProgress ? std::nullopt : std::move(page);
+}
+
+bool hasProtocolHeader(const TransportReply &reply) { return reply.header(header::protocol).has_value(); }
+
+bool isServerSuccess(const TransportReply &reply)
+{
+    return reply.completion == Completion::Complete && reply.status >= 200 && reply.status < 300 &&
+           hasProtocolHeader(reply);
+}
+
+std::optional<Problem> decodeServerProblem(const TransportReply &reply, const Collection &collection)
+{
+    if (reply.completion != Completion::Complete || !hasProtocolHeader(reply))
+        return std::nullopt;
+    return decodeProblem(reply.body, reply.status, collection);
+}
+
+Checkpoint responseCheckpoint(const TransportReply &reply)
+{
+    return Checkpoint::fromText(reply.header(header::checkpoint).value_or(QByteArray()))
+        .value_or(Checkpoint());
+}
+
+QList<Checkpoint> lostCheckpoints(const HistoryPosition &sent, const TransportReply &reply)
+{
+    QList<Checkpoint> lost = decodeCheckpoints(reply.header(header::lostCheckpoints).value_or(QByteArray()))
+                                 .value_or(QList<Checkpoint>());
+    lost.removeIf([&sent](const Checkpoint &checkpoint) { return !sent.checkpoints.contains(checkpoint); });
+    return lost.isEmpty() ? sent.checkpoints : lost;
+}
+
+ClassifiedResponse classifyFailure(const TransportReply &reply, Instant now)
+{
+    return classifyError(reply, decodeServerProblem(reply), now);
+}
+
+ClassifiedResponse classifyResponse(const Operation &operation, const TransportReply &reply, Instant now)
+{
+    if (operation.cancelRequested)
+        return classifyReceipt(operation, reply, now);
+    if (isServerSuccess(reply)) {
+        if (const std::optional<ServerState> serverState = acknowledgedState(operation, reply))
+            return acknowledgedResponse(Kind::Acknowledged, reply, serverState);
+    }
+    const std::optional<Problem> problem = decodeServerProblem(reply, operation.collection);
+    if (problem && !isPossibleRejection(operation, *problem))
+        return unexpectedResponse(reply);
+    const ClassifiedResponse result = classifyError(reply, problem, now);
+    return problem && result.kind == Kind::Rejected
+               ? classifyRecordRejection(operation, reply, *problem, result)
+               : result;
+}
+
+QList<ClassifiedResponse> classifyBatch(const QList<Lease> &leases, const TransportReply &reply, Instant now)
+{
+    const bool isServerResponse = isServerSuccess(reply) && reply.status == 200;
+    const auto results = isServerResponse ? decodeBatchResults(reply.body) : std::nullopt;
+    if (!results) {
+        const ClassifiedResponse failure = classifyFailure(reply, now);
+        return QList<ClassifiedResponse>(leases.size(),
+                                         failure.kind == Kind::Rejected ? asBatchRejected(failure) : failure);
+    }
+    QHash<QString, const BatchResult *> resultsById;
+    for (const BatchResult &result : *results)
+        resultsById.insert(result.operationId, &result);
+    QList<ClassifiedResponse> responses;
+    responses.reserve(leases.size());
+    bool hasProgress = false;
+    for (const Lease &lease : leases) {
+        const ClassifiedResponse response =
+            classifyResult(lease.operation, resultsById.value(lease.operation.id.toString()), reply, now);
+        // The server defers the remaining operations if the records in earlier results fill the response.
+        const bool isResponseFull = hasProgress && response.kind == Kind::DependencyFailed;
+        hasProgress |= response.serverState.has_value();
+        responses.append(isResponseFull || response.kind == Kind::ReceiptRequired ? asBatchRejected(response)
+                                                                                  : response);
+    }
+    return responses;
+}
+
+ClassifiedResponse classifyReceipt(const Operation &operation, const TransportReply &reply, Instant now)
+{
+    const std::optional<Receipt> receipt = isServerSuccess(reply) ? decodeReceipt(reply.body) : std::nullopt;
+    if (receipt && receipt->recordId == operation.recordId && receipt->operationType == operation.type) {
+        if (isPossibleSuccess(operation, receipt->status, receipt->version)) {
+            ClassifiedResponse success = acknowledgedResponse(
+                Kind::Acknowledged, reply, stateAfterOperation(operation, receipt->version));
+            success.outcome.receiptStatus = receipt->status;
+            return success;
+        }
+        if (receipt->status >= 400)
+            return makeResponse(Kind::Rejected, AttemptResult::NotExecuted, reply, {}, {});
+    }
+    const std::optional<Problem> problem = decodeServerProblem(reply);
+    ClassifiedResponse result = classifyError(reply, problem, now);
+    if (result.kind != Kind::Rejected)
+        return result;
+    if (problem && problem->code == ProblemCode::OperationUnknown)
+        result.outcome.result = AttemptResult::NotExecuted;
+    else // A rejected receipt request does not reveal the operation's outcome.
+        result.kind = Kind::ServerError;
+    return result;
+}
+
+} // namespace daybook

@@ -1,0 +1,55 @@
+#include "sync/network/transport.h"
+
+#include "sync/protocol/endpoints.h"
+
+#include <algorithm>
+
+namespace daybook {
+
+QByteArray TransportRequest::header(const char *name) const
+{
+    for (const auto &[key, value] : headers) {
+        if (key.compare(name, Qt::CaseInsensitive) == 0)
+            return value;
+    }
+    return {};
+}
+
+std::optional<QByteArray> TransportReply::header(const char *name) const
+{
+    std::optional<QByteArray> match;
+    for (const auto &[key, value] : headers) {
+        if (key.compare(name, Qt::CaseInsensitive) != 0)
+            continue;
+        if (match)
+            return std::nullopt;
+        match = value;
+    }
+    return match;
+}
+
+TransportReply timeoutReply(TransportReply::Completion completion)
+{
+    TransportReply reply;
+    reply.completion = completion;
+    reply.errorText = QStringLiteral("the request timed out");
+    return reply;
+}
+
+std::unique_ptr<TransportCall> Transport::sendForAccount(const TransportRequest &request, Handler handler)
+{
+    const auto isOtherAccountHeader = [account = request.header(header::account)](const auto &line) {
+        return line.first.compare(header::account, Qt::CaseInsensitive) == 0 && line.second != account;
+    };
+    return send(request, [isOtherAccountHeader, handler = std::move(handler)](const TransportReply &reply) {
+        if (std::none_of(reply.headers.begin(), reply.headers.end(), isOtherAccountHeader))
+            return handler(reply);
+        TransportReply discarded;
+        discarded.status = reply.status;
+        discarded.errorText =
+            QStringLiteral("The response belongs to another account. Turn off caching in the proxy.");
+        handler(discarded);
+    });
+}
+
+} // namespace daybook

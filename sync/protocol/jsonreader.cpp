@@ -1,0 +1,212 @@
+#include "sync/protocol/jsonreader.h"
+
+#include <QStringDecoder>
+
+#include <boost/json/basic_parser_impl.hpp>
+
+#include <algorithm>
+#include <limits>
+#include <tuple>
+#include <utility>
+
+namespace daybook {
+
+namespace {
+
+using boost::json::error_code;
+using boost::json::string_view;
+
+constexpr std::size_t typicalMemberCount = 10;
+
+/// Builds a JsonValue from parser events. boost::json::basic_parser dictates the snake_case names.
+class TreeBuilder
+{
+public:
+    static constexpr std::size_t max_object_size = maximumJsonMembers;
+    static constexpr std::size_t max_array_size = std::numeric_limits<std::size_t>::max();
+    static constexpr std::size_t max_key_size = std::numeric_limits<std::size_t>::max();
+    static constexpr std::size_t max_string_size = std::numeric_limits<std::size_t>::max();
+
+    bool on_document_begin(error_code &) { return true; }
+    bool on_document_end(error_code &) { return true; }
+    bool on_object_begin(error_code &)
+    {
+        JsonObject object;
+        object.reserve(typicalMemberCount);
+        return openContainer({std::move(object)});
+    }
+    bool on_object_end(std::size_t, error_code &) { return closeContainer(); }
+    bool on_array_begin(error_code &) { return openContainer({JsonArray()}); }
+    bool on_array_end(std::size_t, error_code &) { return closeContainer(); }
+    bool on_key_part(string_view part, std::size_t, error_code &) { return appendPart(part); }
+    bool on_key(string_view part, std::size_t, error_code &error);
+    bool on_string_part(string_view part, std::size_t, error_code &) { return appendPart(part); }
+    bool on_string(string_view part, std::size_t, error_code &) { return add({JsonString{takeText(part)}}); }
+    bool on_number_part(string_view part, error_code &) { return appendPart(part); }
+    // Ignore the parsed numbers, which are rounded to 64 bits, and keep their text.
+    bool on_int64(std::int64_t, string_view part, error_code &) { return addNumber(part); }
+    bool on_uint64(std::uint64_t, string_view part, error_code &) { return addNumber(part); }
+    bool on_double(double, string_view part, error_code &error);
+    bool on_bool(bool value, error_code &) { return add({value}); }
+    bool on_null(error_code &) { return add({nullptr}); }
+    bool on_comment_part(string_view, error_code &) { return false; }
+    bool on_comment(string_view, error_code &) { return false; }
+
+    JsonValue takeRoot() { return std::move(m_root); }
+    /// Returns the duplicate key that stopped the parser, if any.
+    const std::optional<QString> &duplicateKey() const { return m_duplicateKey; }
+    bool hasTooManyValues() const { return m_valueCount > maximumJsonValues; }
+    /// Returns the JSON Pointer of the value that is being parsed.
+    QString pointer() const;
+
+private:
+    /// An object or array whose end has not been read yet.
+    struct Container
+    {
+        JsonValue value;
+        JsonString name; ///< the key of the member that is being parsed
+    };
+
+    bool openContainer(JsonValue empty)
+    {
+        m_stack.push_back({std::move(empty), {}});
+        return true;
+    }
+
+    bool closeContainer()
+    {
+        JsonValue value = std::move(m_stack.back().value);
+        m_stack.pop_back();
+        return add(std::move(value));
+    }
+
+    bool appendPart(string_view part)
+    {
+        m_buffer.append(part.data(), part.size());
+        return true;
+    }
+
+    static bool hasDuplicateKey(const Container &object);
+    std::string takeText(string_view lastPart);
+
+    bool addNumber(string_view part) { return add({JsonNumber{takeText(part)}}); }
+
+    bool add(JsonValue &&value);
+
+    JsonValue m_root;
+    std::vector<Container> m_stack;
+    std::string m_buffer; ///< the partial text of the current string, key or number
+    std::optional<QString> m_duplicateKey;
+    int m_valueCount = 0;
+};
+
+/// Empties the buffer and returns its text, followed by \p lastPart.
+std::string TreeBuilder::takeText(string_view lastPart)
+{
+    if (m_buffer.empty())
+        return {lastPart.data(), lastPart.size()};
+    appendPart(lastPart);
+    return std::exchange(m_buffer, {});
+}
+
+/// Returns true if \p object already has a member with the current key.
+bool TreeBuilder::hasDuplicateKey(const Container &object)
+{
+    const auto &members = std::get<JsonObject>(object.value.content);
+    return std::any_of(members.begin(), members.end(),
+                       [&object](const JsonMember &member) { return member.name.utf8 == object.name.utf8; });
+}
+
+bool TreeBuilder::on_key(string_view part, std::size_t, error_code &error)
+{
+    Container &object = m_stack.back();
+    object.name = {takeText(part)};
+    if (!hasDuplicateKey(object))
+        return true;
+    m_duplicateKey = object.name.toString();
+    error = boost::json::error::syntax;
+    return false;
+}
+
+bool TreeBuilder::on_double(double, string_view part, error_code &error)
+{
+    // Only some versions of Boost.JSON reject an exponent that exceeds an int. All devices must agree.
+    std::string text = takeText(part);
+    if (const std::size_t marker = text.find_first_of("eE"); marker != std::string::npos) {
+        bool isInt = false;
+        std::ignore = QByteArray::fromStdString(text.substr(marker + 1)).toInt(&isInt);
+        if (!isInt) {
+            error = boost::json::error::exponent_overflow;
+            return false;
+        }
+    }
+    return add({JsonNumber{std::move(text)}});
+}
+
+bool TreeBuilder::add(JsonValue &&value)
+{
+    if (m_stack.empty())
+        m_root = std::move(value);
+    else if (auto *array = std::get_if<JsonArray>(&m_stack.back().value.content))
+        array->push_back(std::move(value));
+    else if (auto *object = std::get_if<JsonObject>(&m_stack.back().value.content))
+        object->push_back({std::move(m_stack.back().name), std::move(value)});
+    return ++m_valueCount <= maximumJsonValues;
+}
+
+QString TreeBuilder::pointer() const
+{
+    QString pointer;
+    for (const Container &container : m_stack) {
+        const auto *array = std::get_if<JsonArray>(&container.value.content);
+        pointer += jsonPointerSegment(array ? QString::number(array->size()) : container.name.toString());
+    }
+    return pointer;
+}
+
+Problem malformedJsonProblem(const QString &detail)
+{
+    return {.code = ProblemCode::MalformedJson,
+            .detail = QStringLiteral("The body is not valid JSON: ") + detail};
+}
+
+} // namespace
+
+QString JsonString::toString() const
+{
+    using Flag = QStringDecoder::Flag;
+    if (!utf8.starts_with('\xEF'))
+        return QString::fromStdString(utf8);
+    return QStringDecoder(QStringDecoder::Utf8, Flag::Stateless | Flag::ConvertInitialBom).decode(utf8);
+}
+
+QString jsonPointerSegment(const QString &name)
+{
+    QString step = name;
+    step.replace(QLatin1Char('~'), QLatin1String("~0")).replace(QLatin1Char('/'), QLatin1String("~1"));
+    return QLatin1Char('/') + step;
+}
+
+Decoded<JsonValue> readJson(const QByteArray &text)
+{
+    boost::json::parse_options options;
+    options.max_depth = maximumJsonDepth;
+    boost::json::basic_parser<TreeBuilder> parser(options);
+    error_code error;
+    const auto size = static_cast<std::size_t>(text.size());
+    const std::size_t consumed = parser.write_some(false, text.constData(), size, error);
+    TreeBuilder &builder = parser.handler();
+    if (builder.duplicateKey())
+        return malformedJsonProblem(QStringLiteral("duplicate member \"%1\".").arg(*builder.duplicateKey()));
+    if (builder.hasTooManyValues())
+        return malformedJsonProblem(QStringLiteral("it has more than %1 values.").arg(maximumJsonValues));
+    if (error == boost::json::error::exponent_overflow)
+        return validationFailed({{builder.pointer(), QStringLiteral("the exponent is out of range")}});
+    if (error)
+        return malformedJsonProblem(QString::fromStdString(error.message()) + QLatin1Char('.'));
+    if (consumed != size)
+        return malformedJsonProblem(QStringLiteral("unexpected data after the value."));
+    return builder.takeRoot();
+}
+
+} // namespace daybook

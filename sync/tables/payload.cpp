@@ -1,0 +1,117 @@
+#include "sync/tables/payload.h"
+
+#include "sync/protocol/fingerprint.h"
+#include "sync/protocol/flatformat.h"
+#include "sync/protocol/messages.h"
+#include "sync/protocol/recordcodec.h"
+
+namespace daybook {
+
+namespace {
+
+std::optional<Fields> requestFields(const Collection &collection, OperationType type, const QByteArray &body)
+{
+    const Decoded<RecordRequest> decoded = decodeRecordRequest(collection, type, body);
+    const auto *request = std::get_if<RecordRequest>(&decoded);
+    return request ? std::optional(request->fields) : std::nullopt;
+}
+
+QByteArray quotedIdMember(const Operation &operation)
+{
+    return '"' + idMember(operation.collection).toString().toLatin1() + '"';
+}
+
+/// Returns the text that follows the schema version in the body of a create.
+QByteArray idMemberText(const Operation &operation)
+{
+    return ',' + quotedIdMember(operation) + ":\"" +
+           operation.recordId.uuid().toByteArray(QUuid::WithoutBraces) + '"';
+}
+
+} // namespace
+
+Operation makeOperation(const Collection &collection, OperationType type, const RecordId &recordId,
+                        const std::optional<Fields> &fields, const std::optional<qint64> &baseVersion,
+                        const std::optional<Fields> &base, Random &random, Instant now)
+{
+    const RecordRequest request =
+        makeRecordRequest(collection, type, recordId, fields.value_or(Fields()), base.value_or(Fields()));
+    Operation operation;
+    operation.id = OperationId::random(random);
+    operation.type = type;
+    operation.collection = collection;
+    operation.recordId = recordId;
+    operation.payloadVersion = request.schemaVersion;
+    operation.payload = encodeRecordRequest(collection, request);
+    operation.fields = type == OperationType::Delete ? std::nullopt : fields;
+    operation.fingerprint = fingerprint(collection, request);
+    operation.baseVersion = baseVersion;
+    operation.base = base;
+    operation.createdAt = now;
+    return operation;
+}
+
+Operation makeOperation(const Record &record, Random &random, Instant now)
+{
+    const std::optional<ServerState> &server = record.server;
+    const OperationType type = record.deleted ? OperationType::Delete
+                               : server       ? OperationType::Update
+                                              : OperationType::Create;
+    return makeOperation(record.collection, type, record.id, record.fields,
+                         server ? std::optional(server->version) : std::nullopt,
+                         server ? std::optional(server->fields) : std::nullopt, random, now);
+}
+
+bool isKnownPayload(const Operation &operation)
+{
+    return operation.payloadVersion == flatSchemaVersion || operation.payloadVersion == nestedSchemaVersion;
+}
+
+bool isReadable(const Operation &operation)
+{
+    return isKnownPayload(operation) && (operation.type == OperationType::Create || operation.base) &&
+           (operation.type == OperationType::Delete || operation.fields);
+}
+
+QByteArray expectedFingerprint(const Operation &operation)
+{
+    return fingerprint(operation.collection, {operation.type, operation.recordId,
+                                              operation.fields.value_or(Fields()), operation.payloadVersion});
+}
+
+std::optional<Fields> decodePayload(const Operation &operation)
+{
+    if (operation.type == OperationType::Delete || !isKnownPayload(operation))
+        return {};
+    return requestFields(operation.collection, operation.type, operation.payload);
+}
+
+QByteArray storedPayload(const Operation &operation)
+{
+    const QByteArray shortened = QByteArray(operation.payload).replace(idMemberText(operation), "");
+    // The body is kept whole if its content also contains the name of the id member.
+    return completePayload(operation, shortened) == operation.payload ? shortened : operation.payload;
+}
+
+QByteArray completePayload(const Operation &operation, QByteArray stored)
+{
+    const qsizetype versionEnd = stored.indexOf(',');
+    if (operation.type == OperationType::Create && isKnownPayload(operation) && versionEnd > 0 &&
+        !stored.contains(quotedIdMember(operation)))
+        stored.insert(versionEnd, idMemberText(operation));
+    return stored;
+}
+
+/// A merge base has the form of the body of an update.
+QByteArray encodeBase(const Collection &collection, const Fields &base)
+{
+    return encodeRecordRequest(collection,
+                               makeRecordRequest(collection, OperationType::Update, {}, base, base));
+}
+
+std::optional<Fields> decodeBase(const Collection &collection, const QByteArray &json)
+{
+    return requestFields(collection, OperationType::Update, json);
+}
+
+} // namespace daybook

@@ -1,0 +1,380 @@
+#include "sync/tables/recordtable.h"
+
+#include "sync/protocol/fieldcodec.h"
+#include "sync/protocol/flatformat.h"
+#include "sync/record/merge.h"
+#include "sync/sql/statement.h"
+#include "sync/tables/lease.h"
+#include "sync/tables/operationqueue.h"
+#include "sync/tables/statesql.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace daybook {
+
+namespace {
+
+// Each expression selects a serial of the account that is bound to its parameter.
+/// The serial of the response that is being stored.
+constexpr QLatin1StringView
+    responseSerialSql("(SELECT response_serial FROM accounts WHERE accounts.account_id = ?)");
+/// A server state with a lower serial may be lost, so its version cannot be compared with a new one.
+constexpr QLatin1StringView
+    repairSerialSql("(SELECT repair_serial FROM accounts WHERE accounts.account_id = ?)");
+
+/// Selects the version of the invalid change of the row `record`, or NULL if there is none.
+constexpr QLatin1StringView
+    invalidVersionSql("(SELECT version FROM invalid_records "
+                      "WHERE account_id = record.account_id AND local_id = record.local_id)");
+
+/// Returns the value of the column `server_fields`, which is NULL if the server state equals \p local.
+QVariant serverFieldsColumn(const std::optional<ServerState> &server, const Fields &local)
+{
+    return server && server->fields != local ? QString::fromUtf8(encodeFields(server->fields)) : QVariant();
+}
+
+QString insertSql(const CollectionTable &table)
+{
+    return u"INSERT INTO %1 (server_serial, account_id, %2) VALUES (%3, ?%4)"_s.arg(
+        table.name(), table.recordColumns(), responseSerialSql, u", ?"_s.repeated(table.recordColumnCount()));
+}
+
+/// OR IGNORE skips the row if the table has the id, and also if the id becomes NULL because another table has
+/// it. INSERT with SELECT would be clearer, but builds a temporary table for each row.
+QString insertIfUnknownSql(const CollectionTable &table, const Schema &schema)
+{
+    QStringList otherTables = {u"record_tombstones"_s};
+    for (const Collection &collection : schema.collections)
+        if (collection.name != table.collection().name)
+            otherTables.append(u'"' + collection.name + u'"');
+    QString isUnknown = u"TRUE"_s;
+    for (const QString &other : std::as_const(otherTables))
+        isUnknown +=
+            u" AND NOT EXISTS (SELECT 1 FROM %1 WHERE account_id = @account AND local_id = @id)"_s.arg(other);
+    return u"INSERT OR IGNORE INTO %1 (deleted, sync_state, sync_error, server_serial, account_id, local_id, "
+           "server_id, version, %2) VALUES (0, 0, '', %3, @account, iif(%4, @id, NULL), nullif(?, ''), ?%5)"_s
+               .arg(table.name(), table.fieldColumns().join(", "_L1),
+                    QString(responseSerialSql).replace(u'?', "@account"_L1), isUnknown,
+                    u", ?"_s.repeated(table.fieldColumns().size()));
+}
+
+Result<RecordId> readRecordId(const Statement &row) { return row.id<RecordId>(0); }
+
+} // namespace
+
+bool completesServerState(const Record &record, const ServerState &server)
+{
+    const Collection &collection = record.collection;
+    return collection.flatEndpoint && record.server && record.server->version == server.version &&
+           hasNestedFields(collection, server.fields) &&
+           differingFields(record.server->fields, flatFields(collection, server.fields)).isEmpty();
+}
+
+RecordTable::RecordTable(Connection &connection, const Schema &schema, AccountId account)
+    : m_connection(connection),
+      m_account(account)
+{
+    for (const Collection &collection : schema.collections) {
+        const CollectionTable &added = m_tables.emplaceBack(collection);
+        m_insertSql[collection.name] = insertSql(added);
+        m_insertIfUnknownSql[collection.name] = insertIfUnknownSql(added, schema);
+    }
+}
+
+const CollectionTable &RecordTable::table(const Collection &collection) const
+{
+    const auto match = std::ranges::find(m_tables, collection.name, [](const CollectionTable &candidate) {
+        return candidate.collection().name;
+    });
+    if (match == m_tables.end())
+        qFatal("The schema has no collection \"%ls\"", qUtf16Printable(collection.name));
+    return *match;
+}
+
+Result<std::optional<Record>> RecordTable::find(const RecordId &id) const
+{
+    for (const CollectionTable &candidate : m_tables) {
+        auto record = selectFirst(
+            m_connection,
+            u"SELECT %1 FROM %2 WHERE account_id = ? AND local_id = ?"_s.arg(candidate.recordColumns(),
+                                                                             candidate.name()),
+            [&candidate](const Statement &row) { return candidate.readRecord(row); }, m_account, id);
+        if (!record || *record)
+            return record;
+    }
+    return std::optional<Record>();
+}
+
+Result<QSet<RecordId>> RecordTable::usedIds(const QList<RecordId> &ids) const
+{
+    // Two sizes keep the number of prepared statements small. Unused parameters are NULL.
+    const qsizetype idsPerQuery = ids.size() == 1 ? 1 : 50;
+    const auto isIn = [](const QString &table) {
+        return u"EXISTS (SELECT 1 FROM %1 WHERE account_id = @account AND local_id = ids.column1)"_s.arg(
+            table);
+    };
+    QString sql = u"SELECT column1 FROM (VALUES (?)%1) AS ids WHERE %2"_s.arg(
+        u", (?)"_s.repeated(idsPerQuery - 1), isIn(u"record_tombstones"_s));
+    for (const CollectionTable &source : m_tables)
+        sql += " OR "_L1 + isIn(source.name());
+    sql.replace("@account"_L1, QString::number(m_account.key()));
+    QSet<RecordId> used;
+    for (qsizetype offset = 0; offset < ids.size(); offset += idsPerQuery) {
+        QVariantList parameters(idsPerQuery);
+        for (qsizetype i = 0; i < idsPerQuery && offset + i < ids.size(); ++i)
+            parameters[i] = toColumn(ids[offset + i]);
+        TRY_ASSIGN(const auto found, selectAll(m_connection, sql, readRecordId, parameters));
+        used.unite({found.begin(), found.end()});
+    }
+    return used;
+}
+
+Result<QList<RecordId>> RecordTable::idsInState(SyncState state,
+                                                const std::optional<QString> &errorCode) const
+{
+    QList<RecordId> ids;
+    for (const CollectionTable &source : m_tables) {
+        TRY_ASSIGN(const auto matches,
+                   selectAll(m_connection,
+                             u"SELECT local_id FROM %1 WHERE account_id = ? AND sync_state BETWEEN 1 AND 6 "
+                             "AND sync_state = ? AND sync_error = ifnull(?, sync_error)"_s.arg(source.name()),
+                             readRecordId, m_account, state, errorCode));
+        ids += matches;
+    }
+    return ids;
+}
+
+Result<qint64> RecordTable::serverSerial(const Record &record) const
+{
+    return selectOne(m_connection,
+                     u"SELECT server_serial FROM %1 WHERE account_id = ? AND local_id = ?"_s.arg(
+                         table(record.collection).name()),
+                     readNumber, m_account, record.id);
+}
+
+Result<void> RecordTable::insert(Transaction &, const Record &record)
+{
+    const CollectionTable &target = table(record.collection);
+    const std::optional<ServerState> &server = record.server;
+    const QVariantList values =
+        QVariantList{toColumn(m_account),
+                     toColumn(m_account),
+                     toColumn(record.id),
+                     record.deleted,
+                     toColumn(record.sync.state),
+                     toColumn(record.sync.errorCode),
+                     toColumn(record.sync.nextAttemptAt),
+                     server && !server->serverId.isEmpty() ? server->serverId : QVariant(),
+                     server ? server->version : QVariant(),
+                     server && server->deleted,
+                     serverFieldsColumn(server, record.fields)} +
+        target.fieldValues(record.fields);
+    return execute(m_connection, m_insertSql.value(record.collection.name), values);
+}
+
+Result<bool> RecordTable::insertIfUnknown(Transaction &, const Collection &collection, const RecordId &id,
+                                          const ServerState &server)
+{
+    const QVariantList state = {toColumn(m_account), toColumn(id), toColumn(server.serverId), server.version};
+    return updateOne(m_connection, m_insertIfUnknownSql.value(collection.name),
+                     state + table(collection).fieldValues(server.fields));
+}
+
+Result<void> RecordTable::remove(Transaction &, const RecordId &id)
+{
+    for (const CollectionTable &target : std::as_const(m_tables))
+        TRY(execute(m_connection,
+                    u"DELETE FROM %1 WHERE account_id = ? AND local_id = ?"_s.arg(target.name()), m_account,
+                    id));
+    return {};
+}
+
+Result<void> RecordTable::update(const RecordId &id, const QString &assignments, QVariantList values)
+{
+    values << toColumn(m_account) << toColumn(id);
+    for (const CollectionTable &target : std::as_const(m_tables)) {
+        TRY_ASSIGN(const bool isUpdated,
+                   updateOne(m_connection,
+                             u"UPDATE %1 AS record SET %2 WHERE account_id = ? AND local_id = ?"_s.arg(
+                                 target.name(), assignments),
+                             values));
+        if (isUpdated)
+            break;
+    }
+    return {};
+}
+
+Result<void> RecordTable::updateLocalState(Transaction &, const RecordId &id, const Fields &fields,
+                                           bool deleted)
+{
+    TRY_ASSIGN(const auto record, find(id));
+    if (!record)
+        return {};
+    const CollectionTable &target = table(record->collection);
+    return execute(
+        m_connection,
+        u"UPDATE %1 SET %2 = ?, deleted = ?, server_fields = ? WHERE account_id = ? AND local_id = ?"_s.arg(
+            target.name(), target.fieldColumns().join(" = ?, "_L1)),
+        target.fieldValues(fields) + QVariantList{deleted, serverFieldsColumn(record->server, fields),
+                                                  toColumn(m_account), toColumn(id)});
+}
+
+Result<bool> RecordTable::updateServerState(Transaction &transaction, const RecordId &id,
+                                            const ServerState &server)
+{
+    TRY_ASSIGN(const auto record, find(id));
+    if (!record)
+        return false;
+    TRY_ASSIGN(const bool isStored,
+               updateOne(m_connection,
+                         u"UPDATE %1 SET server_id = ifnull(nullif(?, ''), server_id), version = ?, "
+                         "server_fields = ?, server_deleted = ?, server_serial = %2 "
+                         "WHERE account_id = ? AND local_id = ? "
+                         "AND (ifnull(version, -1) < ? OR server_serial < %3 OR ?)"_s.arg(
+                             table(record->collection).name(), responseSerialSql, repairSerialSql),
+                         server.serverId, server.version, serverFieldsColumn(server, record->fields),
+                         server.deleted, m_account, m_account, id, server.version, m_account,
+                         completesServerState(*record, server)));
+    // An operation that restores the record is recognized by this version, even after later changes.
+    if (isStored && server.deleted)
+        TRY(updateTombstone(transaction, id, server.version));
+    return isStored;
+}
+
+Result<QSet<RecordId>> RecordTable::markSynced(Transaction &, const QList<Acknowledgment> &acknowledgments,
+                                               qint64 unverifiedSerial)
+{
+    TRY_ASSIGN(const auto serial,
+               selectOne(m_connection, "SELECT "_L1 + responseSerialSql, readNumber, m_account));
+    QSet<RecordId> syncedIds;
+    for (const CollectionTable &target : std::as_const(m_tables)) {
+        const QString sql = u"UPDATE %1 AS record SET server_id = ifnull(nullif(?, ''), server_id), version "
+                            u"= ?, server_serial = ?, "
+                            "server_fields = NULL, server_deleted = 0, sync_state = 0, sync_error = '', "
+                            "next_attempt_at = NULL "
+                            "WHERE account_id = ? AND local_id = ? AND deleted = 0 AND %2 IS NULL "
+                            "AND (version IS NULL OR (version < ? AND server_serial < ?)) "
+                            // The acknowledged attempt must match every unfinished operation of the record.
+                            "AND (SELECT min(operation_id = ? AND attempt_count = ? AND state " SQL_IS_SENDING
+                            " AND discard_wanted = 0) "
+                            "FROM offline_operations WHERE account_id = record.account_id AND "
+                            "local_entity_id = record.local_id "
+                            "AND state " SQL_IS_UNFINISHED ")"_s.arg(target.name(), invalidVersionSql);
+        for (const auto &[lease, outcome, server] : acknowledgments) {
+            const Operation &operation = lease.operation;
+            if (operation.collection.name != target.collection().name)
+                continue;
+            TRY_ASSIGN(const bool isSynced, updateOne(m_connection, sql, server.serverId, server.version,
+                                                      serial, m_account, operation.recordId, server.version,
+                                                      unverifiedSerial, operation.id, lease.attemptNumber));
+            if (isSynced)
+                syncedIds.insert(operation.recordId);
+        }
+    }
+    return syncedIds;
+}
+
+Result<void> RecordTable::clearServerState(Transaction &, const RecordId &id)
+{
+    return update(id, u"server_id = NULL, version = NULL, server_fields = NULL, server_deleted = 0"_s);
+}
+
+Result<void> RecordTable::setStatus(Transaction &, const RecordId &id, const SyncStatus &status)
+{
+    if (status.state == SyncState::Synced)
+        return update(
+            id, u"sync_state = 0, sync_error = iif(version < %1, '%2', ''), next_attempt_at = NULL"_s.arg(
+                    invalidVersionSql, clientcode::outdated));
+    return update(id, u"sync_state = ?, sync_error = ?, next_attempt_at = ?"_s,
+                  {toColumn(status.state), toColumn(status.errorCode), toColumn(status.nextAttemptAt)});
+}
+
+Result<void> RecordTable::setSending(Transaction &, const QList<Operation> &operations)
+{
+    for (const CollectionTable &target : std::as_const(m_tables)) {
+        QJsonArray numbers;
+        for (const Operation &operation : operations)
+            if (operation.collection.name == target.collection().name)
+                numbers.append(operation.sequence);
+        if (numbers.isEmpty())
+            continue;
+        TRY(execute(
+            m_connection,
+            u"UPDATE %1 SET sync_state = ?, next_attempt_at = NULL WHERE account_id = ? AND local_id IN "
+            "(SELECT local_entity_id FROM offline_operations "
+            "WHERE seq IN (SELECT value FROM json_each(?)))"_s.arg(target.name()),
+            SyncState::Sending, m_account, numbers));
+    }
+    return {};
+}
+
+// --- Tombstones ------------------------------------------------------------------------------------------
+
+Result<void> RecordTable::replaceWithTombstone(Transaction &transaction, const RecordId &id)
+{
+    // If the restoration of a record is discarded before it is sent, the earlier deletion still applies.
+    for (const CollectionTable &source : std::as_const(m_tables))
+        TRY(execute(
+            m_connection,
+            u"INSERT INTO record_tombstones SELECT account_id, local_id, ifnull(version, 0), server_serial "
+            "FROM %1 WHERE account_id = ? AND local_id = ? ON CONFLICT DO UPDATE SET version = "
+            "excluded.version, "
+            "server_serial = excluded.server_serial WHERE excluded.version > 0"_s.arg(source.name()),
+            m_account, id));
+    return remove(transaction, id);
+}
+
+Result<std::optional<Tombstone>> RecordTable::tombstone(const RecordId &id) const
+{
+    return selectFirst(
+        m_connection,
+        u"SELECT version, server_serial FROM record_tombstones WHERE account_id = ? AND local_id = ?"_s,
+        [](const Statement &row) -> Result<Tombstone> {
+            return Tombstone{row.number(0), row.number(1)};
+        },
+        m_account, id);
+}
+
+Result<bool> RecordTable::hasTombstones() const
+{
+    TRY_ASSIGN(const auto row,
+               selectFirst(m_connection, u"SELECT 1 FROM record_tombstones WHERE account_id = ? LIMIT 1"_s,
+                           readNumber, m_account));
+    return row.has_value();
+}
+
+Result<void> RecordTable::updateTombstone(Transaction &, const RecordId &id, qint64 version)
+{
+    return execute(m_connection,
+                   u"INSERT OR REPLACE INTO record_tombstones VALUES (?, ?, ?, %1)"_s.arg(responseSerialSql),
+                   m_account, id, version, m_account);
+}
+
+Result<void> RecordTable::removeTombstone(Transaction &, const RecordId &id)
+{
+    return execute(m_connection, u"DELETE FROM record_tombstones WHERE account_id = ? AND local_id = ?"_s,
+                   m_account, id);
+}
+
+Result<std::optional<Record>> RecordTable::insertFromTombstone(Transaction &transaction,
+                                                               const Collection &collection,
+                                                               const RecordId &id, const Fields &fields)
+{
+    TRY_ASSIGN(const auto stored, tombstone(id));
+    // A finished repair has renewed the serial of each tombstone that the server has.
+    TRY_ASSIGN(const auto firstValidSerial,
+               selectOne(m_connection,
+                         u"SELECT iif(repair_serial > repaired_serial, 0, repair_serial) FROM accounts "
+                         "WHERE account_id = ?"_s,
+                         readNumber, m_account));
+    if (!stored || stored->version <= 0 || stored->serial < firstValidSerial)
+        return std::optional<Record>();
+    const Record record{collection, id, fields, true, ServerState{{}, stored->version, fields, true}};
+    TRY(insert(transaction, record));
+    TRY(update(id, u"server_serial = ?"_s, {stored->serial}));
+    return std::optional(record);
+}
+
+} // namespace daybook

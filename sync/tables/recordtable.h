@@ -1,0 +1,108 @@
+#pragma once
+
+#include "sync/core/account.h"
+#include "sync/core/result.h"
+#include "sync/record/record.h"
+#include "sync/schema/collectiontable.h"
+
+#include <QHash>
+#include <QSet>
+
+namespace daybook {
+
+class Connection;
+class Statement;
+class Transaction;
+struct Acknowledgment;
+struct Operation;
+
+/// The trace of a removed record. It has no content.
+struct Tombstone
+{
+    /// The version of a deletion that found no record on the server. Another device may upload it later.
+    static constexpr qint64 missingVersion = -1;
+
+    qint64 version = 0; ///< the version of the deletion; 0 if the server never acknowledged the record
+    qint64 serial = 0;  ///< the response that reported the deletion; see HistoryPosition
+
+    ServerState toServerState() const { return {{}, version, {}, true}; }
+};
+
+/// Reads and writes the records of one account in the tables of all collections. Use it only in the thread of
+/// its connection.
+class RecordTable
+{
+public:
+    RecordTable(Connection &connection, const Schema &schema, AccountId account);
+
+    const QList<CollectionTable> &tables() const { return m_tables; }
+    /// Returns the table of \p collection, which must belong to the schema.
+    const CollectionTable &table(const Collection &collection) const;
+
+    /// Returns the record, even if its deletion is pending, or an empty value if it does not exist.
+    Result<std::optional<Record>> find(const RecordId &id) const;
+    /// Returns the \p ids that belong to a record or a tombstone.
+    Result<QSet<RecordId>> usedIds(const QList<RecordId> &ids) const;
+    /// Returns the records in the unsynced \p state. If \p errorCode is set, they must also have that error.
+    Result<QList<RecordId>> idsInState(SyncState state, const std::optional<QString> &errorCode = {}) const;
+    /// Returns the serial of the response that delivered the server state of \p record; see HistoryPosition.
+    Result<qint64> serverSerial(const Record &record) const;
+
+    Result<void> insert(Transaction &, const Record &record);
+    /// Inserts a synced record with the state \p server, which must not be a tombstone. Takes one statement.
+    /// \returns false, and inserts nothing, if \p id belongs to a record or a tombstone.
+    Result<bool> insertIfUnknown(Transaction &, const Collection &collection, const RecordId &id,
+                                 const ServerState &server);
+    Result<void> remove(Transaction &, const RecordId &id);
+    /// Sets the state that the user sees and preserves the server state.
+    Result<void> updateLocalState(Transaction &, const RecordId &id, const Fields &fields, bool deleted);
+    /// Stores \p server if it is newer than the known server state or completes it (see
+    /// completesServerState()). \returns true if it was stored.
+    Result<bool> updateServerState(Transaction &, const RecordId &id, const ServerState &server);
+    /// Marks records as synced and adopts their local state as the server state.
+    ///
+    /// A record qualifies if the acknowledged operation still holds its lease and is the record's only
+    /// unfinished operation, and if it has no server state from \p unverifiedSerial or later.
+    /// \returns the ids of the records that qualified.
+    Result<QSet<RecordId>> markSynced(Transaction &, const QList<Acknowledgment> &acknowledgments,
+                                      qint64 unverifiedSerial);
+    /// Records that the record does not exist on the server.
+    Result<void> clearServerState(Transaction &, const RecordId &id);
+    /// A synced record gets the error clientcode::outdated if a newer version of it is an InvalidRecord.
+    Result<void> setStatus(Transaction &, const RecordId &id, const SyncStatus &status);
+    /// Marks the records of \p operations as being sent. Keeps the error code of the previous attempt.
+    Result<void> setSending(Transaction &, const QList<Operation> &operations);
+
+    /// Removes the record and keeps a tombstone with the version and serial of its server state.
+    Result<void> replaceWithTombstone(Transaction &, const RecordId &id);
+    /// Returns the tombstone from the last deletion or removal of record \p id.
+    Result<std::optional<Tombstone>> tombstone(const RecordId &id) const;
+    Result<bool> hasTombstones() const;
+    /// Stores a tombstone that the latest response has reported with \p version.
+    Result<void> updateTombstone(Transaction &, const RecordId &id, qint64 version);
+    Result<void> removeTombstone(Transaction &, const RecordId &id);
+    /// Inserts a deleted record with \p fields whose server state is its tombstone, so that an update can
+    /// restore it.
+    ///
+    /// Returns an empty value and inserts nothing if the server is known to lack the tombstone. A running
+    /// repair compares the inserted record like any other.
+    Result<std::optional<Record>> insertFromTombstone(Transaction &, const Collection &collection,
+                                                      const RecordId &id, const Fields &fields);
+
+private:
+    /// Applies the SQL \p assignments, with the parameters \p values, to the record \p id in any table.
+    Result<void> update(const RecordId &id, const QString &assignments, QVariantList values = {});
+
+    Connection &m_connection;
+    QList<CollectionTable> m_tables;
+    AccountId m_account;
+    // Building these statements would take longer than executing them.
+    QHash<QString, QString> m_insertSql;          ///< by collection name
+    QHash<QString, QString> m_insertIfUnknownSql; ///< by collection name
+};
+
+/// Returns true if \p server is the known server state of \p record plus nested fields. The known state lacks
+/// them if it was stored by a client from before nested fields, or derived from a receipt.
+bool completesServerState(const Record &record, const ServerState &server);
+
+} // namespace daybook

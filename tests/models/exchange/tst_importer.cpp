@@ -1,0 +1,731 @@
+#include "models/exchange/importer.h"
+
+#include "app/profile/accountregistry.h"
+#include "app/profile/profilepaths.h"
+#include "models/exchange/exporter.h"
+#include "models/io/jsonarraysplitter.h"
+#include "models/store/daybookschema.h"
+#include "models/store/entrycursor.h"
+#include "models/store/entrystore.h"
+#include "sync/core/clock.h"
+#include "sync/maintenance/integritycheck.h"
+#include "sync/maintenance/secureerase.h"
+#include "sync/schema/opendatabase.h"
+#include "sync/testhooks/failpoint.h"
+#include "tests/support/entrygenerators.h"
+#include "tests/support/files.h"
+#include "tests/support/fulldisk.h"
+#include "tests/support/installation.h"
+#include "tests/support/storefixture.h"
+#include "tests/support/testing.h"
+
+#include <QDir>
+#include <QTemporaryDir>
+
+namespace daybook::tst_importer {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+Decimal whole(int number) { return *Decimal::fromThousandths(number * 1000); }
+
+/// Saves a tracker with the key \p key and the fields `first`, `low` and `high`.
+void saveTracker(EntryStore &store, const QString &key, const QString &name)
+{
+    Tracker tracker = Tracker::forCategory(key);
+    tracker.name = name;
+    tracker.fields = {{u"first"_s, u"First"_s}, {u"low"_s, u"Low"_s}, {u"high"_s, u"High"_s}};
+    unwrap(store.saveTracker(tracker));
+}
+
+/// Removes the last column of a CSV export.
+QByteArray withoutIds(const QByteArray &csv)
+{
+    static const QRegularExpression id(QStringLiteral(",(clientEntryId|[-0-9a-f]{36})(?=\r\n)"));
+    return QString::fromUtf8(csv).remove(id).toUtf8();
+}
+
+} // namespace
+
+/// Tests import and export between files and a database, without the UI.
+class TestImporter : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase() { qputenv("TZ", "Europe/Berlin"); }
+    void init() { m_folder = std::make_unique<QTemporaryDir>(); }
+    void cleanup();
+    void r30_usesOneDateAndDecimalFormatPerFile();
+    void reportsAmbiguousDateOrder();
+    void resumesAfterCancel();
+    void resumesAfterCrash();
+    void exportRoundTrips();
+    void jsonPreservesEntryIds();
+    void importsLabel_data();
+    void importsLabel();
+    void exportsLabelOnlyIfUsed();
+    void recognizesIdAfterSpreadsheetRoundTrip();
+    void jsonPreservesUnknownFields();
+    void exportsScopeWithValuesAndNames();
+    void jsonRestoresTrackers();
+    void resolvesTrackerNames();
+    void keepsValuesThatFileCannotExpress_data();
+    void keepsValuesThatFileCannotExpress();
+    void restoresChangesExportedAtSignOut_data();
+    void restoresChangesExportedAtSignOut();
+    void signOutExportLosesNoChanges_data() { restoresChangesExportedAtSignOut_data(); }
+    void signOutExportLosesNoChanges();
+    void keepsServerStateOfExportedConflict();
+    void matchesEntriesWithoutDerivedId_data();
+    void matchesEntriesWithoutDerivedId();
+    void matchesEntriesAfterColumnsAreRenamed();
+    void comparesWithEarlierImport_data();
+    void comparesWithEarlierImport();
+    void undoesEntriesAndTrackerInOneStep();
+    void remembersOptionsPerHeaderAndAccount();
+    void reportsBadRows_data();
+    void reportsBadRows();
+    void reportsUnavailableDatabase();
+    void diskFullLosesNoData();
+    void cliImportsAndExports();
+
+private:
+    ProfilePaths paths(const char *name = "data") const { return ProfilePaths(path(name)); }
+    QString path(const char *name) const { return m_folder->filePath(QString::fromLatin1(name)); }
+    QString write(const QByteArray &text, const char *name = "file.csv") const
+    {
+        if (!overwriteFile(path(name), text))
+            qFatal("Cannot write the test file.");
+        return path(name);
+    }
+    QByteArray read(const char *name) const { return fileContents(path(name)); }
+    static AccountId accountOf(const ProfilePaths &folder)
+    {
+        return AccountManager(folder.database()).current()->id;
+    }
+    static ImportReport runImport(const ProfilePaths &folder, const QString &file, bool writes = true,
+                                  const Progress &progress = {})
+    {
+        return importFile(folder.database(accountOf(folder)), {file, {}, true, writes}, progress);
+    }
+    static Result<qint64> exportAll(const ProfilePaths &folder, const QString &file)
+    {
+        return exportEntries(folder.database(accountOf(folder)), {}, file, ExistingFile::Fail, {});
+    }
+    static QList<EntryFields> storedFields(const ProfilePaths &folder)
+    {
+        const auto cursor = *EntryCursor::open(folder.database(accountOf(folder)));
+        QList<EntryFields> fields;
+        for (;;) {
+            const QList<Record> page = *cursor->next();
+            for (const Record &entry : page)
+                fields.append(EntryFields::from(entry.fields));
+            if (page.isEmpty())
+                return fields;
+        }
+    }
+    std::unique_ptr<EntryStore> openStore(const char *name = "data")
+    {
+        return unwrap(EntryStore::open(
+            {paths(name).databasePath(), daybookSchema(), accountOf(paths(name)), &m_clock, &m_random}));
+    }
+    static QByteArray csvWithRows(int count)
+    {
+        QByteArray text = "time,value,note\n";
+        for (int i = 0; i < count; ++i)
+            text += "2026-04-03 10:" + QByteArray::number(i % 60).rightJustified(2, '0') + "," +
+                    QByteArray::number(i) + ",number " + QByteArray::number(i) + "\n";
+        return text;
+    }
+
+    std::unique_ptr<QTemporaryDir> m_folder;
+    SystemClock m_clock;
+    SystemRandom m_random;
+};
+
+void TestImporter::cleanup()
+{
+    for (const char *name : {"data", "other"}) {
+        if (!QFile::exists(paths(name).databasePath()))
+            continue;
+        const auto connection = openDatabase(paths(name).databasePath(), daybookSchema());
+        QVERIFY(connection);
+        QVERIFY(checkIntegrity(**connection, daybookSchema())->isClean());
+    }
+}
+
+void TestImporter::r30_usesOneDateAndDecimalFormatPerFile()
+{
+    const QString file = write("Date;Amount\r\n03/04/2026;45,85\r\n13/04/2026;1.234,56\r\n29-Jun-2022;7\r\n"
+                               "31/02/2026;8\r\n");
+    const ImportReport preview = runImport(paths(), file, false);
+    QCOMPARE(preview.format.dateOrder, DateOrder::DayFirst);
+    QCOMPARE(preview.format.decimalPoint, QLatin1Char(','));
+    QCOMPARE(preview.invalidRows,
+             QList<SkippedRow>({{5, SkippedRow::Reason::InvalidTime, u"31/02/2026"_s, u"Date"_s}}));
+    QVERIFY(storedFields(paths()).isEmpty());
+
+    const ImportReport report = runImport(paths(), file);
+    QCOMPARE(report.added, 3);
+    QCOMPARE(report.preview, preview.preview);
+    QStringList storedRows;
+    for (const EntryFields &fields : storedFields(paths()))
+        storedRows += fields.recordedAt.toRfc3339() + QLatin1Char(' ') + fields.value.toString();
+    QCOMPARE(storedRows, QStringList({QStringLiteral("2022-06-29T00:00:00+02:00 7"),
+                                      QStringLiteral("2026-04-03T00:00:00+02:00 45.85"),
+                                      QStringLiteral("2026-04-13T00:00:00+02:00 1234.56")}));
+    const ImportReport secondReport = runImport(paths(), file);
+    QCOMPARE(secondReport.added, 0);
+    QCOMPARE(secondReport.duplicates, 3);
+}
+
+void TestImporter::reportsAmbiguousDateOrder()
+{
+    const ImportReport report = runImport(paths(), write("03/04/2026,1.5\n05/06/2026,2\n"));
+    QVERIFY(!report.error);
+    QVERIFY(report.question && report.question->text.contains(u"03/04/2026"));
+    QCOMPARE(report.tables.first().header.size(), 2);
+    QVERIFY(storedFields(paths()).isEmpty());
+}
+
+void TestImporter::resumesAfterCancel()
+{
+    const int count = testSize(2100, 3000); // Several batches.
+    const QString file = write(csvWithRows(count));
+    bool hasAdded = false; // Cancel after the first batch.
+    const ImportReport canceledReport = runImport(
+        paths(), file, true,
+        {[&](const Progress::Value &value) { hasAdded = value.count > 0; }, [&] { return hasAdded; }});
+    QVERIFY(canceledReport.added > 0 && canceledReport.added < count);
+    QCOMPARE(storedFields(paths()).size(), canceledReport.added);
+    const ImportReport resumedReport = runImport(paths(), file);
+    QCOMPARE(resumedReport.added + canceledReport.added, count);
+    QCOMPARE(storedFields(paths()).size(), count);
+}
+
+void TestImporter::resumesAfterCrash()
+{
+    const int count = testSize(2'000, 10'000);
+    const QString file = write(csvWithRows(count));
+    Installation installation(m_folder->path()); // Uses the same data folder.
+    QCOMPARE(installation.dataFolder(), paths().path());
+    const StoreFixture fixture(paths().databasePath()); // Signs in, so that the import queues operations.
+    // Crash in the middle of a transaction, after several batches have been committed.
+    installation.setEnvironment(u"DAYBOOK_CRASH_AT"_s, u"record-inserted:1100"_s);
+    QCOMPARE(installation.runCli({u"import"_s, file}).exitCode, failpointExitCode);
+    const qsizetype before = storedFields(paths()).size();
+    QVERIFY(before > 0 && before < 1100);
+    QCOMPARE(runImport(paths(), file).added, count - before);
+    QCOMPARE(storedFields(paths()).size(), count);
+}
+
+/// Checks arbitrary field values in both file formats.
+void TestImporter::exportRoundTrips()
+{
+    QVERIFY(storedFields(paths()).isEmpty()); // Create the database once; copying it is faster.
+    int copyCount = 0;
+    const auto newFolder = [&] {
+        const ProfilePaths folder = paths(("copy" + QByteArray::number(++copyCount)).constData());
+        RC_ASSERT(QDir().mkpath(folder.path()) && QFile::copy(paths().databasePath(), folder.databasePath()));
+        return folder;
+    };
+    const bool hasPassed = rc::check([&] {
+        const auto entries = *gen::scale(0.3, gen::container<std::vector<EntryFields>>(arbitraryFields()));
+        const ProfilePaths from = newFolder();
+        const auto store =
+            *EntryStore::open({from.databasePath(), daybookSchema(), accountOf(from), &m_clock, &m_random});
+        for (EntryFields fields : entries) {
+            fields.label = (*arbitraryFields()).category;
+            for (const QString &key : {u"이완기"_s, u"reading:replaced"_s}) {
+                if (*gen::arbitrary<bool>())
+                    fields.values[key] = (*arbitraryFields()).value;
+            }
+            RC_ASSERT(store->addEntry(fields).has_value());
+        }
+        for (const char *suffix : {".csv", ".json"}) {
+            const QString file = from.path() + QLatin1String(suffix);
+            const auto exportedCount = exportAll(from, file);
+            RC_ASSERT(exportedCount.has_value() && *exportedCount == static_cast<qint64>(entries.size()));
+            const ProfilePaths to = newFolder();
+            RC_ASSERT(runImport(to, file).invalid == 0);
+            RC_ASSERT(storedFields(to) == storedFields(from));
+            RC_ASSERT(runImport(to, file).added == 0);
+        }
+    });
+    QVERIFY(hasPassed);
+}
+
+void TestImporter::jsonPreservesEntryIds()
+{
+    QCOMPARE(runImport(paths(), write("2026-04-03,1,a\n2026-04-03,1,a\n2026-04-04,2,b\n")).added, 3);
+    const QString file = path("all.json");
+    const auto exportedCount = exportAll(paths(), file);
+    QCOMPARE(*exportedCount, 3);
+    QCOMPARE(runImport(paths(), file).duplicates, 3);
+    QCOMPARE(runImport(paths("other"), file).added, 3);
+    QCOMPARE(runImport(paths("other"), file).duplicates, 3);
+    const auto ids = [](const ProfilePaths &folder) {
+        QSet<RecordId> entryIds;
+        const auto cursor = *EntryCursor::open(folder.database(accountOf(folder)));
+        const QList<Record> entries = *cursor->next();
+        for (const Record &entry : entries)
+            entryIds.insert(entry.id);
+        return entryIds;
+    };
+    QCOMPARE(ids(paths()).size(), 3);
+    QCOMPARE(ids(paths("other")), ids(paths()));
+    const auto overwriteResult = exportAll(paths(), file);
+    QCOMPARE(overwriteResult.error().kind, ErrorKind::InvalidArgument);
+}
+
+void TestImporter::importsLabel_data()
+{
+    QTest::addColumn<QByteArray>("text");
+    QTest::addColumn<QStringList>("noteAndLabel");
+    const auto row = [](const char *name, const QByteArray &text, const char *note, const char *label) {
+        QTest::newRow(name) << text << QStringList{QString::fromUtf8(note), QString::fromUtf8(label)};
+    };
+    const QByteArray longText(65, 'x');
+    const QByteArray json = R"([{"value":1,"recordedAt":"2026-04-03T10:00:00Z",)";
+    row("named column", "Date,Amount,Label\n2026-04-03,1, a \n", "", "a");
+    row("numeric label", "Date,Weight,Label\n2026-04-03,1,2\n", "", "2");
+    row("unnamed column", "2026-04-03,1,a,b,c\n", "b · c", "");
+    row("long text becomes the note", "Date,Amount,Label\n2026-04-03,1," + longText, longText.constData(),
+        "");
+    row("nested JSON member", json + R"("fields":{"label":"a"}}])", "", "a");
+    row("top-level JSON member", json + R"("label":"a","syncState":"synced"}])", "", "a");
+}
+
+void TestImporter::importsLabel()
+{
+    QFETCH(QByteArray, text);
+    QCOMPARE(runImport(paths(), write(text)).added, 1);
+    const EntryFields stored = storedFields(paths()).first();
+    QTEST((QStringList{stored.note, stored.label}), "noteAndLabel");
+    QCOMPARE(runImport(paths(), write(text)).duplicates, 1);
+}
+
+void TestImporter::exportsLabelOnlyIfUsed()
+{
+    const QByteArray plain = "recordedAt,value,category,note\r\n2026-04-03T10:00:00Z,1,a,b\r\n";
+    QCOMPARE(runImport(paths(), write(plain)).added, 1);
+    unwrap(exportAll(paths(), path("plain.csv")));
+    unwrap(exportAll(paths(), path("plain.json")));
+    QCOMPARE(withoutIds(read("plain.csv")), plain);
+    QVERIFY(read("plain.json")
+                .endsWith(R"("category":"a","note":"b"})"
+                          "\n]}\n"));
+
+    const QByteArray labeled = "recordedAt,value,category,note,label\r\n2026-04-03T10:00:00Z,1,a,b,'=c\r\n";
+    QCOMPARE(runImport(paths("other"), write(labeled)).added, 1);
+    QCOMPARE(storedFields(paths("other")).first().label, QStringLiteral("=c"));
+    unwrap(exportAll(paths("other"), path("labeled.csv")));
+    QCOMPARE(withoutIds(read("labeled.csv")), labeled);
+    // A file without the column matches entries with any label.
+    QCOMPARE(runImport(paths("other"), write(plain)).duplicates, 1);
+}
+
+void TestImporter::recognizesIdAfterSpreadsheetRoundTrip()
+{
+    const QByteArray id = "019b7c3e-5a10-7c55-8d3a-0123456789ab";
+    const QByteArray exported = "recordedAt,value,clientEntryId\r\n2026-04-03T10:00:30.5Z,1.5," + id + "\r\n";
+    QCOMPARE(runImport(paths(), write(exported)).added, 1);
+    QCOMPARE(storedFields(paths()).first().note, QString());
+    // The spreadsheet has reordered the columns and shortened the time, and the user has added a row.
+    const ImportReport report = runImport(paths(), write("clientEntryId;value;recordedAt\n" + id.toUpper() +
+                                                         ";1,5;2026-04-03 10:00\n;2,5;2026-04-04 10:00\n"));
+    QCOMPARE(report.duplicates, 1);
+    QCOMPARE(report.added, 1);
+}
+
+void TestImporter::jsonPreservesUnknownFields()
+{
+    const QByteArray nested = R"("fields":{"label":"a","newerA":{"at":[1.5,null]},"newerB":4})";
+    QCOMPARE(runImport(paths(), write(R"([{"value":1,"recordedAt":"2026-04-03T10:00:00Z",)" + nested + "}]"))
+                 .added,
+             1);
+    unwrap(exportAll(paths(), path("all.json")));
+    QVERIFY2(read("all.json").contains(nested), read("all.json"));
+}
+
+void TestImporter::exportsScopeWithValuesAndNames()
+{
+    const auto store = openStore();
+    saveTracker(*store, u"a"_s, u"Renamed"_s);
+    // A spreadsheet has changed the decimal separator, which only a further value reveals.
+    QCOMPARE(runImport(paths(), write("recordedAt;value;category;values.high;values.low\n"
+                                      "2026-04-03T10:00:00Z;1;a;3;2,5\n2026-04-04T10:00:00Z;4;b;;\n"))
+                 .added,
+             2);
+    const auto exported = [this](const ExportScope &scope, bool isJson = false) {
+        QByteArray text;
+        unwrap(streamEntries(paths().database(accountOf(paths())), scope, isJson,
+                             [&text](const QByteArray &chunk) { text += chunk; }));
+        return withoutIds(text);
+    };
+    QCOMPARE(exported({EntryFilter{.category = u"A"_s}}),
+             QByteArray("recordedAt,value,category,note,tracker,values.low,values.high\r\n"
+                        "2026-04-03T10:00:00Z,1,a,,Renamed,2.5,3\r\n"));
+    const ExportScope newest{.ids = unwrap(store->entryIds({}, {}, 1))};
+    QCOMPARE(exported(newest), QByteArray("recordedAt,value,category,note\r\n2026-04-04T10:00:00Z,4,b,\r\n"));
+    QVERIFY(!exported(newest, true).contains("Renamed"));
+}
+
+void TestImporter::jsonRestoresTrackers()
+{
+    const auto source = openStore();
+    const auto target = openStore("other");
+    for (const QString &key : {u"a"_s, u"b"_s, u"c"_s})
+        saveTracker(*source, key, key + key);
+    saveTracker(*target, u"b"_s, u"cc"_s);
+    unwrap(exportAll(paths(), path("all.json")));
+    // Daybook 0.1 reads every object in an array as an entry.
+    QVERIFY(JsonArraySplitter().read(read("all.json").replace("trackers", "unknown")).isEmpty());
+
+    QCOMPARE(runImport(paths("other"), path("all.json"), false).restoredTrackers, 2);
+    QCOMPARE(runImport(paths("other"), path("all.json")).restoredTrackers, 2);
+    const TrackerList restored = unwrap(target->trackers());
+    QVERIFY(restored.forCategory(u"a"_s).toFields() ==
+            unwrap(source->trackers()).forCategory(u"a"_s).toFields());
+    QCOMPARE(restored.forCategory(u"b"_s).name, u"cc"_s);
+    QCOMPARE(restored.forCategory(u"c"_s).name, u"cc 2"_s);
+    QCOMPARE(runImport(paths("other"), path("all.json")).importedCount(), 0);
+}
+
+void TestImporter::resolvesTrackerNames()
+{
+    saveTracker(*openStore(), u"a"_s, u"Renamed"_s);
+    QCOMPARE(runImport(paths(), write("Date,Value,Tracker,values.low\n2026-04-03,1,renamed,2\n")).added, 1);
+    QCOMPARE(storedFields(paths()).first().category, u"a"_s);
+    ImportRequest request{write("Date,Value\n2026-04-03,1\n"), {}, true, true};
+    request.options.tracker = u"Renamed"_s;
+    QCOMPARE(importFile(paths().database(accountOf(paths())), request, {}).duplicates, 1);
+}
+
+void TestImporter::keepsValuesThatFileCannotExpress_data()
+{
+    QTest::addColumn<QString>("text");
+    QTest::addColumn<QStringList>("keys");
+    const QString csv = u"recordedAt,value,change,clientEntryId,version%2\n2026-04-03,9,changed,%1,1,\n"_s;
+    const QString json = uR"([{"value":9,"recordedAt":"2026-04-03T10:00:00Z","change":"changed","version":1,)"
+                         uR"("clientEntryId":"%1"}])"_s;
+    QTest::newRow("CSV") << QString(csv).remove(u"%2"_s) << QStringList{u"high"_s, u"low"_s};
+    QTest::newRow("CSV with one column")
+        << QString(csv).replace(u"%2"_s, u",values.low"_s) << QStringList(u"high"_s);
+    QTest::newRow("JSON") << json << QStringList{u"high"_s, u"low"_s};
+}
+
+void TestImporter::keepsValuesThatFileCannotExpress()
+{
+    QFETCH(QString, text);
+    StoreFixture fixture(paths().databasePath());
+    const RecordId id = fixture.addSynced(1);
+    EntryFields fields = fieldsWith(1);
+    fields.values = {{u"low"_s, whole(2)}, {u"high"_s, whole(3)}};
+    unwrap(fixture.edit(id, fields));
+    QCOMPARE(runImport(paths(), write(text.arg(id.toString()).toUtf8())).changed, 1);
+    QCOMPARE(storedFields(paths()).first().value, whole(9));
+    QTEST(storedFields(paths()).first().values.keys(), "keys");
+}
+
+void TestImporter::restoresChangesExportedAtSignOut_data()
+{
+    QTest::addColumn<QString>("name");
+    for (const char *name : {"left.csv", "left.json"})
+        QTest::newRow(name) << QString::fromLatin1(name);
+}
+
+/// The user exports an unsynced change at sign-out, signs in again and imports the file.
+void TestImporter::restoresChangesExportedAtSignOut()
+{
+    QFETCH(QString, name);
+    const QString file = m_folder->filePath(name);
+    StoreFixture fixture(paths().databasePath());
+    const RecordId id = fixture.addSynced(120);
+    unwrap(fixture.edit(id, fieldsWith(130)));
+    const auto erase = unwrap(SecureErase::open(fixture.handle()));
+    const QList<Record> unsyncedEntries = unwrap(erase->unsyncedRecords());
+    unwrap(writeEntries(paths().database(fixture.account.id), unsyncedEntries, file, ExistingFile::Fail));
+    QCOMPARE(unwrap(erase->discard(unsyncedEntries)), 1);
+    QCOMPARE(storedFields(paths()), QList{fieldsWith(120)});
+    QCOMPARE(runImport(paths(), file).changed, 1);
+    QCOMPARE(storedFields(paths()), QList{fieldsWith(130)});
+    QCOMPARE(runImport(paths(), file).importedCount(), 0);
+}
+
+/// The exported edit removes the entry's only further value, and a tracker is unsynced too.
+void TestImporter::signOutExportLosesNoChanges()
+{
+    QFETCH(QString, name);
+    const QString file = m_folder->filePath(name);
+    StoreFixture fixture(paths().databasePath());
+    EntryFields fields = fieldsWith(120);
+    fields.values[u"low"_s] = whole(80);
+    const RecordId id = unwrap(fixture.store->addEntry(fields));
+    fixture.acknowledge(fixture.lease(), makeServerState(1, fields));
+    unwrap(fixture.edit(id, fieldsWith(120)));
+    saveTracker(*fixture.store, u"a"_s, u"Unsynced"_s);
+    const AccountId account = fixture.account.id;
+    unwrap(AccountManager::discardUnsynced(paths().database(account),
+                                           unwrap(exportUnsynced(paths(), account, file, ExistingFile::Fail)),
+                                           InFlightPolicy::Keep));
+    QCOMPARE(storedFields(paths()), QList{fields});
+    QVERIFY(unwrap(fixture.store->trackers()).findByName(u"Unsynced"_s));
+    QCOMPARE(runImport(paths(), file).changed, 1);
+    QCOMPARE(storedFields(paths()), QList{fieldsWith(120)});
+}
+
+/// The change had an unresolved conflict when it was discarded, so importing it must not overwrite the server
+/// state.
+void TestImporter::keepsServerStateOfExportedConflict()
+{
+    StoreFixture fixture(paths().databasePath());
+    const RecordId id = fixture.addSynced(1);
+    unwrap(fixture.edit(id, fieldsWith(2)));
+    const EntryFields serverFields = fieldsWith(5, QStringLiteral("theirs"));
+    const AttemptOutcome conflict =
+        attemptOutcome(AttemptResult::Conflict, QStringLiteral("VERSION_CONFLICT"));
+    unwrap(fixture.syncStore->recordConflict(fixture.lease(), conflict, makeServerState(2, serverFields)));
+    const auto erase = unwrap(SecureErase::open(fixture.handle()));
+    const QList<Record> unsyncedEntries = unwrap(erase->unsyncedRecords());
+    const QString file = m_folder->filePath(QStringLiteral("left.json"));
+    unwrap(writeEntries(paths().database(fixture.account.id), unsyncedEntries, file, ExistingFile::Fail));
+    unwrap(erase->discard(unsyncedEntries));
+    QCOMPARE(runImport(paths(), file).changed, 1);
+    const Lease lease = fixture.lease();
+    QVERIFY(lease.operation.type == OperationType::Create);
+    unwrap(fixture.syncStore->recordConflict(lease, conflict, makeServerState(2, serverFields)));
+    const Record record = unwrap(fixture.store->record(id));
+    QVERIFY(record.sync.state == SyncState::Conflict && record.server->fields == serverFields);
+    QCOMPARE(storedFields(paths()), QList{fieldsWith(2)});
+    QCOMPARE(fixture.integrityViolations(), QString());
+}
+
+void TestImporter::matchesEntriesWithoutDerivedId_data()
+{
+    QTest::addColumn<QString>("category");
+    QTest::addColumn<QString>("note");
+    QTest::addColumn<qint64>("added");
+    const auto row = [](const char *category, const char *note, qint64 added) {
+        QTest::addRow("%s/%s", category, note)
+            << QString::fromLatin1(category) << QString::fromLatin1(note) << added;
+    };
+    row("", "", 1);
+    row("Bakery", "", 1);
+    row("amount", "", 1);
+    row("Food", "Bakery", 1);
+    row("Coffees", "", 2);
+    row("", "Kiosk", 2);
+}
+
+/// Version 0.1 imported the first of two equal rows, in another time zone.
+void TestImporter::matchesEntriesWithoutDerivedId()
+{
+    QFETCH(QString, category);
+    QFETCH(QString, note);
+    unwrap(openStore()->addEntry(
+        {whole(-4), *OffsetDateTime::fromRfc3339("2026-02-14T00:00:00+09:00"), category, note}));
+    const QString file = write("Date,Payee,Amount\n2026-02-14,Bakery,-4\n2026-02-14,Bakery,-4\n");
+    QTEST(runImport(paths(), file).added, "added");
+    QCOMPARE(runImport(paths(), file).added, 0);
+}
+
+void TestImporter::matchesEntriesAfterColumnsAreRenamed()
+{
+    QCOMPARE(runImport(paths(), write("Date,Sys,Dia\n2026-02-14,120,80\n")).added, 1);
+    const ImportReport report =
+        runImport(paths(), write("Date,Systolic,Diastolic\n2026-02-14,120,75\n2026-02-14,120,80\n"));
+    QCOMPARE(report.added, 1);
+    QCOMPARE(report.skippedRows.value(0).line, 3);
+}
+
+void TestImporter::comparesWithEarlierImport_data()
+{
+    QTest::addColumn<QByteArray>("first");
+    QTest::addColumn<QByteArray>("second");
+    QTest::addColumn<qint64>("added");
+    QTest::addColumn<bool>("warns");
+    const auto row = [](const char *name, const QByteArray &header, const char *first, const char *second,
+                        qint64 added, bool warns) {
+        QTest::newRow(name) << header + first << header + second << added << warns;
+    };
+    row("note added", "Date,Weight,Note\n", "2026-02-14,70,", "2026-02-14,70,party", 0, false);
+    row("value changed", "Date,Steps\n", "2026-02-14,1200", "2026-02-14,9100", 1, true);
+    row("other account", "Date,Account,Amount\n", "2026-02-14,10000001,-5", "2026-02-14,10000002,-5", 1,
+        true);
+    row("other offset", "Date,Value\n", "2026-10-25T02:30+02:00,1", "2026-10-25T02:30+01:00,1", 1, false);
+    row("sign from the balance", "Date,Amount,Balance\n", "2026-02-14,10,990\n2026-02-15,20,970",
+        "2026-02-15,20,970", 0, false);
+}
+
+void TestImporter::comparesWithEarlierImport()
+{
+    QFETCH(QByteArray, first);
+    QFETCH(QByteArray, second);
+    QVERIFY(runImport(paths(), write(first)).added > 0);
+    const ImportReport report = runImport(paths(), write(second));
+    QTEST(report.added, "added");
+    QTEST(report.notices != runImport(paths("other"), write(second), false).notices, "warns");
+}
+
+void TestImporter::undoesEntriesAndTrackerInOneStep()
+{
+    const auto store = openStore();
+    const QString file = write("Date,Sys,Dia,Steps\n2026-02-14,120,80,900\n");
+    for (int round = 0; round < 2; ++round) {
+        const ImportReport report = runImport(paths(), file);
+        QCOMPARE(report.added, 2);
+        QCOMPARE(unwrap(store->trackers()).forCategory(report.preview.first().category).fields.size(), 2);
+        store->recordUndo(MutationKind::BulkInsert, report.changes);
+        unwrap(store->undo());
+        QVERIFY(storedFields(paths()).isEmpty() && unwrap(store->trackers()).listed().isEmpty());
+    }
+}
+
+void TestImporter::remembersOptionsPerHeaderAndAccount()
+{
+    const QByteArray header = "Date,Mood,Pain\n";
+    ImportRequest request{write(header + "03/02/2026,1,2\n"),
+                          {.format = {.dateOrder = DateOrder::MonthFirst},
+                           .roles = {{{0, 2}, ColumnRole::Ignored}},
+                           .trackers = {{u"Mood"_s, u"Spirit"_s}}},
+                          true,
+                          true};
+    QCOMPARE(importFile(paths().database(accountOf(paths())), request, {}).added, 1);
+    // The saved date order applies only if the file is ambiguous.
+    for (const char *row : {"03/03/2026,1,2", "03/04/2026,1,2", "15/03/2026,1,2"}) {
+        const EntryFields entry = runImport(paths(), write(header + row)).preview.value(0);
+        QVERIFY2(entry.category == u"Spirit" && entry.values.isEmpty() &&
+                     entry.recordedAt.wallClock().date().month() == 3,
+                 row);
+    }
+    QVERIFY(runImport(paths(), write("Date,Mood\n03/05/2026,1")).question);
+    QVERIFY(runImport(paths("other"), write(header + "03/05/2026,1,2")).question);
+    request.options = {};
+    request.usesSavedOptions = false;
+    QVERIFY(importFile(paths().database(accountOf(paths())), request, {}).question);
+}
+
+void TestImporter::reportsBadRows_data()
+{
+    QTest::addColumn<QByteArray>("text");
+    QTest::addColumn<qint64>("added");
+    QTest::addColumn<QList<qint64>>("badLines");
+    const auto row = [](const char *label, const QByteArray &text, qint64 added,
+                        const QList<qint64> &badLines) { QTest::newRow(label) << text << added << badLines; };
+    const QByteArray validRow = R"({"value":1.5,"recordedAt":"2026-04-03T10:00:00Z","note":"}\"]"})";
+    row("JSON", "\xEF\xBB\xBF {\"entries\": [\n" + validRow + ",\n" + validRow + "\n]}", 2, {});
+    row("top-level array", "[" + validRow + "]", 1, {});
+    row("invalid entry", "[" + validRow + ",\n{\"value\":\"x\"},\n" + validRow + "]", 2, {2});
+    row("truncated JSON", "[" + validRow + ",\n" + validRow.left(20), 1, {2});
+    row("JSON without entries", "{}", 0, {1});
+    row("unterminated quote", "2026-04-03,1,a\n2026-04-04,\"2,b\n2026-04-05,3,c\n", 2, {2});
+    row("deleted entry", "[{\"change\":\"deleted\"," + validRow.mid(1) + "]", 0, {1});
+    row("note too long", "2026-04-03,1,a\n2026-04-04,2," + QByteArray(2001, 'x') + "\n", 1, {2});
+    row("label too long", "recordedAt,value,label\n2026-04-03,1,a\n2026-04-04,2," + QByteArray(65, 'x'), 1,
+        {3});
+    row("label of another type", R"([{"fields":{"label":1},)" + validRow.mid(1) + "]", 0, {1});
+    row("fields is not an object", R"([{"fields":[],)" + validRow.mid(1) + "]", 0, {1});
+}
+
+void TestImporter::reportsBadRows()
+{
+    QFETCH(QByteArray, text);
+    const ImportReport report = runImport(paths(), write(text));
+    QVERIFY(!report.error);
+    QTEST(report.added, "added");
+    QList<qint64> lines;
+    for (const SkippedRow &row : report.invalidRows)
+        lines.append(row.line);
+    QTEST(lines, "badLines");
+
+    const ImportReport missing = runImport(paths(), path("no such file.csv"));
+    QVERIFY(missing.error && missing.error->detail.contains(path("no such file.csv")));
+    QVERIFY(runImport(paths(), m_folder->path()).error);
+    QVERIFY(runImport(paths(), write("")).error);
+}
+
+/// The caller must receive a final report even if the import cannot start.
+void TestImporter::reportsUnavailableDatabase()
+{
+    const QString file = write("03.04.2026;1,5\n");
+    const ImportReport report =
+        importFile(ProfilePaths(file).database(accountOf(paths())), {file, {}, true, true}, {});
+    QVERIFY(report.error && report.isWriteRequested);
+}
+
+void TestImporter::diskFullLosesNoData()
+{
+    QCOMPARE(runImport(paths(), write(csvWithRows(10))).added, 10);
+    const QString file = write(csvWithRows(500));
+    write("earlier", "all.csv");
+    const AccountId account = accountOf(paths());
+    const auto connection = *openDatabase(paths().databasePath(), daybookSchema());
+    {
+        const FullDisk fullDisk;
+        const ImportReport report = importFile(paths().database(account), {file, {}, true, true}, {});
+        QVERIFY(report.error);
+        QCOMPARE(report.error->kind, ErrorKind::DiskFull);
+        const auto exportResult =
+            exportEntries(paths().database(account), {}, path("all.csv"), ExistingFile::Replace, {});
+        QVERIFY(!exportResult && exportResult.error().detail.contains(path("all.csv")));
+    }
+    QCOMPARE(read("all.csv"), QByteArray("earlier"));
+    QCOMPARE(storedFields(paths()).size(), 10);
+    QCOMPARE(runImport(paths(), file).added, 490);
+}
+
+void TestImporter::cliImportsAndExports()
+{
+    const Installation installation(m_folder->path());
+    const auto run = [&installation](const char *arguments) {
+        return installation.runCli(QString::fromLatin1(arguments).split(QLatin1Char(' ')));
+    };
+    const QString folder = m_folder->path();
+    const auto import = [&](const QStringList &options) {
+        return installation.runCli(
+            QStringList{QStringLiteral("import"), path("file.csv"), QStringLiteral("--json")} + options);
+    };
+    write("Date;Amount\n03/04/2026;45,85\n04/05/2026;x\n");
+    ProcessResult result = import({});
+    QVERIFY2(result.exitCode == 2 && result.errorOutput.contains("--dates") &&
+                 result.errorOutput.contains("03/04/2026"),
+             result.description());
+    result = import({QStringLiteral("--dates"), QStringLiteral("day-first"), QStringLiteral("--dry-run")});
+    QVERIFY2(result.exitCode == 4 && result.json().value(QLatin1String("added")).toInt() == 1,
+             result.description());
+    QVERIFY(storedFields(paths()).isEmpty());
+    result = import({QStringLiteral("--dates"), QStringLiteral("month-first"), QStringLiteral("--category"),
+                     QStringLiteral("Food")});
+    QVERIFY2(result.exitCode == 4 && result.json().value(QLatin1String("bad")).toInt() == 1,
+             result.description());
+    QCOMPARE(storedFields(paths()).value(0).category, QStringLiteral("Food"));
+    QCOMPARE(storedFields(paths()).value(0).recordedAt.toRfc3339(),
+             QStringLiteral("2026-03-04T00:00:00+01:00"));
+
+    const QStringList exporting = {QStringLiteral("export"), path("out.csv")};
+    QCOMPARE(installation.runCli(exporting).exitCode, 0);
+    QCOMPARE(withoutIds(read("out.csv")),
+             QByteArray("recordedAt,value,category,note\r\n2026-03-04T00:00:00+01:00,45.85,Food,\r\n"));
+    QCOMPARE(installation.runCli(exporting).exitCode, 2); // The file already exists.
+    QCOMPARE(run("import nowhere.csv").exitCode, 2);
+    QCOMPARE(run("import x --column size=2").exitCode, 2);
+    QCOMPARE(run("import x --separator dot").exitCode, 2);
+
+    // The printed options reproduce the result, and --undo removes it.
+    write("Date,Weight,No\n2026-02-14,80,7\n\nDate,Steps\n2026-02-14,900\n");
+    const QJsonObject detected = import({u"--dry-run"_s}).json();
+    result = import(detected["rules"_L1].toString().split(u' '));
+    QVERIFY2(result.exitCode == 0 && result.json()["series"_L1] == detected["series"_L1],
+             result.description());
+    QCOMPARE(import({u"--undo"_s}).json()["removed"_L1].toInt(), 2);
+    QCOMPARE(storedFields(paths()).size(), 1);
+}
+
+DAYBOOK_TEST(TestImporter)
+
+} // namespace daybook::tst_importer
+
+#include "tst_importer.moc"

@@ -1,0 +1,237 @@
+#include "sync/protocol/fieldcodec.h"
+#include "sync/tables/recordtable.h"
+#include "tests/support/files.h"
+#include "tests/support/storefixture.h"
+#include "tests/support/testcollections.h"
+#include "tests/support/testing.h"
+
+namespace daybook::tst_database {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const AccountId localAccount(1);
+
+/// Returns the columns and indexes of the table `tasks`, regardless of their order.
+QStringList taskTableDefinition(Connection &connection)
+{
+    return unwrap(selectAll(connection,
+                            u"SELECT name || ' ' || type FROM pragma_table_info('tasks') UNION SELECT sql "
+                            "FROM sqlite_schema WHERE tbl_name = 'tasks' AND type = 'index'"_s,
+                            readText));
+}
+
+Collection withType(Collection collection, const QString &name, Field::Type type)
+{
+    for (Field &field : collection.fields)
+        if (field.name == name)
+            field.type = type;
+    return collection;
+}
+
+} // namespace
+
+/// Tests how openDatabase() adapts a database to changed descriptors.
+class TestDatabase : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init()
+    {
+        m_folder = std::make_unique<QTemporaryDir>();
+        m_path = m_folder->filePath(u"tasks.sqlite"_s);
+    }
+
+    void adaptsTableWithoutLosingValues_data()
+    {
+        QTest::addColumn<Collection>("other");
+        const Collection &tasks = taskCollection();
+        for (const Field &field : tasks.fields)
+            QTest::addRow("without %s", qPrintable(field.name)) << withoutFields(tasks, {field.name});
+        QTest::newRow("without several") << olderEntryAndTaskSchema().collections.last();
+        QTest::newRow("indexed time as text") << withType(tasks, u"doneAt"_s, Field::Text);
+        QTest::newRow("decimal as boolean") << withType(tasks, u"minHours"_s, Field::Boolean);
+        Collection changed = tasks;
+        changed.indexes = {{u"done"_s, u"title"_s}};
+        QTest::newRow("other index") << changed;
+        changed = withoutFields(tasks, {u"minHours"_s});
+        changed.fields.prepend({u"min_hours"_s, Field::Decimal});
+        changed.fields.prepend({u"order"_s});
+        QTest::newRow("reused column name and SQL keyword") << changed;
+    }
+    void adaptsTableWithoutLosingValues()
+    {
+        QFETCH(const Collection, other);
+        const QList<Fields> values = {fullTaskFields(u"full"_s), taskFields(u"plain"_s),
+                                      withField(taskFields(u"newer"_s), "unknown", true)};
+        insertTasks(*open(taskCollection()), values);
+        int step = 0;
+        for (const Collection &descriptor : {other, taskCollection()}) {
+            const auto connection = open(descriptor);
+            const Schema schema{{descriptor}};
+            const auto records = storedRecords(*connection, descriptor, localAccount);
+            QCOMPARE(records.size(), values.size());
+            for (qsizetype i = 0; i < values.size(); ++i)
+                QCOMPARE(encodeFields(records[i].fields), encodeFields(values[i]));
+            const auto fresh = unwrap(openDatabase(m_folder->filePath(QString::number(++step)), schema));
+            QCOMPARE(taskTableDefinition(*connection), taskTableDefinition(*fresh));
+        }
+        // Queries read the columns, so described values must not stay in extra_fields.
+        QCOMPARE(unwrap(selectAll(*open(taskCollection()),
+                                  u"SELECT extra_fields FROM tasks WHERE extra_fields NOTNULL"_s, readText)),
+                 QStringList(uR"({"unknown":true})"_s));
+    }
+
+    void rewritesOnlyAffectedRows()
+    {
+        QList<Fields> values(2500, withField(taskFields(u"done"_s), "done", true));
+        values += QList<Fields>(500, taskFields(u"plain"_s));
+        insertTasks(*open(taskCollection()), values);
+        for (const Collection &descriptor : {withoutFields(taskCollection(), {u"done"_s}), taskCollection()})
+            QCOMPARE(unwrap(selectOne(*open(descriptor), u"SELECT total_changes()"_s, readNumber)),
+                     2500 + 1); // and the layout
+    }
+
+    void currentDatabaseOpensWithoutWriteLock()
+    {
+        open(withoutFields(taskCollection(), {u"title"_s}));
+        const auto writer = open(taskCollection()); // The columns now have another order than the fields.
+        const auto transaction = unwrap(Transaction::begin(*writer));
+        QVERIFY(openDatabase(m_path, {{taskCollection()}}).has_value());
+    }
+
+    void addsCollection()
+    {
+        insertTasks(*open(taskCollection()), {taskFields(u"kept"_s)});
+        StoreFixture fixture(entryAndTaskSchema(), m_path);
+        fixture.addSynced(1);
+        QCOMPARE(fixture.queryNumber(u"SELECT count(*) FROM tasks"_s), 1);
+        QCOMPARE(fixture.integrityViolations(), QString());
+    }
+
+    void changedDescriptorRereadsFeedForInvalidRecords()
+    {
+        {
+            const auto connection = open(taskCollection());
+            unwrap(execute(*connection,
+                           u"INSERT INTO accounts (account_id, server_origin, server_account_id, username, "
+                           "display_name, signed_in, change_cursor) "
+                           "VALUES (2, 'o', 'a', '', '', 1, 'first'), (3, 'o', 'b', '', '', 0, 'second')"_s));
+            unwrap(execute(*connection,
+                           u"INSERT INTO invalid_records VALUES (2, x'01', 'tasks', 1, '', NULL)"_s));
+        }
+        const auto cursors = [this](const Collection &descriptor) {
+            return unwrap(selectAll(*open(descriptor),
+                                    u"SELECT change_cursor FROM accounts WHERE account_id > 1"_s, readText));
+        };
+        Collection tasks = taskCollection();
+        QCOMPARE(cursors(tasks), QStringList({u"first"_s, u"second"_s}));
+        tasks.fields.first().maximumCodePoints += 1;
+        QCOMPARE(cursors(tasks), QStringList({QString(), u"second"_s}));
+
+        // Version 1.0 did not store the fields, so only the feed can show whether they are valid now.
+        for (const auto connection = open(tasks);
+             const QString &sql :
+             {u"UPDATE accounts SET change_cursor = 'first' WHERE account_id = 2"_s,
+              u"ALTER TABLE invalid_records DROP fields"_s, u"PRAGMA user_version = 11"_s})
+            unwrap(execute(*connection, sql));
+        QCOMPARE(cursors(tasks), QStringList({QString(), u"second"_s}));
+    }
+
+    void fieldsCanHaveNamesOfCommonColumns()
+    {
+        const Collection releases{
+            u"releases"_s, {{u"version"_s}, {u"deleted"_s, Field::Boolean}, {u"rowid"_s}}, {{u"version"_s}}};
+        const Fields fields{{u"version"_s, u"2.0"_s}, {u"deleted"_s, true}, {u"rowid"_s, u"x"_s}};
+        StoreFixture fixture({{entryCollection(), releases}});
+        const RecordId id = unwrap(fixture.store->create(releases.name, fields));
+        fixture.acknowledge(fixture.lease(), makeServerState(7, fields));
+        const Record record = unwrap(fixture.store->record(id));
+        QCOMPARE(record.fields, fields);
+        QCOMPARE(record.server, makeServerState(7, fields));
+        QVERIFY(!record.deleted);
+        QCOMPARE(fixture.integrityViolations(), QString());
+    }
+
+    void reservedNameIsRejectedOnlyForNewCollection()
+    {
+        const Collection entries{u"entries"_s, {{u"note"_s}}};
+        open(taskCollection());
+        QVERIFY(!openDatabase(m_path, {{taskCollection(), entries}}));
+        unwrap(openDatabase(m_path, entryAndTaskSchema()));
+        QVERIFY(openDatabase(m_path, {{taskCollection(), entries}}));
+    }
+
+    void retiredCollectionSendsUnsentChanges()
+    {
+        const Fields fields = fullTaskFields(u"unsent"_s);
+        const RecordId id =
+            unwrap(StoreFixture(entryAndTaskSchema(), m_path).store->create(u"tasks"_s, fields));
+        QVERIFY(openDatabase(m_path, {{entryCollection()}}).error().detail.contains("To retire"_L1));
+
+        StoreFixture fixture({{entryCollection(), Collection{u"tasks"_s}}}, m_path);
+        QCOMPARE(fixture.integrityViolations(), QString());
+        const Lease lease = fixture.lease();
+        QVERIFY(lease.operation.payload.contains(encodeFields(fields)));
+        fixture.acknowledge(lease, makeServerState(1, *lease.operation.fields));
+        QCOMPARE(unwrap(fixture.store->record(id)).sync.state, SyncState::Synced);
+    }
+
+    void rejectsSchemaWithoutModifyingFile_data()
+    {
+        QTest::addColumn<Collection>("descriptor");
+        QTest::addColumn<ErrorKind>("kind");
+        QTest::addColumn<QString>("culprit");
+        QTest::newRow("missing collection") << entryCollection() << ErrorKind::StoreTooNew << u"tasks"_s;
+        QTest::newRow("invalid field name")
+            << Collection{u"tasks"_s, {{u"due date"_s}}} << ErrorKind::InvalidArgument << u"due date"_s;
+    }
+    void rejectsSchemaWithoutModifyingFile()
+    {
+        QFETCH(const Collection, descriptor);
+        QFETCH(const ErrorKind, kind);
+        QFETCH(const QString, culprit);
+        open(taskCollection());
+        const QByteArray before = fileContents(m_path);
+        const auto opened = openDatabase(m_path, {{descriptor}});
+        QVERIFY(!opened);
+        QCOMPARE(opened.error().kind, kind);
+        QVERIFY2(opened.error().detail.contains(culprit), qPrintable(opened.error().detail));
+        QCOMPARE(fileContents(m_path), before);
+    }
+
+private:
+    std::unique_ptr<Connection> open(const Collection &descriptor) const
+    {
+        return unwrap(openDatabase(m_path, {{descriptor}}));
+    }
+
+    static void insertTasks(Connection &connection, const QList<Fields> &values)
+    {
+        RecordTable table(connection, {{taskCollection()}}, localAccount);
+        FakeClock clock;
+        SeededRandom random(1);
+        auto transaction = unwrap(Transaction::begin(connection));
+        for (const Fields &fields : values) {
+            clock.advance(Milliseconds(1));
+            unwrap(table.insert(transaction, {taskCollection(),
+                                              RecordId::timeOrdered(random, clock.now()),
+                                              fields,
+                                              false,
+                                              {},
+                                              {SyncState::LocalOnly, {}, {}}}));
+        }
+        unwrap(transaction.commit());
+    }
+
+    std::unique_ptr<QTemporaryDir> m_folder;
+    QString m_path;
+};
+
+DAYBOOK_TEST(TestDatabase)
+
+} // namespace daybook::tst_database
+
+#include "tst_database.moc"

@@ -1,0 +1,326 @@
+#include "ui/actions/mainwindowactions.h"
+
+#include "models/tracker/tracker.h"
+#include "sync/widgets/support/themedicon.h"
+
+#include <QAction>
+#include <QCoreApplication>
+#include <QMainWindow>
+#include <QMenuBar>
+
+namespace daybook {
+
+namespace {
+
+/// Provides the translation context.
+struct Menus
+{
+    Q_DECLARE_TR_FUNCTIONS(Menus)
+};
+
+QAction *createAction(QMainWindow *window, const char *icon, const QString &text, const QString &toolTip,
+                      const QKeySequence &shortcut = {})
+{
+    auto *action = new QAction(text, window);
+    if (*icon)
+        action->setIcon(themedIcon(QLatin1StringView(icon)));
+    action->setShortcut(shortcut);
+    const QString shortcutText = shortcut.toString(QKeySequence::NativeText);
+    action->setToolTip(shortcutText.isEmpty() ? toolTip
+                                              : QStringLiteral("%1 (%2)").arg(toolTip, shortcutText));
+    return action;
+}
+
+} // namespace
+
+QString undoText(const std::optional<MutationKind> &kind, const QString &collection)
+{
+    if (!kind)
+        return Menus::tr("&Undo");
+    if (kind != MutationKind::BulkInsert && collection == trackerCollection().name)
+        return Menus::tr("&Undo Tracker Change");
+    if (kind != MutationKind::BulkInsert && collection == settingCollection().name)
+        return Menus::tr("&Undo Settings Change");
+    switch (*kind) {
+    case MutationKind::Add: return Menus::tr("&Undo Add");
+    case MutationKind::Edit: return Menus::tr("&Undo Edit");
+    case MutationKind::BulkInsert: return Menus::tr("&Undo Import");
+    case MutationKind::Delete: break;
+    }
+    return Menus::tr("&Undo Delete");
+}
+
+QString redoText(const std::optional<MutationKind> &kind, const QString &collection)
+{
+    if (!kind)
+        return Menus::tr("&Redo");
+    if (kind != MutationKind::BulkInsert && collection == trackerCollection().name)
+        return Menus::tr("&Redo Tracker Change");
+    if (kind != MutationKind::BulkInsert && collection == settingCollection().name)
+        return Menus::tr("&Redo Settings Change");
+    switch (*kind) {
+    case MutationKind::Add: return Menus::tr("&Redo Add");
+    case MutationKind::Edit: return Menus::tr("&Redo Edit");
+    case MutationKind::BulkInsert: return Menus::tr("&Redo Import");
+    case MutationKind::Delete: break;
+    }
+    return Menus::tr("&Redo Delete");
+}
+
+MainWindowActions::MainWindowActions(QMainWindow *window)
+    : newEntry(createAction(window, "add", Menus::tr("&New Entry"), Menus::tr("Enter a new value"),
+                            QKeySequence::New)),
+      importEntries(createAction(window, "", Menus::tr("&Import…"),
+                                 Menus::tr("Import entries from a CSV or JSON file"),
+                                 Qt::CTRL | Qt::SHIFT | Qt::Key_I)),
+      exportEntries(createAction(window, "", Menus::tr("&Export…"), Menus::tr("Export entries to a file"),
+                                 Qt::CTRL | Qt::SHIFT | Qt::Key_E)),
+      report(createAction(window, "", Menus::tr("Re&port…"),
+                          Menus::tr("Print a report or save it as a PDF file"), QKeySequence::Print)),
+      backUp(createAction(window, "", Menus::tr("&Back Up…"),
+                          Menus::tr("Save a backup of the current account"))),
+      restore(createAction(window, "", Menus::tr("&Restore…"),
+                           Menus::tr("Restore entries from a backup or snapshot"))),
+      quit(createAction(window, "", Menus::tr("&Quit"), Menus::tr("Quit Daybook"), Qt::CTRL | Qt::Key_Q)),
+      undo(createAction(window, "undo", undoText({}), Menus::tr("Undo the last action"),
+                        Qt::CTRL | Qt::Key_Z)),
+      redo(createAction(window, "redo", redoText({}), Menus::tr("Redo the last undone action"),
+                        Qt::CTRL | Qt::SHIFT | Qt::Key_Z)),
+      copyEntries(createAction(window, "copy", Menus::tr("&Copy Entries"),
+                               Menus::tr("Copy the selected entries as rows for a spreadsheet"),
+                               QKeySequence::Copy)),
+      pasteEntries(createAction(window, "", Menus::tr("&Paste Entries…"),
+                                Menus::tr("Preview the rows on the clipboard and import them"),
+                                QKeySequence::Paste)),
+      find(createAction(window, "search", Menus::tr("&Find"), Menus::tr("Search the entries"),
+                        QKeySequence::Find)),
+      settings(createAction(window, "", Menus::tr("&Settings…"),
+                            Menus::tr("Change the settings of this device and of the account"),
+                            Qt::CTRL | Qt::Key_Comma)),
+      edit(createAction(window, "edit", Menus::tr("&Edit…"), Menus::tr("Edit the selected entry"),
+                        Qt::Key_F2)),
+      remove(createAction(window, "delete", Menus::tr("&Delete"), Menus::tr("Delete the selected entries"),
+                          QKeySequence::Delete)),
+      undoDeletion(
+          createAction(window, "undo", Menus::tr("Undo Dele&tion"), Menus::tr("Restore the deleted entry"))),
+      recentlyDeleted(createAction(window, "", Menus::tr("Rece&ntly Deleted…"),
+                                   Menus::tr("Restore entries that were deleted in the last 30 days"))),
+      moveToTracker(createAction(window, "", Menus::tr("&Move to Tracker…"),
+                                 Menus::tr("Move the selected entries to another tracker"),
+                                 Qt::CTRL | Qt::Key_M)),
+      changeLabel(createAction(window, "", Menus::tr("Change &Label…"),
+                               Menus::tr("Change the label of the selected entries"), Qt::CTRL | Qt::Key_L)),
+      resolveConflict(createAction(window, "conflict", Menus::tr("Resolve &Conflict…"),
+                                   Menus::tr("Compare both versions and choose which to keep"),
+                                   Qt::CTRL | Qt::Key_J)),
+      retry(createAction(window, "sync-now", Menus::tr("&Retry Now"),
+                         Menus::tr("Send the change immediately"), Qt::CTRL | Qt::Key_R)),
+      sendAsNew(createAction(window, "send-as-new", Menus::tr("Send as &New"),
+                             Menus::tr("Send the entry again as a new operation"),
+                             Qt::CTRL | Qt::SHIFT | Qt::Key_N)),
+      discard(createAction(window, "discard", Menus::tr("D&iscard Change…"),
+                           Menus::tr("Discard the unsynced change"), Qt::CTRL | Qt::Key_D)),
+      copyDetails(
+          createAction(window, "copy", Menus::tr("Cop&y Details"),
+                       Menus::tr("Copy IDs, times and error codes, without the contents of the entry"),
+                       Qt::CTRL | Qt::SHIFT | Qt::Key_C)),
+      syncDetails(createAction(window, "question", Menus::tr("Sync &Details"),
+                               Menus::tr("Show the sync state and history of the selected entry"),
+                               Qt::Key_F4)),
+      chart(createAction(window, "chart", Menus::tr("C&hart"), Menus::tr("Show or hide the chart"),
+                         Qt::Key_F6)),
+      sidebar(createAction(window, "sidebar", Menus::tr("Go to Side&bar"),
+                           Menus::tr("Choose a page or a tracker"), Qt::Key_F9)),
+      previousPeriod(
+          createAction(window, "previous", Menus::tr("&Previous Period"), {}, Qt::ALT | Qt::Key_Left)),
+      nextPeriod(createAction(window, "next", Menus::tr("Ne&xt Period"), {}, Qt::ALT | Qt::Key_Right)),
+      today(createAction(window, "", Menus::tr("&Today"), {}, Qt::ALT | Qt::Key_Home)),
+      goToMonth(createAction(window, "", Menus::tr("&Go to Month…"), {}, Qt::CTRL | Qt::Key_G)),
+      syncNow(createAction(window, "sync-now", Menus::tr("&Sync Now"),
+                           Menus::tr("Send and receive changes immediately"), Qt::Key_F5)),
+      workOffline(createAction(window, "work-offline", Menus::tr("Work &Offline"),
+                               Menus::tr("Stop syncing until this option is turned off"),
+                               Qt::CTRL | Qt::SHIFT | Qt::Key_O)),
+      compareWithServer(createAction(window, "verify", Menus::tr("Co&mpare with Server…"),
+                                     Menus::tr("Check that the server has all synced entries"))),
+      syncInspector(createAction(window, "faults", Menus::tr("Sync Ins&pector"),
+                                 Menus::tr("Watch the queue and the traffic, and simulate network faults"),
+                                 Qt::CTRL | Qt::SHIFT | Qt::Key_L)),
+      signIn(createAction(window, "sign-in", Menus::tr("Sign &In…"), Menus::tr("Sign in to a sync server"))),
+      signOut(createAction(window, "sign-out", Menus::tr("Sign &Out…"),
+                           Menus::tr("Sign out of the sync server"))),
+      switchAccount(createAction(
+          window, "", Menus::tr("S&witch Account…"),
+          Menus::tr("Sign in to another account and keep the data of this account on this device"))),
+      changePassword(createAction(window, "", Menus::tr("Change &Password…"),
+                                  Menus::tr("Change the password and sign out the other devices"))),
+      credentials(createAction(window, "", Menus::tr("&Devices and API Tokens…"),
+                               Menus::tr("Review and revoke the access to this account"))),
+      changeServer(createAction(window, "", Menus::tr("Change Server &Address…"),
+                                Menus::tr("Keep syncing this account after its server has moved"))),
+      moveLocalEntries(createAction(
+          window, "", Menus::tr("&Move Local Entries to Account…"),
+          Menus::tr("Move entries that have no account, or whose account was replaced, to this account"))),
+      certificate(createAction(window, "session", Menus::tr("Server &Certificate…"),
+                               Menus::tr("Review the untrusted server certificate"))),
+      userGuide(createAction(window, "", Menus::tr("&User Guide"), {}, Qt::Key_F1)),
+      about(createAction(window, "", Menus::tr("&About Daybook"), Menus::tr("Show the version of Daybook"))),
+      pages{createAction(window, "", Menus::tr("O&verview"), {}, Qt::CTRL | Qt::Key_0),
+            createAction(window, "", Menus::tr("&All Entries"), {}, Qt::CTRL | Qt::Key_1),
+            createAction(window, "", Menus::tr("&Not Synced"), {}, Qt::CTRL | Qt::Key_2),
+            createAction(window, "", Menus::tr("&Errors"), {}, Qt::CTRL | Qt::Key_3),
+            createAction(window, "", Menus::tr("&Conflicts"), {}, Qt::CTRL | Qt::Key_4)},
+      columnsMenu(new QMenu(Menus::tr("C&olumns"), window))
+{
+    undo->setAutoRepeat(false); // The user must be able to read the effect of each step.
+    redo->setAutoRepeat(false);
+    workOffline->setCheckable(true);
+    syncDetails->setCheckable(true);
+    chart->setCheckable(true);
+    syncInspector->setCheckable(true);
+    quit->setMenuRole(QAction::QuitRole);
+    settings->setMenuRole(QAction::PreferencesRole);
+    about->setMenuRole(QAction::AboutRole);
+    // Button labels omit the "(&X)" mnemonic suffix that some translations use.
+    syncNow->setIconText(Menus::tr("Sync Now"));
+    workOffline->setIconText(Menus::tr("Work Offline"));
+    syncInspector->setIconText(Menus::tr("Sync Inspector"));
+    sidebar->setIconText(Menus::tr("Sidebar"));
+    signIn->setIconText(Menus::tr("Sign In…"));
+
+    setObjectNames();
+    addMenus(window);
+}
+
+void MainWindowActions::setObjectNames() const
+{
+    newEntry->setObjectName(QStringLiteral("newEntryAction"));
+    importEntries->setObjectName(QStringLiteral("importEntriesAction"));
+    exportEntries->setObjectName(QStringLiteral("exportEntriesAction"));
+    backUp->setObjectName(QStringLiteral("backUpAction"));
+    restore->setObjectName(QStringLiteral("restoreAction"));
+    quit->setObjectName(QStringLiteral("quitAction"));
+    report->setObjectName(QStringLiteral("reportAction"));
+    settings->setObjectName(QStringLiteral("settingsAction"));
+    moveToTracker->setObjectName(QStringLiteral("moveToTrackerAction"));
+    changeLabel->setObjectName(QStringLiteral("changeLabelAction"));
+    undo->setObjectName(QStringLiteral("undoAction"));
+    redo->setObjectName(QStringLiteral("redoAction"));
+    copyEntries->setObjectName(QStringLiteral("copyEntriesAction"));
+    pasteEntries->setObjectName(QStringLiteral("pasteEntriesAction"));
+    find->setObjectName(QStringLiteral("findAction"));
+    edit->setObjectName(QStringLiteral("editAction"));
+    remove->setObjectName(QStringLiteral("removeAction"));
+    undoDeletion->setObjectName(QStringLiteral("undoDeletionAction"));
+    recentlyDeleted->setObjectName(QStringLiteral("recentlyDeletedAction"));
+    resolveConflict->setObjectName(QStringLiteral("resolveConflictAction"));
+    retry->setObjectName(QStringLiteral("retryAction"));
+    sendAsNew->setObjectName(QStringLiteral("sendAsNewAction"));
+    discard->setObjectName(QStringLiteral("discardAction"));
+    copyDetails->setObjectName(QStringLiteral("copyDetailsAction"));
+    syncDetails->setObjectName(QStringLiteral("syncDetailsAction"));
+    chart->setObjectName(QStringLiteral("chartAction"));
+    sidebar->setObjectName(QStringLiteral("sidebarAction"));
+    previousPeriod->setObjectName(QStringLiteral("previousPeriodAction"));
+    nextPeriod->setObjectName(QStringLiteral("nextPeriodAction"));
+    today->setObjectName(QStringLiteral("todayAction"));
+    goToMonth->setObjectName(QStringLiteral("goToMonthAction"));
+    syncNow->setObjectName(QStringLiteral("syncNowAction"));
+    workOffline->setObjectName(QStringLiteral("workOfflineAction"));
+    compareWithServer->setObjectName(QStringLiteral("compareWithServerAction"));
+    syncInspector->setObjectName(QStringLiteral("syncInspectorAction"));
+    signIn->setObjectName(QStringLiteral("signInAction"));
+    signOut->setObjectName(QStringLiteral("signOutAction"));
+    switchAccount->setObjectName(QStringLiteral("switchAccountAction"));
+    changePassword->setObjectName(QStringLiteral("changePasswordAction"));
+    credentials->setObjectName(QStringLiteral("credentialsAction"));
+    changeServer->setObjectName(QStringLiteral("changeServerAction"));
+    moveLocalEntries->setObjectName(QStringLiteral("moveLocalEntriesAction"));
+    certificate->setObjectName(QStringLiteral("certificateAction"));
+    userGuide->setObjectName(QStringLiteral("userGuideAction"));
+    about->setObjectName(QStringLiteral("aboutAction"));
+    columnsMenu->setObjectName(QStringLiteral("columnsMenu"));
+    using enum Destination::Page;
+    pageAction(Overview)->setObjectName(QStringLiteral("overviewAction"));
+    pageAction(AllEntries)->setObjectName(QStringLiteral("allEntriesAction"));
+    pageAction(NotSynced)->setObjectName(QStringLiteral("notSyncedAction"));
+    pageAction(Errors)->setObjectName(QStringLiteral("errorsAction"));
+    pageAction(Conflicts)->setObjectName(QStringLiteral("conflictsAction"));
+}
+
+void MainWindowActions::addMenus(QMainWindow *window)
+{
+    const auto addMenu = [window](const QString &title, std::initializer_list<QList<QAction *>> groups) {
+        QMenu *menu = window->menuBar()->addMenu(title);
+        for (const QList<QAction *> &group : groups) {
+            if (!menu->isEmpty())
+                menu->addSeparator();
+            menu->addActions(group);
+        }
+        return menu;
+    };
+    addMenu(Menus::tr("&File"),
+            {{newEntry}, {importEntries, exportEntries, report}, {backUp, restore}, {quit}});
+    addMenu(Menus::tr("&Edit"), {{undo, redo, recentlyDeleted},
+                                 {copyEntries, pasteEntries},
+                                 {edit, moveToTracker, changeLabel, remove, undoDeletion},
+                                 {find},
+                                 {settings}});
+    addMenu(Menus::tr("Vie&w"), {QList<QAction *>(pages.begin(), pages.end()) << sidebar,
+                                 {previousPeriod, nextPeriod, today, goToMonth},
+                                 {chart, syncDetails, columnsMenu->menuAction()}})
+        ->setObjectName(QStringLiteral("viewMenu"));
+    trackerMenu = addMenu(Menus::tr("&Tracker"), {});
+    addMenu(Menus::tr("S&ync"), {{syncNow, workOffline},
+                                 {resolveConflict, retry, sendAsNew, discard, copyDetails},
+                                 {compareWithServer, syncInspector}});
+    accountMenu = addMenu(Menus::tr("&Account"), {{signIn, signOut, switchAccount},
+                                                  {changePassword, credentials},
+                                                  {moveLocalEntries, changeServer, certificate}});
+    addMenu(Menus::tr("&Help"), {{userGuide}, {about}});
+}
+
+void MainWindowActions::updateForState(const ViewState &viewState)
+{
+    const bool hasServer = !viewState.account.isLocalOnly();
+    const bool isOffline = viewState.service.connection == ServiceStatus::Connection::WorkingOffline;
+    const bool needsSignIn = viewState.service.connection == ServiceStatus::Connection::SignInNeeded;
+    syncNow->setEnabled(hasServer && !isOffline);
+    workOffline->setEnabled(hasServer);
+    workOffline->setChecked(isOffline);
+    compareWithServer->setEnabled(hasServer && !isOffline);
+    using enum Destination::Page;
+    for (const auto page : {NotSynced, Errors, Conflicts})
+        pageAction(page)->setEnabled(hasServer);
+    signIn->setVisible(!hasServer || !viewState.account.signedIn || needsSignIn);
+    for (QAction *action : {signOut, switchAccount, changePassword, credentials, changeServer})
+        action->setVisible(hasServer);
+    for (QAction *action : {signIn, signOut, switchAccount, changePassword, credentials, changeServer})
+        action->setEnabled(!viewState.isTemporaryProfile);
+    certificate->setVisible(viewState.service.untrustedCertificate.has_value());
+    moveLocalEntries->setVisible(hasServer && viewState.localEntryCount > 0);
+    undo->setEnabled(viewState.undo.undo.has_value());
+    undo->setText(undoText(viewState.undo.undo, viewState.undo.undoCollection));
+    redo->setEnabled(viewState.undo.redo.has_value());
+    redo->setText(redoText(viewState.undo.redo, viewState.undo.redoCollection));
+}
+
+void MainWindowActions::updateForSelection(int count, const std::optional<AvailableActions> &available)
+{
+    const bool canEdit = !available || available->canEdit;
+    edit->setEnabled(count == 1 && canEdit);
+    for (QAction *action : {remove, moveToTracker, changeLabel})
+        action->setEnabled(count > 0 && canEdit);
+    undoDeletion->setEnabled(available && available->canUndoDeletion);
+    copyEntries->setEnabled(count > 0);
+    retry->setEnabled(available && available->canRetry);
+    resolveConflict->setEnabled(available && available->canResolve);
+    sendAsNew->setEnabled(available && available->canResend);
+    discard->setEnabled(available && available->canDiscard);
+    copyDetails->setEnabled(available.has_value());
+    const bool isLostDeletion = available && available->isLostDeletion;
+    retry->setText(isLostDeletion ? Menus::tr("Delete &Again") : Menus::tr("&Retry Now"));
+    discard->setText(isLostDeletion ? Menus::tr("&Keep Entry") : Menus::tr("D&iscard Change…"));
+}
+
+} // namespace daybook
