@@ -7,6 +7,7 @@ add_library(daybook_core STATIC
   core/dateformat.cpp core/dateformat.h
   core/decimal.cpp core/decimal.h
   core/filesync.cpp core/filesync.h
+  core/global.h
   core/ids.cpp core/ids.h
   core/logging.cpp core/logging.h
   core/offsetdatetime.cpp core/offsetdatetime.h

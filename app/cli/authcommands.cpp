@@ -6,8 +6,9 @@
 #include "app/profile/accountregistry.h"
 #include "models/exchange/exporter.h"
 #include "models/store/daybookschema.h"
-#include "sync/core/account.h"
 #include "sync/core/text.h"
+
+#include <DaybookSync/Account>
 
 #include <QTextStream>
 #include <QUrl>

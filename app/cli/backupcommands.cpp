@@ -4,7 +4,8 @@
 #include "app/profile/automaticbackup.h"
 #include "models/store/daybookschema.h"
 #include "sync/core/text.h"
-#include "sync/maintenance/maintenance.h"
+
+#include <DaybookSync/Maintenance>
 
 #include <QCoreApplication>
 #include <QFileInfo>

@@ -3,7 +3,8 @@
 #include "app/cli/commandline.h"
 #include "app/profile/profilepaths.h"
 #include "models/store/entrystore.h"
-#include "sync/account/accountmanager.h"
+
+#include <DaybookSync/AccountManager>
 
 namespace daybook {
 

@@ -4,7 +4,8 @@
 #include "app/profile/automaticbackup.h"
 #include "app/profile/supportreport.h"
 #include "models/store/daybookschema.h"
-#include "sync/maintenance/maintenance.h"
+
+#include <DaybookSync/Maintenance>
 
 #include <QJsonArray>
 

@@ -1,11 +1,12 @@
 #pragma once
 
 #include "models/tracker/trackerlist.h"
-#include "sync/core/account.h"
-#include "sync/inspection/inspection.h"
-#include "sync/record/operation.h"
-#include "sync/record/recorddetails.h"
-#include "sync/record/reports.h"
+
+#include <DaybookSync/Account>
+#include <DaybookSync/Inspection>
+#include <DaybookSync/Operation>
+#include <DaybookSync/RecordDetails>
+#include <DaybookSync/Reports>
 
 #include <QJsonArray>
 #include <QJsonObject>

@@ -3,7 +3,8 @@
 #include "app/profile/accountregistry.h"
 #include "models/store/daybookschema.h"
 #include "sync/core/outputcheck.h"
-#include "sync/maintenance/maintenance.h"
+
+#include <DaybookSync/Maintenance>
 
 #include <QCoreApplication>
 #include <QTimer>

@@ -1,7 +1,8 @@
 #include "app/cli/sharedoptions.h"
 
 #include "models/tracker/valuetext.h"
-#include "sync/core/account.h"
+
+#include <DaybookSync/Account>
 
 namespace daybook {
 

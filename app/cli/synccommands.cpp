@@ -4,8 +4,9 @@
 #include "app/cli/waitfor.h"
 #include "app/profile/accountregistry.h"
 #include "models/store/daybookschema.h"
-#include "sync/client/database.h"
 #include "sync/core/text.h"
+
+#include <DaybookSync/Database>
 
 #include <QJsonArray>
 #include <QTimer>

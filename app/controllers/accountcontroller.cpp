@@ -2,11 +2,12 @@
 
 #include "app/controllers/preferences.h"
 #include "app/profile/accountregistry.h"
-#include "sync/client/database.h"
 #include "sync/widgets/support/inlinemessage.h"
 #include "ui/account/accountprompts.h"
 #include "ui/mainwindow/mainwindow.h"
 #include "ui/widgets/prompts.h"
+
+#include <DaybookSync/Database>
 
 #include <QAction>
 

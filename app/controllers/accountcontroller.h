@@ -3,7 +3,8 @@
 #include "app/controllers/dataremovalcontroller.h"
 #include "app/jobs/accounttransferjob.h"
 #include "app/profile/profilepaths.h"
-#include "sync/account/accountmanager.h"
+
+#include <DaybookSync/AccountManager>
 
 #include <QObject>
 

@@ -1,8 +1,9 @@
 #include "app/controllers/accounterrortext.h"
 
-#include "sync/record/operation.h"
 #include "sync/widgets/support/timetext.h"
 #include "ui/presentation/errortext.h"
+
+#include <DaybookSync/Operation>
 
 #include <QCoreApplication>
 

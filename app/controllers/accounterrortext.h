@@ -1,7 +1,8 @@
 #pragma once
 
-#include "sync/core/account.h"
 #include "ui/account/formutils.h"
+
+#include <DaybookSync/Account>
 
 namespace daybook {
 

@@ -2,9 +2,10 @@
 
 #include "models/items/entrytablemodel.h"
 #include "models/store/entrystore.h"
-#include "sync/client/database.h"
 #include "sync/widgets/support/refreshscheduler.h"
 #include "ui/presentation/viewstate.h"
+
+#include <DaybookSync/Database>
 
 #include <QObject>
 

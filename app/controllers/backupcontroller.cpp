@@ -3,13 +3,14 @@
 #include "app/controllers/accountsession.h"
 #include "app/controllers/backupscheduler.h"
 #include "app/profile/automaticbackup.h"
-#include "sync/maintenance/maintenance.h"
 #include "sync/widgets/support/savefiledialog.h"
 #include "ui/backup/backupbanners.h"
 #include "ui/backup/restoredialog.h"
 #include "ui/mainwindow/bannerarea.h"
 #include "ui/mainwindow/mainwindow.h"
 #include "ui/presentation/errortext.h"
+
+#include <DaybookSync/Maintenance>
 
 #include <QAction>
 #include <QProgressDialog>

@@ -1,9 +1,10 @@
 #pragma once
 
 #include "app/profile/profilepaths.h"
-#include "sync/record/reports.h"
 #include "sync/widgets/support/jobqueue.h"
 #include "ui/widgets/dialogpointer.h"
+
+#include <DaybookSync/Reports>
 
 namespace daybook {
 

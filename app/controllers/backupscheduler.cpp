@@ -1,13 +1,14 @@
 #include "app/controllers/backupscheduler.h"
 
 #include "app/profile/automaticbackup.h"
-#include "sync/account/accountmanager.h"
 #include "sync/core/logging.h"
-#include "sync/maintenance/maintenance.h"
 #include "ui/backup/backupbanners.h"
 #include "ui/mainwindow/bannerarea.h"
 #include "ui/mainwindow/mainwindow.h"
 #include "ui/presentation/errortext.h"
+
+#include <DaybookSync/AccountManager>
+#include <DaybookSync/Maintenance>
 
 #include <QDir>
 

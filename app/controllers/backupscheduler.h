@@ -1,9 +1,10 @@
 #pragma once
 
 #include "app/profile/profilepaths.h"
-#include "sync/core/account.h"
-#include "sync/record/reports.h"
 #include "sync/widgets/support/jobqueue.h"
+
+#include <DaybookSync/Account>
+#include <DaybookSync/Reports>
 
 #include <QTimer>
 

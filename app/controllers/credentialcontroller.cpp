@@ -3,12 +3,13 @@
 #include "app/controllers/accounterrortext.h"
 #include "app/jobs/whenfinished.h"
 #include "app/profile/accountselector.h"
-#include "sync/client/database.h"
 #include "ui/account/changepassworddialog.h"
 #include "ui/account/credentialsdialog.h"
 #include "ui/account/newtokendialog.h"
 #include "ui/account/tokensecretdialog.h"
 #include "ui/mainwindow/mainwindow.h"
+
+#include <DaybookSync/Database>
 
 #include <QAction>
 #include <QMessageBox>

@@ -1,9 +1,10 @@
 #include "app/controllers/dataremovalcontroller.h"
 
 #include "app/profile/accountregistry.h"
-#include "sync/client/database.h"
-#include "sync/maintenance/maintenance.h"
 #include "ui/account/removedatadialog.h"
+
+#include <DaybookSync/Database>
+#include <DaybookSync/Maintenance>
 
 namespace daybook {
 

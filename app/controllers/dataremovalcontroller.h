@@ -1,8 +1,9 @@
 #pragma once
 
 #include "app/profile/profilepaths.h"
-#include "sync/core/account.h"
 #include "sync/widgets/support/jobqueue.h"
+
+#include <DaybookSync/Account>
 
 #include <QObject>
 #include <QPointer>

@@ -1,10 +1,11 @@
 #include "app/controllers/diagnosticrows.h"
 
-#include "sync/record/operation.h"
-#include "sync/record/record.h"
 #include "sync/widgets/support/attempttext.h"
 #include "sync/widgets/support/problemtext.h"
 #include "sync/widgets/support/timetext.h"
+
+#include <DaybookSync/Operation>
+#include <DaybookSync/Record>
 
 #include <QCoreApplication>
 #include <QLocale>

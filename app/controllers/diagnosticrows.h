@@ -1,7 +1,8 @@
 #pragma once
 
-#include "sync/core/clock.h"
 #include "ui/inspector/diagnosticsview.h"
+
+#include <DaybookSync/Clock>
 
 #include <QList>
 

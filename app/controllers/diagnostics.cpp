@@ -3,8 +3,9 @@
 #include "app/controllers/diagnosticrows.h"
 #include "app/profile/supportreport.h"
 #include "models/store/daybookschema.h"
-#include "sync/maintenance/maintenance.h"
-#include "sync/store/recordstore.h"
+
+#include <DaybookSync/Maintenance>
+#include <DaybookSync/RecordStore>
 
 #include <QDir>
 #include <QLocale>

@@ -1,10 +1,11 @@
 #pragma once
 
-#include "sync/core/clock.h"
-#include "sync/core/ids.h"
-#include "sync/record/databasehandle.h"
 #include "sync/widgets/support/jobqueue.h"
 #include "ui/inspector/diagnosticsview.h"
+
+#include <DaybookSync/Clock>
+#include <DaybookSync/DatabaseHandle>
+#include <DaybookSync/Ids>
 
 #include <QObject>
 

@@ -1,10 +1,11 @@
 #pragma once
 
 #include "app/jobs/bulkeditjob.h"
-#include "sync/record/databasehandle.h"
 #include "ui/editor/entrylookup.h"
 #include "ui/entries/entryactions.h"
 #include "ui/widgets/dialogpointer.h"
+
+#include <DaybookSync/DatabaseHandle>
 
 #include <QObject>
 

@@ -3,9 +3,10 @@
 #include "app/profile/profilepaths.h"
 #include "models/io/exportscope.h"
 #include "models/io/importtypes.h"
-#include "sync/record/recorddetails.h"
 #include "sync/widgets/support/refreshscheduler.h"
 #include "ui/widgets/dialogpointer.h"
+
+#include <DaybookSync/RecordDetails>
 
 #include <QObject>
 

@@ -1,8 +1,9 @@
 #pragma once
 
 #include "app/controllers/diagnostics.h"
-#include "sync/inspection/inspection.h"
-#include "sync/widgets/syncinspector.h"
+
+#include <DaybookSync/Inspection>
+#include <DaybookSync/SyncInspector>
 
 namespace daybook {
 

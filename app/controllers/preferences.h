@@ -1,7 +1,8 @@
 #pragma once
 
-#include "sync/core/result.h"
 #include "ui/presentation/theme.h"
+
+#include <DaybookSync/Result>
 
 #include <QSettings>
 

@@ -1,7 +1,8 @@
 #pragma once
 
 #include "models/tracker/trackerlist.h"
-#include "sync/record/query.h"
+
+#include <DaybookSync/Query>
 
 #include <QObject>
 

@@ -4,13 +4,14 @@
 #include "app/controllers/accounterrortext.h"
 #include "app/jobs/whenfinished.h"
 #include "app/profile/accountregistry.h"
-#include "sync/client/database.h"
 #include "sync/widgets/support/inlinemessage.h"
 #include "ui/account/accountprompts.h"
 #include "ui/account/signindialog.h"
 #include "ui/entries/entrybrowser.h"
 #include "ui/entries/entrytableview.h"
 #include "ui/mainwindow/mainwindow.h"
+
+#include <DaybookSync/Database>
 
 #include <QAction>
 

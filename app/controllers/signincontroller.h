@@ -1,8 +1,9 @@
 #pragma once
 
 #include "app/profile/profilepaths.h"
-#include "sync/account/accountmanager.h"
 #include "ui/widgets/dialogpointer.h"
+
+#include <DaybookSync/AccountManager>
 
 #include <QObject>
 

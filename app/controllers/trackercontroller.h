@@ -3,7 +3,8 @@
 #include "app/controllers/reminderscheduler.h"
 #include "app/jobs/bulkeditjob.h"
 #include "app/jobs/statisticsloader.h"
-#include "sync/record/databasehandle.h"
+
+#include <DaybookSync/DatabaseHandle>
 
 #include <QObject>
 #include <QTimer>

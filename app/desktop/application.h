@@ -9,8 +9,9 @@
 #include "app/platform/notifier.h"
 #include "app/profile/profilepaths.h"
 #include "app/profile/singleinstance.h"
-#include "sync/core/clock.h"
 #include "ui/mainwindow/mainwindow.h"
+
+#include <DaybookSync/Clock>
 
 #include <QObject>
 

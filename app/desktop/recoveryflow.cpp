@@ -2,9 +2,10 @@
 
 #include "app/profile/profilepaths.h"
 #include "models/store/daybookschema.h"
-#include "sync/maintenance/maintenance.h"
 #include "sync/widgets/support/jobqueue.h"
 #include "ui/diagnostics/databaseerrordialog.h"
+
+#include <DaybookSync/Maintenance>
 
 #include <QCoreApplication>
 #include <QEventLoop>

@@ -3,7 +3,8 @@
 #include "app/jobs/reportloader.h"
 #include "app/profile/profilepaths.h"
 #include "models/store/entrystore.h"
-#include "sync/core/clock.h"
+
+#include <DaybookSync/Clock>
 
 #include <QJsonDocument>
 

@@ -3,10 +3,11 @@
 #include "app/platform/platform.h"
 #include "sync/account/accountmanager_p.h"
 #include "sync/account/changefeedreader.h"
-#include "sync/maintenance/maintenance.h"
 #include "sync/network/networktransport.h"
 #include "sync/network/requestbuilder.h"
 #include "ui/inspector/inspectordock.h"
+
+#include <DaybookSync/Maintenance>
 
 #include <QDeadlineTimer>
 #include <QEventLoop>

@@ -1,7 +1,8 @@
 #pragma once
 
-#include "sync/core/result.h"
 #include "ui/inspector/scenariosview.h"
+
+#include <DaybookSync/Result>
 
 namespace daybook {
 

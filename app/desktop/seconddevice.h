@@ -1,7 +1,8 @@
 #pragma once
 
 #include "app/profile/profilepaths.h"
-#include "sync/core/result.h"
+
+#include <DaybookSync/Result>
 
 #include <QObject>
 

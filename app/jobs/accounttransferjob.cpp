@@ -4,7 +4,8 @@
 #include "models/exchange/exporter.h"
 #include "models/store/daybookschema.h"
 #include "sync/core/logging.h"
-#include "sync/maintenance/maintenance.h"
+
+#include <DaybookSync/Maintenance>
 
 namespace daybook {
 

@@ -2,7 +2,8 @@
 
 #include "models/entry/entryfilter.h"
 #include "models/store/readingquery.h"
-#include "sync/store/recordreader.h"
+
+#include <DaybookSync/RecordReader>
 
 namespace daybook {
 

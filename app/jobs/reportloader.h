@@ -1,9 +1,10 @@
 #pragma once
 
-#include "sync/core/ids.h"
-#include "sync/core/result.h"
-#include "sync/record/databasehandle.h"
 #include "ui/report/reportdocument.h"
+
+#include <DaybookSync/DatabaseHandle>
+#include <DaybookSync/Ids>
+#include <DaybookSync/Result>
 
 #include <memory>
 

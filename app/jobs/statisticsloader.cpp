@@ -1,6 +1,6 @@
 #include "app/jobs/statisticsloader.h"
 
-#include "sync/store/recordreader.h"
+#include <DaybookSync/RecordReader>
 
 namespace daybook {
 

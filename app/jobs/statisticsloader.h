@@ -1,8 +1,9 @@
 #pragma once
 
 #include "models/store/readingquery.h"
-#include "sync/record/databasehandle.h"
 #include "sync/widgets/support/refreshscheduler.h"
+
+#include <DaybookSync/DatabaseHandle>
 
 #include <QObject>
 

@@ -7,7 +7,8 @@
 #include "models/exchange/savedimportoptions.h"
 #include "models/store/daybookschema.h"
 #include "sync/core/logging.h"
-#include "sync/maintenance/maintenance.h"
+
+#include <DaybookSync/Maintenance>
 
 #include <QDir>
 #include <QSettings>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/account/accountmanager.h"
+#include <DaybookSync/AccountManager>
 
 namespace daybook {
 

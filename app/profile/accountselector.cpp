@@ -1,7 +1,8 @@
 #include "app/profile/accountselector.h"
 
 #include "app/profile/profilepaths.h"
-#include "sync/account/accountmanager.h"
+
+#include <DaybookSync/AccountManager>
 
 #include <QDate>
 #include <QRegularExpression>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "sync/core/account.h"
-#include "sync/core/result.h"
+#include <DaybookSync/Account>
+#include <DaybookSync/Result>
 
 #include <QStringList>
 

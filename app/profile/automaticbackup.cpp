@@ -2,7 +2,8 @@
 
 #include "models/store/daybookschema.h"
 #include "sync/core/filesync.h"
-#include "sync/maintenance/maintenance.h"
+
+#include <DaybookSync/Maintenance>
 
 #include <QCryptographicHash>
 #include <QDir>

@@ -1,8 +1,9 @@
 #pragma once
 
 #include "app/profile/profilepaths.h"
-#include "sync/core/result.h"
-#include "sync/record/reports.h"
+
+#include <DaybookSync/Reports>
+#include <DaybookSync/Result>
 
 class QSettings;
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/record/databasehandle.h"
+#include <DaybookSync/DatabaseHandle>
 
 #include <QString>
 

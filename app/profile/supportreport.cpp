@@ -1,8 +1,9 @@
 #include "app/profile/supportreport.h"
 
 #include "sync/core/text.h"
-#include "sync/maintenance/maintenance.h"
-#include "sync/store/recordstore.h"
+
+#include <DaybookSync/Maintenance>
+#include <DaybookSync/RecordStore>
 
 #include <QSysInfo>
 

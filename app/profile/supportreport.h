@@ -1,7 +1,7 @@
 #pragma once
 
-#include "sync/core/clock.h"
-#include "sync/core/result.h"
+#include <DaybookSync/Clock>
+#include <DaybookSync/Result>
 
 #include <optional>
 

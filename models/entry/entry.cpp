@@ -1,8 +1,9 @@
 #include "models/entry/entry.h"
 
 #include "sync/core/textsearch.h"
-#include "sync/record/collection.h"
-#include "sync/record/query.h"
+
+#include <DaybookSync/Collection>
+#include <DaybookSync/Query>
 
 using namespace Qt::StringLiterals;
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/record/record.h"
+#include <DaybookSync/Record>
 
 #include <QString>
 

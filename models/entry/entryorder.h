@@ -1,7 +1,8 @@
 #pragma once
 
 #include "models/entry/entry.h"
-#include "sync/record/query.h"
+
+#include <DaybookSync/Query>
 
 namespace daybook {
 

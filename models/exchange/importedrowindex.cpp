@@ -1,6 +1,6 @@
 #include "models/exchange/importedrowindex.h"
 
-#include "sync/store/recordstore.h"
+#include <DaybookSync/RecordStore>
 
 namespace daybook {
 

@@ -2,7 +2,8 @@
 
 #include "models/entry/entry.h"
 #include "models/io/importedentry.h"
-#include "sync/record/record.h"
+
+#include <DaybookSync/Record>
 
 #include <QHash>
 #include <QSet>

@@ -1,8 +1,9 @@
 #pragma once
 
 #include "models/io/importtypes.h"
-#include "sync/core/result.h"
-#include "sync/record/databasehandle.h"
+
+#include <DaybookSync/DatabaseHandle>
+#include <DaybookSync/Result>
 
 #include <functional>
 

@@ -1,8 +1,9 @@
 #include "models/exchange/importwriter.h"
 
 #include "models/entry/entry.h"
-#include "sync/record/collection.h"
-#include "sync/store/recordstore.h"
+
+#include <DaybookSync/Collection>
+#include <DaybookSync/RecordStore>
 
 #include <algorithm>
 #include <utility>

@@ -2,8 +2,9 @@
 
 #include "models/exchange/importedrowindex.h"
 #include "models/io/importedentry.h"
-#include "sync/record/databasehandle.h"
-#include "sync/record/recorddetails.h"
+
+#include <DaybookSync/DatabaseHandle>
+#include <DaybookSync/RecordDetails>
 
 #include <QHash>
 #include <QList>

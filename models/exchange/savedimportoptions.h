@@ -1,7 +1,8 @@
 #pragma once
 
 #include "models/io/importoptions.h"
-#include "sync/record/databasehandle.h"
+
+#include <DaybookSync/DatabaseHandle>
 
 namespace daybook {
 

@@ -1,7 +1,8 @@
 #pragma once
 
 #include "models/io/importoptions.h"
-#include "sync/record/recorddetails.h"
+
+#include <DaybookSync/RecordDetails>
 
 #include <functional>
 

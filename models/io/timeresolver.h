@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/core/offsetdatetime.h"
+#include <DaybookSync/OffsetDateTime>
 
 #include <QHash>
 #include <QTimeZone>

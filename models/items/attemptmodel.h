@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/record/recorddetails.h"
+#include <DaybookSync/RecordDetails>
 
 #include <QAbstractItemModel>
 

@@ -1,7 +1,8 @@
 #pragma once
 
 #include "sync/core/dateformat.h"
-#include "sync/core/offsetdatetime.h"
+
+#include <DaybookSync/OffsetDateTime>
 
 #include <QLocale>
 

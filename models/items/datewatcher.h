@@ -1,7 +1,8 @@
 #pragma once
 
 #include "models/tracker/calendar.h"
-#include "sync/core/clock.h"
+
+#include <DaybookSync/Clock>
 
 #include <QObject>
 #include <QTimer>

@@ -3,7 +3,8 @@
 #include "models/entry/entryfilter.h"
 #include "models/items/datewatcher.h"
 #include "models/items/entrycolumns.h"
-#include "sync/store/abstractrecordmodel.h"
+
+#include <DaybookSync/AbstractRecordModel>
 
 namespace daybook {
 

@@ -1,7 +1,8 @@
 #pragma once
 
 #include "models/io/exportscope.h"
-#include "sync/store/recordreader.h"
+
+#include <DaybookSync/RecordReader>
 
 namespace daybook {
 

@@ -5,8 +5,9 @@
 #include "models/tracker/calendar.h"
 #include "models/tracker/trackerlist.h"
 #include "models/tracker/unusualvalue.h"
-#include "sync/record/databasehandle.h"
-#include "sync/store/recordstore.h"
+
+#include <DaybookSync/DatabaseHandle>
+#include <DaybookSync/RecordStore>
 
 #include <QStringList>
 

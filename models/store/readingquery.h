@@ -2,7 +2,8 @@
 
 #include "models/statistics/statistics.h"
 #include "models/tracker/trackerlist.h"
-#include "sync/core/result.h"
+
+#include <DaybookSync/Result>
 
 namespace daybook {
 

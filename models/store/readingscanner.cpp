@@ -1,8 +1,9 @@
 #include "models/store/readingscanner.h"
 
 #include "models/entry/entryfilter.h"
-#include "sync/record/collection.h"
-#include "sync/store/recordreader.h"
+
+#include <DaybookSync/Collection>
+#include <DaybookSync/RecordReader>
 
 #include <QDateTime>
 

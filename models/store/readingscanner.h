@@ -1,7 +1,8 @@
 #pragma once
 
 #include "models/statistics/reading.h"
-#include "sync/core/result.h"
+
+#include <DaybookSync/Result>
 
 namespace daybook {
 

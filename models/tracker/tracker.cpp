@@ -1,7 +1,8 @@
 #include "models/tracker/tracker.h"
 
 #include "models/entry/fieldtext.h"
-#include "sync/record/collection.h"
+
+#include <DaybookSync/Collection>
 
 #include <QCoreApplication>
 #include <QRegularExpression>

@@ -1,10 +1,10 @@
 #pragma once
 
-#include "sync/core/account.h"
-#include "sync/core/result.h"
-#include "sync/record/databasehandle.h"
-#include "sync/record/record.h"
-#include "sync/record/reports.h"
+#include <DaybookSync/Account>
+#include <DaybookSync/DatabaseHandle>
+#include <DaybookSync/Record>
+#include <DaybookSync/Reports>
+#include <DaybookSync/Result>
 
 #include <QFuture>
 #include <QObject>
@@ -105,7 +105,7 @@ using AccountFuture = QFuture<AccountResult<T>>;
 /// A function that returns a QFuture needs an event loop in the manager's thread, and the future finishes in
 /// that thread. Never block on it there. QFuture::cancel() aborts the request, as does the destructor; the
 /// server may already have executed it. Static functions block, and can run in any thread.
-class AccountManager final : public QObject
+class DAYBOOKSYNC_EXPORT AccountManager final : public QObject
 {
     Q_OBJECT
 

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "sync/account/accountmanager.h"
-#include "sync/core/account.h"
-#include "sync/inspection/inspection.h"
-#include "sync/store/recordstore.h"
+#include <DaybookSync/Account>
+#include <DaybookSync/AccountManager>
+#include <DaybookSync/Inspection>
+#include <DaybookSync/RecordStore>
 
 #include <QObject>
 
@@ -40,7 +40,7 @@ struct DatabaseOptions
 /// Until a user signs in, the records belong to the local-only account and are not synced. The object stays
 /// valid when the account changes. Use it only in the main thread, which must run an event loop, and pass
 /// handle() to other threads. The destructor does not wait for the network.
-class Database final : public QObject
+class DAYBOOKSYNC_EXPORT Database final : public QObject
 {
     Q_OBJECT
     Q_PROPERTY(QString username READ username NOTIFY statusChanged)

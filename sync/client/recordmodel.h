@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/store/abstractrecordmodel.h"
+#include <DaybookSync/AbstractRecordModel>
 
 namespace daybook {
 
@@ -26,7 +26,7 @@ class Database;
 ///
 /// An editor must be able to show its value exactly. For example, a QDoubleSpinBox needs enough decimals, and
 /// a QDateEdit cannot show that a date is absent.
-class RecordModel : public AbstractRecordModel
+class DAYBOOKSYNC_EXPORT RecordModel : public AbstractRecordModel
 {
     Q_OBJECT
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "sync/core/clock.h"
-#include "sync/core/ids.h"
-#include "sync/core/result.h"
+#include <DaybookSync/Clock>
+#include <DaybookSync/Ids>
+#include <DaybookSync/Result>
 
 #include <QByteArray>
 #include <QList>
@@ -82,15 +82,15 @@ struct QueueSummary
 ///
 /// Returns an empty string if \p text is not an HTTP or HTTPS URL, or has user information, a query or a
 /// fragment.
-QString canonicalServerAddress(const QString &text);
+DAYBOOKSYNC_EXPORT QString canonicalServerAddress(const QString &text);
 
 /// Returns true if the host of \p url is a loopback address, `localhost` or a subdomain of `localhost`
 /// (RFC 6761, section 6.3). Does not resolve names.
-bool hasLoopbackHost(const QUrl &url);
+DAYBOOKSYNC_EXPORT bool hasLoopbackHost(const QUrl &url);
 
 /// Returns true if \p url uses plain HTTP and its host is not a loopback host. Signing in or signing up at
 /// such a server requires the user's explicit consent.
-bool requiresPlainHttpConsent(const QUrl &url);
+DAYBOOKSYNC_EXPORT bool requiresPlainHttpConsent(const QUrl &url);
 
 /// A server certificate that failed TLS verification, for example because it is self-signed or expired.
 struct ServerCertificate
@@ -110,8 +110,8 @@ enum class AccessScope {
 };
 
 /// Returns the name of \p scope in the protocol: `device`, `add` or `read`.
-QString accessScopeName(AccessScope scope);
-std::optional<AccessScope> accessScopeFromName(QStringView name);
+DAYBOOKSYNC_EXPORT QString accessScopeName(AccessScope scope);
+DAYBOOKSYNC_EXPORT std::optional<AccessScope> accessScopeFromName(QStringView name);
 
 /// Describes a signed-in device or an API token. Contains no secret.
 struct Credential
@@ -135,10 +135,11 @@ struct Credential
 ///
 /// When that device is signed out remotely, the server revokes the read-only tokens in the result. Ask the
 /// user about the add-only tokens, because a sensor with a revoked token loses its readings.
-QList<Credential> tokensAffectedBySignOut(QList<Credential> credentials, const QString &deviceId);
+DAYBOOKSYNC_EXPORT QList<Credential> tokensAffectedBySignOut(QList<Credential> credentials,
+                                                             const QString &deviceId);
 /// Returns the API tokens in \p credentials, except for those of the current device in \p credentials, if
 /// any. A password change treats them as described for tokensAffectedBySignOut().
-QList<Credential> tokensAffectedByPasswordChange(QList<Credential> credentials);
+DAYBOOKSYNC_EXPORT QList<Credential> tokensAffectedByPasswordChange(QList<Credential> credentials);
 
 /// A newly created API token. The server stores only a hash, so it cannot return the secret again.
 struct NewApiToken

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <DaybookSync/Global>
+
 #include <QDateTime>
 #include <QTimeZone>
 #include <QtGlobal>
@@ -27,10 +29,10 @@ using Instant = std::chrono::sys_time<Milliseconds>;
 
 constexpr qint64 toEpochMilliseconds(Instant instant) { return instant.time_since_epoch().count(); }
 constexpr Instant fromEpochMilliseconds(qint64 milliseconds) { return Instant(Milliseconds(milliseconds)); }
-QDateTime toUtcDateTime(Instant instant);
+DAYBOOKSYNC_EXPORT QDateTime toUtcDateTime(Instant instant);
 
 /// Provides the current time. Tests inject a fake implementation.
-class Clock
+class DAYBOOKSYNC_EXPORT Clock
 {
 public:
     virtual ~Clock() = default;
@@ -41,19 +43,19 @@ public:
 };
 
 /// A Clock that reads the system clocks. Thread-safe.
-class SystemClock final : public Clock
+class DAYBOOKSYNC_EXPORT SystemClock final : public Clock
 {
 public:
     Instant now() const override;
     Milliseconds steady() const override;
 };
 
-Clock &systemClock(); ///< returns a shared SystemClock, which has no state
+DAYBOOKSYNC_EXPORT Clock &systemClock(); ///< returns a shared SystemClock, which has no state
 
 /// A source of random bits. Tests inject a seeded implementation to make a run reproducible.
 ///
 /// Not thread-safe.
-class Random
+class DAYBOOKSYNC_EXPORT Random
 {
 public:
     virtual ~Random() = default;
@@ -65,16 +67,17 @@ public:
 };
 
 /// Reads the operating system's secure random generator. Suitable for ids and tokens.
-class SystemRandom final : public Random
+class DAYBOOKSYNC_EXPORT SystemRandom final : public Random
 {
 public:
     quint64 next64() override;
 };
 
-Random &systemRandom(); ///< returns a shared SystemRandom, which has no state and is thread-safe
+DAYBOOKSYNC_EXPORT Random &
+systemRandom(); ///< returns a shared SystemRandom, which has no state and is thread-safe
 
 /// A deterministic generator for tests and simulations. Do not use it for production ids.
-class SeededRandom final : public Random
+class DAYBOOKSYNC_EXPORT SeededRandom final : public Random
 {
 public:
     explicit SeededRandom(quint64 seed) : m_engine(seed) {}

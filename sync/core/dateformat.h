@@ -1,14 +1,16 @@
 #pragma once
 
+#include "sync/core/global.h"
+
 #include <QLocale>
 
 namespace daybook {
 
 /// Returns the locale's short time format without seconds.
-QString timeFormat(const QLocale &locale);
+DAYBOOKSYNC_EXPORT QString timeFormat(const QLocale &locale);
 /// Returns the locale's short date format with a four-digit year.
-QString dateFormat(const QLocale &locale);
+DAYBOOKSYNC_EXPORT QString dateFormat(const QLocale &locale);
 /// Returns dateFormat() followed by timeFormat().
-QString dateTimeFormat(const QLocale &locale);
+DAYBOOKSYNC_EXPORT QString dateTimeFormat(const QLocale &locale);
 
 } // namespace daybook

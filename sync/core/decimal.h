@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/core/result.h"
+#include <DaybookSync/Result>
 
 #include <QList>
 #include <QLocale>
@@ -15,7 +15,7 @@ namespace daybook {
 /// An exact decimal number with up to three fraction digits and a magnitude of at most 999,999,999,999.999.
 ///
 /// The value is stored in thousandths and is never converted to binary floating point.
-class Decimal
+class DAYBOOKSYNC_EXPORT Decimal
 {
 public:
     static constexpr qint64 maximumThousandths = 999'999'999'999'999;
@@ -55,6 +55,6 @@ private:
     qint64 m_thousandths = 0;
 };
 
-QDebug operator<<(QDebug debug, Decimal value);
+DAYBOOKSYNC_EXPORT QDebug operator<<(QDebug debug, Decimal value);
 
 } // namespace daybook

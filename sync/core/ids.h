@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/core/clock.h"
+#include <DaybookSync/Clock>
 
 #include <QDebug>
 #include <QHashFunctions>
@@ -69,7 +69,7 @@ using RecordId = UuidId<struct RecordIdTag>;
 using OperationId = UuidId<struct OperationIdTag>;
 
 /// The primary key of an account in the local database. It has no meaning on the server.
-class AccountId
+class DAYBOOKSYNC_EXPORT AccountId
 {
 public:
     AccountId() = default;

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "sync/core/clock.h"
-#include "sync/core/result.h"
+#include <DaybookSync/Clock>
+#include <DaybookSync/Result>
 
 #include <QList>
 
@@ -12,7 +12,7 @@ namespace daybook {
 /// A point in time together with the UTC offset at which it was recorded.
 ///
 /// Sort by the instant, and display the time in the original offset.
-struct OffsetDateTime
+struct DAYBOOKSYNC_EXPORT OffsetDateTime
 {
     Instant instant;                  ///< years 0001 to 9999 in UTC
     std::chrono::minutes utcOffset{}; ///< -23:59 to +23:59
@@ -32,13 +32,13 @@ struct OffsetDateTime
 };
 
 /// Returns \p instant with the UTC offset that the system time zone has at that instant.
-OffsetDateTime withLocalOffset(Instant instant);
+DAYBOOKSYNC_EXPORT OffsetDateTime withLocalOffset(Instant instant);
 /// Returns the instants at which the system time zone shows the date and time of \p wallClock, earliest
 /// first.
 ///
 /// The list is empty in a daylight saving time gap and has two elements in an overlap.
-QList<OffsetDateTime> resolveLocalTime(const QDateTime &wallClock);
+DAYBOOKSYNC_EXPORT QList<OffsetDateTime> resolveLocalTime(const QDateTime &wallClock);
 
-QDebug operator<<(QDebug debug, const OffsetDateTime &time);
+DAYBOOKSYNC_EXPORT QDebug operator<<(QDebug debug, const OffsetDateTime &time);
 
 } // namespace daybook

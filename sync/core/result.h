@@ -1,5 +1,7 @@
 #pragma once
 
+#include <DaybookSync/Global>
+
 #include <QDebug>
 #include <QString>
 
@@ -115,7 +117,7 @@ constexpr QLatin1StringView tooOld("DATABASE_TOO_OLD");
 /// cancel it. A default-constructed object ignores the reports and never cancels.
 ///
 /// Both callbacks are optional, and run in the thread of the long function.
-struct Progress
+struct DAYBOOKSYNC_EXPORT Progress
 {
     /// The amount of completed work.
     struct Value
@@ -150,15 +152,15 @@ struct Progress
 /// function; otherwise discards the value. Does not compile for a move-only value, such as a transaction,
 /// because discarding it would end its effect immediately.
 ///
-///     TRY(transaction.commit());
-#define TRY(...) DAYBOOK_TRY_IMPL(DAYBOOK_CONCAT(tryResult, __COUNTER__), __VA_ARGS__)
+///     DAYBOOK_TRY(transaction.commit());
+#define DAYBOOK_TRY(...) DAYBOOK_TRY_IMPL(DAYBOOK_CONCAT(tryResult, __COUNTER__), __VA_ARGS__)
 
-/// Like TRY(), but moves the value into \p target, which is a declaration or an existing variable.
+/// Like DAYBOOK_TRY(), but moves the value into \p target, which is a declaration or an existing variable.
 ///
-///     TRY_ASSIGN(const auto record, store.record(id));
+///     DAYBOOK_TRY_ASSIGN(const auto record, store.record(id));
 ///
 /// Expands to several statements, so it needs braces if it is the body of an `if` or a loop.
-#define TRY_ASSIGN(target, ...)                                                                              \
+#define DAYBOOK_TRY_ASSIGN(target, ...)                                                                      \
     DAYBOOK_TRY_ASSIGN_IMPL(DAYBOOK_CONCAT(tryResult, __COUNTER__), target, __VA_ARGS__)
 
 // NOLINTBEGIN(bugprone-macro-parentheses): the arguments are declarations.
@@ -168,7 +170,7 @@ struct Progress
     do {                                                                                                     \
         const auto &result = (__VA_ARGS__);                                                                  \
         static_assert(std::is_copy_constructible_v<std::remove_cvref_t<decltype(result)>>,                   \
-                      "Use TRY_ASSIGN");                                                                     \
+                      "Use DAYBOOK_TRY_ASSIGN");                                                             \
         if (!result.has_value())                                                                             \
             return result.error();                                                                           \
     } while (false)
@@ -178,3 +180,9 @@ struct Progress
         return result.error();                                                                               \
     target = *std::move(result)
 // NOLINTEND(bugprone-macro-parentheses)
+
+// Daybook itself uses the short names.
+#ifdef DAYBOOK_SHORT_MACROS
+#define TRY DAYBOOK_TRY
+#define TRY_ASSIGN DAYBOOK_TRY_ASSIGN
+#endif

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "sync/core/clock.h"
-#include "sync/core/ids.h"
-#include "sync/core/result.h"
+#include <DaybookSync/Clock>
+#include <DaybookSync/Ids>
+#include <DaybookSync/Result>
 
 #include <QList>
 #include <QString>
@@ -36,7 +36,7 @@ struct RequestPurpose
 };
 
 /// A network fault that FaultInjector simulates. A fault affects a whole request, even if it is a batch.
-struct Fault
+struct DAYBOOKSYNC_EXPORT Fault
 {
     enum class Kind {
         LoseRequest,  ///< `lose-request`: the request never reaches the server
@@ -156,6 +156,6 @@ enum class HarContent {
 ///
 /// An entry has the custom members `_faults`, `_copy` and `_replayed`. Its response has the member `_error`
 /// if the client did not receive the response.
-QByteArray toHar(const QList<HttpExchange> &exchanges, HarContent content);
+DAYBOOKSYNC_EXPORT QByteArray toHar(const QList<HttpExchange> &exchanges, HarContent content);
 
 } // namespace daybook

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "sync/core/result.h"
-#include "sync/record/databasehandle.h"
-#include "sync/record/operation.h"
-#include "sync/record/reports.h"
+#include <DaybookSync/DatabaseHandle>
+#include <DaybookSync/Operation>
+#include <DaybookSync/Reports>
+#include <DaybookSync/Result>
 
 /// \file
 /// Snapshots, backups, verification and recovery; see data-safety.md. The functions block and open their own
@@ -15,14 +15,14 @@ namespace daybook {
 // Snapshots are rotating copies of the database, with all accounts, in a private folder next to it.
 
 /// Returns true if the database exists, unless its last daily snapshot is from the local date of \p now.
-bool isDailySnapshotDue(const QString &databasePath, Instant now);
+DAYBOOKSYNC_EXPORT bool isDailySnapshotDue(const QString &databasePath, Instant now);
 /// Calls renewDailySnapshot() if the daily snapshot is due.
-Result<void> createDailySnapshot(const DatabaseHandle &database, Instant now);
+DAYBOOKSYNC_EXPORT Result<void> createDailySnapshot(const DatabaseHandle &database, Instant now);
 /// Writes a daily snapshot unless the database is empty, and then rotates. Does not block
 /// writers.
 ///
 /// Does nothing while another caller is changing the snapshots. On failure, all snapshots are kept.
-Result<void> renewDailySnapshot(const DatabaseHandle &database, Instant now);
+DAYBOOKSYNC_EXPORT Result<void> renewDailySnapshot(const DatabaseHandle &database, Instant now);
 
 // Backups contain one account. A problem with the file is reported with a code from the namespace backupcode.
 
@@ -31,7 +31,8 @@ Result<void> renewDailySnapshot(const DatabaseHandle &database, Instant now);
 /// Only the owner can read the file. An existing file is replaced atomically, and is unchanged on failure.
 /// Needs no space in the folder of the database.
 /// \returns the number of records in the backup.
-Result<qint64> writeBackup(const DatabaseHandle &database, const QString &path, const Progress &progress);
+DAYBOOKSYNC_EXPORT Result<qint64> writeBackup(const DatabaseHandle &database, const QString &path,
+                                              const Progress &progress);
 
 /// Restores the records of a backup or snapshot into \p account, or previews the effect.
 ///
@@ -45,22 +46,22 @@ Result<qint64> writeBackup(const DatabaseHandle &database, const QString &path, 
 /// Each record keeps its id and is written as an ordinary mutation, so overwritten values become revisions.
 /// No record is deleted. The records are written in batches; after a failure, restoring again writes the
 /// rest.
-Result<RestoreReport> restoreBackup(const DatabaseHandle &database, const RestoreRequest &request,
-                                    const Progress &progress);
+DAYBOOKSYNC_EXPORT Result<RestoreReport>
+restoreBackup(const DatabaseHandle &database, const RestoreRequest &request, const Progress &progress);
 
 /// Calls writeBackup() for a new file in the existing \p folder, and rotates the files like snapshots. Does
 /// nothing if the folder has a backup from the local date of \p now, and the records are unchanged.
 ///
 /// \p stamp is the previous result, or empty. An empty account never follows an earlier backup.
 /// \returns a text that identifies the state of the records, or nothing if no backup was written.
-Result<std::optional<QString>> writeRotatingBackup(const DatabaseHandle &database, const QString &folder,
-                                                   const QString &stamp, Instant now);
+DAYBOOKSYNC_EXPORT Result<std::optional<QString>>
+writeRotatingBackup(const DatabaseHandle &database, const QString &folder, const QString &stamp, Instant now);
 
 // Verification
 
 /// Checks the invariants listed in queue.md for all accounts, in one read transaction. Reads the whole
 /// database, which takes seconds for a million records.
-Result<IntegrityReport> checkIntegrity(const DatabaseHandle &database);
+DAYBOOKSYNC_EXPORT Result<IntegrityReport> checkIntegrity(const DatabaseHandle &database);
 
 /// Information about a database file for support reports.
 struct DatabaseInfo
@@ -74,7 +75,7 @@ struct DatabaseInfo
 constexpr int maxReportedAttempts = 20;
 
 /// Returns information about the database, with up to maxReportedAttempts attempts of its account.
-Result<DatabaseInfo> readDatabaseInfo(const DatabaseHandle &database);
+DAYBOOKSYNC_EXPORT Result<DatabaseInfo> readDatabaseInfo(const DatabaseHandle &database);
 
 // Recovery
 
@@ -85,10 +86,10 @@ Result<DatabaseInfo> readDatabaseInfo(const DatabaseHandle &database);
 /// place.
 ///
 /// Also accepts a missing database that has snapshots. Afterward, findLostRecords() searches the snapshots.
-Result<RecoveryReport> recoverDatabase(const DatabaseHandle &database);
+DAYBOOKSYNC_EXPORT Result<RecoveryReport> recoverDatabase(const DatabaseHandle &database);
 
 /// Returns the paths of the damaged files, including their WALs, that recoverDatabase() has kept for \p path.
-QStringList damagedDatabaseFiles(const QString &path);
+DAYBOOKSYNC_EXPORT QStringList damagedDatabaseFiles(const QString &path);
 
 // A recovered database may lack records and edits that a snapshot or an automatic backup contains. The offer
 // to restore them is stored in the database, and applies to each account until its user accepts or declines
@@ -102,21 +103,21 @@ struct LostRecords
 };
 
 /// Returns the total number of records in \p lost.
-qint64 lostRecordCount(const QList<LostRecords> &lost);
+DAYBOOKSYNC_EXPORT qint64 lostRecordCount(const QList<LostRecords> &lost);
 
 /// Returns the snapshots of the database and the automatic backups in \p backupFolder, newest first.
 /// \p backupFolder is empty if the automatic backup is off.
-QList<Snapshot> listCopies(const QString &databasePath, const QString &backupFolder);
+DAYBOOKSYNC_EXPORT QList<Snapshot> listCopies(const QString &databasePath, const QString &backupFolder);
 /// Returns the lost records of \p account in listCopies(), or an empty list if the offer is closed.
 ///
 /// Skips damaged copies. Omits deleted records, and synced records, which the next sync downloads again.
-Result<QList<LostRecords>> findLostRecords(const DatabaseHandle &database, const Account &account,
-                                           const QString &backupFolder);
+DAYBOOKSYNC_EXPORT Result<QList<LostRecords>>
+findLostRecords(const DatabaseHandle &database, const Account &account, const QString &backupFolder);
 /// Restores the result of findLostRecords() like restoreBackup(), and returns the number of records.
-Result<qint64> restoreLostRecords(const DatabaseHandle &database, const Account &account,
-                                  const QString &backupFolder, const Progress &progress);
+DAYBOOKSYNC_EXPORT Result<qint64> restoreLostRecords(const DatabaseHandle &database, const Account &account,
+                                                     const QString &backupFolder, const Progress &progress);
 /// Closes the offer for \p account. The snapshots that contain the lost records are kept.
-Result<void> closeLostRecordsOffer(const DatabaseHandle &database);
+DAYBOOKSYNC_EXPORT Result<void> closeLostRecordsOffer(const DatabaseHandle &database);
 
 // Housekeeping
 
@@ -125,6 +126,6 @@ Result<void> closeLostRecordsOffer(const DatabaseHandle &database);
 ///
 /// Blocks the calling thread, and lets other connections write between its transactions.
 /// Stops early if \p progress cancels it.
-Result<void> purgeExpiredData(const DatabaseHandle &database, const Progress &progress);
+DAYBOOKSYNC_EXPORT Result<void> purgeExpiredData(const DatabaseHandle &database, const Progress &progress);
 
 } // namespace daybook

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "sync/core/decimal.h"
-#include "sync/core/offsetdatetime.h"
-#include "sync/core/result.h"
+#include <DaybookSync/Decimal>
+#include <DaybookSync/OffsetDateTime>
+#include <DaybookSync/Result>
 
 #include <QList>
 #include <QMap>
@@ -37,7 +37,7 @@ using FieldValue = std::variant<std::monostate, QString, Decimal, OffsetDateTime
 ///
 /// Empty text is equivalent to an absent field, and is not stored. An instance can contain fields that the
 /// record's Collection does not describe, because a newer client wrote them.
-class Fields
+class DAYBOOKSYNC_EXPORT Fields
 {
 public:
     Fields() = default;
@@ -63,7 +63,7 @@ public:
     auto end() const { return m_values.cend(); }
 
     /// Also compares the UTC offsets of times. See differingFields().
-    friend bool operator==(const Fields &a, const Fields &b);
+    friend DAYBOOKSYNC_EXPORT bool operator==(const Fields &a, const Fields &b);
 
 private:
     const FieldValue *find(const QString &name) const;
@@ -73,9 +73,9 @@ private:
 };
 
 /// Returns the names of the fields in which \p a and \p b differ, ignoring UTC offsets, in ascending order.
-QStringList differingFields(const Fields &a, const Fields &b);
+DAYBOOKSYNC_EXPORT QStringList differingFields(const Fields &a, const Fields &b);
 
-QDebug operator<<(QDebug debug, const Fields &fields);
+DAYBOOKSYNC_EXPORT QDebug operator<<(QDebug debug, const Fields &fields);
 
 /// Describes one field of a Collection, and converts its values.
 ///
@@ -93,7 +93,7 @@ QDebug operator<<(QDebug debug, const Fields &fields);
 /// | Json | QJsonValue | QJsonDocument, and the containers of Qt's JSON and variant types |
 ///
 /// A null QVariant means that the field is absent. So do empty text, an empty set and an empty map.
-struct Field
+struct DAYBOOKSYNC_EXPORT Field
 {
     /// The values are stored and must not change.
     enum Type : int {
@@ -135,7 +135,7 @@ struct Field
     bool operator==(const Field &) const = default;
 };
 
-QDebug operator<<(QDebug debug, const Field &field);
+DAYBOOKSYNC_EXPORT QDebug operator<<(QDebug debug, const Field &field);
 
 /// The maximum number of collections in a Schema, and in one account on the server.
 constexpr int maximumCollections = 32;
@@ -143,9 +143,9 @@ constexpr int maximumCollections = 32;
 constexpr qsizetype maximumFieldCount = 64;
 
 /// Returns true if \p name matches `[a-z][a-z0-9_]{0,31}`.
-bool isValidCollectionName(QStringView name);
+DAYBOOKSYNC_EXPORT bool isValidCollectionName(QStringView name);
 /// Returns true if \p name matches `[A-Za-z][A-Za-z0-9_]{0,63}`.
-bool isValidFieldName(QStringView name);
+DAYBOOKSYNC_EXPORT bool isValidFieldName(QStringView name);
 
 /// Describes an HTTP endpoint of `schemaVersion` 1, whose bodies have a fixed list of fields as top-level
 /// members. All other fields of the collection are *nested* in the member `fields`. See protocol.md.
@@ -164,7 +164,7 @@ struct FlatEndpoint
 /// Describes a record type. Storage, JSON encoding, merging and validation are derived from it.
 ///
 /// Copying is cheap, because all members are implicitly shared.
-struct Collection
+struct DAYBOOKSYNC_EXPORT Collection
 {
     QString name; ///< the name in URLs and of the SQLite table; see isValidCollectionName()
     QList<Field> fields = {};
@@ -202,7 +202,7 @@ struct Collection
 };
 
 /// The collections of an application. Pass the same schema to every object that opens its database.
-struct Schema
+struct DAYBOOKSYNC_EXPORT Schema
 {
     QList<Collection> collections;
 
@@ -214,20 +214,21 @@ struct Schema
 
 /// Returns \p fields as a JSON object in canonical form: no whitespace, members in ascending order, times in
 /// RFC 3339, and decimals without exponents or trailing zeros.
-QByteArray encodeFields(const Fields &fields);
+DAYBOOKSYNC_EXPORT QByteArray encodeFields(const Fields &fields);
 /// Returns \p value as JSON in the form of encodeFields().
-QByteArray encodeFieldValue(const FieldValue &value);
+DAYBOOKSYNC_EXPORT QByteArray encodeFieldValue(const FieldValue &value);
 
 /// Parses the JSON object \p json. Members that are null or empty text are omitted.
 ///
 /// The values are not validated. \p collection only decides which strings are times, so a field that it does
 /// not describe is encoded again without loss. Fails with InvalidArgument if \p json is not an object.
-Result<Fields> decodeFields(const Collection &collection, const QByteArray &json);
+DAYBOOKSYNC_EXPORT Result<Fields> decodeFields(const Collection &collection, const QByteArray &json);
 /// Parses a JSON array of objects, each like decodeFields().
-Result<QList<Fields>> decodeFieldsList(const Collection &collection, const QByteArray &json);
+DAYBOOKSYNC_EXPORT Result<QList<Fields>> decodeFieldsList(const Collection &collection,
+                                                          const QByteArray &json);
 
 /// Validates \p fields for saving, including their size, and returns them with each JsonText in canonical
 /// form. The error names the field.
-Result<Fields> prepareFields(const Collection &collection, const Fields &fields);
+DAYBOOKSYNC_EXPORT Result<Fields> prepareFields(const Collection &collection, const Fields &fields);
 
 } // namespace daybook

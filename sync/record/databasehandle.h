@@ -1,8 +1,8 @@
 #pragma once
 
-#include "sync/core/clock.h"
-#include "sync/core/ids.h"
-#include "sync/record/collection.h"
+#include <DaybookSync/Clock>
+#include <DaybookSync/Collection>
+#include <DaybookSync/Ids>
 
 namespace daybook {
 

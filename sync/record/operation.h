@@ -1,8 +1,8 @@
 #pragma once
 
-#include "sync/core/clock.h"
-#include "sync/core/ids.h"
-#include "sync/record/record.h"
+#include <DaybookSync/Clock>
+#include <DaybookSync/Ids>
+#include <DaybookSync/Record>
 
 #include <QByteArray>
 #include <QMap>
@@ -81,9 +81,9 @@ struct Attempt
 };
 
 /// Returns the identifier of \p trigger for machine-readable output, such as `new_operation`.
-QLatin1StringView name(AttemptTrigger trigger);
+DAYBOOKSYNC_EXPORT QLatin1StringView name(AttemptTrigger trigger);
 /// Returns the identifier of \p result for machine-readable output, such as `not_reachable`.
-QLatin1StringView name(AttemptResult result);
+DAYBOOKSYNC_EXPORT QLatin1StringView name(AttemptResult result);
 
 /// The kind of change that an operation makes. The values are stored and hashed into fingerprints, and must
 /// not change.
@@ -117,12 +117,12 @@ constexpr bool isUnfinished(OperationState state) { return state <= OperationSta
 /// Sending to Sending reclaims an expired lease. RetryWaiting, Superseded and Discarded change to Done if a
 /// late response proves that the server applied the operation. See resources/docs/queue.md for the cause of
 /// each transition.
-bool canTransition(OperationState from, OperationState to);
+DAYBOOKSYNC_EXPORT bool canTransition(OperationState from, OperationState to);
 
 /// Returns the identifier of \p state for machine-readable output, such as `retry_waiting`.
-QLatin1StringView name(OperationState state);
+DAYBOOKSYNC_EXPORT QLatin1StringView name(OperationState state);
 /// Returns the wire name of \p type, such as `CREATE_ENTRY`.
-QLatin1StringView name(OperationType type);
+DAYBOOKSYNC_EXPORT QLatin1StringView name(OperationType type);
 
 /// A queued mutation of one record.
 struct Operation

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "sync/core/result.h"
-#include "sync/record/record.h"
+#include <DaybookSync/Record>
+#include <DaybookSync/Result>
 
 #include <QSharedDataPointer>
 #include <QVariant>
@@ -21,7 +21,7 @@ struct QueryData;
 ///
 /// A query is checked when it runs. An unknown field, or a value that does not fit the type of its field, is
 /// an error that names the field.
-class Query
+class DAYBOOKSYNC_EXPORT Query
 {
 public:
     static constexpr int noLimit = std::numeric_limits<int>::max();
@@ -103,7 +103,7 @@ private:
 /// The interface through which item models read the records of one account. RecordReader implements it.
 ///
 /// Use an instance only in the thread that created it.
-class RecordSource
+class DAYBOOKSYNC_EXPORT RecordSource
 {
 public:
     /// Computes the result of ids() in any thread.

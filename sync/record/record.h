@@ -1,8 +1,8 @@
 #pragma once
 
-#include "sync/core/clock.h"
-#include "sync/core/ids.h"
-#include "sync/record/collection.h"
+#include <DaybookSync/Clock>
+#include <DaybookSync/Collection>
+#include <DaybookSync/Ids>
 
 #include <QMetaType>
 #include <QString>
@@ -44,10 +44,10 @@ struct SyncStatus
 ///
 /// The first operation determines the status, because it blocks the others. Set \p localOnly if the record
 /// belongs to the local-only account.
-SyncStatus deriveSyncStatus(std::span<const Operation> unfinished, bool localOnly);
+DAYBOOKSYNC_EXPORT SyncStatus deriveSyncStatus(std::span<const Operation> unfinished, bool localOnly);
 
 /// Returns true if the outcome of \p operation is unknown, so the server may have applied it.
-bool isAwaitingResponse(const Operation &operation);
+DAYBOOKSYNC_EXPORT bool isAwaitingResponse(const Operation &operation);
 
 constexpr bool isUnsynced(SyncState state)
 {
@@ -66,7 +66,7 @@ struct ServerState
 };
 
 /// The local state of a record: its server state with all unfinished operations applied.
-struct Record
+struct DAYBOOKSYNC_EXPORT Record
 {
     Collection collection;
     RecordId id;
@@ -87,7 +87,7 @@ struct Record
     bool operator==(const Record &) const = default;
 };
 
-QDebug operator<<(QDebug debug, const Record &record);
+DAYBOOKSYNC_EXPORT QDebug operator<<(QDebug debug, const Record &record);
 
 /// An edit of a record, together with the merge base that is needed to detect concurrent changes.
 ///

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "sync/record/operation.h"
-#include "sync/record/record.h"
+#include <DaybookSync/Operation>
+#include <DaybookSync/Record>
 
 #include <QList>
 
@@ -105,7 +105,7 @@ struct UndoState
 };
 
 /// The local and server states of a record whose concurrent changes cannot be merged automatically.
-struct RecordConflict
+struct DAYBOOKSYNC_EXPORT RecordConflict
 {
     RecordId id;
     std::optional<Fields> base;          ///< the merge base; empty if unknown
@@ -124,7 +124,7 @@ struct RecordConflict
 };
 
 /// Returns the conflict of the record in \p details, or no value if the record has no conflict.
-std::optional<RecordConflict> findConflict(const RecordDetails &details);
+DAYBOOKSYNC_EXPORT std::optional<RecordConflict> findConflict(const RecordDetails &details);
 
 /// The user's resolution of a RecordConflict. Fields that the collection does not describe keep their values
 /// from the server.
@@ -152,12 +152,13 @@ enum class KeptVersion {
 ///
 /// Returns no value for KeptVersion::Both if the collection has Collection::mergeCreates, because a record
 /// with a natural key cannot exist twice.
-std::optional<ConflictResolution> makeResolution(const RecordConflict &conflict, KeptVersion kept);
+DAYBOOKSYNC_EXPORT std::optional<ConflictResolution> makeResolution(const RecordConflict &conflict,
+                                                                    KeptVersion kept);
 
 /// Holds the undo and redo stacks of a RecordStore in memory.
 ///
 /// The redo stack stores the inverse changes that undo made, so redo is the same operation as undo.
-class UndoHistory
+class DAYBOOKSYNC_EXPORT UndoHistory
 {
 public:
     enum class Direction { Undo, Redo };

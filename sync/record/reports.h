@@ -1,8 +1,8 @@
 #pragma once
 
-#include "sync/core/account.h"
-#include "sync/core/ids.h"
-#include "sync/record/collection.h"
+#include <DaybookSync/Account>
+#include <DaybookSync/Collection>
+#include <DaybookSync/Ids>
 
 #include <QSet>
 #include <QString>
@@ -28,9 +28,9 @@ struct Snapshot
 };
 
 /// Returns the folder with the snapshots of the database at \p databasePath. The folder may not exist.
-QString snapshotFolder(const QString &databasePath);
+DAYBOOKSYNC_EXPORT QString snapshotFolder(const QString &databasePath);
 /// Returns the snapshots of the database, newest first. Reads only the file names.
-QList<Snapshot> listSnapshots(const QString &databasePath);
+DAYBOOKSYNC_EXPORT QList<Snapshot> listSnapshots(const QString &databasePath);
 
 /// The state of the automatic backup of one account.
 struct AutomaticBackupStatus
@@ -86,7 +86,7 @@ struct Violation
 constexpr int maxViolationsPerInvariant = 100;
 
 /// The result of checkIntegrity().
-struct IntegrityReport
+struct DAYBOOKSYNC_EXPORT IntegrityReport
 {
     qint64 records = 0;
     qint64 operations = 0;
@@ -128,7 +128,7 @@ struct RecordDifference
 };
 
 /// The result of compareWithServer().
-struct ServerComparison
+struct DAYBOOKSYNC_EXPORT ServerComparison
 {
     QList<RecordDifference> differences; ///< ordered by kind, then by id
     qint64 comparedCount = 0;            ///< synced local records

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/record/query.h"
+#include <DaybookSync/Query>
 
 #include <QAbstractTableModel>
 #include <QSet>
@@ -15,7 +15,7 @@ namespace daybook {
 /// are available immediately. A worker thread scans for the complete list of ids, and does so again after
 /// every change. The previous rows remain until the scan has finished. Changes do not reset the model, so
 /// persistent indexes stay on their records. Lives on the thread of its source.
-class AbstractRecordModel : public QAbstractTableModel
+class DAYBOOKSYNC_EXPORT AbstractRecordModel : public QAbstractTableModel
 {
     Q_OBJECT
 

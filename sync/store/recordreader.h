@@ -1,10 +1,10 @@
 #pragma once
 
-#include "sync/core/account.h"
-#include "sync/record/databasehandle.h"
-#include "sync/record/operation.h"
-#include "sync/record/query.h"
-#include "sync/record/record.h"
+#include <DaybookSync/Account>
+#include <DaybookSync/DatabaseHandle>
+#include <DaybookSync/Operation>
+#include <DaybookSync/Query>
+#include <DaybookSync/Record>
 
 #include <memory>
 
@@ -15,7 +15,7 @@ class QueryScan;
 /// Steps through the result of a Query without holding it in memory. See RecordReader::cursor().
 ///
 /// Use it only in the thread of its reader, and destroy it before the reader.
-class RecordCursor
+class DAYBOOKSYNC_EXPORT RecordCursor
 {
 public:
     RecordCursor(RecordCursor &&other) noexcept;
@@ -49,7 +49,7 @@ struct StoreContext;
 /// Runs queries on the records of one account. Use it only in the thread that created it.
 ///
 /// A RecordStore is a reader that sees the latest changes. To read in a worker thread, call open() there.
-class RecordReader : public RecordSource
+class DAYBOOKSYNC_EXPORT RecordReader : public RecordSource
 {
 public:
     /// Opens a snapshot of \p database: all queries see the state at the time of the first query.

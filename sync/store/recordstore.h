@@ -1,12 +1,12 @@
 #pragma once
 
-#include "sync/core/account.h"
-#include "sync/core/result.h"
-#include "sync/record/databasehandle.h"
-#include "sync/record/operation.h"
-#include "sync/record/record.h"
-#include "sync/record/recorddetails.h"
-#include "sync/store/recordreader.h"
+#include <DaybookSync/Account>
+#include <DaybookSync/DatabaseHandle>
+#include <DaybookSync/Operation>
+#include <DaybookSync/Record>
+#include <DaybookSync/RecordDetails>
+#include <DaybookSync/RecordReader>
+#include <DaybookSync/Result>
 
 #include <QObject>
 
@@ -22,7 +22,7 @@ namespace daybook {
 /// account has records but no operations. See queue.md for the rules, and RecordReader for queries.
 ///
 /// The store owns an SQLite connection and must be used only in the thread that created it.
-class RecordStore : public QObject, public RecordReader
+class DAYBOOKSYNC_EXPORT RecordStore : public QObject, public RecordReader
 {
     Q_OBJECT
 

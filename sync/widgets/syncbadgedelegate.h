@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/record/record.h"
+#include <DaybookSync/Record>
 
 #include <QIcon>
 #include <QStyledItemDelegate>
@@ -13,7 +13,7 @@ namespace daybook {
 ///
 /// Set it for RecordModel::syncStateColumn() of one view; proxy models may lie between them. Screen readers
 /// read the text of the model. The icons need Qt's SVG image format plugin.
-class SyncBadgeDelegate : public QStyledItemDelegate
+class DAYBOOKSYNC_WIDGETS_EXPORT SyncBadgeDelegate : public QStyledItemDelegate
 {
     Q_OBJECT
 
@@ -64,18 +64,22 @@ struct BadgeText
 };
 
 /// Returns the icon for \p state. Each state has a distinct shape, so color is never the only cue.
-QIcon badgeIcon(SyncState state);
+DAYBOOKSYNC_WIDGETS_EXPORT QIcon badgeIcon(SyncState state);
 /// Returns the short label next to the icon, such as "Retry in 40 s". Synced records have no label.
-QString badgeLabel(const SyncStatus &status, Instant now, const SyncBlocker &blocker = {});
+DAYBOOKSYNC_WIDGETS_EXPORT QString badgeLabel(const SyncStatus &status, Instant now,
+                                              const SyncBlocker &blocker = {});
 /// Returns the label for \p state without a retry time, for widgets that have no countdown.
-QString badgeLabel(SyncState state);
+DAYBOOKSYNC_WIDGETS_EXPORT QString badgeLabel(SyncState state);
 /// Returns sample labels for all states, to compute the column width.
-QStringList allBadgeLabels();
+DAYBOOKSYNC_WIDGETS_EXPORT QStringList allBadgeLabels();
 /// Explains \p status as of \p now.
-BadgeText badgeText(const SyncStatus &status, Instant now, const SyncBlocker &blocker = {});
+DAYBOOKSYNC_WIDGETS_EXPORT BadgeText badgeText(const SyncStatus &status, Instant now,
+                                               const SyncBlocker &blocker = {});
 /// Returns both parts of badgeText() as one string, for tooltips and screen readers.
-QString badgeToolTip(const SyncStatus &status, Instant now, const SyncBlocker &blocker = {});
+DAYBOOKSYNC_WIDGETS_EXPORT QString badgeToolTip(const SyncStatus &status, Instant now,
+                                                const SyncBlocker &blocker = {});
 /// Returns the time of the record's next attempt, or std::nullopt if none is scheduled.
-std::optional<Instant> nextAttemptTime(const SyncStatus &status, const SyncBlocker &blocker = {});
+DAYBOOKSYNC_WIDGETS_EXPORT std::optional<Instant> nextAttemptTime(const SyncStatus &status,
+                                                                  const SyncBlocker &blocker = {});
 
 } // namespace daybook

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "sync/core/result.h"
-#include "sync/record/record.h"
+#include <DaybookSync/Record>
+#include <DaybookSync/Result>
 
 #include <QWidget>
 
@@ -17,7 +17,7 @@ class Database;
 /// It follows the current account, and reads the queue in the background, only while it is visible. A
 /// selected operation or request highlights the related ones. QWidget::actions() returns the actions of its
 /// shortcuts.
-class SyncInspector final : public QWidget
+class DAYBOOKSYNC_WIDGETS_EXPORT SyncInspector final : public QWidget
 {
     Q_OBJECT
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/core/account.h"
+#include <DaybookSync/Account>
 
 #include <functional>
 

@@ -1,9 +1,10 @@
 #include "ui/account/formutils.h"
 
-#include "sync/core/account.h"
 #include "sync/widgets/support/inlinemessage.h"
 #include "ui/widgets/dialogsize.h"
 #include "ui/widgets/screenfitter.h"
+
+#include <DaybookSync/Account>
 
 #include <QCoreApplication>
 #include <QDialog>

@@ -1,9 +1,10 @@
 #include "ui/account/signindialog.h"
 
-#include "sync/core/account.h"
 #include "sync/widgets/support/widgetutils.h"
 #include "ui/widgets/dialogsize.h"
 #include "ui_signindialog.h"
+
+#include <DaybookSync/Account>
 
 #include <QMessageBox>
 #include <QPushButton>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "sync/record/recorddetails.h"
-#include "sync/widgets/syncbadgedelegate.h"
+#include <DaybookSync/RecordDetails>
+#include <DaybookSync/SyncBadgeDelegate>
 
 namespace daybook {
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/record/reports.h"
+#include <DaybookSync/Reports>
 
 #include <QWidget>
 

@@ -1,7 +1,8 @@
 #pragma once
 
 #include "models/tracker/trackerlist.h"
-#include "sync/record/recorddetails.h"
+
+#include <DaybookSync/RecordDetails>
 
 #include <QDialog>
 

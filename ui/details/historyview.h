@@ -1,8 +1,9 @@
 #pragma once
 
 #include "models/tracker/trackerlist.h"
-#include "sync/core/clock.h"
-#include "sync/record/recorddetails.h"
+
+#include <DaybookSync/Clock>
+#include <DaybookSync/RecordDetails>
 
 #include <QWidget>
 

@@ -1,8 +1,9 @@
 #pragma once
 
 #include "models/tracker/trackerlist.h"
-#include "sync/record/recorddetails.h"
-#include "sync/widgets/syncbadgedelegate.h"
+
+#include <DaybookSync/RecordDetails>
+#include <DaybookSync/SyncBadgeDelegate>
 
 #include <QWidget>
 

@@ -1,7 +1,8 @@
 #pragma once
 
 #include "models/tracker/trackerlist.h"
-#include "sync/record/reports.h"
+
+#include <DaybookSync/Reports>
 
 #include <QDialog>
 

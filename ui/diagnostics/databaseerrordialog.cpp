@@ -1,8 +1,9 @@
 #include "ui/diagnostics/databaseerrordialog.h"
 
-#include "sync/core/result.h"
 #include "sync/widgets/support/widgetutils.h"
 #include "ui/presentation/errortext.h"
+
+#include <DaybookSync/Result>
 
 #include <QDesktopServices>
 #include <QDir>

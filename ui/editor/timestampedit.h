@@ -1,7 +1,8 @@
 #pragma once
 
 #include "models/items/typeddatetime.h"
-#include "sync/core/offsetdatetime.h"
+
+#include <DaybookSync/OffsetDateTime>
 
 #include <QWidget>
 

@@ -1,9 +1,10 @@
 #include "ui/entries/columnlayout.h"
 
 #include "models/items/datetimeformat.h"
-#include "sync/widgets/syncbadgedelegate.h"
 #include "ui/entries/entrydelegate.h"
 #include "ui/entries/entrytableview.h"
+
+#include <DaybookSync/SyncBadgeDelegate>
 
 #include <QAction>
 #include <QHeaderView>

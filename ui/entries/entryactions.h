@@ -1,8 +1,9 @@
 #pragma once
 
 #include "models/tracker/trackerlist.h"
-#include "sync/record/recorddetails.h"
 #include "ui/widgets/dialogpointer.h"
+
+#include <DaybookSync/RecordDetails>
 
 #include <QObject>
 

@@ -1,10 +1,11 @@
 #pragma once
 
 #include "models/entry/entryfilter.h"
-#include "sync/core/clock.h"
-#include "sync/record/recorddetails.h"
 #include "ui/actions/availableactions.h"
 #include "ui/presentation/accountstate.h"
+
+#include <DaybookSync/Clock>
+#include <DaybookSync/RecordDetails>
 
 #include <QPointer>
 #include <QTimer>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/widgets/syncbadgedelegate.h"
+#include <DaybookSync/SyncBadgeDelegate>
 
 namespace daybook {
 

@@ -1,8 +1,9 @@
 #pragma once
 
 #include "models/items/entrytablemodel.h"
-#include "sync/core/clock.h"
-#include "sync/widgets/syncbadgedelegate.h"
+
+#include <DaybookSync/Clock>
+#include <DaybookSync/SyncBadgeDelegate>
 
 #include <QIdentityProxyModel>
 

@@ -1,7 +1,8 @@
 #pragma once
 
 #include "models/entry/entryfilter.h"
-#include "sync/widgets/syncbadgedelegate.h"
+
+#include <DaybookSync/SyncBadgeDelegate>
 
 #include <QListWidget>
 

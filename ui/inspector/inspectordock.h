@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/widgets/syncinspector.h"
+#include <DaybookSync/SyncInspector>
 
 #include <QDockWidget>
 

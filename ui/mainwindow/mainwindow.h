@@ -1,9 +1,10 @@
 #pragma once
 
-#include "sync/core/clock.h"
 #include "ui/actions/mainwindowactions.h"
 #include "ui/mainwindow/notificationpolicy.h"
 #include "ui/presentation/accountstate.h"
+
+#include <DaybookSync/Clock>
 
 #include <QMainWindow>
 #include <QPointer>

@@ -6,11 +6,12 @@
 #include "sync/widgets/support/inlinemessage.h"
 #include "sync/widgets/support/themedicon.h"
 #include "sync/widgets/support/widgetutils.h"
-#include "sync/widgets/syncbadgedelegate.h"
 #include "ui/editor/entryvalidation.h"
 #include "ui/editor/valueedit.h"
 #include "ui/presentation/theme.h"
 #include "ui/widgets/painting.h"
+
+#include <DaybookSync/SyncBadgeDelegate>
 
 #include <QBoxLayout>
 #include <QLabel>

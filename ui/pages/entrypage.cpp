@@ -3,7 +3,6 @@
 #include "sync/widgets/support/elidedlabel.h"
 #include "sync/widgets/support/inlinemessage.h"
 #include "sync/widgets/support/widgetutils.h"
-#include "sync/widgets/syncbadgedelegate.h"
 #include "ui/actions/mainwindowactions.h"
 #include "ui/chart/trackerchart.h"
 #include "ui/editor/entryform.h"
@@ -12,6 +11,8 @@
 #include "ui/overview/figuretiles.h"
 #include "ui/pages/periodselector.h"
 #include "ui/widgets/painting.h"
+
+#include <DaybookSync/SyncBadgeDelegate>
 
 #include <QAction>
 #include <QBoxLayout>

@@ -1,9 +1,10 @@
 #include "ui/presentation/errortext.h"
 
-#include "sync/core/result.h"
-#include "sync/record/operation.h"
-#include "sync/record/reports.h"
 #include "sync/widgets/support/problemtext.h"
+
+#include <DaybookSync/Operation>
+#include <DaybookSync/Reports>
+#include <DaybookSync/Result>
 
 #include <QCoreApplication>
 

@@ -1,7 +1,8 @@
 #include "ui/presentation/syncblocker.h"
 
-#include "sync/record/operation.h"
 #include "sync/widgets/support/problemtext.h"
+
+#include <DaybookSync/Operation>
 
 #include <QCoreApplication>
 

@@ -1,7 +1,8 @@
 #pragma once
 
-#include "sync/widgets/syncbadgedelegate.h"
 #include "ui/presentation/viewstate.h"
+
+#include <DaybookSync/SyncBadgeDelegate>
 
 namespace daybook {
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "sync/core/account.h"
-#include "sync/inspection/inspection.h"
-#include "sync/record/recorddetails.h"
+#include <DaybookSync/Account>
+#include <DaybookSync/Inspection>
+#include <DaybookSync/RecordDetails>
 
 #include <QStringList>
 

@@ -1,8 +1,9 @@
 #pragma once
 
-#include "sync/core/result.h"
 #include "ui/report/pagelayout.h"
 #include "ui/report/report.h"
+
+#include <DaybookSync/Result>
 
 #include <QCoreApplication>
 #include <QPageSize>

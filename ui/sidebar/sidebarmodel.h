@@ -1,9 +1,10 @@
 #pragma once
 
 #include "models/statistics/statistics.h"
-#include "sync/widgets/syncbadgedelegate.h"
 #include "ui/actions/destination.h"
 #include "ui/presentation/viewstate.h"
+
+#include <DaybookSync/SyncBadgeDelegate>
 
 #include <QAbstractListModel>
 

@@ -1,7 +1,7 @@
 #include "todowindow.h"
 
-#include <sync/widgets/syncbadgedelegate.h>
-#include <sync/widgets/syncinspector.h>
+#include <DaybookSync/SyncBadgeDelegate>
+#include <DaybookSync/SyncInspector>
 
 #include <QtWidgets>
 

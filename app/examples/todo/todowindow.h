@@ -1,7 +1,7 @@
 #pragma once
 
-#include <sync/client/database.h>
-#include <sync/client/recordmodel.h>
+#include <DaybookSync/Database>
+#include <DaybookSync/RecordModel>
 
 #include <QFutureWatcher>
 #include <QWidget>

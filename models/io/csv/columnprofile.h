@@ -3,7 +3,8 @@
 #include "models/io/datetimeparser.h"
 #include "models/io/vocabulary.h"
 #include "models/tracker/calendar.h"
-#include "sync/core/decimal.h"
+
+#include <DaybookSync/Decimal>
 
 #include <QMap>
 

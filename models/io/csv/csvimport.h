@@ -3,7 +3,8 @@
 #include "models/io/csv/roledetector.h"
 #include "models/io/csv/trackerplanner.h"
 #include "models/io/importedentry.h"
-#include "sync/core/result.h"
+
+#include <DaybookSync/Result>
 
 #include <list>
 #include <memory>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "sync/core/clock.h"
-#include "sync/core/decimal.h"
+#include <DaybookSync/Clock>
+#include <DaybookSync/Decimal>
 
 #include <array>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/core/decimal.h"
+#include <DaybookSync/Decimal>
 
 namespace daybook {
 

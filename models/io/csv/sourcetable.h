@@ -1,7 +1,8 @@
 #pragma once
 
 #include "models/io/vocabulary.h"
-#include "sync/record/record.h"
+
+#include <DaybookSync/Record>
 
 // The values that TableReader has read from a table, before they are divided into entries.
 

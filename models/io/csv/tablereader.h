@@ -3,7 +3,8 @@
 #include "models/io/csv/numberparser.h"
 #include "models/io/csv/sourcetable.h"
 #include "models/io/csv/timecolumnreader.h"
-#include "sync/core/result.h"
+
+#include <DaybookSync/Result>
 
 namespace daybook {
 

@@ -2,8 +2,8 @@
 //
 // Saves a record and reads it back through the model.
 
-#include <sync/client/database.h>
-#include <sync/client/recordmodel.h>
+#include <DaybookSync/Database>
+#include <DaybookSync/RecordModel>
 
 #include <QCoreApplication>
 
