@@ -285,7 +285,7 @@ Result<QList<Record>> matchingOtherRecords(const EntryStore &store, const EntryF
     const EntryFilter syncFilter{.sync = filter.sync, .errorCode = filter.errorCode};
     records.removeIf([&](const Record &record) {
         return !syncFilter.matches({record.id, {}, record.deleted, record.server, record.sync}) ||
-               (filter.category && record.id != Tracker::forCategory(*filter.category).id());
+               (filter.trackerKey && record.id != Tracker::forKey(*filter.trackerKey).id());
     });
     return records;
 }
@@ -353,8 +353,7 @@ Result<ExitCode> runAdd(const CommandContext &context, const EntryArguments &arg
 {
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
-    const Tracker tracker =
-        arguments.tracker ? trackers.resolve(*arguments.tracker) : trackers.forCategory({});
+    const Tracker tracker = arguments.tracker ? trackers.resolve(*arguments.tracker) : trackers.forKey({});
     if (arguments.values.value(0).isEmpty() && !tracker.defaultValue)
         return Error{
             ErrorKind::InvalidArgument,
@@ -390,7 +389,7 @@ Result<ExitCode> runEdit(const CommandContext &context, const EntryArguments &ar
         TRY(checkIsEntry(store, id));
         TRY_ASSIGN(const Entry entry, store.entry(id));
         TRY_ASSIGN(const TrackerList trackers, store.trackers());
-        const Tracker source = trackers.forCategory(entry.fields.category);
+        const Tracker source = trackers.forKey(entry.fields.trackerKey);
         const Tracker tracker = arguments.tracker ? trackers.resolve(*arguments.tracker) : source;
         EntryFields moved = entry.fields;
         if (tracker.id() != source.id())
@@ -399,7 +398,7 @@ Result<ExitCode> runEdit(const CommandContext &context, const EntryArguments &ar
         // The user may have accepted a lower reading before, so a new note or label is not checked.
         const EntryFields edited = EntryFields::from(fields);
         const auto reading = [](const EntryFields &e) {
-            return std::tie(e.value, e.values, e.recordedAt, e.category);
+            return std::tie(e.value, e.values, e.recordedAt, e.trackerKey);
         };
         if (!arguments.allowsLowerReading && reading(edited) != reading(entry.fields))
             TRY(checkMeterReading(store, tracker, edited, id));
@@ -585,7 +584,7 @@ Result<ExitCode> runList(const CommandContext &context, const ListArguments &arg
     EntryFilter filter = arguments.filter;
     filter.dayStartHour = settings.dayStartHour;
     if (arguments.tracker)
-        filter.category = trackers.resolve(*arguments.tracker).key;
+        filter.trackerKey = trackers.resolve(*arguments.tracker).key;
     EntryOrder order = arguments.order;
     if (arguments.reverse)
         order.direction = order.direction == Qt::AscendingOrder ? Qt::DescendingOrder : Qt::AscendingOrder;
@@ -665,7 +664,7 @@ Result<ExitCode> runShow(const CommandContext &context, const QString &entryId)
     QString text = details ? toLine(details->record, trackers) : u"deleted  %1\n"_s.arg(id.toString());
     if (details && details->record.collection.name == entryCollection().name) {
         const EntryFields entry = EntryFields::from(details->record.fields);
-        if (const Tracker tracker = trackers.forCategory(entry.category); tracker.record)
+        if (const Tracker tracker = trackers.forKey(entry.trackerKey); tracker.record)
             text += toText(tracker, entry);
     }
     if (const auto conflict = details ? findConflict(*details) : std::nullopt) {

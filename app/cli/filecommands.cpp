@@ -89,7 +89,7 @@ Result<ExitCode> runPdfExport(const CommandContext &context, const ExportArgumen
     filter.dayStartHour = settings.dayStartHour;
     qint64 count = 0;
     for (const QString &key : keys) {
-        filter.category = key;
+        filter.trackerKey = key;
         TRY_ASSIGN(const auto ids, store->entryIds(filter));
         count += ids.size();
     }
@@ -124,7 +124,7 @@ Result<ExportScope> makeExportScope(const CommandContext &context, const ExportA
     if (!names.isEmpty()) {
         TRY_ASSIGN(const TrackerList trackers, store->trackers());
         TRY_ASSIGN(const Tracker tracker, findTracker(trackers, names.first()));
-        filter.category = tracker.key;
+        filter.trackerKey = tracker.key;
     }
     return ExportScope{filter, {.direction = Qt::AscendingOrder}};
 }

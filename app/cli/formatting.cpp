@@ -126,7 +126,7 @@ QString formatFields(const Collection &collection, const Fields &fields, const T
 {
     if (collection.name == entryCollection().name) {
         const EntryFields entry = EntryFields::from(fields);
-        const Tracker tracker = trackers.forCategory(entry.category);
+        const Tracker tracker = trackers.forKey(entry.trackerKey);
         return formatTimeAndValues(tracker, entry) + formatDescription(tracker, fields);
     }
     if (collection.name == settingCollection().name)
@@ -215,7 +215,7 @@ QJsonObject toJson(const Record &record, const TrackerList &trackers)
 {
     QJsonObject object = toJson(record.collection, record.fields);
     if (record.collection.name == entryCollection().name) {
-        object[u"tracker"_s] = trackers.forCategory(record.fields.get<QString>(u"category"_s)).name;
+        object[u"tracker"_s] = trackers.forKey(record.fields.get<QString>(u"category"_s)).name;
         object[u"clientEntryId"_s] = record.id.toString();
         object[u"entryId"_s] = record.server ? QJsonValue(record.server->serverId) : QJsonValue();
     } else {
@@ -348,7 +348,7 @@ QString toLine(const Record &record, const TrackerList &trackers)
     if (record.collection.name != entryCollection().name)
         return u"%1  %2  %3\n"_s.arg(state, id, formatFields(record.collection, record.fields, trackers));
     const EntryFields entry = EntryFields::from(record.fields);
-    const Tracker tracker = trackers.forCategory(entry.category);
+    const Tracker tracker = trackers.forKey(entry.trackerKey);
     return u"%1  %2  %3%4\n"_s.arg(state, formatTimeAndValues(tracker, entry), id,
                                    formatDescription(tracker, record.fields));
 }

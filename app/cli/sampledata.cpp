@@ -68,7 +68,7 @@ private:
         const QDateTime time(day(age), QTime(hour, m_random.bounded(60)));
         EntryFields &entry = m_data.entries.emplaceBack();
         entry.recordedAt = withLocalOffset(Instant(Milliseconds(time.toMSecsSinceEpoch())));
-        entry.category = tracker.key;
+        entry.trackerKey = tracker.key;
         for (qsizetype i = 0; i < values.size(); ++i)
             tracker.setValue(entry, tracker.fields[i].key, values[i]);
         return entry;

@@ -167,7 +167,7 @@ TrackerField *findField(Tracker &tracker, const QString &name)
 {
     TrackerField *match = nullptr;
     for (TrackerField &field : tracker.fields) {
-        if (foldCategory(field.name) == foldCategory(name) && (!match || match->isHidden))
+        if (foldTrackerKey(field.name) == foldTrackerKey(name) && (!match || match->isHidden))
             match = &field;
     }
     return match;
@@ -249,7 +249,7 @@ Result<ExitCode> reportTracker(const CommandContext &context, const EntryStore &
 {
     context.notifyDataChanged();
     TRY_ASSIGN(const TrackerList trackers, store.trackers());
-    const Tracker tracker = trackers.forCategory(key);
+    const Tracker tracker = trackers.forKey(key);
     context.console.printResult(toJson(tracker), toText(tracker));
     return ExitCode::Success;
 }
@@ -276,7 +276,7 @@ Result<ExitCode> setArchived(const CommandContext &context, const QString &name,
 
 Result<qint64> countEntries(const EntryStore &store, const Tracker &tracker)
 {
-    TRY_ASSIGN(const auto ids, store.entryIds({.category = tracker.key}));
+    TRY_ASSIGN(const auto ids, store.entryIds({.trackerKey = tracker.key}));
     return ids.size();
 }
 
@@ -314,7 +314,7 @@ Result<ExitCode> runTrackerAdd(const CommandContext &context, const TrackerOptio
                      u"The tracker '%1' already exists. Run 'daybook-cli tracker edit' to change it."_s.arg(
                          existing->name),
                      duplicateTrackerName};
-    Tracker definition = options.templateDefinition.value_or(Tracker::forCategory(name));
+    Tracker definition = options.templateDefinition.value_or(Tracker::forKey(name));
     definition.name = name;
     if (!options.templateDefinition && !options.fields.isEmpty())
         definition.fields.clear();
@@ -552,7 +552,7 @@ Result<ExitCode> runSampleData(const CommandContext &context)
     QList<RecordChange> definitions;
     qsizetype usedCount = 0;
     for (const Tracker &definition : sample.trackers) {
-        const Tracker stored = trackers.forCategory(definition.key);
+        const Tracker stored = trackers.forKey(definition.key);
         // The record remains after the user has renamed, merged or deleted the tracker.
         if (stored.record)
             return reportSampleData(context.console, 0, 0);

@@ -39,7 +39,7 @@ QString revertedText(const QList<RecordChange> &changes, const TrackerList &trac
         const auto tracker = Tracker::from(change.before.value_or(Fields()));
         if (change.collection != trackerCollection().name || !tracker)
             return EntryController::tr("The settings were changed back.");
-        const bool isRemoved = tracker->isHidden && !trackers.forCategory(tracker->key).latestEntryAt;
+        const bool isRemoved = tracker->isHidden && !trackers.forKey(tracker->key).latestEntryAt;
         return (isRemoved ? EntryController::tr("The tracker “%1” was removed.")
                           : EntryController::tr("The previous state of the tracker “%1” was restored."))
             .arg(tracker->title());

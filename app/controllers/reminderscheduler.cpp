@@ -70,7 +70,7 @@ bool ReminderScheduler::isDue(const Tracker &tracker, const OffsetDateTime &now)
         sinceDayStart(now.wallClock().time()) < sinceDayStart(tracker.reminder->time))
         return false;
     const EntryFilter filter{
-        .category = tracker.key, .from = today, .to = today, .dayStartHour = m_dayStartHour};
+        .trackerKey = tracker.key, .from = today, .to = today, .dayStartHour = m_dayStartHour};
     const auto ids = m_entries->ids(filter.toQuery().limit(1));
     return ids && ids->isEmpty(); // After a read error, the next check tries again.
 }

@@ -40,7 +40,7 @@ void ReportController::openDialog(const std::optional<QString> &trackerKey, cons
     ReportRequest request{
         .range = period.range, .name = m_store.account().displayName, .paperSize = defaultPaperSize()};
     for (const Tracker &tracker : listed) {
-        if (trackerKey ? foldCategory(tracker.key) == foldCategory(*trackerKey)
+        if (trackerKey ? foldTrackerKey(tracker.key) == foldTrackerKey(*trackerKey)
                        : tracker.latestEntryAt && !tracker.isArchived)
             request.trackerKeys += tracker.key;
     }

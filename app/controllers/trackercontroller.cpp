@@ -70,7 +70,7 @@ void TrackerController::connectCommands()
 void TrackerController::applyToEntries(const Tracker &tracker, const BulkEditJob::Edit &edit)
 {
     const auto ids =
-        m_session.store().entryIds({.category = tracker.key}, {}, BulkEditJob::maxSynchronousEntries + 1);
+        m_session.store().entryIds({.trackerKey = tracker.key}, {}, BulkEditJob::maxSynchronousEntries + 1);
     if (!ids)
         return finishRequest(ids.error());
     m_entries.applyEdit(ids->size(), edit, [this](const Result<void> &result) {

@@ -34,7 +34,7 @@ Result<QList<EntryFields>> readReportEntries(const RecordReader &reader, const T
                                              int limit, const Progress &progress)
 {
     constexpr qsizetype batchSize = 500;
-    const EntryFilter filter{.category = statistics.tracker.key,
+    const EntryFilter filter{.trackerKey = statistics.tracker.key,
                              .from = statistics.period.range.from,
                              .to = statistics.period.range.to,
                              .dayStartHour = statistics.calendar.dayStartHour()};

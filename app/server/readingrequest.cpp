@@ -51,9 +51,9 @@ ReadingRequest readReadingRequest(ObjectReader &members)
 {
     ReadingRequest request;
     EntryFields &entry = request.entry;
-    entry.category = members.text("tracker", maximumTrackerNameCodePoints).trimmed();
+    entry.trackerKey = members.text("tracker", maximumTrackerNameCodePoints).trimmed();
     const auto isControl = [](QChar c) { return c.category() == QChar::Other_Control; };
-    if (members.isValid() && (entry.category.isEmpty() || std::ranges::any_of(entry.category, isControl)))
+    if (members.isValid() && (entry.trackerKey.isEmpty() || std::ranges::any_of(entry.trackerKey, isControl)))
         members.reject("tracker", u"must not be empty or contain control characters"_s);
     if (const Result<Decimal> value = toRoundedDecimal(members.any("value")))
         entry.value = *value;
@@ -87,8 +87,8 @@ Decoded<EntryValues> resolveFieldNames(const Tracker &tracker, const EntryValues
     const QList<TrackerField> fields = tracker.visibleFields().mid(1);
     EntryValues resolved;
     for (const auto &[name, value] : values.asKeyValueRange()) {
-        auto field = std::ranges::find(fields, foldCategory(name), [](const TrackerField &candidate) {
-            return foldCategory(candidate.name);
+        auto field = std::ranges::find(fields, foldTrackerKey(name), [](const TrackerField &candidate) {
+            return foldTrackerKey(candidate.name);
         });
         if (field == fields.end())
             field = std::ranges::find(fields, name, &TrackerField::key);
@@ -112,11 +112,11 @@ Decoded<Fields> completeReading(const ReadingRequest &request, const DraftContex
             {{u"/tracker"_s,
               u"cannot be looked up, because the account has too many trackers or settings; add the entry on a signed-in device"_s}});
     EntryFields entry = request.entry;
-    const Tracker tracker = TrackerList(*trackers, {}).resolve(entry.category);
+    const Tracker tracker = TrackerList(*trackers, {}).resolve(entry.trackerKey);
     const Decoded<EntryValues> values = resolveFieldNames(tracker, entry.values);
     if (const auto *problem = std::get_if<Problem>(&values))
         return *problem;
-    entry.category = tracker.key;
+    entry.trackerKey = tracker.key;
     entry.values = std::get<EntryValues>(values);
     if (!request.hasTime)
         entry.recordedAt = currentTime(context, AccountSettings::from(*settings));

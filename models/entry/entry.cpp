@@ -29,7 +29,7 @@ FieldValue encodeEntryValues(const EntryValues &values)
 
 } // namespace
 
-QString foldCategory(const QString &category) { return foldCase(category); }
+QString foldTrackerKey(const QString &trackerKey) { return foldCase(trackerKey); }
 
 QDate entryDay(const OffsetDateTime &recordedAt, int dayStartHour)
 {
@@ -63,7 +63,7 @@ const Collection &entryCollection()
         .fields =
             {{.name = u"value"_s, .type = Field::Decimal, .isRequired = true, .mergeGroup = valuesMergeGroup},
              {.name = u"recordedAt"_s, .type = Field::DateTime, .isRequired = true},
-             {.name = u"category"_s, .maximumCodePoints = maximumCategoryCodePoints},
+             {.name = u"category"_s, .maximumCodePoints = maxTrackerKeyCodePoints},
              {.name = u"note"_s, .maximumCodePoints = maximumNoteCodePoints},
              {.name = u"label"_s, .maximumCodePoints = maximumLabelCodePoints},
              {.name = u"values"_s, .type = Field::Json, .mergeGroup = valuesMergeGroup}},
@@ -82,7 +82,7 @@ EntryFields EntryFields::from(const Fields &fields)
     const auto values = decodeEntryValues(fields.get<JsonText>(u"values"_s).json);
     return {.value = fields.get<Decimal>(u"value"_s),
             .recordedAt = fields.get<OffsetDateTime>(u"recordedAt"_s),
-            .category = fields.get<QString>(u"category"_s),
+            .trackerKey = fields.get<QString>(u"category"_s),
             .note = fields.get<QString>(u"note"_s),
             .label = fields.get<QString>(u"label"_s),
             .values = values ? *values : EntryValues()};
@@ -90,7 +90,7 @@ EntryFields EntryFields::from(const Fields &fields)
 
 EntryFields::operator Fields() const
 {
-    return {{u"value"_s, value}, {u"recordedAt"_s, recordedAt}, {u"category"_s, category},
+    return {{u"value"_s, value}, {u"recordedAt"_s, recordedAt}, {u"category"_s, trackerKey},
             {u"note"_s, note},   {u"label"_s, label},           {u"values"_s, encodeEntryValues(values)}};
 }
 

@@ -11,12 +11,12 @@ namespace daybook {
 class RecordSource;
 
 /// Length limits in Unicode code points.
-constexpr int maximumCategoryCodePoints = 64;
+constexpr int maxTrackerKeyCodePoints = 64;
 constexpr int maximumNoteCodePoints = 2000;
 constexpr int maximumLabelCodePoints = 64;
 
-/// Returns \p category in NFC and case-folded. Categories with the same result belong to one tracker.
-QString foldCategory(const QString &category);
+/// Returns \p trackerKey in NFC and case-folded. Categories with the same result belong to one tracker.
+QString foldTrackerKey(const QString &trackerKey);
 
 /// Returns the day to which an entry belongs: the date on its own clock, less \p dayStartHour (0 to 23)
 /// hours.
@@ -36,7 +36,7 @@ struct EntryFields
 {
     Decimal value; ///< belongs to the primary field of the tracker
     OffsetDateTime recordedAt;
-    QString category;        ///< the key of the tracker, in any case
+    QString trackerKey;      ///< the key of the tracker, in any case
     QString note;            ///< may contain line breaks
     QString label = {};      ///< distinguishes entries of one tracker, such as "fasting"
     EntryValues values = {}; ///< merged as a unit with `value`

@@ -25,8 +25,8 @@ Query EntryFilter::toQuery(const EntryOrder &order) const
         query = query.whereSyncState(syncStatesOf(sync)).including(Query::AllDeletions);
     if (errorCode)
         query = query.whereErrorCode(*errorCode);
-    if (category)
-        query = query.where(u"category"_s, Query::EqualIgnoringCase, *category);
+    if (trackerKey)
+        query = query.where(u"category"_s, Query::EqualIgnoringCase, *trackerKey);
     const QTime dayStart(dayStartHour, 0);
     return order.applyTo(query.whereLocalTime(EntryOrder::timeField, QDateTime(from, dayStart, utcZone),
                                               QDateTime(to.addDays(1), dayStart, utcZone)));

@@ -13,11 +13,11 @@ struct EntryFilter
     enum class Sync { All, NotSynced, NeedsAttention, Conflicts };
 
     Sync sync = Sync::All;
-    QString search{};                   ///< each word must occur in a text field; see TextSearch
-    std::optional<QString> category{};  ///< the key of a tracker; compared after foldCategory()
-    std::optional<QString> errorCode{}; ///< matches SyncStatus::errorCode
-    QDate from{};                       ///< the first day according to entryDay(); unbounded if null
-    QDate to{};                         ///< the last day, inclusive; unbounded if null
+    QString search{};                    ///< each word must occur in a text field; see TextSearch
+    std::optional<QString> trackerKey{}; ///< the key of a tracker; compared after foldTrackerKey()
+    std::optional<QString> errorCode{};  ///< matches SyncStatus::errorCode
+    QDate from{};                        ///< the first day according to entryDay(); unbounded if null
+    QDate to{};                          ///< the last day, inclusive; unbounded if null
     int dayStartHour = 0;
 
     /// Returns the query for the matching entries. For a list that is sorted by time and has no search or

@@ -19,8 +19,8 @@ Query::SortKey trackerNameSortKey(const QMap<QString, QString> &names)
 {
     return [names](const FieldValue &value) -> FieldValue {
         const auto *text = std::get_if<QString>(&value);
-        const QString category = text ? *text : QString();
-        return names.value(foldCategory(category), category);
+        const QString trackerKey = text ? *text : QString();
+        return names.value(foldTrackerKey(trackerKey), trackerKey);
     };
 }
 

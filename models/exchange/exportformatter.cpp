@@ -72,9 +72,9 @@ void ExportFormatter::addColumnsFor(const Fields &fields)
             m_usedFields += field.name;
     }
     const EntryFields entry = EntryFields::from(fields);
-    const Tracker &tracker = useTracker(entry.category);
+    const Tracker &tracker = useTracker(entry.trackerKey);
     m_hasTrackerColumn = m_hasTrackerColumn || !entry.values.isEmpty() ||
-                         (tracker.record && foldCategory(tracker.name) != foldCategory(tracker.key));
+                         (tracker.record && foldTrackerKey(tracker.name) != foldTrackerKey(tracker.key));
     const auto addKey = [&](const QString &key) {
         if (entry.values.contains(key) && !m_valueKeys.contains(key))
             m_valueKeys += key;
@@ -84,11 +84,11 @@ void ExportFormatter::addColumnsFor(const Fields &fields)
     std::for_each(entry.values.keyBegin(), entry.values.keyEnd(), addKey);
 }
 
-const Tracker &ExportFormatter::useTracker(const QString &category)
+const Tracker &ExportFormatter::useTracker(const QString &trackerKey)
 {
-    const auto used = m_usedTrackers.find(category);
+    const auto used = m_usedTrackers.find(trackerKey);
     return used != m_usedTrackers.end() ? *used
-                                        : *m_usedTrackers.insert(category, m_trackers.forCategory(category));
+                                        : *m_usedTrackers.insert(trackerKey, m_trackers.forKey(trackerKey));
 }
 
 QStringList ExportFormatter::additionalColumns() const
@@ -154,7 +154,7 @@ QByteArray ExportFormatter::toJsonText(const Record &entry) const
     writer.text("clientEntryId"_L1, entry.id.toString())
         .number("value"_L1, fields.value)
         .text("recordedAt"_L1, fields.recordedAt.toRfc3339())
-        .text("category"_L1, fields.category)
+        .text("category"_L1, fields.trackerKey)
         .text("note"_L1, fields.note);
     Fields nested = entry.fields;
     for (const QString &name : entryCollection().flatEndpoint->fields)
@@ -176,7 +176,7 @@ QStringList ExportFormatter::toCells(const Record &entry, const Tracker &tracker
 {
     const EntryFields fields = EntryFields::from(entry.fields);
     QStringList cells = {fields.recordedAt.toRfc3339(), fields.value.toString(),
-                         escapeFormula(fields.category), escapeFormula(fields.note)};
+                         escapeFormula(fields.trackerKey), escapeFormula(fields.note)};
     if (m_content == UnsyncedChanges)
         cells << changeType(entry) << entry.sync.errorCode << entry.id.toString()
               << QString::number(exportedVersion(entry));

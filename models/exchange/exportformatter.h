@@ -32,7 +32,7 @@ public:
 
 private:
     void addColumnsFor(const Fields &fields);
-    const Tracker &useTracker(const QString &category);
+    const Tracker &useTracker(const QString &trackerKey);
     QStringList additionalColumns() const;
     QByteArray toJsonText(const Record &entry) const;
     QStringList toCells(const Record &entry, const Tracker &tracker) const;

@@ -37,9 +37,9 @@ void ImportedRowIndex::addRevision(const RecordId &id, const Fields &fields)
         return;
     const EntryFields entry = EntryFields::from(fields);
     const auto &[instant, offset] = entry.recordedAt;
-    const Candidate candidate{id, entry.category, entry.note, entry.values};
+    const Candidate candidate{id, entry.trackerKey, entry.note, entry.values};
     m_byInstant.insert({entry.value.thousandths(), toEpochMilliseconds(instant)}, candidate);
-    m_usedTimes += {entry.category, toEpochMilliseconds(instant)};
+    m_usedTimes += {entry.trackerKey, toEpochMilliseconds(instant)};
     if (!id.isDerived())
         m_byClockTime.insert({entry.value.thousandths(), toEpochMilliseconds(instant + offset)}, candidate);
 }
@@ -68,7 +68,7 @@ Result<bool> ImportedRowIndex::takeSimilarEntry(const ImportedEntry &entry)
     const qint64 value = fields.value.thousandths();
     const bool isSuspect = entry.source->isMoney ? m_byInstant.contains({value, instant}) ||
                                                        m_byInstant.contains({-value, instant})
-                                                 : m_usedTimes.contains({fields.category, instant});
+                                                 : m_usedTimes.contains({fields.trackerKey, instant});
     m_possibleDuplicateCount += isSuspect ? 1 : 0;
     return false;
 }
@@ -79,14 +79,14 @@ bool ImportedRowIndex::Candidate::fits(const EntryFields &entry, const QString &
         if (entry.values.value(key, value) != value)
             return false;
     }
-    const bool isSameTracker = foldCategory(category) == foldCategory(entry.category);
+    const bool isSameTracker = foldTrackerKey(trackerKey) == foldTrackerKey(entry.trackerKey);
     // The user may have extended the note in the file. Equal payments with different ids come from different
     // accounts or transactions.
     if (id.isDerived())
         return isSameTracker &&
                (note == entry.note ? !isMoney : note.contains(entry.note) || entry.note.contains(note));
     // Version 0.1 used one text column as the note, and another or none as the category.
-    return note.isEmpty() ? isSameTracker || rowText.contains(category.simplified())
+    return note.isEmpty() ? isSameTracker || rowText.contains(trackerKey.simplified())
                           : rowText.contains(note.simplified());
 }
 

@@ -48,7 +48,7 @@ private:
     struct Candidate
     {
         RecordId id;
-        QString category;
+        QString trackerKey;
         QString note;
         EntryValues values;
 

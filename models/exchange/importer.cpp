@@ -146,8 +146,8 @@ private:
             m_context.savedOptions = [this](const QByteArray &signature) {
                 return m_savedOptions.find(signature);
             };
-        m_context.hasNegativeValues = [this](const QString &category) {
-            const auto ids = m_store.entryIds({.category = category}, {}, maxPreviewEntries);
+        m_context.hasNegativeValues = [this](const QString &trackerKey) {
+            const auto ids = m_store.entryIds({.trackerKey = trackerKey}, {}, maxPreviewEntries);
             const auto entries = readEntries(m_store, ids ? *ids : QList<RecordId>());
             return entries && std::ranges::any_of(*entries, [](const Entry &entry) {
                        return entry.fields.value < Decimal();
@@ -204,7 +204,7 @@ private:
         auto tracker = decodeExportedTracker(element.text);
         if (!tracker)
             return append(invalidJsonRow(element.line, tracker.error().detail));
-        const Tracker existing = m_context.trackers.forCategory(tracker->key);
+        const Tracker existing = m_context.trackers.forKey(tracker->key);
         if (m_report.error || existing.record)
             return;
         tracker->latestEntryAt = existing.latestEntryAt;

@@ -68,15 +68,15 @@ EntryColumns::EntryColumns(TrackerList trackers, const std::optional<QString> &k
       m_calendar(std::move(calendar))
 {
     if (key) {
-        m_tracker = m_trackers.forCategory(*key);
+        m_tracker = m_trackers.forKey(*key);
         m_fields = m_tracker->visibleFields();
     }
 }
 
 bool EntryColumns::appliesTo(const EntryFields &entry) const
 {
-    return !m_tracker || entry.category == m_tracker->key ||
-           foldCategory(entry.category) == foldCategory(m_tracker->key);
+    return !m_tracker || entry.trackerKey == m_tracker->key ||
+           foldTrackerKey(entry.trackerKey) == foldTrackerKey(m_tracker->key);
 }
 
 int EntryColumns::commonCount() { return static_cast<int>(columnFields().size()); }
@@ -93,7 +93,7 @@ const TrackerField *EntryColumns::trackerField(int column) const
 
 Tracker EntryColumns::trackerOf(const EntryFields &entry) const
 {
-    return m_tracker ? *m_tracker : m_trackers.forCategory(entry.category);
+    return m_tracker ? *m_tracker : m_trackers.forKey(entry.trackerKey);
 }
 
 /// Returns the fields whose values \p column shows for an entry of \p tracker.
@@ -136,7 +136,7 @@ EntryOrder EntryColumns::order(int column, Qt::SortOrder direction) const
     if (column == EntryTableModel::Category) {
         for (const Tracker &tracker : m_trackers.listed()) {
             if (tracker.name != tracker.key)
-                order.trackerNames.insert(foldCategory(tracker.key), tracker.name);
+                order.trackerNames.insert(foldTrackerKey(tracker.key), tracker.name);
         }
     }
     return order;

@@ -19,8 +19,8 @@ EntryTableModel::EntryTableModel(const RecordSource &source, const Clock &clock,
 void EntryTableModel::setFilter(const EntryFilter &filter)
 {
     const EntryFilter previous = std::exchange(m_filter, filter);
-    if (previous.category != filter.category)
-        setColumns(EntryColumns(m_columns.trackers(), filter.category, m_columns.calendar()));
+    if (previous.trackerKey != filter.trackerKey)
+        setColumns(EntryColumns(m_columns.trackers(), filter.trackerKey, m_columns.calendar()));
     if (previous != filter)
         applyQuery(m_filter.toQuery(m_order));
 }
@@ -28,7 +28,7 @@ void EntryTableModel::setFilter(const EntryFilter &filter)
 void EntryTableModel::setTrackers(const TrackerList &trackers)
 {
     if (trackers != m_columns.trackers())
-        setColumns(EntryColumns(trackers, m_filter.category, m_columns.calendar()));
+        setColumns(EntryColumns(trackers, m_filter.trackerKey, m_columns.calendar()));
 }
 
 void EntryTableModel::setCalendar(const Calendar &calendar)
@@ -36,7 +36,7 @@ void EntryTableModel::setCalendar(const Calendar &calendar)
     if (calendar == m_columns.calendar())
         return;
     m_dateWatcher.setCalendar(calendar);
-    setColumns(EntryColumns(m_columns.trackers(), m_filter.category, calendar));
+    setColumns(EntryColumns(m_columns.trackers(), m_filter.trackerKey, calendar));
 }
 
 void EntryTableModel::setColumns(const EntryColumns &columns)

@@ -226,7 +226,7 @@ private:
                        // seed.
         QMap<QString, std::pair<QString, Tally>> groups;
         for (const QString &label : labels) {
-            auto &[spelling, tally] = groups[foldCategory(label)];
+            auto &[spelling, tally] = groups[foldTrackerKey(label)];
             if (spelling.isEmpty())
                 spelling = label;
             tally.add(m_labels.value(label));

@@ -24,10 +24,10 @@ Tracker trackerWithMostFields(const TrackerList &trackers, const QList<Entry> &e
 {
     QMap<QString, Tracker> sources;
     for (const Entry &entry : entries) {
-        if (!sources.contains(entry.fields.category))
-            sources.insert(entry.fields.category, trackers.forCategory(entry.fields.category));
+        if (!sources.contains(entry.fields.trackerKey))
+            sources.insert(entry.fields.trackerKey, trackers.forKey(entry.fields.trackerKey));
     }
-    Tracker widest = Tracker::forCategory({});
+    Tracker widest = Tracker::forKey({});
     for (const Tracker &source : std::as_const(sources)) {
         if (!widest.record || source.visibleFields().size() > widest.visibleFields().size())
             widest = source;
@@ -72,8 +72,8 @@ Result<QList<Entry>> EntryStore::entries(const EntryFilter &filter, const EntryO
 Result<TrackerList> EntryStore::trackers() const
 {
     TRY_ASSIGN(const auto stored, records(trackerCollection().name));
-    TRY_ASSIGN(const auto categories, categoriesInUse(*this));
-    return TrackerList(stored, categories);
+    TRY_ASSIGN(const auto trackerKeys, trackerKeysInUse(*this));
+    return TrackerList(stored, trackerKeys);
 }
 
 Result<void> EntryStore::saveTracker(const Tracker &tracker)
@@ -100,14 +100,14 @@ Result<void> EntryStore::mergeTracker(const Tracker &source, const Tracker &targ
         return Error{ErrorKind::InvalidArgument,
                      u"the trackers must be different, and have the same kind and units"_s,
                      incompatibleTrackers};
-    TRY_ASSIGN(const auto ids, entryIds({.category = source.key}));
+    TRY_ASSIGN(const auto ids, entryIds({.trackerKey = source.key}));
     TRY_ASSIGN(const auto edits, editsOf(ids, [&](EntryFields &fields) { target.adopt(fields, source); }));
     return applyInBatches(MutationKind::Edit, changesToHide(source) + edits);
 }
 
 Result<void> EntryStore::deleteTracker(const Tracker &tracker)
 {
-    TRY_ASSIGN(const auto ids, entryIds({.category = tracker.key}));
+    TRY_ASSIGN(const auto ids, entryIds({.trackerKey = tracker.key}));
     QList<RecordChange> changes = changesToHide(tracker);
     for (const RecordId &id : ids)
         changes.append({id, Fields(), std::nullopt, entryCollection().name});
@@ -117,7 +117,7 @@ Result<void> EntryStore::deleteTracker(const Tracker &tracker)
 Result<void> EntryStore::moveEntries(const QList<RecordId> &ids, const Tracker &target)
 {
     TRY_ASSIGN(const auto all, trackers());
-    Tracker destination = all.forCategory(target.key);
+    Tracker destination = all.forKey(target.key);
     QList<RecordChange> changes;
     if (!destination.latestEntryAt && (!destination.record || destination.isHidden)) {
         TRY_ASSIGN(const auto moved, readEntries(*this, ids));
@@ -133,7 +133,7 @@ Result<void> EntryStore::moveEntries(const QList<RecordId> &ids, const Tracker &
         }
     }
     TRY_ASSIGN(const auto edits, editsOf(ids, [&](EntryFields &fields) {
-                   destination.adopt(fields, all.forCategory(fields.category));
+                   destination.adopt(fields, all.forKey(fields.trackerKey));
                }));
     return applyInBatches(MutationKind::Edit, changes + edits);
 }
@@ -188,7 +188,7 @@ Result<AdjacentEntries> EntryStore::adjacentEntries(const Tracker &tracker, cons
     const auto nearest = [&](Qt::SortOrder direction) -> Result<QList<Entry>> {
         const bool isEarlier = direction == Qt::DescendingOrder;
         // The filter compares dates, which depend on the UTC offset of each entry.
-        EntryFilter filter{.category = tracker.key};
+        EntryFilter filter{.trackerKey = tracker.key};
         (isEarlier ? filter.to : filter.from) = entryDay(time, 0).addDays(isEarlier ? 2 : -2);
         for (int limit = pageSize;; limit *= 2) {
             TRY_ASSIGN(auto found, entries(filter, {.direction = direction}, limit));
@@ -220,7 +220,7 @@ Result<void> EntryStore::saveSettings(const AccountSettings &settings)
     return apply(MutationKind::Edit, settings.changesTo(stored));
 }
 
-Result<QMap<QString, Instant>> categoriesInUse(const RecordReader &reader)
+Result<QMap<QString, Instant>> trackerKeysInUse(const RecordReader &reader)
 {
     return reader.latestTimes(entryCollection().name, u"category"_s, EntryOrder::timeField);
 }

@@ -72,6 +72,6 @@ private:
 };
 
 /// Returns every category that an entry has, including the empty one, with the time of its newest entry.
-Result<QMap<QString, Instant>> categoriesInUse(const RecordReader &reader);
+Result<QMap<QString, Instant>> trackerKeysInUse(const RecordReader &reader);
 
 } // namespace daybook

@@ -29,12 +29,12 @@ QList<Tracker> trackersToSummarize(const TrackerList &list)
     return selected;
 }
 
-/// Groups \p categories by the result of foldCategory().
-QHash<QString, QStringList> spellingsByTracker(const QMap<QString, Instant> &categories)
+/// Groups \p trackerKeys by the result of foldTrackerKey().
+QHash<QString, QStringList> spellingsByTracker(const QMap<QString, Instant> &trackerKeys)
 {
     QHash<QString, QStringList> spellings;
-    for (auto category = categories.keyBegin(); category != categories.keyEnd(); ++category)
-        spellings[foldCategory(*category)].append(*category);
+    for (auto trackerKey = trackerKeys.keyBegin(); trackerKey != trackerKeys.keyEnd(); ++trackerKey)
+        spellings[foldTrackerKey(*trackerKey)].append(*trackerKey);
     return spellings;
 }
 
@@ -50,9 +50,9 @@ Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &requ
 {
     TRY_ASSIGN(const auto trackerRecords, m_reader.records(trackerCollection().name));
     TRY_ASSIGN(const auto settingRecords, m_reader.records(settingCollection().name));
-    TRY_ASSIGN(const auto categories, categoriesInUse(m_reader));
-    const QStringList spellings = spellingsByTracker(categories).value(foldCategory(request.trackerKey));
-    const Tracker tracker = TrackerList(trackerRecords, {}).forCategory(request.trackerKey);
+    TRY_ASSIGN(const auto trackerKeys, trackerKeysInUse(m_reader));
+    const QStringList spellings = spellingsByTracker(trackerKeys).value(foldTrackerKey(request.trackerKey));
+    const Tracker tracker = TrackerList(trackerRecords, {}).forKey(request.trackerKey);
     ReadingScanner source(m_reader, tracker, spellings, m_progress);
     return computeStatistics(source, tracker, request.period, Calendar(AccountSettings::from(settingRecords)),
                              now, request.bucketUnit);
@@ -62,17 +62,17 @@ Result<TrackerOverview> ReadingQuery::overview(Instant now) const
 {
     TRY_ASSIGN(const auto trackerRecords, m_reader.records(trackerCollection().name));
     TRY_ASSIGN(const auto settingRecords, m_reader.records(settingCollection().name));
-    TRY_ASSIGN(const auto categories, categoriesInUse(m_reader));
-    TrackerOverview overview{TrackerList(trackerRecords, categories), AccountSettings::from(settingRecords)};
+    TRY_ASSIGN(const auto trackerKeys, trackerKeysInUse(m_reader));
+    TrackerOverview overview{TrackerList(trackerRecords, trackerKeys), AccountSettings::from(settingRecords)};
     for (const Record &record : trackerRecords + settingRecords) {
         if (isUnsynced(record.sync.state))
             overview.unsyncedRecords.append(record);
     }
 
-    const QHash<QString, QStringList> spellings = spellingsByTracker(categories);
+    const QHash<QString, QStringList> spellings = spellingsByTracker(trackerKeys);
     const Calendar calendar(overview.settings);
     for (const Tracker &tracker : trackersToSummarize(overview.trackers)) {
-        ReadingScanner source(m_reader, tracker, spellings.value(foldCategory(tracker.key)), m_progress);
+        ReadingScanner source(m_reader, tracker, spellings.value(foldTrackerKey(tracker.key)), m_progress);
         TRY_ASSIGN(overview.summaries[tracker.key], computeSummary(source, tracker, calendar, now));
     }
     return overview;

@@ -129,7 +129,7 @@ std::optional<Fields> mergeCreatedTrackers(const Fields &localFields, const Fiel
         !std::ranges::equal(local->visibleFields(), remote->visibleFields(), {}, &TrackerField::unit,
                             &TrackerField::unit))
         return std::nullopt;
-    const Fields defaults = Tracker::forCategory(local->key).toFields();
+    const Fields defaults = Tracker::forKey(local->key).toFields();
     Fields merged = trackerCollection().merge(defaults, remoteFields, localFields);
     merged.set(u"hidden"_s, trueOrAbsent(local->isHidden && remote->isHidden));
 
@@ -168,7 +168,7 @@ const Collection &trackerCollection()
     static const Collection collection{
         .name = u"trackers"_s,
         .fields =
-            {{.name = u"key"_s, .maximumCodePoints = maximumCategoryCodePoints},
+            {{.name = u"key"_s, .maximumCodePoints = maxTrackerKeyCodePoints},
              {.name = u"name"_s, .maximumCodePoints = maximumTrackerNameCodePoints},
              {.name = u"color"_s, .isRequired = true, .maximumCodePoints = 7},
              {.name = u"kind"_s, .isRequired = true, .maximumCodePoints = 32, .mergeGroup = DefinitionGroup},
@@ -209,9 +209,9 @@ int TrackerField::compareWithTarget(Decimal value) const
     return maximum && value > *maximum ? 1 : 0;
 }
 
-Tracker Tracker::forCategory(const QString &category)
+Tracker Tracker::forKey(const QString &trackerKey)
 {
-    Tracker tracker{.key = category, .name = category, .fields = {{u"value"_s, fieldTitle(u"value"_s)}}};
+    Tracker tracker{.key = trackerKey, .name = trackerKey, .fields = {{u"value"_s, fieldTitle(u"value"_s)}}};
     tracker.color = trackerColors().at(tracker.id().uuid().data1 % trackerColors().size());
     return tracker;
 }
@@ -272,12 +272,12 @@ RecordChange Tracker::toChange() const
 {
     // Undoing the first change hides the record instead of deleting it, because another device may have
     // created it too.
-    Tracker initial = latestEntryAt ? forCategory(key) : *this;
+    Tracker initial = latestEntryAt ? forKey(key) : *this;
     initial.isHidden = true;
     return {id(), record ? record->fields : initial.toFields(), toFields(), trackerCollection().name};
 }
 
-RecordId Tracker::id() const { return RecordId(QUuid::createUuidV5(trackerNamespace, foldCategory(key))); }
+RecordId Tracker::id() const { return RecordId(QUuid::createUuidV5(trackerNamespace, foldTrackerKey(key))); }
 
 QString Tracker::title() const
 {
@@ -295,7 +295,7 @@ void Tracker::addField(TrackerField field)
 {
     // Keys contain no punctuation, so they need no escaping in JSON and cannot equal a replacedMeterKey().
     static const QRegularExpression separators(uR"([^\p{L}\p{N}\p{M}]+)"_s);
-    const QString words = foldCategory(field.name).split(separators, Qt::SkipEmptyParts).join(u'_');
+    const QString words = foldTrackerKey(field.name).split(separators, Qt::SkipEmptyParts).join(u'_');
     field.key = unusedFieldKey(words.isEmpty() ? u"value"_s : words, [this](const QString &candidate) {
         return std::ranges::find(fields, candidate, &TrackerField::key) != fields.end();
     });
@@ -358,7 +358,7 @@ void Tracker::adopt(EntryFields &entry, const Tracker &source) const
         move(valueKey, unusedFieldKey(valueKey, [&entry](const QString &candidate) {
                  return entry.values.contains(candidate);
              }));
-    entry.category = key;
+    entry.trackerKey = key;
 }
 
 } // namespace daybook

@@ -67,7 +67,7 @@ struct Reminder
 
 /// Describes the entries of one category.
 ///
-/// A category without a record is a measurement with one field; see Tracker::forCategory(). Tracker records
+/// A category without a record is a measurement with one field; see Tracker::forKey(). Tracker records
 /// are hidden instead of deleted.
 struct Tracker
 {
@@ -87,8 +87,8 @@ struct Tracker
     std::optional<Record> record = {}; ///< the stored state with its sync status; the merge base for an edit
     std::optional<Instant> latestEntryAt = {}; ///< empty if the tracker has no entries
 
-    /// Returns the tracker that applies to \p category while it has no record.
-    static Tracker forCategory(const QString &category);
+    /// Returns the tracker that applies to \p trackerKey while it has no record.
+    static Tracker forKey(const QString &trackerKey);
     /// Converts \p fields of trackerCollection(). Fails with InvalidArgument and names the problem if they
     /// are invalid.
     static Result<Tracker> from(const Fields &fields);

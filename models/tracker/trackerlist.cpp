@@ -18,7 +18,7 @@ void numberDuplicateNames(QMap<QString, Tracker> &trackers)
     for (const auto &[key, tracker] : trackers.asKeyValueRange()) {
         if (!tracker.isListed())
             continue;
-        if (!tracker.record || foldCategory(tracker.name) == key)
+        if (!tracker.record || foldTrackerKey(tracker.name) == key)
             names.insert(key);
         else
             renamed.append(&tracker);
@@ -30,15 +30,15 @@ void numberDuplicateNames(QMap<QString, Tracker> &trackers)
         const auto numbered = [name = tracker->name](int number) {
             return fitTrackerName(name, QStringLiteral(" (%1)").arg(number));
         };
-        bool isTaken = names.contains(foldCategory(tracker->name));
+        bool isTaken = names.contains(foldTrackerKey(tracker->name));
         for (int first = 2, end = 10; isTaken; first = end, end *= 10) {
-            for (int &tried = triedCounts[foldCategory(numbered(first))]; isTaken && first + tried < end;
+            for (int &tried = triedCounts[foldTrackerKey(numbered(first))]; isTaken && first + tried < end;
                  ++tried) {
                 tracker->name = numbered(first + tried);
-                isTaken = names.contains(foldCategory(tracker->name));
+                isTaken = names.contains(foldTrackerKey(tracker->name));
             }
         }
-        names.insert(foldCategory(tracker->name));
+        names.insert(foldTrackerKey(tracker->name));
     }
 }
 
@@ -50,7 +50,7 @@ QString fitTrackerName(const QString &text, const QString &suffix)
     return QString::fromStdU32String(text.toStdU32String().substr(0, maxLength)) + suffix;
 }
 
-TrackerList::TrackerList(const QList<Record> &records, const QMap<QString, Instant> &categories)
+TrackerList::TrackerList(const QList<Record> &records, const QMap<QString, Instant> &trackerKeys)
 {
     for (const Record &record : records) {
         // A record whose id does not match its key was not written by Daybook, and would shadow the real
@@ -59,12 +59,12 @@ TrackerList::TrackerList(const QList<Record> &records, const QMap<QString, Insta
         if (!tracker || record.deleted || tracker->id() != record.id)
             continue;
         tracker->record = record;
-        m_trackers.insert(foldCategory(tracker->key), *tracker);
+        m_trackers.insert(foldTrackerKey(tracker->key), *tracker);
     }
-    for (const auto &[category, latestEntryAt] : categories.asKeyValueRange()) {
-        Tracker &tracker = m_trackers[foldCategory(category)];
+    for (const auto &[trackerKey, latestEntryAt] : trackerKeys.asKeyValueRange()) {
+        Tracker &tracker = m_trackers[foldTrackerKey(trackerKey)];
         if (tracker.fields.isEmpty())
-            tracker = Tracker::forCategory(category);
+            tracker = Tracker::forKey(trackerKey);
         tracker.latestEntryAt = std::max(tracker.latestEntryAt.value_or(latestEntryAt), latestEntryAt);
     }
     numberDuplicateNames(m_trackers);
@@ -78,23 +78,23 @@ TrackerList::TrackerList(const QList<Record> &records, const QMap<QString, Insta
 
 QList<Tracker> TrackerList::listed() const { return m_listed; }
 
-Tracker TrackerList::forCategory(const QString &category) const
+Tracker TrackerList::forKey(const QString &trackerKey) const
 {
-    const auto tracker = m_trackers.constFind(foldCategory(category));
-    return tracker == m_trackers.cend() ? Tracker::forCategory(category) : *tracker;
+    const auto tracker = m_trackers.constFind(foldTrackerKey(trackerKey));
+    return tracker == m_trackers.cend() ? Tracker::forKey(trackerKey) : *tracker;
 }
 
 std::optional<Tracker> TrackerList::findByName(const QString &name) const
 {
-    const QString folded = foldCategory(name);
-    // The sort key ignores more differences than foldCategory(), so a range of trackers can have the same
+    const QString folded = foldTrackerKey(name);
+    // The sort key ignores more differences than foldTrackerKey(), so a range of trackers can have the same
     // key.
     const QString sortKey = foldText(name);
     const auto first =
         std::partition_point(m_listed.begin(), m_listed.end(),
                              [&sortKey](const Tracker &listed) { return foldText(listed.name) < sortKey; });
     for (auto tracker = first; tracker != m_listed.end() && foldText(tracker->name) == sortKey; ++tracker) {
-        if (foldCategory(tracker->name) == folded)
+        if (foldTrackerKey(tracker->name) == folded)
             return *tracker;
     }
     return std::nullopt;
@@ -103,14 +103,14 @@ std::optional<Tracker> TrackerList::findByName(const QString &name) const
 Tracker TrackerList::resolve(const QString &name) const
 {
     const auto named = findByName(name);
-    return named ? *named : forCategory(name);
+    return named ? *named : forKey(name);
 }
 
 Tracker TrackerList::prepareNew(Tracker definition) const
 {
     for (int counter = 1;; ++counter) {
         const QString suffix = counter == 1 ? QString() : u' ' + QString::number(counter);
-        const Tracker holder = forCategory(fitTrackerName(definition.name, suffix));
+        const Tracker holder = forKey(fitTrackerName(definition.name, suffix));
         // A category without a record gets the definition if the user has entered its name.
         const bool isAvailable = holder.record ? !holder.isListed() && holder.hasSameStructure(definition)
                                                : counter == 1 || !holder.latestEntryAt;

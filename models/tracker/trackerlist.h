@@ -13,14 +13,14 @@ class TrackerList
 {
 public:
     TrackerList() = default;
-    /// Combines \p records of trackerCollection() with \p categories, which maps each category in use to the
+    /// Combines \p records of trackerCollection() with \p trackerKeys, which maps each category in use to the
     /// time of its newest entry.
-    TrackerList(const QList<Record> &records, const QMap<QString, Instant> &categories);
+    TrackerList(const QList<Record> &records, const QMap<QString, Instant> &trackerKeys);
 
     /// Returns the trackers for which Tracker::isListed() is true, including archived ones, sorted by name.
     QList<Tracker> listed() const;
-    /// Returns the tracker of entries with \p category. It is Tracker::forCategory() if the list has none.
-    Tracker forCategory(const QString &category) const;
+    /// Returns the tracker of entries with \p trackerKey. It is Tracker::forKey() if the list has none.
+    Tracker forKey(const QString &trackerKey) const;
     /// Returns the listed tracker whose name is \p name, ignoring case.
     std::optional<Tracker> findByName(const QString &name) const;
     /// Returns the tracker that the user means by typing \p name: the listed tracker with that name, or else

@@ -16,7 +16,7 @@ const char *failpointName(Failpoint point)
     case Failpoint::RecordInserted: return "record-inserted";
     case Failpoint::OperationInserted: return "operation-inserted";
     case Failpoint::SaveCommitted: return "save-committed";
-    case Failpoint::OperationsSuperseded: return "operations-replaced";
+    case Failpoint::OperationsSuperseded: return "operations-superseded";
     case Failpoint::OperationsMoved: return "operations-moved";
     case Failpoint::LeaseCommitted: return "lease-committed";
     case Failpoint::ReplyReceived: return "reply-received";
@@ -25,12 +25,12 @@ const char *failpointName(Failpoint point)
     case Failpoint::ReconcileCommitted: return "reconcile-committed";
     case Failpoint::PullHalfDone: return "pull-half-done";
     case Failpoint::PullCommitted: return "pull-committed";
-    case Failpoint::PurgeHalfDone: return "half-forgotten";
-    case Failpoint::AccountCreated: return "account-made";
+    case Failpoint::PurgeHalfDone: return "purge-half-done";
+    case Failpoint::AccountCreated: return "account-created";
     case Failpoint::SessionStarted: return "session-started";
-    case Failpoint::SessionStored: return "session-kept";
-    case Failpoint::SignedOutLocally: return "account-left";
-    case Failpoint::TokensRefreshed: return "tokens-renewed";
+    case Failpoint::SessionStored: return "session-stored";
+    case Failpoint::SignedOutLocally: return "signed-out-locally";
+    case Failpoint::TokensRefreshed: return "tokens-refreshed";
     case Failpoint::TokensStored: return "tokens-stored";
     case Failpoint::ServerClaimed: return "server-claimed";
     case Failpoint::ServerRecordWritten: return "server-record-written";

@@ -59,15 +59,15 @@ private Q_SLOTS:
     {
         EntryFields fields = store().entries({}, {}, 1).value().constFirst().fields;
         driver().trigger("undoAction");
-        fields.category = u"Steps"_s;
+        fields.trackerKey = u"Steps"_s;
         constexpr qsizetype count = BulkEditJob::maxSynchronousEntries + 1;
         for (qsizetype i = 0; i < count; ++i)
             QVERIFY(store().addEntry(fields));
-        QVERIFY(store().deleteTracker(store().trackers()->forCategory(fields.category)));
+        QVERIFY(store().deleteTracker(store().trackers()->forKey(fields.trackerKey)));
 
         driver().trigger("recentlyDeletedAction");
         WAIT_COMPARE(rowCount(), count + 1);
-        QTest::keyClicks(dialog()->findChild<QComboBox *>(), fields.category);
+        QTest::keyClicks(dialog()->findChild<QComboBox *>(), fields.trackerKey);
         QCOMPARE(rowCount(), count);
         WindowDriver::click(*dialog(), "selectAllButton");
         WindowDriver::click(*dialog(), "restoreButton");

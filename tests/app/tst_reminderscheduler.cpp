@@ -22,7 +22,7 @@ Instant january(int day, int hour, int minute = 0)
 
 Tracker remindedTracker(const QString &name, const Reminder &reminder = {{20, 0}})
 {
-    Tracker tracker = Tracker::forCategory(name);
+    Tracker tracker = Tracker::forKey(name);
     tracker.reminder = reminder;
     return tracker;
 }
@@ -56,11 +56,11 @@ struct Fixture
         return std::exchange(change, {});
     }
 
-    void addEntry(const QString &category, Instant time)
+    void addEntry(const QString &trackerKey, Instant time)
     {
         Entry entry{};
-        entry.id = Tracker::forCategory(category).id();
-        entry.fields.category = category;
+        entry.id = Tracker::forKey(trackerKey).id();
+        entry.fields.trackerKey = trackerKey;
         entry.fields.recordedAt = withLocalOffset(time);
         entries.put(entry);
     }

@@ -64,7 +64,7 @@ private Q_SLOTS:
         QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
         m_application = std::make_unique<Application>(paths());
         QVERIFY(m_application->start());
-        Tracker pressure = Tracker::forCategory(u"Pressure"_s);
+        Tracker pressure = Tracker::forKey(u"Pressure"_s);
         pressure.fields[0].name = u"Systolic"_s;
         pressure.fields[0].maximum = *Decimal::fromThousandths(135'000);
         pressure.fields[0].decimals = 0;

@@ -99,12 +99,12 @@ public:
     }
 
     /// Adds the values 1 to \p count like an older version or an import, which create no tracker record.
-    void storeEntries(const QString &category, int count, const QDateTime &time = daysAgo(0)) const
+    void storeEntries(const QString &trackerKey, int count, const QDateTime &time = daysAgo(0)) const
     {
         for (int i = 1; i <= count; ++i) {
             const Instant instant = fromEpochMilliseconds(time.addSecs(-i).toMSecsSinceEpoch());
             QVERIFY(store().addEntry(
-                {*Decimal::fromThousandths(i * 1000), withLocalOffset(instant), category, {}}));
+                {*Decimal::fromThousandths(i * 1000), withLocalOffset(instant), trackerKey, {}}));
         }
     }
 
@@ -157,8 +157,8 @@ public:
         for (const Tracker &tracker : stored->listed()) {
             if (!rows.match(rows.index(0, 0), Qt::DisplayRole, tracker.title(), 1, Qt::MatchExactly)
                      .isEmpty())
-                texts +=
-                    u"%1 %2"_s.arg(tracker.title()).arg(store().entryIds({.category = tracker.key})->size());
+                texts += u"%1 %2"_s.arg(tracker.title())
+                             .arg(store().entryIds({.trackerKey = tracker.key})->size());
         }
         return texts.join(u", ");
     }
@@ -328,9 +328,9 @@ private Q_SLOTS:
         verifyAndUndo(u"Weight 52"_s);
 
         m_home->trigger("archiveTrackerAction");
-        QVERIFY(m_home->store().trackers()->forCategory(u"kg"_s).isArchived);
+        QVERIFY(m_home->store().trackers()->forKey(u"kg"_s).isArchived);
         verifyAndUndo(initial);
-        QVERIFY(!m_home->store().trackers()->forCategory(u"kg"_s).isArchived);
+        QVERIFY(!m_home->store().trackers()->forKey(u"kg"_s).isArchived);
 
         m_home->trigger("deleteTrackerAction");
         m_home->tabTo("acceptButton");

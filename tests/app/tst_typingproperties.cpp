@@ -177,7 +177,7 @@ private Q_SLOTS:
             driver().selectEntry(id);
             driver().trigger("editAction");
             EntryFields expected = typeValues("editorValue");
-            expected.category = m_tracker.key;
+            expected.trackerKey = m_tracker.key;
             const QDateTime time(pickDate(), pickTime());
             expected.recordedAt = withLocalOffset(fromEpochMilliseconds(time.toMSecsSinceEpoch()));
             // A time without an offset would keep the offset that the previous iteration has stored.
@@ -203,7 +203,7 @@ private Q_SLOTS:
             typeInto("maximumEdit", formatValue(field, values[2]));
             typeInto("reminderTimeEdit", displayed(time));
             submitDialog();
-            const Tracker stored = store().trackers()->forCategory(m_tracker.key);
+            const Tracker stored = store().trackers()->forKey(m_tracker.key);
             RC_ASSERT((stored.fields.first().minimum == values[0] && stored.defaultValue == values[1] &&
                        stored.fields.first().maximum == values[2]));
             RC_ASSERT(stored.reminder->time == time);

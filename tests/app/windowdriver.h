@@ -83,10 +83,10 @@ public:
     void showAllEntries() const { window().showPage({Destination::Page::AllEntries}); }
 
     /// Opens All Entries and saves an entry with its form.
-    void addEntry(const QString &value, const QString &category = {}, const QString &note = {}) const
+    void addEntry(const QString &value, const QString &trackerKey = {}, const QString &note = {}) const
     {
         showAllEntries();
-        childNamed<QLineEdit>(window(), "quickEntryCategory")->setText(category);
+        childNamed<QLineEdit>(window(), "quickEntryCategory")->setText(trackerKey);
         childNamed<QLineEdit>(window(), "quickEntryValue")->setText(value);
         childNamed<QLineEdit>(window(), "quickEntryNote")->setText(note);
         const QSignalSpy addSpy(window().findChild<EntryForm *>(), &EntryForm::saveRequested);

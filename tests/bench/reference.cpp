@@ -98,11 +98,11 @@ QList<Reference::Row> Reference::makeRows(qint64 count)
         row.operationId = QUuid::createUuid().toRfc4122();
         row.time = 1'700'000'000'000 + row.number * 1'000;
         row.value = 60'000 + row.number % 20'000;
-        row.category = {"category " + QByteArray::number(row.number % 12)};
+        row.trackerKey = {"category " + QByteArray::number(row.number % 12)};
         row.note = {"measured in the morning, number " + QByteArray::number(row.number)};
         row.json = R"({"id":")" + id.toByteArray(QUuid::WithoutBraces) + R"(","time":)" +
                    QByteArray::number(row.time) + R"(,"value":)" + QByteArray::number(row.value) +
-                   R"(,"category":")" + row.category.bytes + R"(","note":")" + row.note.bytes + R"("})";
+                   R"(,"category":")" + row.trackerKey.bytes + R"(","note":")" + row.note.bytes + R"("})";
     }
     return rows;
 }
@@ -111,7 +111,7 @@ Result<void> Reference::insertOnClient(const QList<Row> &batch, bool withOperati
 {
     TRY(m_client->begin());
     for (const Row &row : batch) {
-        TRY(m_client->run(InsertClientEntry, row.id, row.time, row.value, row.category, row.note));
+        TRY(m_client->run(InsertClientEntry, row.id, row.time, row.value, row.trackerKey, row.note));
         if (withOperations)
             TRY(m_client->run(InsertOperation, row.number, row.operationId, row.json));
     }
@@ -123,7 +123,7 @@ Result<void> Reference::insertOnServer(const QList<Row> &batch)
     TRY(m_server->begin());
     for (const Row &row : batch) {
         TRY(m_server->run(FindReceipt, row.operationId)); // Finds nothing, because there are no retries.
-        TRY(m_server->run(InsertServerEntry, row.id, row.time, row.value, row.category, row.note));
+        TRY(m_server->run(InsertServerEntry, row.id, row.time, row.value, row.trackerKey, row.note));
         TRY(m_server->run(InsertReceipt, row.operationId, row.json));
     }
     return m_server->commit();

@@ -21,7 +21,7 @@ Result<ReportRow> measureYear(EntryStore &store, Connection &connection, const Q
 {
     const QString key = u"benchmark"_s;
     TRY_ASSIGN(const TrackerList trackers, store.trackers());
-    Tracker tracker = trackers.forCategory(key);
+    Tracker tracker = trackers.forKey(key);
     tracker.kind = kind;
     for (const QString &field : furtherFields)
         tracker.fields.append({field, field});

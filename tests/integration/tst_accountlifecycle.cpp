@@ -415,7 +415,7 @@ void TestAccountLifecycle::signOutCompletesIfServerHangs()
 void TestAccountLifecycle::completesInterruptedSignOut()
 {
     const QString crashAt = QStringLiteral("DAYBOOK_CRASH_AT");
-    m_system->client.setEnvironment(crashAt, QStringLiteral("account-left"));
+    m_system->client.setEnvironment(crashAt, QStringLiteral("signed-out-locally"));
     QCOMPARE(run("sign-out").exitCode, 42);
     m_system->client.unsetEnvironment(crashAt);
     QVERIFY(!m_system->client.storedSession().isEmpty());

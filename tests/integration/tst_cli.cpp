@@ -253,7 +253,7 @@ void TestCli::sortsListAndFiltersByDate()
                              "add 3 --at 2026-05-01T00:30:00+09:00 --category A",
                              "add 1 --at 2026-05-02T12:00:00Z --category C"})
         QCOMPARE(run(QLatin1String(line)).exitCode, 0);
-    const auto categories = [&run](const char *options) {
+    const auto trackerKeys = [&run](const char *options) {
         QString text;
         const QJsonArray entries = run(QLatin1String("list --json ") + QLatin1String(options))
                                        .json()
@@ -263,12 +263,12 @@ void TestCli::sortsListAndFiltersByDate()
             text += entry.toObject().value(QLatin1String("category")).toString();
         return text.toLatin1();
     };
-    QCOMPARE(categories("--sort time"), "CbA");
-    QCOMPARE(categories("--reverse"), "AbC");
-    QCOMPARE(categories("--sort category"), "AbC");
-    QCOMPARE(categories("--sort value --reverse --limit 2"), "Ab");
-    QCOMPARE(categories("--from 2026-05-01"), "CA");
-    QCOMPARE(categories("--from 2026-05-01 --to 2026-05-01"), "A");
+    QCOMPARE(trackerKeys("--sort time"), "CbA");
+    QCOMPARE(trackerKeys("--reverse"), "AbC");
+    QCOMPARE(trackerKeys("--sort category"), "AbC");
+    QCOMPARE(trackerKeys("--sort value --reverse --limit 2"), "Ab");
+    QCOMPARE(trackerKeys("--from 2026-05-01"), "CA");
+    QCOMPARE(trackerKeys("--from 2026-05-01 --to 2026-05-01"), "A");
     for (const char *line :
          {"list --sort size", "list --to 2026-02-30", "list --from 2026-05-02 --to 2026-05-01"})
         QCOMPARE(run(QLatin1String(line)).exitCode, 2);

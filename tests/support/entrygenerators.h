@@ -61,10 +61,10 @@ inline rc::Gen<RecordId> arbitraryEntryId()
 inline rc::Gen<EntryFields> arbitraryFields()
 {
     return gen::apply(
-        [](Decimal value, OffsetDateTime at, const QString &category, const QString &note) {
-            return EntryFields{value, at, category, note};
+        [](Decimal value, OffsetDateTime at, const QString &trackerKey, const QString &note) {
+            return EntryFields{value, at, trackerKey, note};
         },
-        arbitraryValue(), arbitraryTime(), arbitraryText(maximumCategoryCodePoints),
+        arbitraryValue(), arbitraryTime(), arbitraryText(maxTrackerKeyCodePoints),
         arbitraryText(maximumNoteCodePoints));
 }
 
@@ -75,10 +75,10 @@ inline rc::Gen<EntryFields> similarFields()
     const auto text = gen::map(gen::element<std::string>("", "a", "b", "ab"),
                                [](const std::string &ascii) { return QString::fromStdString(ascii); });
     return gen::apply(
-        [](qint64 value, qint64 epochMs, int offset, const QString &category, const QString &note) {
+        [](qint64 value, qint64 epochMs, int offset, const QString &trackerKey, const QString &note) {
             return EntryFields{*Decimal::fromThousandths(value),
                                {fromEpochMilliseconds(epochMs), std::chrono::minutes(offset)},
-                               category,
+                               trackerKey,
                                note};
         },
         gen::inRange<qint64>(0, 2), gen::inRange<qint64>(0, 2), gen::inRange(-1, 2), text, text);
@@ -87,8 +87,8 @@ inline rc::Gen<EntryFields> similarFields()
 /// Compares all fields except the UTC offset.
 inline bool isSameContent(const EntryFields &a, const EntryFields &b)
 {
-    return a.value == b.value && a.recordedAt.instant == b.recordedAt.instant && a.category == b.category &&
-           a.note == b.note && a.label == b.label;
+    return a.value == b.value && a.recordedAt.instant == b.recordedAt.instant &&
+           a.trackerKey == b.trackerKey && a.note == b.note && a.label == b.label;
 }
 
 inline void showValue(const EntryFields &fields, std::ostream &out)

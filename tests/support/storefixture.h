@@ -36,13 +36,13 @@ inline void unwrap(const Result<void> &result)
         qFatal("%ls", qUtf16Printable(result.error().detail));
 }
 
-inline EntryFields fieldsWith(qint64 value, const QString &note = {}, const QString &category = {},
+inline EntryFields fieldsWith(qint64 value, const QString &note = {}, const QString &trackerKey = {},
                               Milliseconds after = {})
 {
     const Instant start = fromEpochMilliseconds(1'768'291'200'000);
     return {unwrap(Decimal::fromThousandths(value * 1000)),
             {start + after, std::chrono::minutes(540)},
-            category,
+            trackerKey,
             note};
 }
 

@@ -29,7 +29,7 @@ public:
         result.id = idAt(number);
         result.fields.value = *Decimal::fromThousandths(1000LL * number);
         result.fields.recordedAt = {newest() - std::chrono::minutes(number), {}};
-        result.fields.category = QStringLiteral("Weight (kg)");
+        result.fields.trackerKey = QStringLiteral("Weight (kg)");
         result.fields.note = QStringLiteral("note %1").arg(number);
         result.sync.state = SyncState::Pending;
         return result;

@@ -11,7 +11,7 @@ inline Decimal number(const char *text) { return *Decimal::fromJsonNumber(text);
 inline Tracker bloodPressure()
 {
     using namespace Qt::StringLiterals;
-    Tracker tracker = Tracker::forCategory(u"bp"_s);
+    Tracker tracker = Tracker::forKey(u"bp"_s);
     tracker.name = u"Blood Pressure"_s;
     tracker.fields = {{.key = u"systolic"_s,
                        .name = u"Systolic"_s,
@@ -27,7 +27,7 @@ inline Tracker bloodPressure()
 /// Returns a tracker of \p kind with the single field `value`.
 inline Tracker simple(const char *name, TrackerKind kind = TrackerKind::Measurement)
 {
-    Tracker tracker = Tracker::forCategory(QString::fromUtf8(name));
+    Tracker tracker = Tracker::forKey(QString::fromUtf8(name));
     tracker.kind = kind;
     return tracker;
 }

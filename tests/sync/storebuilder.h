@@ -18,11 +18,11 @@ Id numberedId(int number)
         *Id::fromString(QStringLiteral("00000000-0000-4000-8000-%1").arg(number, 12, 16, QLatin1Char('0'))));
 }
 
-inline EntryFields sampleFields(const QString &category)
+inline EntryFields sampleFields(const QString &trackerKey)
 {
     return {*Decimal::fromThousandths(72'500),
             {fromEpochMilliseconds(1'700'000'000'000), std::chrono::minutes(60)},
-            category,
+            trackerKey,
             QStringLiteral("secret note")};
 }
 
@@ -39,21 +39,21 @@ public:
         QVERIFY2(done.has_value(), qPrintable(sql + (done ? QString() : done.error().detail)));
     }
 
-    void addEntry(int account, int id, const char *category, SyncState state,
+    void addEntry(int account, int id, const char *trackerKey, SyncState state,
                   std::optional<int> serverVersion)
     {
-        const EntryFields fields = sampleFields(QLatin1StringView(category));
+        const EntryFields fields = sampleFields(QLatin1StringView(trackerKey));
         const auto done =
             executeUpdate(m_connection, QStringLiteral(R"(INSERT INTO entries (account_id, local_id, value,
     recorded_at, recorded_at_offset, category, note, deleted, sync_state, sync_error)
 VALUES (?, ?, ?, ?, ?, ?, ?, 0, ?, ''))"),
                           account, numberedId<RecordId>(id), fields.value, fields.recordedAt.instant,
-                          fields.recordedAt.utcOffset, fields.category, fields.note, state);
+                          fields.recordedAt.utcOffset, fields.trackerKey, fields.note, state);
         QVERIFY(done.has_value());
         if (serverVersion)
             run(QStringLiteral("UPDATE entries SET server_id = 's', version = %1 WHERE category = '%2'")
                     .arg(*serverVersion)
-                    .arg(QLatin1StringView(category)));
+                    .arg(QLatin1StringView(trackerKey)));
     }
 
     void addOperation(int seq, int account, int entry, OperationType type, OperationState state,
@@ -91,9 +91,9 @@ SELECT seq, attempt_count, account_id, 0, 1, ?, ? FROM offline_operations WHERE 
 private:
     Fields localFields(const RecordId &id)
     {
-        const auto category = selectFirst(
+        const auto trackerKey = selectFirst(
             m_connection, QStringLiteral("SELECT category FROM entries WHERE local_id = ?"), readText, id);
-        return sampleFields(category->value_or(QString()));
+        return sampleFields(trackerKey->value_or(QString()));
     }
 
     Connection &m_connection;

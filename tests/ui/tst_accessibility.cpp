@@ -237,7 +237,7 @@ private Q_SLOTS:
         };
         add("main window", MainWindow::staticMetaObject, [](WindowFixture &) {});
         add("tracker page", MainWindow::staticMetaObject, [](WindowFixture &f) {
-            const QString key = SyntheticEntrySource::entry(0).fields.category;
+            const QString key = SyntheticEntrySource::entry(0).fields.trackerKey;
             f.window.state().setStatus(WindowFixture::signedInState());
             f.setTrackers({key});
             f.window.showTracker(key);
@@ -257,8 +257,8 @@ private Q_SLOTS:
                 {{{}, {RevisionReason::Deleted, {}, {}, SyntheticEntrySource::entry(1).fields}}}, {});
         });
         add("report", ReportDialog::staticMetaObject, [](WindowFixture &f) {
-            (new ReportDialog({Tracker::forCategory(QStringLiteral("Weight"))}, Calendar(), QDate(2026, 5, 1),
-                              {}, &f.window))
+            (new ReportDialog({Tracker::forKey(QStringLiteral("Weight"))}, Calendar(), QDate(2026, 5, 1), {},
+                              &f.window))
                 ->open();
         });
         add("export scope", ExportScopeDialog::staticMetaObject, [](WindowFixture &f) {
@@ -268,7 +268,7 @@ private Q_SLOTS:
             ImportReport report;
             report.tables = {
                 {{QStringLiteral("Date"), QStringLiteral("Amount")}, {ColumnRole::Time, ColumnRole::Value}}};
-            report.series = {{QStringLiteral("Amount"), Tracker::forCategory(QStringLiteral("Amount"))}};
+            report.series = {{QStringLiteral("Amount"), Tracker::forKey(QStringLiteral("Amount"))}};
             report.question = {ImportQuestion::Topic::DecimalPoint, QStringLiteral("1.234")};
             report.invalidRows = {{5, SkippedRow::Reason::InvalidTime, QStringLiteral("31/02/2026")}};
             auto *dialog = new ImportDialog(QStringLiteral("bank.csv"), {}, &f.window);
@@ -335,7 +335,7 @@ private Q_SLOTS:
         add("templates", TrackerChoiceDialog::staticMetaObject,
             [](WindowFixture &f) { f.window.trackerActions().newAction()->trigger(); });
         add("tracker editor", TrackerEditDialog::staticMetaObject, [](WindowFixture &f) {
-            Tracker tracker = Tracker::forCategory(QStringLiteral("Running"));
+            Tracker tracker = Tracker::forKey(QStringLiteral("Running"));
             tracker.kind = TrackerKind::Amount;
             tracker.reminder = Reminder{QTime(7, 0)};
             tracker.addField({.key = {}, .name = QStringLiteral("Distance")});

@@ -138,10 +138,10 @@ public:
     /// Lists a tracker without a record for each of \p keys. Each tracker has an entry at \p latestEntryAt.
     void setTrackers(const QStringList &keys, Instant latestEntryAt = SyntheticEntrySource::newest())
     {
-        QMap<QString, Instant> categories;
+        QMap<QString, Instant> trackerKeys;
         for (const QString &key : keys)
-            categories.insert(key, latestEntryAt);
-        window.state().setTrackers(TrackerList({}, categories));
+            trackerKeys.insert(key, latestEntryAt);
+        window.state().setTrackers(TrackerList({}, trackerKeys));
     }
 
     void waitUntilLoaded() const { WAIT_VERIFY(!model.isLoading()); }

@@ -49,7 +49,7 @@ void EntryForm::setTrackers(const TrackerList &trackers)
 
 void EntryForm::setTracker(const std::optional<Tracker> &tracker)
 {
-    const auto key = tracker ? std::optional(foldCategory(tracker->key)) : std::nullopt;
+    const auto key = tracker ? std::optional(foldTrackerKey(tracker->key)) : std::nullopt;
     const Draft previous = draft();
     m_inputs->setTracker(tracker);
     if (key == m_key)
@@ -102,7 +102,7 @@ bool EntryForm::hasUnsavedChanges() const
     };
     for (const auto &[key, stored] : m_drafts.asKeyValueRange()) {
         // The user cannot return to the draft of a deleted tracker.
-        if (hasInput(stored) && (!key || m_trackers.forCategory(*key).isListed()))
+        if (hasInput(stored) && (!key || m_trackers.forKey(*key).isListed()))
             return true;
     }
     return hasInput(draft());

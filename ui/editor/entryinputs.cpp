@@ -52,7 +52,7 @@ EntryInputs::EntryInputs(QString namePrefix, QWidget *parent)
 
     m_chooser->setObjectName(m_namePrefix + "Category"_L1);
     m_chooser->setAccessibleName(tr("Tracker"));
-    m_chooser->setPlaceholderText(Tracker::forCategory({}).title());
+    m_chooser->setPlaceholderText(Tracker::forKey({}).title());
     m_layout->addWidget(createCell(m_chooser, tr("Trac&ker"), 1));
     m_replacedCheckBox->setObjectName(m_namePrefix + "Replaced"_L1);
     m_replacedCheckBox->setMinimumHeight(m_chooser->sizeHint().height());
@@ -162,7 +162,7 @@ void EntryInputs::setTracker(const std::optional<Tracker> &tracker)
 void EntryInputs::setEntry(const Entry &entry)
 {
     m_entry = entry;
-    const Tracker tracker = m_trackers.forCategory(entry.fields.category);
+    const Tracker tracker = m_trackers.forKey(entry.fields.trackerKey);
     QMap<QString, QString> texts{{u"category"_s, tracker.name}, {u"label"_s, entry.fields.label}};
     for (const TrackerField &field : tracker.visibleFields()) {
         for (const QString &key : {field.key, field.replacedMeterKey()}) {
@@ -197,7 +197,7 @@ void EntryInputs::updateTracker()
     if (m_fixedTracker)
         m_tracker = *m_fixedTracker;
     else if (m_entry && m_chooser->text() == m_initialTexts.value(u"category"_s)) // Names can be ambiguous.
-        m_tracker = m_trackers.forCategory(m_entry->fields.category);
+        m_tracker = m_trackers.forKey(m_entry->fields.trackerKey);
     else
         m_tracker = m_trackers.resolve(m_chooser->text().trimmed());
 
@@ -361,7 +361,7 @@ std::optional<EntryFields> EntryInputs::validate(const Result<OffsetDateTime> &r
         return std::nullopt;
     };
     EntryFields entry = m_entry ? m_entry->fields : EntryFields();
-    if (const Tracker source = m_trackers.forCategory(entry.category);
+    if (const Tracker source = m_trackers.forKey(entry.trackerKey);
         !m_entry || source.id() != m_tracker.id()) {
         if (m_entry)
             m_tracker.adopt(entry, source);

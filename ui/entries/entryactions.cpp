@@ -148,11 +148,11 @@ void EntryActions::moveToTracker()
     } else if (ids.size() > maxEntriesPerAction) {
         sources = trackers().listed();
     } else {
-        QSet<QString> categories;
+        QSet<QString> trackerKeys;
         for (const Entry &entry : m_browser.selectedEntries())
-            categories += entry.fields.category;
-        for (const QString &category : std::as_const(categories))
-            sources += trackers().forCategory(category);
+            trackerKeys += entry.fields.trackerKey;
+        for (const QString &trackerKey : std::as_const(trackerKeys))
+            sources += trackers().forKey(trackerKey);
     }
     const auto submit = [this, ids, sources, warnedName = QString()](const QString &name) mutable {
         QString problem =
@@ -166,7 +166,7 @@ void EntryActions::moveToTracker()
             return tr("“%1” has no fields for these values: %2. They will be kept, but will not appear in "
                       "columns, charts or statistics. Choose another tracker, or click Move again.")
                 .arg(target.title(), hidden.join(QLatin1StringView(", ")));
-        Q_EMIT moveRequested(ids, exists ? target : Tracker::forCategory(name));
+        Q_EMIT moveRequested(ids, exists ? target : Tracker::forKey(name));
         return QString();
     };
     askForText({tr("Move to Tracker"), tr("&Move"),
@@ -187,7 +187,7 @@ void EntryActions::changeLabel()
     askForText({tr("Change Label"), tr("C&hange"),
                 tr("&Label for %Ln entry(s):", nullptr, static_cast<int>(ids.size())),
                 tr("Leave the field empty to remove the label."),
-                m_lookup ? m_lookup->labels(first.category) : QStringList(), first.label},
+                m_lookup ? m_lookup->labels(first.trackerKey) : QStringList(), first.label},
                [this, ids](const QString &label) {
                    QString problem = textProblem(QStringLiteral("label"), label);
                    if (problem.isEmpty())

@@ -381,7 +381,7 @@ void EntryBrowser::applyFilter()
         m_table->scrollToTop();
     if (m_model && m_model->filter() != filter()) {
         // Each page starts with the newest entry.
-        if (m_model->filter().category != filter().category || m_model->filter().sync != filter().sync)
+        if (m_model->filter().trackerKey != filter().trackerKey || m_model->filter().sync != filter().sync)
             m_table->sortByColumn(EntryTableModel::Day, Qt::DescendingOrder);
         m_model->setFilter(filter());
         startBusyState();
@@ -442,10 +442,10 @@ QString EntryBrowser::placeholderText() const
     if (hasAccount && !status.hasPulled)
         text = (tr("The entries of this account have not been downloaded yet.") + u'\n' + m_blocker.advice)
                    .trimmed();
-    else if (!hasAccount && !m_scope.category)
+    else if (!hasAccount && !m_scope.trackerKey)
         text = tr("No entries yet.\nType a value above and press Enter.\n\nSign in to sync your entries "
                   "with other devices.");
-    if (status.localEntryCount > 0 && !m_scope.category)
+    if (status.localEntryCount > 0 && !m_scope.trackerKey)
         text +=
             QStringLiteral("\n\n") + tr("This device has %Ln local entry(s) outside this account. To sync "
                                         "local entries, choose Account > Move Local Entries to Account.",
@@ -456,9 +456,9 @@ QString EntryBrowser::placeholderText() const
 /// Returns true if removing the search, the period and the sync filter can reveal entries.
 bool EntryBrowser::mayHideEntries() const
 {
-    if (m_scope.category && !m_state.trackers().forCategory(*m_scope.category).latestEntryAt)
+    if (m_scope.trackerKey && !m_state.trackers().forKey(*m_scope.trackerKey).latestEntryAt)
         return false;
-    return filter() != EntryFilter{.category = m_scope.category};
+    return filter() != EntryFilter{.trackerKey = m_scope.trackerKey};
 }
 
 void EntryBrowser::updatePlaceholderText()

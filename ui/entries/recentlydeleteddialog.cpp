@@ -17,9 +17,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString foldedCategoryOf(const DeletedRecord &entry)
+QString foldedKeyOf(const DeletedRecord &entry)
 {
-    return foldCategory(entry.revision.fields.get<QString>(u"category"_s));
+    return foldTrackerKey(entry.revision.fields.get<QString>(u"category"_s));
 }
 
 } // namespace
@@ -85,9 +85,9 @@ void RecentlyDeletedDialog::setEntries(const QList<DeletedRecord> &entries, cons
     m_filter->addItem(tr("All Trackers"));
     QSet<QString> keys;
     for (const DeletedRecord &entry : entries) {
-        if (const QString key = foldedCategoryOf(entry); !keys.contains(key)) {
+        if (const QString key = foldedKeyOf(entry); !keys.contains(key)) {
             keys.insert(key);
-            m_filter->addItem(trackers.forCategory(EntryFields::from(entry.revision.fields).category).title(),
+            m_filter->addItem(trackers.forKey(EntryFields::from(entry.revision.fields).trackerKey).title(),
                               key);
         }
     }
@@ -114,7 +114,7 @@ void RecentlyDeletedDialog::applyFilter()
     QList<DeletedRecord> shown = m_entries;
     if (m_filter->currentIndex() > 0)
         shown.removeIf([key = m_filter->currentData().toString()](const DeletedRecord &entry) {
-            return foldedCategoryOf(entry) != key;
+            return foldedKeyOf(entry) != key;
         });
     m_view->clearSelection(); // A model reset does not emit selectionChanged().
     m_model->setEntries(shown, m_trackers);

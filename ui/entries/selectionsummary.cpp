@@ -72,13 +72,13 @@ bool SelectionSummary::addEntries(const QList<Entry> &entries)
     if (entries.isEmpty())
         return true;
     if (!m_tracker) {
-        m_tracker = m_table.entryModel()->columns().trackers().forCategory(entries.first().fields.category);
+        m_tracker = m_table.entryModel()->columns().trackers().forKey(entries.first().fields.trackerKey);
         m_totals = QList<FieldTotal>(m_tracker->visibleFields().size());
     }
     const QList<TrackerField> fields = m_tracker->visibleFields();
     for (const Entry &entry : entries) {
-        const QString &category = entry.fields.category;
-        if (category != m_tracker->key && foldCategory(category) != foldCategory(m_tracker->key))
+        const QString &trackerKey = entry.fields.trackerKey;
+        if (trackerKey != m_tracker->key && foldTrackerKey(trackerKey) != foldTrackerKey(m_tracker->key))
             return false;
         for (qsizetype i = 0; i < fields.size(); ++i) {
             if (const auto value = m_tracker->valueOf(entry.fields, fields[i].key))

@@ -64,8 +64,8 @@ ExportScopeDialog::ExportScopeDialog(const ExportScope &view, const QList<Record
 
 QString ExportScopeDialog::describeView(const EntryFilter &filter, const TrackerList &trackers) const
 {
-    QStringList parts = {filter.category ? trackers.forCategory(*filter.category).title()
-                                         : tr("All trackers")};
+    QStringList parts = {filter.trackerKey ? trackers.forKey(*filter.trackerKey).title()
+                                           : tr("All trackers")};
     const auto dateText = [this](QDate day) {
         return day.isValid() ? locale().toString(day, QLocale::ShortFormat) : u"…"_s;
     };

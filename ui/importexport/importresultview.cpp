@@ -123,7 +123,7 @@ void ImportResultView::showEntries(const ImportReport &report)
         planned.insert(series.tracker.key, series.tracker);
     m_entryList->clear();
     for (const EntryFields &entry : report.preview) {
-        const Tracker tracker = planned.value(entry.category, m_trackers.forCategory(entry.category));
+        const Tracker tracker = planned.value(entry.trackerKey, m_trackers.forKey(entry.trackerKey));
         const Fields fields = entry;
         QStringList cells = {recordedAtText(entryCollection(), fields, locale()), tracker.title(),
                              previewValues(tracker, entry, locale())};

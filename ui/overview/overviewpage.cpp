@@ -136,8 +136,8 @@ void OverviewPage::updateCards(bool keepsPositions)
     QList<TrackerCard *> unused = m_cards;
     QList<TrackerCard *> cards;
     const auto place = [&](const Tracker &tracker) {
-        const auto hasTracker = [key = foldCategory(tracker.key)](const TrackerCard *card) {
-            return foldCategory(card->tracker().key) == key;
+        const auto hasTracker = [key = foldTrackerKey(tracker.key)](const TrackerCard *card) {
+            return foldTrackerKey(card->tracker().key) == key;
         };
         if (std::ranges::any_of(cards, hasTracker))
             return;
@@ -149,7 +149,7 @@ void OverviewPage::updateCards(bool keepsPositions)
     };
     const auto placeExistingCards = [&] {
         for (const TrackerCard *card : std::as_const(m_cards)) {
-            const Tracker tracker = m_state.trackers().forCategory(card->tracker().key);
+            const Tracker tracker = m_state.trackers().forKey(card->tracker().key);
             const bool exists = (tracker.record || tracker.latestEntryAt) && tracker.isListed();
             if (!card->text().isEmpty() || (keepsPositions && exists && !tracker.isArchived))
                 place(tracker);
@@ -201,7 +201,7 @@ void OverviewPage::addEntry(TrackerCard *card, EntryFields fields)
     if (m_lookup && !values.isEmpty() &&
         findUnusualValue(tracker, fields, m_lookup->adjacentEntries(tracker, fields.recordedAt, {}))) {
         card->clear();
-        Q_EMIT entryFormRequested(fields.category, values);
+        Q_EMIT entryFormRequested(fields.trackerKey, values);
         return;
     }
     m_pendingCard = card;

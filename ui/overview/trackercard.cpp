@@ -172,7 +172,7 @@ QWidget *TrackerCard::appendToTabOrder(QWidget *previous)
 void TrackerCard::submit()
 {
     EntryFields fields{};
-    fields.category = m_tracker.key;
+    fields.trackerKey = m_tracker.key;
     if (text().isEmpty() && m_tracker.defaultValue)
         fields.value = *m_tracker.defaultValue;
     else if (!parseValues(m_tracker, text(), fields, locale()))

@@ -164,7 +164,7 @@ void EntryPage::setDestination(const Destination &destination)
     m_destination = destination;
     m_tracker.reset();
     if (destination.page == Destination::Page::Tracker)
-        m_tracker = m_state.trackers().forCategory(destination.trackerKey);
+        m_tracker = m_state.trackers().forKey(destination.trackerKey);
     m_isChartReplacingTable = false;
     m_chart->clear();
     // Blank tiles reserve their space, so that the table does not move when the statistics arrive.
@@ -187,7 +187,7 @@ void EntryPage::updateTrackers(const TrackerList &trackers)
     m_form->setTrackers(trackers);
     if (!m_tracker)
         return;
-    m_tracker = trackers.forCategory(m_tracker->key);
+    m_tracker = trackers.forKey(m_tracker->key);
     m_form->setTracker(m_tracker);
     updateHeader();
 }
@@ -287,7 +287,7 @@ void EntryPage::applyPeriod()
     if (m_tracker && period().unit)
         m_lastUnits[m_tracker->id()] = *period().unit;
     m_browser->setScope({.sync = syncFilterOf(m_destination.page),
-                         .category = m_tracker ? std::optional(m_tracker->key) : std::nullopt,
+                         .trackerKey = m_tracker ? std::optional(m_tracker->key) : std::nullopt,
                          .from = period().range.from,
                          .to = period().range.to});
     for (QAction *action : {m_actions.previousPeriod, m_actions.nextPeriod, m_actions.today})

@@ -103,7 +103,7 @@ void PageArea::showPage(const Destination &destination)
         return;
     const auto key = currentTrackerKey();
     m_lastPages[m_lastPageKey] =
-        key ? m_state.trackers().forCategory(*key).id().toString()
+        key ? m_state.trackers().forKey(*key).id().toString()
             : QLatin1StringView(storedPageNames[static_cast<size_t>(m_destination.page)]);
 }
 
@@ -136,8 +136,8 @@ void PageArea::followTrackers(const TrackerList &trackers)
     if (!key)
         return;
     const QList<Tracker> listed = trackers.listed();
-    const auto tracker = std::ranges::find(listed, foldCategory(*key),
-                                           [](const Tracker &other) { return foldCategory(other.key); });
+    const auto tracker = std::ranges::find(listed, foldTrackerKey(*key),
+                                           [](const Tracker &other) { return foldTrackerKey(other.key); });
     const EntryForm &form = m_entryPage->form();
     if (tracker == listed.end()) {
         if (!form.hasUnsavedChanges() || !form.isAncestorOf(QApplication::focusWidget()))

@@ -194,7 +194,7 @@ QString recordFieldText(const Collection &collection, const Fields &fields, cons
     if (name != u"category" && name != u"value")
         return fieldText(fields.value(name), locale);
     const EntryFields entry = EntryFields::from(fields);
-    const Tracker tracker = trackers.forCategory(entry.category);
+    const Tracker tracker = trackers.forKey(entry.trackerKey);
     if (name == u"category")
         return fieldText(tracker.name, locale);
     return (QStringList{readingsText(tracker, entry, locale)} + hiddenValueLines(tracker, entry, locale))
@@ -220,7 +220,7 @@ QString headlineText(const Collection &collection, const Fields &fields, const T
     if (!holdsEntries(collection))
         return recordTitle({collection, {}, fields});
     const EntryFields entry = EntryFields::from(fields);
-    const Tracker tracker = trackers.forCategory(entry.category);
+    const Tracker tracker = trackers.forKey(entry.trackerKey);
     const QString values = readingsText(tracker, entry, locale);
     return tracker.name.isEmpty() ? values : titledLine(tracker.name, values);
 }
@@ -241,7 +241,7 @@ QStringList detailLines(const Collection &collection, const Fields &fields, cons
     if (holdsEntries(collection)) {
         const EntryFields entry = EntryFields::from(fields);
         omitted = {u"value"_s, u"category"_s, u"recordedAt"_s};
-        lines = hiddenValueLines(trackers.forCategory(entry.category), entry, locale);
+        lines = hiddenValueLines(trackers.forKey(entry.trackerKey), entry, locale);
     }
     for (const Field &field : collection.fields) {
         const QString title = recordFieldTitle(collection, field.name);
@@ -284,7 +284,7 @@ QString clipboardText(const QList<Entry> &entries, const TrackerList &trackers, 
     QString text = toCsvRow(titles, QLatin1Char('\t'));
     for (const Entry &entry : entries) {
         Fields fields = entry.fields;
-        fields.set(u"category"_s, trackers.forCategory(entry.fields.category).name);
+        fields.set(u"category"_s, trackers.forKey(entry.fields.trackerKey).name);
         for (const auto &[key, value] : entry.fields.values.asKeyValueRange())
             fields.set(valueColumnPrefix + key, value);
         QStringList cells = {spreadsheetTime(entry.fields.recordedAt)};

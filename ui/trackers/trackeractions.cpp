@@ -82,7 +82,7 @@ void TrackerActions::setCurrentTracker(const std::optional<QString> &key)
 
 Tracker TrackerActions::currentTracker() const
 {
-    return m_state.trackers().forCategory(m_currentKey.value_or(QString()));
+    return m_state.trackers().forKey(m_currentKey.value_or(QString()));
 }
 
 void TrackerActions::updateActions()
@@ -189,7 +189,7 @@ void TrackerActions::rename()
     dialog->addWidget(nameEdit);
     nameEdit->setFocus();
     connect(dialog, &TrackerDialog::submitted, this, [this, dialog, nameEdit, key = tracker.key] {
-        Tracker renamed = m_state.trackers().forCategory(key);
+        Tracker renamed = m_state.trackers().forKey(key);
         renamed.name = TrackerDialog::cleanText(*nameEdit);
         nameEdit->setFocus();
         if (const QString problem = TrackerDialog::nameProblem(renamed.name); !problem.isEmpty())
@@ -228,8 +228,8 @@ void TrackerActions::merge()
             tr("Not offered because the fields or units differ: %1").arg(joinFirstNames(otherUnits)));
     connect(dialog, &TrackerDialog::submitted, this, [this, dialog, key = source.key] {
         // Another device may have changed the trackers since the dialog was opened.
-        const Tracker from = m_state.trackers().forCategory(key);
-        const Tracker to = m_state.trackers().forCategory(dialog->choice().id);
+        const Tracker from = m_state.trackers().forKey(key);
+        const Tracker to = m_state.trackers().forKey(dialog->choice().id);
         m_completion = {tr("“%1” was merged into “%2”.").arg(from.title(), to.title()), to.key};
         Q_EMIT mergeRequested(from, to);
     });
@@ -261,7 +261,7 @@ void TrackerActions::confirmDeletion()
             [this, deleteButton, key = tracker.key](QAbstractButton *button) {
                 if (button != deleteButton)
                     return;
-                const Tracker deleted = m_state.trackers().forCategory(key);
+                const Tracker deleted = m_state.trackers().forKey(key);
                 m_completion = {
                     tr("“%1” was deleted. To restore it, choose Edit > Undo.").arg(deleted.title())};
                 Q_EMIT deleteRequested(deleted);

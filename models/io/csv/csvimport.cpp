@@ -265,7 +265,8 @@ ImportedEntry CsvImport::entry(qsizetype index) const
     const auto &[row, seriesIndex, derivedId] = m_builder.entries().at(index);
     const SourceSeries &series = m_builder.series().at(seriesIndex);
     const SeriesTarget &target = m_targets.at(seriesIndex);
-    EntryFields fields{.value = {}, .recordedAt = row->recordedAt, .category = target.category, .note = {}};
+    EntryFields fields{
+        .value = {}, .recordedAt = row->recordedAt, .trackerKey = target.trackerKey, .note = {}};
     for (qsizetype i = 0; i < target.keys.size(); ++i) {
         if (const auto &value = row->values[series.fields[i].measurement])
             (target.keys[i].isEmpty() ? fields.value : fields.values[target.keys[i]]) =

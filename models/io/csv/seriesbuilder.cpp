@@ -109,7 +109,7 @@ int primaryRank(const SourceMeasurement &measurement)
 
 bool SeriesField::hasNameOf(const TrackerField &field) const
 {
-    return foldCategory(field.name) == foldCategory(definition.name) ||
+    return foldTrackerKey(field.name) == foldTrackerKey(definition.name) ||
            (!definition.key.isEmpty() &&
             (field.key == definition.key || standardKey(Phrase(field.name)) == definition.key));
 }
@@ -272,10 +272,10 @@ qsizetype SeriesBuilder::addSeries(const SourceTable &table, const SourceRow &ro
 
     const QString name = series.trackerName.isEmpty() ? title : series.trackerName;
     series.name = name;
-    for (int counter = primary.unit.isEmpty() ? 2 : 1; m_seriesNames.contains(foldCategory(series.name));
+    for (int counter = primary.unit.isEmpty() ? 2 : 1; m_seriesNames.contains(foldTrackerKey(series.name));
          ++counter)
         series.name = u"%1 (%2)"_s.arg(name, counter == 1 ? primary.unit : QString::number(counter));
-    m_seriesNames += foldCategory(series.name);
+    m_seriesNames += foldTrackerKey(series.name);
     m_series += series;
     return m_series.size() - 1;
 }

@@ -457,7 +457,7 @@ std::optional<TableReader::CellError> TableReader::readText(const CsvRow &row, S
                 return CellError{SkipReason::InvalidText, column};
         } else if (role == ColumnRole::Tracker) {
             source.series = text;
-            if (!checkText(text, maximumCategoryCodePoints, "category"))
+            if (!checkText(text, maxTrackerKeyCodePoints, "category"))
                 return CellError{SkipReason::InvalidText, column};
         } else if (const Field *field = additionalFieldOf(role)) {
             const auto number =

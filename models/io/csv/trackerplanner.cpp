@@ -55,8 +55,8 @@ QList<SeriesTarget> TrackerPlanner::plan(const QList<SourceSeries> &series, Impo
     for (const Tracker &tracker : std::as_const(m_planned))
         byKey.insert(tracker.key, tracker);
     for (qsizetype i = 0; i < series.size(); ++i) {
-        const Tracker current = m_trackers.forCategory(targets[i].category);
-        report.series += {series[i].name, byKey.value(targets[i].category, current),
+        const Tracker current = m_trackers.forKey(targets[i].trackerKey);
+        report.series += {series[i].name, byKey.value(targets[i].trackerKey, current),
                           !isInUse(current) && !current.key.isEmpty(), series[i].entryCount};
     }
     return targets;
@@ -66,7 +66,7 @@ QHash<QString, RecordChange> TrackerPlanner::changes() const
 {
     QHash<QString, RecordChange> result;
     for (const Tracker &tracker : m_planned) {
-        if (tracker.toFields() != m_trackers.forCategory(tracker.key).toFields())
+        if (tracker.toFields() != m_trackers.forKey(tracker.key).toFields())
             result.insert(tracker.key, tracker.toChange());
     }
     return result;
@@ -105,7 +105,7 @@ SeriesTarget TrackerPlanner::targetForDaybookFormat(const SourceSeries &series,
     const bool isKey = name.isEmpty() || (chosenName.isEmpty() && series.table->hasTrackerKeys);
     const QString key = isKey ? name : m_trackers.resolve(name).key;
     // The spelling of the file is kept if it selects the same tracker, so that the content stays comparable.
-    SeriesTarget target{foldCategory(key) == foldCategory(name) ? name : key, {}};
+    SeriesTarget target{foldTrackerKey(key) == foldTrackerKey(name) ? name : key, {}};
     for (const SeriesField &field : series.fields)
         target.keys += field.definition.key;
     return target;
@@ -116,7 +116,7 @@ std::optional<SeriesTarget> TrackerPlanner::assign(const SourceSeries &series, c
 {
     const Tracker current = m_trackers.resolve(trackerName);
     const QString name = isInUse(current) ? current.name : trackerName;
-    if (const auto planned = m_planned.constFind(foldCategory(name)); planned != m_planned.cend())
+    if (const auto planned = m_planned.constFind(foldTrackerKey(name)); planned != m_planned.cend())
         return extend(series, *planned);
     return current.record && isInUse(current) ? extend(series, current) : define(series, current, name);
 }
@@ -133,7 +133,7 @@ SeriesTarget TrackerPlanner::define(const SourceSeries &series, const Tracker &c
     TrackerField &primary = tracker.fields.first();
     if (tracker.fields.size() == 1 && primary.unit.isEmpty() &&
         series.table->measurements[series.fields.first().measurement].phrase.has(Term::Value)) {
-        const TrackerField standard = Tracker::forCategory(name).fields.first();
+        const TrackerField standard = Tracker::forKey(name).fields.first();
         primary.key = standard.key;
         primary.name = standard.name;
     }
@@ -141,7 +141,7 @@ SeriesTarget TrackerPlanner::define(const SourceSeries &series, const Tracker &c
         (series.kind == TrackerKind::Meter || series.fields.first().definition.decimals))
         tracker.targetPeriod = PeriodUnit::Month;
     tracker = m_trackers.prepareNew(tracker);
-    m_planned.insert(foldCategory(name), tracker);
+    m_planned.insert(foldTrackerKey(name), tracker);
     SeriesTarget target{tracker.key, {QString()}};
     for (const TrackerField &field : tracker.fields.sliced(1))
         target.keys += field.key;
@@ -180,7 +180,7 @@ std::optional<SeriesTarget> TrackerPlanner::extend(const SourceSeries &series, T
     }
     if (tracker.visibleFields().size() > maximumTrackerFields)
         return std::nullopt;
-    m_planned.insert(foldCategory(tracker.name), tracker);
+    m_planned.insert(foldTrackerKey(tracker.name), tracker);
     return target;
 }
 

@@ -8,7 +8,7 @@ namespace daybook {
 /// The tracker that receives a series.
 struct SeriesTarget
 {
-    QString category;
+    QString trackerKey;
     QStringList keys; ///< the TrackerField::key for each field of the series; empty for the primary field
 };
 

@@ -273,7 +273,7 @@ private:
             if (owned.record.collection.name != entryCollection().name)
                 continue;
             const EntryFields entry = EntryFields::from(owned.record.resource.fields);
-            QStringList parts = {entry.category, entry.value.toString(), entry.recordedAt.toRfc3339()};
+            QStringList parts = {entry.trackerKey, entry.value.toString(), entry.recordedAt.toRfc3339()};
             for (const auto &[key, value] : entry.values.asKeyValueRange())
                 parts.append(key + u'=' + value.toString());
             lines.append((parts << entry.label << entry.note).join(u' ').trimmed());

@@ -33,7 +33,7 @@ Decimal whole(int number) { return *Decimal::fromThousandths(number * 1000); }
 /// Saves a tracker with the key \p key and the fields `first`, `low` and `high`.
 void saveTracker(EntryStore &store, const QString &key, const QString &name)
 {
-    Tracker tracker = Tracker::forCategory(key);
+    Tracker tracker = Tracker::forKey(key);
     tracker.name = name;
     tracker.fields = {{u"first"_s, u"First"_s}, {u"low"_s, u"Low"_s}, {u"high"_s, u"High"_s}};
     unwrap(store.saveTracker(tracker));
@@ -237,7 +237,7 @@ void TestImporter::exportRoundTrips()
         const auto store =
             *EntryStore::open({from.databasePath(), daybookSchema(), accountOf(from), &m_clock, &m_random});
         for (EntryFields fields : entries) {
-            fields.label = (*arbitraryFields()).category;
+            fields.label = (*arbitraryFields()).trackerKey;
             for (const QString &key : {u"이완기"_s, u"reading:replaced"_s}) {
                 if (*gen::arbitrary<bool>())
                     fields.values[key] = (*arbitraryFields()).value;
@@ -365,7 +365,7 @@ void TestImporter::exportsScopeWithValuesAndNames()
                              [&text](const QByteArray &chunk) { text += chunk; }));
         return withoutIds(text);
     };
-    QCOMPARE(exported({EntryFilter{.category = u"A"_s}}),
+    QCOMPARE(exported({EntryFilter{.trackerKey = u"A"_s}}),
              QByteArray("recordedAt,value,category,note,tracker,values.low,values.high\r\n"
                         "2026-04-03T10:00:00Z,1,a,,Renamed,2.5,3\r\n"));
     const ExportScope newest{.ids = unwrap(store->entryIds({}, {}, 1))};
@@ -387,10 +387,9 @@ void TestImporter::jsonRestoresTrackers()
     QCOMPARE(runImport(paths("other"), path("all.json"), false).restoredTrackers, 2);
     QCOMPARE(runImport(paths("other"), path("all.json")).restoredTrackers, 2);
     const TrackerList restored = unwrap(target->trackers());
-    QVERIFY(restored.forCategory(u"a"_s).toFields() ==
-            unwrap(source->trackers()).forCategory(u"a"_s).toFields());
-    QCOMPARE(restored.forCategory(u"b"_s).name, u"cc"_s);
-    QCOMPARE(restored.forCategory(u"c"_s).name, u"cc 2"_s);
+    QVERIFY(restored.forKey(u"a"_s).toFields() == unwrap(source->trackers()).forKey(u"a"_s).toFields());
+    QCOMPARE(restored.forKey(u"b"_s).name, u"cc"_s);
+    QCOMPARE(restored.forKey(u"c"_s).name, u"cc 2"_s);
     QCOMPARE(runImport(paths("other"), path("all.json")).importedCount(), 0);
 }
 
@@ -398,7 +397,7 @@ void TestImporter::resolvesTrackerNames()
 {
     saveTracker(*openStore(), u"a"_s, u"Renamed"_s);
     QCOMPARE(runImport(paths(), write("Date,Value,Tracker,values.low\n2026-04-03,1,renamed,2\n")).added, 1);
-    QCOMPARE(storedFields(paths()).first().category, u"a"_s);
+    QCOMPARE(storedFields(paths()).first().trackerKey, u"a"_s);
     ImportRequest request{write("Date,Value\n2026-04-03,1\n"), {}, true, true};
     request.options.tracker = u"Renamed"_s;
     QCOMPARE(importFile(paths().database(accountOf(paths())), request, {}).duplicates, 1);
@@ -508,9 +507,9 @@ void TestImporter::matchesEntriesWithoutDerivedId_data()
     QTest::addColumn<QString>("category");
     QTest::addColumn<QString>("note");
     QTest::addColumn<qint64>("added");
-    const auto row = [](const char *category, const char *note, qint64 added) {
-        QTest::addRow("%s/%s", category, note)
-            << QString::fromLatin1(category) << QString::fromLatin1(note) << added;
+    const auto row = [](const char *trackerKey, const char *note, qint64 added) {
+        QTest::addRow("%s/%s", trackerKey, note)
+            << QString::fromLatin1(trackerKey) << QString::fromLatin1(note) << added;
     };
     row("", "", 1);
     row("Bakery", "", 1);
@@ -523,10 +522,10 @@ void TestImporter::matchesEntriesWithoutDerivedId_data()
 /// Version 0.1 imported the first of two equal rows, in another time zone.
 void TestImporter::matchesEntriesWithoutDerivedId()
 {
-    QFETCH(QString, category);
+    QFETCH(QString, trackerKey);
     QFETCH(QString, note);
     unwrap(openStore()->addEntry(
-        {whole(-4), *OffsetDateTime::fromRfc3339("2026-02-14T00:00:00+09:00"), category, note}));
+        {whole(-4), *OffsetDateTime::fromRfc3339("2026-02-14T00:00:00+09:00"), trackerKey, note}));
     const QString file = write("Date,Payee,Amount\n2026-02-14,Bakery,-4\n2026-02-14,Bakery,-4\n");
     QTEST(runImport(paths(), file).added, "added");
     QCOMPARE(runImport(paths(), file).added, 0);
@@ -577,7 +576,7 @@ void TestImporter::undoesEntriesAndTrackerInOneStep()
     for (int round = 0; round < 2; ++round) {
         const ImportReport report = runImport(paths(), file);
         QCOMPARE(report.added, 2);
-        QCOMPARE(unwrap(store->trackers()).forCategory(report.preview.first().category).fields.size(), 2);
+        QCOMPARE(unwrap(store->trackers()).forKey(report.preview.first().trackerKey).fields.size(), 2);
         store->recordUndo(MutationKind::BulkInsert, report.changes);
         unwrap(store->undo());
         QVERIFY(storedFields(paths()).isEmpty() && unwrap(store->trackers()).listed().isEmpty());
@@ -597,7 +596,7 @@ void TestImporter::remembersOptionsPerHeaderAndAccount()
     // The saved date order applies only if the file is ambiguous.
     for (const char *row : {"03/03/2026,1,2", "03/04/2026,1,2", "15/03/2026,1,2"}) {
         const EntryFields entry = runImport(paths(), write(header + row)).preview.value(0);
-        QVERIFY2(entry.category == u"Spirit" && entry.values.isEmpty() &&
+        QVERIFY2(entry.trackerKey == u"Spirit" && entry.values.isEmpty() &&
                      entry.recordedAt.wallClock().date().month() == 3,
                  row);
     }
@@ -701,7 +700,7 @@ void TestImporter::cliImportsAndExports()
                      QStringLiteral("Food")});
     QVERIFY2(result.exitCode == 4 && result.json().value(QLatin1String("bad")).toInt() == 1,
              result.description());
-    QCOMPARE(storedFields(paths()).value(0).category, QStringLiteral("Food"));
+    QCOMPARE(storedFields(paths()).value(0).trackerKey, QStringLiteral("Food"));
     QCOMPARE(storedFields(paths()).value(0).recordedAt.toRfc3339(),
              QStringLiteral("2026-03-04T00:00:00+01:00"));
 

@@ -31,8 +31,8 @@ QStringList describeImport(const QByteArray &bytes, const ImportOptions &options
     for (qsizetype i = 0; i < csv.entryCount(); ++i) {
         const EntryFields entry = EntryFields::from(csv.entry(i).fields);
         const auto series =
-            std::ranges::find(report.series, foldCategory(entry.category),
-                              [](const ImportSeries &other) { return foldCategory(other.tracker.key); });
+            std::ranges::find(report.series, foldTrackerKey(entry.trackerKey),
+                              [](const ImportSeries &other) { return foldTrackerKey(other.tracker.key); });
         const Tracker &tracker = series->tracker;
         QStringList values;
         for (const TrackerField &field : tracker.fields) {
@@ -72,7 +72,7 @@ TrackerList trackersWith(const QList<std::pair<QString, QList<TrackerField>>> &d
 {
     QList<Record> records;
     for (const auto &[name, fields] : definitions) {
-        Tracker tracker = Tracker::forCategory(name);
+        Tracker tracker = Tracker::forKey(name);
         tracker.fields = fields;
         records += {trackerCollection(), tracker.id(), tracker.toFields()};
     }

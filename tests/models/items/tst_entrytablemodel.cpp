@@ -135,7 +135,7 @@ private Q_SLOTS:
     {
         TableFixture table(3);
         Entry entry = newEntry(1);
-        entry.fields.category = u"BP"_s;
+        entry.fields.trackerKey = u"BP"_s;
         entry.fields.value = number("138");
         entry.fields.values = {
             {u"diastolic"_s, number("80")}, {u"old"_s, number("98")}, {u"pulse"_s, number("64")}};
@@ -145,7 +145,7 @@ private Q_SLOTS:
         QCOMPARE(table.textAt(0, EntryTableModel::Value), u"138/80 mmHg, 64 bpm"_s);
         const int commonCount = table.model.columnCount();
 
-        table.model.setFilter({.category = u"bp"_s});
+        table.model.setFilter({.trackerKey = u"bp"_s});
         QCOMPARE(table.textAt(1, EntryTableModel::Value), QString()); // A weight is no systolic pressure.
         table.model.sort(commonCount + 1);
         table.waitUntilLoaded();
@@ -181,7 +181,7 @@ private Q_SLOTS:
     {
         TableFixture table(1);
         Entry entry = newEntry(1);
-        entry.fields.category = u"bp"_s;
+        entry.fields.trackerKey = u"bp"_s;
         table.putEntry(entry);
         table.model.sort(EntryTableModel::Category);
         Tracker renamed = bloodPressure();
@@ -532,7 +532,7 @@ private Q_SLOTS:
             QCOMPARE(cellText(EntryTableModel::Day, role), QStringLiteral("Tuesday, 13 January 2026"));
             QVERIFY(cellText(EntryTableModel::Time, role).endsWith(QStringLiteral("2026 08:00")));
             QCOMPARE(cellText(EntryTableModel::Note, role), entry.fields.note);
-            QCOMPARE(cellText(EntryTableModel::Category, role), entry.fields.category);
+            QCOMPARE(cellText(EntryTableModel::Category, role), entry.fields.trackerKey);
         }
         QCOMPARE(cellText(EntryTableModel::Note, Qt::DisplayRole), QStringLiteral("one ↵ two"));
     }

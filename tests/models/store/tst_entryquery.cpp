@@ -31,10 +31,10 @@ private Q_SLOTS:
     void listingUsesIndex();
 
 private:
-    RecordId add(qint64 value, const char *category, const char *note, int minutes)
+    RecordId add(qint64 value, const char *trackerKey, const char *note, int minutes)
     {
         return unwrap(m_fixture->store->addEntry(fieldsWith(
-            value, QString::fromUtf8(note), QString::fromUtf8(category), std::chrono::minutes(minutes))));
+            value, QString::fromUtf8(note), QString::fromUtf8(trackerKey), std::chrono::minutes(minutes))));
     }
     QList<qint64> values(const QList<Entry> &entries) const
     {
@@ -171,15 +171,15 @@ void TestEntryQuery::filtersEntries()
         return attemptOutcome(AttemptResult::Rejected, QLatin1String(code));
     };
     // Entry 1 is synced, 2 in conflict, 3 rejected, 4 has a rejected deletion, and 5 is pending.
-    const auto addSynced = [&](qint64 value, const char *category, const char *note, int minutes) {
-        const RecordId id = add(value, category, note, minutes);
+    const auto addSynced = [&](qint64 value, const char *trackerKey, const char *note, int minutes) {
+        const RecordId id = add(value, trackerKey, note, minutes);
         fixture.acknowledge(fixture.lease(), makeServerState(1, unwrap(fixture.store->entry(id)).fields));
         return id;
     };
     addSynced(1, "Weight", "after a run", 1);
     const RecordId conflicting = addSynced(9, "Glucose", "an 🍎", 2);
     EntryFields local = unwrap(fixture.store->entry(conflicting)).fields;
-    const EntryFields remote = fieldsWith(8, local.note, local.category, std::chrono::minutes(2));
+    const EntryFields remote = fieldsWith(8, local.note, local.trackerKey, std::chrono::minutes(2));
     local.value = fieldsWith(2).value;
     unwrap(fixture.edit(conflicting, local));
     unwrap(fixture.syncStore->recordConflict(fixture.lease(), attemptOutcome(AttemptResult::Conflict),
@@ -259,7 +259,7 @@ void TestEntryQuery::matchesSearchText()
     QFETCH(QString, search);
     QFETCH(bool, found);
     const EntryFilter filter{.search = search};
-    for (QString EntryFields::*field : {&EntryFields::category, &EntryFields::note, &EntryFields::label}) {
+    for (QString EntryFields::*field : {&EntryFields::trackerKey, &EntryFields::note, &EntryFields::label}) {
         EntryFields fields = fieldsWith(1, {}, {});
         fields.*field = note;
         const RecordId id = unwrap(m_fixture->store->addEntry(fields));
@@ -323,7 +323,7 @@ void TestEntryQuery::readsById()
 
 void TestEntryQuery::listsUsedCategories()
 {
-    QVERIFY(unwrap(categoriesInUse(*m_fixture->store)).isEmpty());
+    QVERIFY(unwrap(trackerKeysInUse(*m_fixture->store)).isEmpty());
     add(1, "Weight", "", 3);
     add(2, "Glucose", "", 2);
     add(3, "Weight", "", 1);
@@ -334,7 +334,7 @@ void TestEntryQuery::listsUsedCategories()
     };
     const QMap<QString, Instant> expected{
         {QString(), at(4)}, {QStringLiteral("Glucose"), at(2)}, {QStringLiteral("Weight"), at(3)}};
-    QCOMPARE(unwrap(categoriesInUse(*m_fixture->store)), expected);
+    QCOMPARE(unwrap(trackerKeysInUse(*m_fixture->store)), expected);
 }
 
 void TestEntryQuery::idLookupUsesIndex()
@@ -350,17 +350,18 @@ void TestEntryQuery::listingUsesIndex_data()
     using Sync = EntryFilter::Sync;
     QTest::addColumn<EntryFilter>("filter");
     QTest::addColumn<QString>("index");
-    const QString category = QStringLiteral("Weight");
+    const QString trackerKey = QStringLiteral("Weight");
     const QDate date(2026, 5, 1);
     QTest::newRow("all") << EntryFilter{} << "entries:by:recordedAt";
-    QTest::newRow("search") << EntryFilter{.search = category} << "entries:by:recordedAt";
+    QTest::newRow("search") << EntryFilter{.search = trackerKey} << "entries:by:recordedAt";
     QTest::newRow("dates") << EntryFilter{.from = date, .to = date} << "recorded_at>? AND recorded_at<?";
-    QTest::newRow("category") << EntryFilter{.category = category} << "entries:by:category:recordedAt";
+    QTest::newRow("category") << EntryFilter{.trackerKey = trackerKey} << "entries:by:category:recordedAt";
     QTest::newRow("category and dates")
-        << EntryFilter{.category = category, .from = date} << "category=? AND recorded_at>?";
+        << EntryFilter{.trackerKey = trackerKey, .from = date} << "category=? AND recorded_at>?";
     QTest::newRow("sync filter and category")
-        << EntryFilter{Sync::NotSynced, {}, category} << "entries:unsynced";
-    QTest::newRow("error code") << EntryFilter{Sync::NeedsAttention, {}, {}, category} << "entries:unsynced";
+        << EntryFilter{Sync::NotSynced, {}, trackerKey} << "entries:unsynced";
+    QTest::newRow("error code") << EntryFilter{Sync::NeedsAttention, {}, {}, trackerKey}
+                                << "entries:unsynced";
     QTest::newRow("not synced") << EntryFilter{Sync::NotSynced} << "entries:unsynced";
     QTest::newRow("attention") << EntryFilter{Sync::NeedsAttention} << "entries:unsynced";
     QTest::newRow("conflicts") << EntryFilter{Sync::Conflicts} << "entries:unsynced";

@@ -26,7 +26,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, kind);
         EntryStore &store = *m_fixture->store;
-        Tracker tracker = Tracker::forCategory(u"Café"_s);
+        Tracker tracker = Tracker::forKey(u"Café"_s);
         tracker.kind = *trackerKindFromName(kind);
         tracker.fields << TrackerField{.key = u"hidden"_s, .name = u"Hidden"_s, .isHidden = true}
                        << TrackerField{u"b"_s, u"B"_s} << TrackerField{u"맥박"_s, u"Pulse"_s};
@@ -88,7 +88,7 @@ private Q_SLOTS:
         constexpr int count = TrackerOverview::maxSummaries + 5;
         for (int index = 0; index < count; ++index)
             unwrap(m_fixture->store->addEntry(fieldsWith(1, {}, QString::number(index), index * 1h)));
-        Tracker reminded = Tracker::forCategory(u"0"_s);
+        Tracker reminded = Tracker::forKey(u"0"_s);
         reminded.reminder = Reminder{QTime(8, 0)};
         unwrap(m_fixture->store->saveTracker(reminded));
         const TrackerOverview overview = unwrap(query().overview(now()));

@@ -25,13 +25,13 @@ struct Fixture : StoreFixture
     {
         const Tracker prepared = unwrap(store->trackers()).prepareNew(definition);
         unwrap(store->saveTracker(prepared));
-        return unwrap(store->trackers()).forCategory(prepared.key);
+        return unwrap(store->trackers()).forKey(prepared.key);
     }
 
-    RecordId addValues(const QString &category, const QString &text)
+    RecordId addValues(const QString &trackerKey, const QString &text)
     {
-        EntryFields fields = fieldsWith(0, {}, category, Milliseconds(++entryCount));
-        unwrap(parseValues(tracker(category), text, fields, QLocale::c()));
+        EntryFields fields = fieldsWith(0, {}, trackerKey, Milliseconds(++entryCount));
+        unwrap(parseValues(tracker(trackerKey), text, fields, QLocale::c()));
         return unwrap(store->addEntry(fields));
     }
 
@@ -41,7 +41,7 @@ struct Fixture : StoreFixture
         QStringList parts;
         for (const Tracker &listed : unwrap(store->trackers()).listed()) {
             QStringList values;
-            for (const Entry &entry : unwrap(store->entries({.category = listed.key})))
+            for (const Entry &entry : unwrap(store->entries({.trackerKey = listed.key})))
                 values.prepend(formatValues(listed, entry.fields, QLocale::c()));
             parts += u"%1[%2]"_s.arg(listed.name, values.join(u"; "_s));
         }
@@ -73,7 +73,7 @@ private Q_SLOTS:
         f.addValues(u"GRO\u0308ßE"_s, u"2"_s);
         f.addValues(u"Große"_s, u"3"_s);
         QCOMPARE(unwrap(f.store->trackers()).listed().size(), 2);
-        QCOMPARE(unwrap(f.store->entries({.category = u"größe"_s})).size(), 2);
+        QCOMPARE(unwrap(f.store->entries({.trackerKey = u"größe"_s})).size(), 2);
         QVERIFY(unwrap(f.store->records(trackerCollection().name)).isEmpty());
     }
 
@@ -146,13 +146,13 @@ private Q_SLOTS:
         while (ids.size() <= recordsPerTransaction)
             ids += f.addValues(u"Pressure"_s, u"120/80 64"_s);
         const EntryValues values = unwrap(f.store->entry(ids.last())).fields.values;
-        unwrap(f.store->moveEntries(ids, Tracker::forCategory(u"Other"_s)));
+        unwrap(f.store->moveEntries(ids, Tracker::forKey(u"Other"_s)));
         unwrap(f.store->setLabel(ids, u"left"_s));
         QCOMPARE(unwrap(f.store->labels(u"Other"_s, 5)), QStringList{u"left"_s});
         QCOMPARE(unwrap(f.store->entry(ids.last())).fields.values, values);
         unwrap(f.store->undo());
         unwrap(f.store->undo());
-        QCOMPARE(unwrap(f.store->entryIds({.category = u"Pressure"_s})).size(), ids.size());
+        QCOMPARE(unwrap(f.store->entryIds({.trackerKey = u"Pressure"_s})).size(), ids.size());
     }
 
     void moveCreatesNewTargetWithDefinitionOfSource()
@@ -162,13 +162,13 @@ private Q_SLOTS:
         const RecordId weight = f.addValues(f.create(definition(u"weight"_s, u"Weight"_s)).key, u"70"_s);
         const RecordId pressure = f.addValues(u"Pressure"_s, u"120/80 64"_s);
         const QString before = f.summary();
-        unwrap(f.store->moveEntries({weight, pressure}, Tracker::forCategory(u"Old"_s)));
+        unwrap(f.store->moveEntries({weight, pressure}, Tracker::forKey(u"Old"_s)));
         QCOMPARE(f.summary(), u"Old[70 mmHg; 120/80 mmHg, 64 bpm] Pressure[] Weight[]"_s);
         unwrap(f.store->undo());
         QCOMPARE(f.summary(), before);
 
         // The hidden record that the undo has left must not determine the fields.
-        unwrap(f.store->moveEntries({weight}, Tracker::forCategory(u"Old"_s)));
+        unwrap(f.store->moveEntries({weight}, Tracker::forKey(u"Old"_s)));
         QCOMPARE(f.tracker(u"Old"_s).fields, f.tracker(u"Weight"_s).fields);
         unwrap(f.store->moveEntries({pressure}, f.tracker(u"Old"_s)));
         QCOMPARE(f.tracker(u"Old"_s).fields, f.tracker(u"Weight"_s).fields);

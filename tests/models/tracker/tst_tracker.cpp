@@ -42,7 +42,7 @@ private Q_SLOTS:
         QList<Record> records;
         QStringList names;
         for (int i = 0; i < count; ++i) {
-            Tracker tracker = Tracker::forCategory(QString::number(count + i));
+            Tracker tracker = Tracker::forKey(QString::number(count + i));
             tracker.name = prefix + QString::number(1000 + i % nameCount);
             records.append(Record{trackerCollection(), tracker.id(), tracker.toFields()});
             names.append(
@@ -50,7 +50,7 @@ private Q_SLOTS:
         }
         const TrackerList trackers(records, {});
         for (int i = 0; i < count; ++i)
-            QCOMPARE(trackers.forCategory(QString::number(count + i)).name, names.at(i));
+            QCOMPARE(trackers.forKey(QString::number(count + i)).name, names.at(i));
     }
 
     void templatesAreValidAndConvertLosslessly()
@@ -65,8 +65,7 @@ private Q_SLOTS:
 
     void idIsStable()
     {
-        QCOMPARE(Tracker::forCategory(u"WEIGHT"_s).id().toString(),
-                 u"fc6c9daf-5d2d-5b0f-9db8-f53e6a665fb0"_s);
+        QCOMPARE(Tracker::forKey(u"WEIGHT"_s).id().toString(), u"fc6c9daf-5d2d-5b0f-9db8-f53e6a665fb0"_s);
     }
 
     void rejectsInvalidDefinition_data()

@@ -221,7 +221,7 @@ private Q_SLOTS:
         EntryFields largest;
         largest.value = Decimal::fromThousandths(-999'999'999'999'999).value();
         largest.recordedAt.instant = fixture().clock.now();
-        largest.category = largest.label = QString(64, QChar(1));
+        largest.trackerKey = largest.label = QString(64, QChar(1));
         largest.note = QString(2000, QChar(1));
         for (int i = 0; i <= maximumBatchOperations; ++i)
             QVERIFY(fixture().store->addEntry(largest).has_value());

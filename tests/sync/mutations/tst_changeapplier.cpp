@@ -30,7 +30,7 @@ private Q_SLOTS:
         QCOMPARE(describeEntry(fixture(), id), QStringLiteral("5 synced"));
         QCOMPARE(unwrap(fixture().store->entry(id)).server->version, 3);
         QCOMPARE(describeEntry(fixture(), deleted), QStringLiteral("gone"));
-        QCOMPARE(unwrap(fixture().store->entry(id)).fields.category, QStringLiteral("from afar"));
+        QCOMPARE(unwrap(fixture().store->entry(id)).fields.trackerKey, QStringLiteral("from afar"));
     }
 
     /// The cursor advances atomically with its page, so that two processes cannot apply the same page.

@@ -148,7 +148,7 @@ void TestMutationWriter::editKeepsUntouchedFields()
     play(fixture(), id, steps);
     EntryFields expected = unwrap(fixture().store->entry(id)).fields;
     QVERIFY(!expected.note.isEmpty());
-    expected.category = QStringLiteral("weight");
+    expected.trackerKey = QStringLiteral("weight");
     unwrap(fixture().store->update(staleEdit));
     QVERIFY(unwrap(fixture().store->entry(id)).fields == expected);
     QVERIFY(fixture().lastOperation(id).fields.value() == expected);

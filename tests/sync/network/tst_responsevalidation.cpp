@@ -173,7 +173,7 @@ private Q_SLOTS:
         QList<EntryFields> changed(4, sentFields());
         changed[0].value = {};
         changed[1].recordedAt.instant += 1ms;
-        changed[2].category.clear();
+        changed[2].trackerKey.clear();
         changed[3].note.clear();
         TransportReply deleted = success({});
         deleted.body.insert(1, "\"deleted\":true,");

@@ -16,10 +16,10 @@ const RecordId &entryId()
     return id;
 }
 
-EntryFields fields(std::string_view value, std::string_view recordedAt, const QString &category,
+EntryFields fields(std::string_view value, std::string_view recordedAt, const QString &trackerKey,
                    const QString &note)
 {
-    return {*Decimal::fromJsonNumber(value), *OffsetDateTime::fromRfc3339(recordedAt), category, note};
+    return {*Decimal::fromJsonNumber(value), *OffsetDateTime::fromRfc3339(recordedAt), trackerKey, note};
 }
 
 EntryFields sampleFields() { return fields("120", "2026-01-13T09:10:00+09:00", {}, {}); }

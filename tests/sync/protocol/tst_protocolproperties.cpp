@@ -26,7 +26,8 @@ QByteArray alternativeEncoding(const EntryFields &fields, int exponent, int offs
             exponent < 0 ? QByteArray(-exponent, '0') + 'e' + QByteArray::number(exponent - 3) : ".0E-03";
     return "{ \"note\" : " + escapedJsonString(fields.note) +
            ",\"recordedAt\":" + escapedJsonString(recordedAt.toRfc3339()) + ",\n\"category\":\t" +
-           escapedJsonString(fields.category) + ",\"value\":" + digits + ",\"\\u0073chemaVersion\":1e0 }\r\n";
+           escapedJsonString(fields.trackerKey) + ",\"value\":" + digits +
+           ",\"\\u0073chemaVersion\":1e0 }\r\n";
 }
 
 RecordRequest entryRequest(OperationType type, const RecordId &id, const Fields &fields)

@@ -8,12 +8,12 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-EntryFields fields(qint64 thousandths, const char *category, const char *note, int minute = 0)
+EntryFields fields(qint64 thousandths, const char *trackerKey, const char *note, int minute = 0)
 {
     const auto value = Decimal::fromThousandths(thousandths);
     return {*value,
             {fromEpochMilliseconds(minute * 60000LL), {}},
-            QString::fromLatin1(category),
+            QString::fromLatin1(trackerKey),
             QString::fromLatin1(note)};
 }
 

@@ -173,13 +173,13 @@ private Q_SLOTS:
         constexpr int count = 1200; // The model has not loaded most rows.
         WindowFixture fixture(std::make_unique<SyntheticEntrySource>(count), {1200, 900});
         const Entry entry = SyntheticEntrySource::entry(4);
-        fixture.setTrackers({entry.fields.category});
+        fixture.setTrackers({entry.fields.trackerKey});
         QSignalSpy requests(&fixture.window.pages().entryPage(), &EntryPage::statisticsRequested);
-        fixture.window.showTracker(entry.fields.category);
+        fixture.window.showTracker(entry.fields.trackerKey);
         const auto request = requests.last().first().value<std::optional<StatisticsRequest>>();
         QVERIFY(request);
         fixture.window.pages().entryPage().setStatistics(
-            statistics(Tracker::forCategory(entry.fields.category), {entry}, request->period));
+            statistics(Tracker::forKey(entry.fields.trackerKey), {entry}, request->period));
         WAIT_COMPARE(fixture.model.rowCount(), count);
 
         auto *view = childNamed<ChartView>(fixture.window, "chartView");
@@ -212,7 +212,7 @@ private:
 
     static Tracker tracker(TrackerKind kind)
     {
-        Tracker result = Tracker::forCategory(u"Test"_s);
+        Tracker result = Tracker::forKey(u"Test"_s);
         result.kind = kind;
         return result;
     }

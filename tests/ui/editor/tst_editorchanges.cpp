@@ -37,15 +37,15 @@ private Q_SLOTS:
 
     void savesSuggestedCategory()
     {
-        auto *category = m_editor->findChild<SuggestionEdit *>(u"editorCategory"_s);
+        auto *trackerKey = m_editor->findChild<SuggestionEdit *>(u"editorCategory"_s);
         m_editor->show();
         m_editor->activateWindow();
-        category->setFocus(); // QLineEdit connects to its completer when it receives focus.
-        WAIT_VERIFY(category->hasFocus());
-        Q_EMIT category->completer()->activated(u"Weight"_s);
-        QCOMPARE(category->text(), u"Weight"_s);
+        trackerKey->setFocus(); // QLineEdit connects to its completer when it receives focus.
+        WAIT_VERIFY(trackerKey->hasFocus());
+        Q_EMIT trackerKey->completer()->activated(u"Weight"_s);
+        QCOMPARE(trackerKey->text(), u"Weight"_s);
         save();
-        QCOMPARE(m_saved.category, u"Weight"_s);
+        QCOMPARE(m_saved.trackerKey, u"Weight"_s);
         QVERIFY(m_editor->hasUnsavedChanges());
     }
 
@@ -71,14 +71,14 @@ private Q_SLOTS:
         save();
         QCOMPARE(m_saved.value != m_initial.value, field == "value");
         QCOMPARE(m_saved.recordedAt != m_initial.recordedAt, field == "time");
-        QCOMPARE(m_saved.category != m_initial.category, field == "category");
+        QCOMPARE(m_saved.trackerKey != m_initial.trackerKey, field == "category");
         QCOMPARE(m_saved.note != m_initial.note, field == "note");
     }
 
     void revertedTypingKeepsOriginalText()
     {
-        auto *category = m_editor->findChild<SuggestionEdit *>(u"editorCategory"_s);
-        for (QWidget *field : QWidgetList{category, m_editor->findChild<QPlainTextEdit *>()}) {
+        auto *trackerKey = m_editor->findChild<SuggestionEdit *>(u"editorCategory"_s);
+        for (QWidget *field : QWidgetList{trackerKey, m_editor->findChild<QPlainTextEdit *>()}) {
             QTest::keyClick(field, Qt::Key_X);
             QTest::keyClick(field, Qt::Key_Backspace);
         }

@@ -41,7 +41,7 @@ private Q_SLOTS:
         m_entry.id = RecordId(QUuid::createUuid());
         m_entry.fields.value = *Decimal::fromThousandths(1234);
         m_entry.fields.recordedAt = *OffsetDateTime::fromRfc3339("2026-06-15T09:00:30.250+01:00");
-        m_entry.fields.category = QStringLiteral("Weight (kg)");
+        m_entry.fields.trackerKey = QStringLiteral("Weight (kg)");
         m_entry.fields.note = QStringLiteral("no-break\u00a0space\r\nand a line");
         m_entry.server = ServerState{QStringLiteral("7"), 3, m_entry.fields, false};
         open();
@@ -200,7 +200,7 @@ private Q_SLOTS:
 
     void keepsValuesWithoutInput()
     {
-        m_entry.fields.category = u"BP"_s;
+        m_entry.fields.trackerKey = u"BP"_s;
         m_entry.fields.values = {{u"diastolic"_s, number("80")},
                                  {u"pulse"_s, number("64")},
                                  {u"old"_s, number("98")},
@@ -220,14 +220,14 @@ private Q_SLOTS:
 
     void movesValuesToAnotherTracker()
     {
-        m_entry.fields.category = u"bp"_s;
+        m_entry.fields.trackerKey = u"bp"_s;
         m_entry.fields.values = {{u"diastolic"_s, number("80")}, {u"pulse"_s, number("64")}};
         Tracker target = simple("Pair");
         target.addField({.key = {}, .name = u"Second"_s});
         open({bloodPressure(), target});
         childNamed<QLineEdit>(*m_editor, "editorCategory")->setText(u"pair"_s);
         save();
-        QCOMPARE(savedFields().category, u"Pair"_s);
+        QCOMPARE(savedFields().trackerKey, u"Pair"_s);
         QCOMPARE(savedFields().values,
                  (EntryValues{{u"second"_s, number("80")}, {u"pulse"_s, number("64")}}));
     }

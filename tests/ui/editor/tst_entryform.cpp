@@ -79,7 +79,7 @@ private Q_SLOTS:
         QCOMPARE(m_saved->size(), 1);
         const EntryFields fields = saved();
         QCOMPARE(fields.value.thousandths(), 72'500);
-        QCOMPARE(fields.category, QStringLiteral("Mood"));
+        QCOMPARE(fields.trackerKey, QStringLiteral("Mood"));
         QCOMPARE(fields.label, u"calm"_s);
         QCOMPARE(fields.note, QStringLiteral("  after breakfast "));
         QVERIFY(fields.recordedAt == withLocalOffset(m_clock.now()));
@@ -89,7 +89,7 @@ private Q_SLOTS:
     {
         value()->setText(QStringLiteral("1"));
         const QList<QWidget *> fields{
-            value(), category(), lineEdit("Label"), timePresets(), m_form->findChild<DateTimeEdit *>(),
+            value(), trackerKey(), lineEdit("Label"), timePresets(), m_form->findChild<DateTimeEdit *>(),
             note()};
         for (QWidget *field : fields)
             QTest::keyClick(field, Qt::Key_Enter);
@@ -99,19 +99,19 @@ private Q_SLOTS:
     void keepsInputUntilCleared()
     {
         value()->setText(QStringLiteral("5"));
-        category()->setText(QStringLiteral("Glucose"));
+        trackerKey()->setText(QStringLiteral("Glucose"));
         note()->setText(QStringLiteral("fasting"));
         note()->setFocus();
         press(Qt::Key_Return);
         m_form->showError(QStringLiteral("The disk is full."));
         QVERIFY(error()->isVisible());
         QCOMPARE(error()->text(), QStringLiteral("The disk is full."));
-        QCOMPARE(value()->text() + category()->text() + note()->text(), QStringLiteral("5Glucosefasting"));
+        QCOMPARE(value()->text() + trackerKey()->text() + note()->text(), QStringLiteral("5Glucosefasting"));
         QVERIFY(note()->hasFocus());
 
         m_form->clear();
         QVERIFY(!error()->isVisible());
-        QCOMPARE(value()->text() + category()->text() + note()->text(), u"Glucose"_s);
+        QCOMPARE(value()->text() + trackerKey()->text() + note()->text(), u"Glucose"_s);
         QVERIFY(value()->hasFocus());
     }
 
@@ -149,7 +149,7 @@ private Q_SLOTS:
         QFETCH(QString, typedNote);
         QFETCH(QStringList, parts);
         value()->setText(typedValue);
-        category()->setText(typedCategory);
+        trackerKey()->setText(typedCategory);
         note()->setText(typedNote);
         press(Qt::Key_Return);
         QCOMPARE(m_saved->size(), 0);
@@ -163,14 +163,14 @@ private Q_SLOTS:
         if (typedValue.isEmpty()) // No limit was exceeded.
             QCOMPARE(numbersIn(error()->text()), QString());
         QCOMPARE(value()->text(), typedValue);
-        QCOMPARE(category()->text(), typedCategory);
+        QCOMPARE(trackerKey()->text(), typedCategory);
         QCOMPARE(note()->text(), typedNote);
     }
 
     void limitsAreInCodePoints()
     {
         value()->setText(QStringLiteral("1"));
-        category()->setText(QStringLiteral("😀").repeated(64)); // 128 UTF-16 units
+        trackerKey()->setText(QStringLiteral("😀").repeated(64)); // 128 UTF-16 units
         press(Qt::Key_Return);
         QCOMPARE(m_saved->size(), 1);
     }
@@ -191,23 +191,23 @@ private Q_SLOTS:
     void completesCategoryOnlyWhenSelected()
     {
         value()->setText(QStringLiteral("1"));
-        category()->setFocus();
-        QTest::keyClicks(category(), QStringLiteral("weig"));
-        QWidget *popup = category()->completer()->popup();
+        trackerKey()->setFocus();
+        QTest::keyClicks(trackerKey(), QStringLiteral("weig"));
+        QWidget *popup = trackerKey()->completer()->popup();
         WAIT_VERIFY(popup->isVisible());
         QTest::keyClick(popup, Qt::Key_Return); // No completion is selected.
         WAIT_COMPARE(m_saved->size(), 1);
-        QCOMPARE(saved().category, QStringLiteral("weig"));
+        QCOMPARE(saved().trackerKey, QStringLiteral("weig"));
 
-        category()->clear();
-        QTest::keyClicks(category(), QStringLiteral("weig"));
+        trackerKey()->clear();
+        QTest::keyClicks(trackerKey(), QStringLiteral("weig"));
         WAIT_VERIFY(popup->isVisible());
         QTest::keyClick(popup, Qt::Key_Down);
         QTest::keyClick(popup, Qt::Key_Return); // Accepts the completion.
-        QCOMPARE(category()->text(), QStringLiteral("Weight (kg)"));
+        QCOMPARE(trackerKey()->text(), QStringLiteral("Weight (kg)"));
         QCOMPARE(m_saved->size(), 1);
-        QTest::keyClick(category(), Qt::Key_Return);
-        QCOMPARE(saved().category, QStringLiteral("Weight (kg)"));
+        QTest::keyClick(trackerKey(), Qt::Key_Return);
+        QCOMPARE(saved().trackerKey, QStringLiteral("Weight (kg)"));
     }
 
     void timeFollowsClockUntilEdited()
@@ -261,7 +261,7 @@ private Q_SLOTS:
         QFETCH(QByteArray, text);
         QFETCH(bool, isPasted);
         QFETCH(bool, hasDiastolic);
-        category()->setText(u"blood pressure"_s);
+        trackerKey()->setText(u"blood pressure"_s);
         if (isPasted)
             value()->insert(QString::fromLatin1(text));
         else
@@ -271,7 +271,7 @@ private Q_SLOTS:
         EntryValues expected{{u"pulse"_s, number("64")}};
         if (hasDiastolic)
             expected[u"diastolic"_s] = number("80");
-        QCOMPARE(saved().category, u"bp"_s);
+        QCOMPARE(saved().trackerKey, u"bp"_s);
         QCOMPARE(saved().value, number("120"));
         QCOMPARE(saved().values, expected);
     }
@@ -567,7 +567,7 @@ private:
     }
     QComboBox *timePresets() const { return childNamed<QComboBox>(*m_form, "timePresetComboBox"); }
     QLineEdit *value() const { return lineEdit("Value"); }
-    QLineEdit *category() const { return lineEdit("Category"); }
+    QLineEdit *trackerKey() const { return lineEdit("Category"); }
     QLineEdit *note() const { return lineEdit("Note"); }
     InlineMessage *error() const { return m_form->findChild<InlineMessage *>(); }
     QStringList suggestions() const

@@ -104,7 +104,7 @@ private Q_SLOTS:
     void warnsBeforeMoveHidesValues()
     {
         Entry entry = SyntheticEntrySource::entry(1);
-        entry.fields.category = QStringLiteral("bp");
+        entry.fields.trackerKey = QStringLiteral("bp");
         put(entry);
         window().state().setTrackers(
             testtrackers::listOf({testtrackers::bloodPressure(), testtrackers::simple("Weight")}));
@@ -122,7 +122,7 @@ private Q_SLOTS:
     void copiesAllValuesWithTrackerName()
     {
         Entry entry = SyntheticEntrySource::entry(1);
-        entry.fields.category = QStringLiteral("bp");
+        entry.fields.trackerKey = QStringLiteral("bp");
         entry.fields.values[QStringLiteral("pulse")] = testtrackers::number("64");
         put(entry);
         window().state().setTrackers(testtrackers::listOf({testtrackers::bloodPressure()}));

@@ -335,7 +335,7 @@ private Q_SLOTS:
         QVERIFY(sendAsNewSpy.value(0).value(0).value<RecordId>() == entry(1).id);
         QCOMPARE(discardSpy.size(), 0); // The confirmation is still open.
         const QString removalWarning = m_fixture->messageBox()->text();
-        QVERIFY(removalWarning.contains(entry(1).fields.category));
+        QVERIFY(removalWarning.contains(entry(1).fields.trackerKey));
         m_fixture->clickMessageBoxButton(QDialogButtonBox::AcceptRole);
         QVERIFY(discardSpy.value(0).value(0).value<RecordId>() == entry(1).id);
 
@@ -482,7 +482,7 @@ private:
     static Entry entry(int number)
     {
         Entry result = SyntheticEntrySource::entry(number);
-        result.fields.category = number % 2 == 0 ? QStringLiteral("Weight (kg)") : QStringLiteral("Steps");
+        result.fields.trackerKey = number % 2 == 0 ? QStringLiteral("Weight (kg)") : QStringLiteral("Steps");
         result.sync.state = SyncState::Synced;
         if (number == 0)
             result.sync.state = SyncState::Pending;

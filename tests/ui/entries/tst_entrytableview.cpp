@@ -73,10 +73,10 @@ private Q_SLOTS:
     {
         m_table->sortByColumn(Columns::Category, Qt::AscendingOrder);
         Tracker tracker = bloodPressure();
-        tracker.key = entry(0).fields.category;
+        tracker.key = entry(0).fields.trackerKey;
         m_table->selectRow(1);
         m_model->setTrackers(listOf({tracker}));
-        m_model->setFilter({.category = tracker.key});
+        m_model->setFilter({.trackerKey = tracker.key});
         const QHeaderView *header = m_table->horizontalHeader();
         QList<int> visible;
         for (int position = 0; position < header->count(); ++position) {
@@ -96,7 +96,7 @@ private Q_SLOTS:
         Entry fractional = entry(2);
         fractional.fields.value = number("1.25");
         putEntry(fractional);
-        m_model->setFilter({.category = fractional.fields.category});
+        m_model->setFilter({.trackerKey = fractional.fields.trackerKey});
         m_table->columnLayout().fitToRows(0, 3);
         // Both values start with the digit 1.
         const auto leftEdge = [this](int row) {
@@ -119,7 +119,7 @@ private Q_SLOTS:
         QCOMPARE(source.fetchedCount, 0);
         WAIT_COMPARE(numbersIn(summary.text().remove(u',')), u"1001 500 500500"_s);
         Entry other = SyntheticEntrySource::entry(900);
-        other.fields.category = u"Other"_s;
+        other.fields.trackerKey = u"Other"_s;
         source.put(other);
         m_model->recordsChanged({other.id});
         WAIT_COMPARE(numbersIn(summary.text().remove(u',')), u"1001"_s);
@@ -226,7 +226,7 @@ private Q_SLOTS:
 
     void valueTitleDoesNotTouchLabelTitle()
     {
-        m_model->setFilter({.category = entry(0).fields.category}); // Aligns the title to the right.
+        m_model->setFilter({.trackerKey = entry(0).fields.trackerKey}); // Aligns the title to the right.
         const QHeaderView *header = m_table->horizontalHeader();
         const QImage image = header->viewport()->grab().toImage();
         const int border = header->sectionViewportPosition(labelColumn);

@@ -235,7 +235,7 @@ private:
         result.tables = {{{QStringLiteral("Date"), amount},
                           {ColumnRole::Time, ColumnRole::Value},
                           {{2, {QStringLiteral("01/01/1970"), QStringLiteral("45,85")}}}}};
-        result.series = {{amount, Tracker::forCategory(amount), true, added}};
+        result.series = {{amount, Tracker::forKey(amount), true, added}};
         result.added = added;
         result.invalid = invalid;
         if (invalid > 0)

@@ -161,7 +161,7 @@ private Q_SLOTS:
 private:
     void showTracker()
     {
-        const QString key = SyntheticEntrySource::entry(0).fields.category;
+        const QString key = SyntheticEntrySource::entry(0).fields.trackerKey;
         window().state().setStatus(WindowFixture::signedInState());
         m_fixture->message().clear();
         m_fixture->setTrackers({key});

@@ -25,10 +25,10 @@ namespace {
 /// Returns the categories `T00000`, `T00001` and so on. The last one is the most recently used.
 QMap<QString, Instant> numberedCategories(int count)
 {
-    QMap<QString, Instant> categories;
+    QMap<QString, Instant> trackerKeys;
     for (int i = 0; i < count; ++i)
-        categories.insert(u"T%1"_s.arg(i, 5, 10, QChar(u'0')), fromEpochMilliseconds(i));
-    return categories;
+        trackerKeys.insert(u"T%1"_s.arg(i, 5, 10, QChar(u'0')), fromEpochMilliseconds(i));
+    return trackerKeys;
 }
 
 Record recordOf(const Tracker &tracker, SyncState state = SyncState::Synced)
@@ -105,7 +105,7 @@ private Q_SLOTS:
 
     void sidebarWorksWithKeyboard()
     {
-        Tracker archived = Tracker::forCategory(u"Old"_s);
+        Tracker archived = Tracker::forKey(u"Old"_s);
         archived.isArchived = true;
         AccountState accountState;
         Sidebar sidebar(m_clock, accountState);
@@ -138,18 +138,18 @@ private Q_SLOTS:
 
     void sidebarUpdateKeepsSelectionAndScrollPosition()
     {
-        QMap<QString, Instant> categories = numberedCategories(testSize(2'000, 20'000));
+        QMap<QString, Instant> trackerKeys = numberedCategories(testSize(2'000, 20'000));
         AccountState accountState;
         Sidebar sidebar(m_clock, accountState);
-        accountState.setTrackers({{}, categories});
+        accountState.setTrackers({{}, trackerKeys});
         sidebar.show();
         sidebar.setDestination(Destination::forTracker(u"T01500"_s));
         QVERIFY(sidebar.viewport()->rect().intersects(sidebar.visualRect(sidebar.currentIndex())));
         sidebar.verticalScrollBar()->setValue(5'000);
         const QSignalSpy changed(&sidebar, &Sidebar::destinationChanged);
 
-        categories.insert(u"A"_s, {});
-        accountState.setTrackers({{}, categories});
+        trackerKeys.insert(u"A"_s, {});
+        accountState.setTrackers({{}, trackerKeys});
         accountState.setStatus(signedInState({1, 1, 0}));
         QCoreApplication::processEvents();
 
@@ -160,18 +160,18 @@ private Q_SLOTS:
 
     void reloadKeepsCardsAndInput()
     {
-        QMap<QString, Instant> categories = numberedCategories(OverviewPage::maxCards + 1);
+        QMap<QString, Instant> trackerKeys = numberedCategories(OverviewPage::maxCards + 1);
         AccountState accountState;
         OverviewPage page(m_clock, accountState);
-        accountState.setTrackers({{}, categories});
+        accountState.setTrackers({{}, trackerKeys});
         page.show();
         const QStringList keys = cardKeys(page);
-        QCOMPARE(keys, categories.keys().mid(1));
+        QCOMPARE(keys, trackerKeys.keys().mid(1));
         auto *input = childNamed<QLineEdit>(page, "cardInput");
         QTest::keyClicks(input, u"12"_s);
 
-        categories.insert(u"A"_s, m_clock.now());
-        accountState.setTrackers({{}, categories});
+        trackerKeys.insert(u"A"_s, m_clock.now());
+        accountState.setTrackers({{}, trackerKeys});
         accountState.setSummaries({{u"A"_s, {}}});
         QCOMPARE(cardKeys(page), keys);
 
@@ -204,7 +204,7 @@ private Q_SLOTS:
     void quickAddValidatesInput()
     {
         QFETCH(QString, text);
-        Tracker tracker = Tracker::forCategory(u"Pressure"_s);
+        Tracker tracker = Tracker::forKey(u"Pressure"_s);
         tracker.addField({{}, u"Diastolic"_s});
         tracker.addField({{}, u"Pulse"_s});
         tracker.defaultValue = *Decimal::fromThousandths(110'000);
@@ -219,7 +219,7 @@ private Q_SLOTS:
         page.show();
         QStringList outcome;
         connect(&page, &OverviewPage::addEntryRequested, this, [&](const EntryFields &fields) {
-            QCOMPARE(fields.category, tracker.key);
+            QCOMPARE(fields.trackerKey, tracker.key);
             QCOMPARE(fields.recordedAt.instant, m_clock.now());
             outcome = {u"add"_s, fields.value.toString()};
             for (const Decimal value : fields.values)

@@ -32,7 +32,7 @@ private Q_SLOTS:
         window().showTracker(m_key);
         const Period november = Calendar().period(PeriodUnit::Month, {2025, 11, 1});
         QCOMPARE(m_fixture->model.filter(),
-                 (EntryFilter{.category = m_key, .from = november.range.from, .to = november.range.to}));
+                 (EntryFilter{.trackerKey = m_key, .from = november.range.from, .to = november.range.to}));
         QCOMPARE(statisticsSpy.size(), 1);
         QCOMPARE(statisticsSpy.last().first().value<std::optional<StatisticsRequest>>(),
                  (StatisticsRequest{m_key, november}));
@@ -115,7 +115,7 @@ private Q_SLOTS:
     void trackerBadgeOpensItsUnsyncedChange()
     {
         QFETCH(SyncState, state);
-        Tracker tracker = Tracker::forCategory(m_key);
+        Tracker tracker = Tracker::forKey(m_key);
         Entry entry = SyntheticEntrySource::entry(0);
         entry.id = tracker.id();
         entry.sync = {state, QStringLiteral("FORBIDDEN"), {}};
@@ -155,7 +155,7 @@ private Q_SLOTS:
 private:
     MainWindow &window() const { return m_fixture->window; }
 
-    const QString m_key = SyntheticEntrySource::entry(0).fields.category;
+    const QString m_key = SyntheticEntrySource::entry(0).fields.trackerKey;
     std::unique_ptr<WindowFixture> m_fixture;
 };
 

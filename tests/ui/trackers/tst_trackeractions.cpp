@@ -179,7 +179,7 @@ private Q_SLOTS:
     {
         Fixture f(u"Naps"_s);
         const Decimal inexactMinutes = *Decimal::fromThousandths(1001);
-        Tracker naps = Tracker::forCategory(u"Naps"_s);
+        Tracker naps = Tracker::forKey(u"Naps"_s);
         naps.color = u"#123456"_s;
         naps.kind = TrackerKind::Amount;
         naps.fields = {{u"a"_s, u"A"_s, {}, 2, true, inexactMinutes},
@@ -229,7 +229,7 @@ private Q_SLOTS:
     {
         Fixture f(u"Scale"_s);
         f.action("renameTrackerAction")->trigger();
-        Tracker changed = Tracker::forCategory(u"Scale"_s);
+        Tracker changed = Tracker::forKey(u"Scale"_s);
         changed.fields[0].unit = u"lb"_s;
         f.store(changed);
         f.type("nameEdit", u"Bathroom"_s);

@@ -170,7 +170,7 @@ void TestIdempotencyProperties::fingerprintMatchesStoredContent()
                                  {*gen::element(first.recordedAt.instant, first.recordedAt.instant,
                                                 otherFields.recordedAt.instant),
                                   otherFields.recordedAt.utcOffset},
-                                 *gen::element(first.category, first.category, otherFields.category),
+                                 *gen::element(first.trackerKey, first.trackerKey, otherFields.trackerKey),
                                  *gen::element(first.note, first.note, otherFields.note)};
         const bool isEqual = isSameContent(first, second);
         RC_CLASSIFY(isEqual, "same content");
