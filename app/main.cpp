@@ -19,6 +19,8 @@
 
 using namespace daybook;
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr int exitFailed = 1;
@@ -37,8 +39,8 @@ void suppressPlatformWarnings()
     static QtMessageHandler previous = nullptr;
     previous =
         qInstallMessageHandler([](QtMsgType type, const QMessageLogContext &context, const QString &message) {
-            if (!message.startsWith(QLatin1StringView("QStandardPaths: XDG_RUNTIME_DIR not set")) &&
-                !message.startsWith(QLatin1StringView("This plugin does not support")))
+            if (!message.startsWith("QStandardPaths: XDG_RUNTIME_DIR not set"_L1) &&
+                !message.startsWith("This plugin does not support"_L1))
                 previous(type, context, message);
         });
 }
@@ -55,43 +57,35 @@ struct Options
 std::optional<Options> parseOptions()
 {
     QCommandLineParser parser;
-    parser.setApplicationDescription(QStringLiteral("Track measurements and expenses, online or offline."));
+    parser.setApplicationDescription(u"Track measurements and expenses, online or offline."_s);
     parser.addHelpOption();
     parser.addVersionOption();
-    parser.addOption({QStringLiteral("data"),
-                      QStringLiteral("Use DIR as the data folder instead of the default."),
-                      QStringLiteral("DIR")});
+    parser.addOption({u"data"_s, u"Use DIR as the data folder instead of the default."_s, u"DIR"_s});
     parser.addOption(
-        {QStringLiteral("scenario"),
-         QStringLiteral(
-             "Run the sync scenario NAME, or all, on a throwaway profile and server. Needs no display."),
-         QStringLiteral("NAME")});
+        {u"scenario"_s,
+         u"Run the sync scenario NAME, or all, on a throwaway profile and server. Needs no display."_s,
+         u"NAME"_s});
+    parser.addOption({u"watch"_s, u"Show the scenario in a window, at reading speed."_s});
+    parser.addOption({u"screenshot"_s, u"Save the window at the end of the scenario to FILE."_s, u"FILE"_s});
     parser.addOption(
-        {QStringLiteral("watch"), QStringLiteral("Show the scenario in a window, at reading speed.")});
-    parser.addOption({QStringLiteral("screenshot"),
-                      QStringLiteral("Save the window at the end of the scenario to FILE."),
-                      QStringLiteral("FILE")});
-    parser.addOption({QStringLiteral("report"),
-                      QStringLiteral("Write a PDF report to standard output and exit. Used by daybook-cli."),
-                      QStringLiteral("JSON")});
+        {u"report"_s, u"Write a PDF report to standard output and exit. Used by daybook-cli."_s, u"JSON"_s});
     const bool isValid = parser.parse(QApplication::arguments());
     if (!isValid || !parser.positionalArguments().isEmpty()) {
         printError(!isValid ? parser.errorText()
-                            : QStringLiteral("unexpected argument '%1'; try --help")
-                                  .arg(parser.positionalArguments().constFirst()));
+                            : u"unexpected argument '%1'; try --help"_s.arg(
+                                  parser.positionalArguments().constFirst()));
         return std::nullopt;
     }
-    if (parser.isSet(QStringLiteral("help")) || parser.isSet(QStringLiteral("help-all")))
+    if (parser.isSet(u"help"_s) || parser.isSet(u"help-all"_s))
         parser.showHelp(0);
-    if (parser.isSet(QStringLiteral("version")))
+    if (parser.isSet(u"version"_s))
         parser.showVersion();
-    Options options{parser.value(QStringLiteral("data")), {}, parser.value(QStringLiteral("report"))};
-    if (parser.isSet(QStringLiteral("scenario"))) {
-        options.scenario = {parser.value(QStringLiteral("scenario")),
-                            parser.value(QStringLiteral("screenshot")),
-                            parser.isSet(QStringLiteral("watch"))};
-    } else if (parser.isSet(QStringLiteral("watch")) || parser.isSet(QStringLiteral("screenshot"))) {
-        printError(QStringLiteral("--watch and --screenshot require --scenario; try --help"));
+    Options options{parser.value(u"data"_s), {}, parser.value(u"report"_s)};
+    if (parser.isSet(u"scenario"_s)) {
+        options.scenario = {parser.value(u"scenario"_s), parser.value(u"screenshot"_s),
+                            parser.isSet(u"watch"_s)};
+    } else if (parser.isSet(u"watch"_s) || parser.isSet(u"screenshot"_s)) {
+        printError(u"--watch and --screenshot require --scenario; try --help"_s);
         return std::nullopt;
     }
     return options;
@@ -140,7 +134,7 @@ int activateRunningInstance(const ProfilePaths &paths)
 {
     if (notifyInstance(paths, InstanceMessage::Raise))
         return 0;
-    printError(QStringLiteral("another Daybook process is starting in %1; try again").arg(paths.path()));
+    printError(u"another Daybook process is starting in %1; try again"_s.arg(paths.path()));
     return exitFailed;
 }
 
@@ -170,8 +164,8 @@ bool handleFailure(const Result<int> &result, const ProfilePaths &paths,
                    const TerminationSignals &termination)
 {
     if (!result)
-        printError(QStringLiteral("cannot open the database: %1").arg(result.error().detail));
-    if (QApplication::platformName() == QLatin1String("offscreen"))
+        printError(u"cannot open the database: %1"_s.arg(result.error().detail));
+    if (QApplication::platformName() == "offscreen"_L1)
         return false; // No user can respond to a dialog.
     const ScreenFitter fitter;
     QObject::connect(&termination, &TerminationSignals::received, &fitter,
@@ -185,16 +179,16 @@ int main(int argc, char **argv)
 {
     checkStandardOutputAtExit("daybook");
     ignoreFileSizeSignal();
-    QApplication::setApplicationName(QStringLiteral("daybook"));
-    QApplication::setApplicationDisplayName(QStringLiteral("Daybook"));
-    QApplication::setDesktopFileName(QStringLiteral("org.daybook.Daybook"));
+    QApplication::setApplicationName(u"daybook"_s);
+    QApplication::setApplicationDisplayName(u"Daybook"_s);
+    QApplication::setDesktopFileName(u"org.daybook.Daybook"_s);
     QApplication::setApplicationVersion(QStringLiteral(DAYBOOK_VERSION));
     hideUnwatchedScenario(argc, argv);
     if (!hasDisplay()) {
         const QCoreApplication app(argc, argv);
         if (!parseOptions())
             return exitUsage;
-        printError(QStringLiteral("no display is available; use daybook-cli in a terminal"));
+        printError(u"no display is available; use daybook-cli in a terminal"_s);
         return exitFailed;
     }
     suppressPlatformWarnings();

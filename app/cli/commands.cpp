@@ -48,9 +48,8 @@ void CommandContext::notifyDataChanged() const { notifyInstance(paths, InstanceM
 
 Error incompleteRemovalError(Error cause)
 {
-    cause.detail = QStringLiteral("Some data of the removed account may still be readable: %1. The next "
-                                  "command continues the removal.")
-                       .arg(cause.detail);
+    cause.detail = u"Some data of the removed account may still be readable: %1. The next "
+                   "command continues the removal."_s.arg(cause.detail);
     return cause;
 }
 
@@ -71,14 +70,12 @@ Result<Tracker> findTracker(const TrackerList &trackers, const QString &name)
     if (tracker.latestEntryAt || (tracker.record && tracker.isListed()))
         return tracker;
     return Error{ErrorKind::NotFound,
-                 QStringLiteral("No tracker is named '%1'. Run 'daybook-cli tracker list' to see the names.")
-                     .arg(name)};
+                 u"No tracker is named '%1'. Run 'daybook-cli tracker list' to see the names."_s.arg(name)};
 }
 
 Error notSignedInError()
 {
-    return {ErrorKind::Credentials,
-            QStringLiteral("No account is signed in. Run 'daybook-cli sign-in' first.")};
+    return {ErrorKind::Credentials, u"No account is signed in. Run 'daybook-cli sign-in' first."_s};
 }
 
 Error sessionEndedError()

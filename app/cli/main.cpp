@@ -11,6 +11,8 @@
 
 using namespace daybook;
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 void addAllCommands(Command program)
@@ -45,8 +47,7 @@ void runMaintenance(const CommandContext &context, ExitCode code)
     if (!hasCommandCompleted)
         return;
     if (const auto purged = purgeExpiredData(context.paths.database(), {}); !purged)
-        context.console.printWarning(
-            QStringLiteral("Cannot purge expired data: %1").arg(purged.error().detail));
+        context.console.printWarning(u"Cannot purge expired data: %1"_s.arg(purged.error().detail));
     updateDailySnapshot(context);
 }
 
@@ -63,8 +64,7 @@ Result<ExitCode> runCommandLine(int argc, char **argv, Console &console)
                parseCommandLine(addAllCommands, QCoreApplication::arguments().mid(1), console));
     for (int i = 1; i < argc; ++i) {
         if (!isDecodableArgument(argv[i]))
-            return Error{ErrorKind::InvalidArgument,
-                         QStringLiteral("Argument %1 is not valid UTF-8.").arg(i)};
+            return Error{ErrorKind::InvalidArgument, u"Argument %1 is not valid UTF-8."_s.arg(i)};
     }
     if (!invocation.run)
         return ExitCode::Success;
@@ -90,7 +90,7 @@ int main(int argc, char **argv)
     checkStandardOutputAtExit("daybook-cli");
     ignoreFileSizeSignal();
     QCoreApplication application(argc, argv);
-    QCoreApplication::setApplicationName(QStringLiteral("daybook-cli"));
+    QCoreApplication::setApplicationName(u"daybook-cli"_s);
     QCoreApplication::setApplicationVersion(QStringLiteral(DAYBOOK_VERSION));
 
     // Run inside exec(), which processes outstanding deleteLater() calls before it returns.

@@ -52,7 +52,7 @@ Result<void> checkDateRange(const EntryFilter &filter)
 {
     if (filter.to.isValid() && filter.from > filter.to)
         return Error{ErrorKind::InvalidArgument,
-                     QStringLiteral("The --from date is after the --to date. Swap the dates.")};
+                     u"The --from date is after the --to date. Swap the dates."_s};
     return {};
 }
 

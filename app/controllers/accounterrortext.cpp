@@ -9,6 +9,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Provides the translation context.
@@ -32,7 +34,7 @@ FormError::Field toFormField(AccountError::Field field)
 
 QString invalidFieldText(const AccountError &error)
 {
-    if (error.code == QLatin1StringView("USERNAME_TAKEN"))
+    if (error.code == "USERNAME_TAKEN"_L1)
         return AccountErrorText::tr("This username is already taken. Choose another username, or sign in.");
     constexpr qsizetype maxReasonLength = 200; // Keeps the dialog on the screen.
     //: %1 is the server's explanation in English.

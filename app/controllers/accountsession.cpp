@@ -2,6 +2,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr Milliseconds viewStateInterval(100);
@@ -13,7 +15,7 @@ ViewState readStoreState(const RecordStore &store)
     if (const auto summary = store.queueSummary())
         state.queue = *summary;
     else
-        state.service.lastErrorCode = QStringLiteral("STORE_FAILED");
+        state.service.lastErrorCode = u"STORE_FAILED"_s;
     state.isQueueKnown = state.service.lastErrorCode.isEmpty();
     if (const auto counts = store.recordCounts())
         state.entryCounts = *counts;

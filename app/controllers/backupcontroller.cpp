@@ -19,6 +19,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr int backupProgressDelayMs = 500; // Shorter backups show no progress dialog.
@@ -78,7 +80,7 @@ void BackupController::chooseBackupFile()
     if (isBusy())
         return;
     QStringList name = {
-        QStringLiteral("daybook"), m_session.account().username,
+        u"daybook"_s, m_session.account().username,
         toUtcDateTime(m_session.store().handle().clock->now()).toLocalTime().date().toString(Qt::ISODate)};
     name.removeAll(QString());
     openSaveFileDialog(&m_window, tr("Back Up Entries"), {tr("Daybook backups (*.daybook)")}, name.join(u'-'),

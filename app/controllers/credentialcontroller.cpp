@@ -16,6 +16,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 CredentialController::CredentialController(const Clock &clock, Database &database, MainWindow &window,
                                            QObject *parent)
     : QObject(parent),
@@ -236,7 +238,7 @@ void CredentialController::showToken(const NewApiToken &token)
 {
     const QStringList command =
         exampleCurlCommand(m_database.account().serverOrigin, token.credential.scope, token.secret);
-    auto *dialog = new TokenSecretDialog(token, command.join(QLatin1StringView(" \\\n  ")), dialogParent());
+    auto *dialog = new TokenSecretDialog(token, command.join(" \\\n  "_L1), dialogParent());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(this, &QObject::destroyed, dialog, &QDialog::reject);
     dialog->open();

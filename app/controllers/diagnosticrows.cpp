@@ -12,6 +12,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Provides the translation context.
@@ -49,7 +51,7 @@ QString capitalized(QString text)
 
 QString metricNameWithLabel(const char *family, const char *label, const QString &value)
 {
-    return QStringLiteral("%1{%2=\"%3\"}").arg(QLatin1StringView(family), QLatin1StringView(label), value);
+    return u"%1{%2=\"%3\"}"_s.arg(QLatin1StringView(family), QLatin1StringView(label), value);
 }
 
 QString clockOffsetText(std::optional<Milliseconds> difference)
@@ -74,7 +76,7 @@ QList<DiagnosticMetric> diagnosticRows(const QueueMetrics &metrics, std::optiona
     queue.add(DiagnosticRows::tr("Age of oldest pending operation"),
               metrics.oldestQueuedAt ? durationText(now - *metrics.oldestQueuedAt)
                                      : DiagnosticRows::tr("None"),
-              QStringLiteral("offline_queue_oldest_age_seconds"));
+              u"offline_queue_oldest_age_seconds"_s);
 
     RowGroup attempts(DiagnosticRows::tr("Attempts"), rows);
     for (auto it = metrics.attempts.begin(); it != metrics.attempts.end(); ++it) {
@@ -83,10 +85,9 @@ QList<DiagnosticMetric> diagnosticRows(const QueueMetrics &metrics, std::optiona
         attempts.add(attemptResultText(attempt), it.value(),
                      metricNameWithLabel("offline_attempts_total", "result", name(it.key())));
     }
-    attempts.add(DiagnosticRows::tr("Replayed responses"), metrics.replays,
-                 QStringLiteral("offline_replays_total"));
+    attempts.add(DiagnosticRows::tr("Replayed responses"), metrics.replays, u"offline_replays_total"_s);
     attempts.add(DiagnosticRows::tr("Expired leases reclaimed"), metrics.leaseRecoveries,
-                 QStringLiteral("offline_lease_recoveries_total"));
+                 u"offline_lease_recoveries_total"_s);
 
     RowGroup rejections(DiagnosticRows::tr("Rejected Operations"), rows);
     for (auto it = metrics.permanentFailures.begin(); it != metrics.permanentFailures.end(); ++it)
@@ -95,9 +96,9 @@ QList<DiagnosticMetric> diagnosticRows(const QueueMetrics &metrics, std::optiona
 
     RowGroup device(DiagnosticRows::tr("This Device"), rows);
     device.add(DiagnosticRows::tr("Database size"), QLocale().formattedDataSize(metrics.databaseBytes),
-               QStringLiteral("offline_database_bytes"));
+               u"offline_database_bytes"_s);
     device.add(DiagnosticRows::tr("Server clock"), clockOffsetText(clockOffset),
-               QStringLiteral("offline_clock_difference_seconds"));
+               u"offline_clock_difference_seconds"_s);
     return rows;
 }
 

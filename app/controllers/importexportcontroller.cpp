@@ -22,6 +22,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr int exportProgressDelayMs = 500; // Shorter exports show no progress dialog.
@@ -190,8 +192,7 @@ void ImportExportController::chooseExportScope()
 void ImportExportController::chooseExportFile(const ExportScope &scope)
 {
     const QString &username = m_session.account().username;
-    const QString name =
-        username.isEmpty() ? QStringLiteral("daybook") : QStringLiteral("daybook-") + username;
+    const QString name = username.isEmpty() ? u"daybook"_s : u"daybook-"_s + username;
     openSaveFileDialog(&m_window, tr("Export Entries"), {tr("CSV files (*.csv)"), tr("JSON files (*.json)")},
                        name, [this, scope](const QString &path) { startExport(path, scope); });
 }

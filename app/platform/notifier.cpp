@@ -10,6 +10,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 // Defined by the Desktop Notifications Specification.
@@ -34,16 +36,16 @@ void Notifier::show(Notification kind)
 {
     QDBusConnection bus = QDBusConnection::sessionBus();
     // Qt ignores a duplicate connection.
-    bus.connect(notificationService, notificationPath, notificationService, QStringLiteral("ActionInvoked"),
-                this, SLOT(handleActionInvoked(uint, QString)));
+    bus.connect(notificationService, notificationPath, notificationService, u"ActionInvoked"_s, this,
+                SLOT(handleActionInvoked(uint, QString)));
     Popup &notification = m_notifications[static_cast<size_t>(kind)];
     QDBusMessage message = QDBusMessage::createMethodCall(notificationService, notificationPath,
-                                                          notificationService, QStringLiteral("Notify"));
+                                                          notificationService, u"Notify"_s);
     // The service interprets the body as markup, and a reminder contains the names of trackers.
-    message << QGuiApplication::applicationDisplayName() << notification.id
-            << QStringLiteral("org.daybook.Daybook") << QGuiApplication::applicationDisplayName()
-            << notification.text.toHtmlEscaped() << QStringList{QStringLiteral("default"), tr("Open Daybook")}
-            << QVariantMap{{QStringLiteral("desktop-entry"), QGuiApplication::desktopFileName()}} << -1;
+    message << QGuiApplication::applicationDisplayName() << notification.id << u"org.daybook.Daybook"_s
+            << QGuiApplication::applicationDisplayName() << notification.text.toHtmlEscaped()
+            << QStringList{u"default"_s, tr("Open Daybook")}
+            << QVariantMap{{u"desktop-entry"_s, QGuiApplication::desktopFileName()}} << -1;
     auto *watcher = new QDBusPendingCallWatcher(bus.asyncCall(message), this);
     connect(watcher, &QDBusPendingCallWatcher::finished, this, [this, watcher, kind] {
         Popup &popup = m_notifications[static_cast<size_t>(kind)];
@@ -60,8 +62,8 @@ void Notifier::show(Notification kind)
 
 void Notifier::close(uint id)
 {
-    QDBusMessage message = QDBusMessage::createMethodCall(
-        notificationService, notificationPath, notificationService, QStringLiteral("CloseNotification"));
+    QDBusMessage message = QDBusMessage::createMethodCall(notificationService, notificationPath,
+                                                          notificationService, u"CloseNotification"_s);
     message << id;
     QDBusConnection::sessionBus().send(message);
 }

@@ -14,6 +14,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Limits the input, in bytes. The longest valid password is much shorter.
@@ -90,8 +92,7 @@ Result<QByteArray> promptForLine(const QString &prompt)
     for (char byte = 0; line.size() < maxPasswordLineLength; line += byte) {
         const auto count = readByte(byte);
         if (count < 0)
-            return Error{ErrorKind::InvalidArgument,
-                         QStringLiteral("Cannot read the password from standard input.")};
+            return Error{ErrorKind::InvalidArgument, u"Cannot read the password from standard input."_s};
         if (count == 0 || byte == '\n')
             break;
     }
@@ -108,10 +109,10 @@ Result<QString> readPassword(const QString &prompt)
     QStringDecoder decoder(QStringDecoder::Utf8, QStringDecoder::Flag::Stateless);
     const QString password = decoder(line);
     if (decoder.hasError())
-        return Error{ErrorKind::InvalidText, QStringLiteral("The password is not valid UTF-8.")};
+        return Error{ErrorKind::InvalidText, u"The password is not valid UTF-8."_s};
     if (password.isEmpty())
         return Error{ErrorKind::InvalidArgument,
-                     QStringLiteral("No password was given. Write it to standard input as one line.")};
+                     u"No password was given. Write it to standard input as one line."_s};
     return password;
 }
 

@@ -15,6 +15,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Moves the import options of the transfer sources that have no records left to \p target.
@@ -37,7 +39,7 @@ Result<void> removeAccountFiles(const ProfilePaths &paths, const Account &accoun
     TRY(moveImportOptions(paths, account.id)); // Version 1.0 or a crash may have left them behind.
     TRY(SavedImportOptions(paths.database(account.id)).removeAll());
     if (QDir folder(paths.secondDevicePath(account.id)); !folder.removeRecursively())
-        return Error{ErrorKind::StoreReadOnly, QStringLiteral("cannot remove %1").arg(folder.path())};
+        return Error{ErrorKind::StoreReadOnly, u"cannot remove %1"_s.arg(folder.path())};
     TRY(AutomaticBackup(paths, account).removeSetting());
     if (QSettings settings(paths.settingsPath(), QSettings::IniFormat); settings.contains(shownRemindersKey))
         settings.remove(shownRemindersKey);
@@ -48,7 +50,7 @@ Result<void> removeAccountFiles(const ProfilePaths &paths, const Account &accoun
 
 AccountOptions accountOptions(const ProfilePaths &paths)
 {
-    return {.applicationName = QStringLiteral("daybook"),
+    return {.applicationName = u"daybook"_s,
             .sessionScope = paths.path(),
             .certificatesPath = paths.certificatesPath()};
 }
@@ -75,11 +77,11 @@ Result<ProfileSummary> profileSummary(const ProfilePaths &paths)
         TRY_ASSIGN(const qint64 entryCount, accounts.recordCount(summary.account.id, entriesOnly));
         summary.recordCount = entryCount > 0 ? entryCount : summary.recordCount;
         const AccountSelector selector = selectorFor(summary.account, knownAccounts);
-        summary.exportCommand = cliCommandLine(paths, QStringLiteral("export entries.csv"), selector);
+        summary.exportCommand = cliCommandLine(paths, u"export entries.csv"_s, selector);
         if (summary.account.serverAccountId == current.serverAccountId)
             summary.transferCommand = serverChangeCommandLine(paths, current);
         else if (AccountManager::canReplace(summary.account, current))
-            summary.transferCommand = cliCommandLine(paths, QStringLiteral("adopt"), selector);
+            summary.transferCommand = cliCommandLine(paths, u"adopt"_s, selector);
     }
     TRY_ASSIGN(const auto localRecordCount, accounts.transferableCount());
     TRY_ASSIGN(const auto localEntryCount, accounts.transferableCount(entriesOnly));

@@ -16,11 +16,10 @@ namespace {
 /// Quotes \p word for a POSIX shell. Usernames come from the server and may contain metacharacters.
 QString shellQuoted(const QString &word)
 {
-    static const QRegularExpression safePattern(QStringLiteral("^[\\w.:/@][\\w.:/@-]*$"));
+    static const QRegularExpression safePattern(u"^[\\w.:/@][\\w.:/@-]*$"_s);
     return safePattern.match(word).hasMatch()
                ? word
-               : QLatin1Char('\'') + QString(word).replace(QLatin1Char('\''), QLatin1String("'\\''")) +
-                     QLatin1Char('\'');
+               : QLatin1Char('\'') + QString(word).replace(QLatin1Char('\''), "'\\''"_L1) + QLatin1Char('\'');
 }
 
 bool isSameUsername(const QString &left, const QString &right)
@@ -33,8 +32,8 @@ QString describeAccounts(const QList<Account> &accounts, const QList<Account> &k
     QStringList descriptions;
     for (const Account &account : accounts)
         descriptions += selectorFor(account, knownAccounts).toOptions() +
-                        (account.signedIn ? QStringLiteral(" (signed in)") : QStringLiteral(" (signed out)"));
-    return descriptions.join(QStringLiteral(", "));
+                        (account.signedIn ? u" (signed in)"_s : u" (signed out)"_s);
+    return descriptions.join(u", "_s);
 }
 
 } // namespace
@@ -78,36 +77,33 @@ Result<Account> selectAccount(const ProfilePaths &paths, const AccountSelector &
     if (matchingAccounts.size() == 1)
         return matchingAccounts.first();
     if (knownAccounts.isEmpty())
-        return Error{ErrorKind::NotFound,
-                     QStringLiteral("No account has been used with this data folder. Omit --username, "
-                                    "--server and --account-id to use the local entries.")};
+        return Error{ErrorKind::NotFound, u"No account has been used with this data folder. Omit --username, "
+                                          "--server and --account-id to use the local entries."_s};
     return Error{ErrorKind::InvalidArgument,
-                 matchingAccounts.isEmpty()
-                     ? QStringLiteral("No account matches. Select one of these accounts: %1.")
-                           .arg(describeAccounts(knownAccounts, knownAccounts))
-                     : QStringLiteral("Several accounts match. Select one of them: %1.")
-                           .arg(describeAccounts(matchingAccounts, knownAccounts))};
+                 matchingAccounts.isEmpty() ? u"No account matches. Select one of these accounts: %1."_s.arg(
+                                                  describeAccounts(knownAccounts, knownAccounts))
+                                            : u"Several accounts match. Select one of them: %1."_s.arg(
+                                                  describeAccounts(matchingAccounts, knownAccounts))};
 }
 
 QString cliCommandLine(const ProfilePaths &paths, const QString &command, const AccountSelector &selector)
 {
-    QString text = QStringLiteral("daybook-cli ");
+    QString text = u"daybook-cli "_s;
     if (paths.path() != ProfilePaths({}).path())
-        text += QStringLiteral("--data %1 ").arg(shellQuoted(paths.path()));
+        text += u"--data %1 "_s.arg(shellQuoted(paths.path()));
     return text + command + QLatin1Char(' ') + selector.toOptions();
 }
 
 QString serverChangeCommandLine(const ProfilePaths &paths, const Account &remote)
 {
-    return cliCommandLine(paths, QStringLiteral("set-server ") + shellQuoted(remote.serverOrigin),
+    return cliCommandLine(paths, u"set-server "_s + shellQuoted(remote.serverOrigin),
                           {{}, {}, remote.serverAccountId});
 }
 
 Result<QString> removalCommandLine(const ProfilePaths &paths, const Account &account)
 {
     TRY_ASSIGN(const auto knownAccounts, AccountManager(paths.database()).serverAccounts());
-    return cliCommandLine(paths, QStringLiteral("sign-out --remove-data --force"),
-                          selectorFor(account, knownAccounts));
+    return cliCommandLine(paths, u"sign-out --remove-data --force"_s, selectorFor(account, knownAccounts));
 }
 
 QStringList exampleCurlCommand(const QString &serverOrigin, AccessScope scope, const QString &secret)

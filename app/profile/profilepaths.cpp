@@ -9,11 +9,12 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 ProfilePaths::ProfilePaths(const QString &path)
 {
     const QString requestedPath =
-        path.isEmpty() ? QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) +
-                             QStringLiteral("/daybook")
+        path.isEmpty() ? QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) + u"/daybook"_s
                        : path;
     // canonicalFilePath() requires an existing path, so resolve the nearest existing ancestor.
     QFileInfo ancestor(QDir::cleanPath(QFileInfo(requestedPath).absoluteFilePath()));
@@ -25,27 +26,27 @@ ProfilePaths::ProfilePaths(const QString &path)
     m_path = QDir::cleanPath(ancestor.canonicalFilePath() + missingPath);
 }
 
-QString ProfilePaths::databasePath() const { return m_path + QStringLiteral("/daybook.sqlite"); }
+QString ProfilePaths::databasePath() const { return m_path + u"/daybook.sqlite"_s; }
 
 DatabaseHandle ProfilePaths::database(AccountId account) const
 {
     return {databasePath(), daybookSchema(), account};
 }
 
-QString ProfilePaths::settingsPath() const { return m_path + QStringLiteral("/settings.ini"); }
+QString ProfilePaths::settingsPath() const { return m_path + u"/settings.ini"_s; }
 
-QString ProfilePaths::certificatesPath() const { return m_path + QStringLiteral("/certificates.ini"); }
+QString ProfilePaths::certificatesPath() const { return m_path + u"/certificates.ini"_s; }
 
 QString ProfilePaths::secondDevicePath(AccountId account) const
 {
-    return m_path + QStringLiteral("/second-device-%1").arg(account.key());
+    return m_path + u"/second-device-%1"_s.arg(account.key());
 }
 
 QString ProfilePaths::socketName() const
 {
     const QByteArray hash =
         QCryptographicHash::hash(m_path.toUtf8(), QCryptographicHash::Sha256).toHex().left(16);
-    return QStringLiteral("daybook-") + QString::fromLatin1(hash);
+    return u"daybook-"_s + QString::fromLatin1(hash);
 }
 
 } // namespace daybook

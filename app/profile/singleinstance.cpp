@@ -15,6 +15,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr int instanceTimeoutMs = 500;
@@ -41,13 +43,12 @@ QString instanceSocketPath(const ProfilePaths &paths)
     // QStandardPaths prints a warning if XDG_RUNTIME_DIR is unset, as in a cron job. Such a job finds the
     // runtime directory of the desktop session under /run/user.
     const QString user = QString::number(::geteuid());
-    for (const QString &directory :
-         {qEnvironmentVariable("XDG_RUNTIME_DIR"), QStringLiteral("/run/user/%1").arg(user)}) {
+    for (const QString &directory : {qEnvironmentVariable("XDG_RUNTIME_DIR"), u"/run/user/%1"_s.arg(user)}) {
         if (isValidLocation(directory) && isPrivateDirectory(directory))
             return directory + name;
     }
-    for (const QString &parent : {QDir::tempPath(), QStringLiteral("/tmp")}) {
-        const QString directory = parent + QStringLiteral("/daybook-") + user;
+    for (const QString &parent : {QDir::tempPath(), u"/tmp"_s}) {
+        const QString directory = parent + u"/daybook-"_s + user;
         if (!isValidLocation(directory))
             continue;
         QDir().mkdir(directory, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
@@ -77,7 +78,7 @@ bool SingleInstance::listen(const ProfilePaths &paths)
     }
     // Only the lock identifies a running instance; an open socket may belong to any process. Other lock
     // errors, such as a full disk, must not prevent startup.
-    QLockFile &lock = m_lock.emplace(path + QStringLiteral(".lock"));
+    QLockFile &lock = m_lock.emplace(path + u".lock"_s);
     if (!lock.tryLock(instanceTimeoutMs) && lock.error() == QLockFile::LockFailedError)
         return false;
     QLocalServer::removeServer(path);

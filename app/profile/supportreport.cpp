@@ -12,6 +12,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr qsizetype maxReportedInvalidRecords = 100;
@@ -23,18 +25,18 @@ public:
     void family(const char *name, const char *type, const char *help)
     {
         m_name = QLatin1StringView(name);
-        m_text += QStringLiteral("# HELP %1 %2\n# TYPE %1 %3\n")
-                      .arg(m_name, QLatin1StringView(help), QLatin1StringView(type));
+        m_text +=
+            u"# HELP %1 %2\n# TYPE %1 %3\n"_s.arg(m_name, QLatin1StringView(help), QLatin1StringView(type));
     }
-    void sample(const QString &number) { m_text += QStringLiteral("%1 %2\n").arg(m_name, number); }
+    void sample(const QString &number) { m_text += u"%1 %2\n"_s.arg(m_name, number); }
     void sample(qint64 number) { sample(QString::number(number)); }
     void sample(const char *label, QString value, qint64 number)
     {
-        value.replace(QLatin1Char('\\'), QLatin1StringView("\\\\"))
-            .replace(QLatin1Char('"'), QLatin1StringView("\\\""))
-            .replace(QLatin1Char('\n'), QLatin1StringView("\\n"));
-        m_text += QStringLiteral("%1{%2=\"%3\"} %4\n")
-                      .arg(m_name, QLatin1StringView(label), value, QString::number(number));
+        value.replace(QLatin1Char('\\'), "\\\\"_L1)
+            .replace(QLatin1Char('"'), "\\\""_L1)
+            .replace(QLatin1Char('\n'), "\\n"_L1);
+        m_text +=
+            u"%1{%2=\"%3\"} %4\n"_s.arg(m_name, QLatin1StringView(label), value, QString::number(number));
     }
     const QString &text() const { return m_text; }
 
@@ -53,39 +55,37 @@ QString formatReportTime(Instant time) { return OffsetDateTime{time, {}}.toRfc33
 QString formatReportAttempt(const Attempt &attempt)
 {
     QStringList parts = {formatReportTime(attempt.startedAt), QString(name(attempt.trigger)),
-                         attempt.result ? QString(name(*attempt.result)) : QStringLiteral("in flight")};
+                         attempt.result ? QString(name(*attempt.result)) : u"in flight"_s};
     if (attempt.finishedAt)
-        parts += QStringLiteral("%1 s").arg(formatSeconds(*attempt.finishedAt - attempt.startedAt));
+        parts += u"%1 s"_s.arg(formatSeconds(*attempt.finishedAt - attempt.startedAt));
     if (attempt.httpStatus != 0)
-        parts += QStringLiteral("HTTP %1").arg(attempt.httpStatus);
+        parts += u"HTTP %1"_s.arg(attempt.httpStatus);
     if (!attempt.errorCode.isEmpty())
         parts += attempt.errorCode;
     if (attempt.replayed)
-        parts += QStringLiteral("replayed");
-    return QStringLiteral("  %1\n").arg(toSingleLine(parts.join(QLatin1StringView(", "))));
+        parts += u"replayed"_s;
+    return u"  %1\n"_s.arg(toSingleLine(parts.join(", "_L1)));
 }
 
 QString formatSystemInfo(const DatabaseInfo &info, Instant now)
 {
-    return QStringLiteral("Daybook %1, Qt %2, SQLite %3\nsystem: %4, kernel %5 %6, %7\ncreated: %8\nschema "
-                          "version: %9\n")
-               .arg(QStringLiteral(DAYBOOK_VERSION), QString::fromLatin1(qVersion()), info.sqliteVersion,
-                    QSysInfo::prettyProductName(), QSysInfo::kernelType(), QSysInfo::kernelVersion(),
-                    QSysInfo::currentCpuArchitecture(), formatReportTime(now),
-                    QString::number(info.schemaVersion)) +
-           QStringLiteral("accounts: %1\n").arg(info.accounts);
+    return u"Daybook %1, Qt %2, SQLite %3\nsystem: %4, kernel %5 %6, %7\ncreated: %8\nschema "
+           "version: %9\n"_s.arg(QStringLiteral(DAYBOOK_VERSION), QString::fromLatin1(qVersion()),
+                                 info.sqliteVersion, QSysInfo::prettyProductName(), QSysInfo::kernelType(),
+                                 QSysInfo::kernelVersion(), QSysInfo::currentCpuArchitecture(),
+                                 formatReportTime(now), QString::number(info.schemaVersion)) +
+           u"accounts: %1\n"_s.arg(info.accounts);
 }
 
 QString formatIntegrityReport(const IntegrityReport &report)
 {
     QString text =
-        QStringLiteral("all accounts: records: %1, operations: %2, attempts: %3, violations: %4\n")
-            .arg(report.records)
+        u"all accounts: records: %1, operations: %2, attempts: %3, violations: %4\n"_s.arg(report.records)
             .arg(report.operations)
             .arg(report.attempts)
             .arg(std::accumulate(report.violationCounts.begin(), report.violationCounts.end(), qint64(0)));
     for (const Violation &violation : report.violations)
-        text += QStringLiteral("  invariant %1: %2\n").arg(violation.invariant).arg(violation.detail);
+        text += u"  invariant %1: %2\n"_s.arg(violation.invariant).arg(violation.detail);
     return text;
 }
 
@@ -128,20 +128,19 @@ Result<QString> supportReport(const RecordStore &store, std::optional<Millisecon
     TRY_ASSIGN(const auto metrics, store.metrics());
     TRY_ASSIGN(const auto info, readDatabaseInfo(database));
     TRY_ASSIGN(const auto integrity, checkIntegrity(database));
-    QString text =
-        QStringLiteral("Daybook support report. It contains no values, notes, names or addresses.\n\n");
+    QString text = u"Daybook support report. It contains no values, notes, names or addresses.\n\n"_s;
     text += formatSystemInfo(info, now);
-    text += QStringLiteral("\nMetrics of the current account\n") + prometheusText(metrics, clockOffset, now);
-    text += QStringLiteral("\nRecent attempts, newest first\n");
+    text += u"\nMetrics of the current account\n"_s + prometheusText(metrics, clockOffset, now);
+    text += u"\nRecent attempts, newest first\n"_s;
     for (const Attempt &attempt : info.lastAttempts)
         text += formatReportAttempt(attempt);
-    text += QStringLiteral("\nInvalid records on the server: %1\n").arg(invalidRecords.size());
+    text += u"\nInvalid records on the server: %1\n"_s.arg(invalidRecords.size());
     for (const InvalidRecord &record : invalidRecords.mid(0, maxReportedInvalidRecords))
-        text += toSingleLine(QStringLiteral("  %1 %2, version %3: %4")
-                                 .arg(record.collection, record.id.toString(),
-                                      QString::number(record.version), record.detail)) +
-                u'\n';
-    text += QStringLiteral("\nIntegrity check\n") + formatIntegrityReport(integrity);
+        text +=
+            toSingleLine(u"  %1 %2, version %3: %4"_s.arg(record.collection, record.id.toString(),
+                                                          QString::number(record.version), record.detail)) +
+            u'\n';
+    text += u"\nIntegrity check\n"_s + formatIntegrityReport(integrity);
     return text;
 }
 

@@ -24,6 +24,9 @@
 #include <sys/resource.h>
 
 using namespace daybook;
+
+using namespace Qt::StringLiterals;
+
 using namespace daybook::server;
 
 namespace {
@@ -42,8 +45,8 @@ int fail(ExitCode status, const Error &error)
 
 Error withDatabaseName(const Error &error, const QString &location)
 {
-    return {error.kind, error.detail + QStringLiteral(" (Database: %1. Use --database to select another.)")
-                                           .arg(withoutPassword(location))};
+    return {error.kind, error.detail + u" (Database: %1. Use --database to select another.)"_s.arg(
+                                           withoutPassword(location))};
 }
 
 /// Opens the service.
@@ -199,7 +202,7 @@ int report(const Result<QStringList> &lines)
 
 int addAccountOrChangePassword(const ServerOptions &options, const Clock &clock)
 {
-    const auto password = readPassword(QStringLiteral("Password: "));
+    const auto password = readPassword(u"Password: "_s);
     if (!password)
         return fail(GeneralFailure, password.error());
     const QString &location = options.service.databaseLocation;
@@ -252,8 +255,8 @@ int removeAccount(const ServerOptions &options, const Clock &clock)
     if (!service)
         return fail(GeneralFailure, service.error());
     if (!options.isConfirmed && !confirmRemoval(options.username))
-        return fail(GeneralFailure, {ErrorKind::Rejected,
-                                     QStringLiteral("The username does not match. Nothing was removed.")});
+        return fail(GeneralFailure,
+                    {ErrorKind::Rejected, u"The username does not match. Nothing was removed."_s});
     return report((*service)->removeAccount(options.username), "Removed the account.");
 }
 
@@ -351,14 +354,13 @@ int backUpOrRestore(const ServerOptions &options, const Clock &clock)
         std::fprintf(stderr, "daybook-server: Warning: %s\n", qPrintable(violation));
     const QString database = QDir::cleanPath(options.service.databaseLocation);
     if (!isRestore)
-        return report(QStringList(QStringLiteral("Backed up %1 to %2.").arg(database, path)));
-    QStringList lines(QStringLiteral("Restored %1 from %2.").arg(database, path));
+        return report(QStringList(u"Backed up %1 to %2."_s.arg(database, path)));
+    QStringList lines(u"Restored %1 from %2."_s.arg(database, path));
     if (!result->replacedPath.isEmpty())
-        lines.append(QStringLiteral("The replaced database is now %1.").arg(result->replacedPath));
-    lines.append(QStringLiteral(
-        "All devices were signed out, and all API tokens were revoked. Old passwords are valid "
-        "again: accounts are as they were at the time of the backup. Repeat any later password "
-        "changes, and disable or remove accounts again."));
+        lines.append(u"The replaced database is now %1."_s.arg(result->replacedPath));
+    lines.append(u"All devices were signed out, and all API tokens were revoked. Old passwords are valid "
+                 "again: accounts are as they were at the time of the backup. Repeat any later password "
+                 "changes, and disable or remove accounts again."_s);
     return report(lines);
 }
 
@@ -371,8 +373,8 @@ int main(int argc, char *argv[])
     const auto options =
         parseServerOptions(QCoreApplication::arguments(), QProcessEnvironment::systemEnvironment());
     if (!options)
-        return fail(UsageError, {options.error().kind,
-                                 options.error().detail + QStringLiteral(" Run with --help for usage.")});
+        return fail(UsageError,
+                    {options.error().kind, options.error().detail + u" Run with --help for usage."_s});
     const SystemClock clock;
     switch (options->command) {
     case ServerOptions::Command::Serve: return serve(*options, clock);

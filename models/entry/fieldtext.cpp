@@ -4,6 +4,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Provides the translation context.
@@ -50,7 +52,7 @@ QString formatFieldValue(const FieldValue &value, const QLocale &locale)
     if (const auto *time = std::get_if<OffsetDateTime>(&value))
         return time->toRfc3339();
     if (const auto *flag = std::get_if<bool>(&value))
-        return *flag ? QStringLiteral("true") : QStringLiteral("false");
+        return *flag ? u"true"_s : u"false"_s;
     if (const auto *nested = std::get_if<JsonText>(&value))
         return QString::fromUtf8(nested->json);
     return {};

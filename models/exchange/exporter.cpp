@@ -13,6 +13,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Provides the translation context.
@@ -21,10 +23,7 @@ struct Exporter
     Q_DECLARE_TR_FUNCTIONS(Exporter)
 };
 
-bool isJsonPath(const QString &path)
-{
-    return path.endsWith(QLatin1StringView(".json"), Qt::CaseInsensitive);
-}
+bool isJsonPath(const QString &path) { return path.endsWith(".json"_L1, Qt::CaseInsensitive); }
 
 Result<TrackerList> loadTrackers(const DatabaseHandle &database)
 {
@@ -61,7 +60,7 @@ Error writeError(const QString &path, const QString &reason)
 {
     return {ErrorKind::InvalidArgument,
             Exporter::tr("Cannot write the entries to %1 (%2). Choose another location.").arg(path, reason),
-            QStringLiteral("FILE_ERROR")};
+            u"FILE_ERROR"_s};
 }
 
 /// Returns the next chunk of a file, or an empty array at the end.
@@ -98,7 +97,7 @@ Result<void> writeFile(const QString &path, ExistingFile existing, const ChunkSo
         return placeholder.exists()
                    ? Error{ErrorKind::InvalidArgument,
                            Exporter::tr("The file %1 already exists. Choose another name.").arg(path),
-                           QStringLiteral("FILE_ERROR")}
+                           u"FILE_ERROR"_s}
                    : writeError(path, placeholder.errorString());
     const auto written = writeDurably(path, nextChunk);
     if (!written && placeholder.isOpen())

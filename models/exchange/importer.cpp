@@ -17,6 +17,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Provides the translation context.
@@ -67,22 +69,21 @@ std::variant<ImportedEntry, SkippedRow> parseJsonEntry(const JsonElement &elemen
     if (value == nullptr)
         return invalidJsonRow(element.line);
     ObjectReader members(*value);
-    const auto fields = readImportedFields(*value, members.any(QLatin1StringView("fields")));
+    const auto fields = readImportedFields(*value, members.any("fields"_L1));
     if (!fields)
         return invalidJsonRow(element.line, fields.error().detail);
     ImportedEntry entry{.fields = withoutEmptyValues(*fields), .line = element.line};
     if (!fields->contains(valuesFieldName))
         entry.valueKeys = QStringList();
-    if (members.has(QLatin1StringView("clientEntryId")))
-        entry.id = members.recordId(QLatin1StringView("clientEntryId"));
-    const QString change =
-        members.has(QLatin1StringView("change")) ? members.text(QLatin1StringView("change")) : QString();
+    if (members.has("clientEntryId"_L1))
+        entry.id = members.recordId("clientEntryId"_L1);
+    const QString change = members.has("change"_L1) ? members.text("change"_L1) : QString();
     const QLatin1StringView version("version");
-    if (change == QLatin1StringView("changed"))
+    if (change == "changed"_L1)
         entry.baseVersion = members.has(version) ? members.integer(version, 0) : 0;
     if (!members.isValid())
         return invalidJsonRow(element.line, members.problem().detail);
-    if (change == QLatin1StringView("deleted"))
+    if (change == "deleted"_L1)
         return SkippedRow{element.line, SkippedRow::Reason::ExportedDeletion,
                           EntryFields::from(*fields).value.toString()};
     return entry;
@@ -313,7 +314,7 @@ private:
 
     void setFileError(const QString &message)
     {
-        m_report.error = Error{ErrorKind::InvalidArgument, message, QStringLiteral("FILE_ERROR")};
+        m_report.error = Error{ErrorKind::InvalidArgument, message, u"FILE_ERROR"_s};
     }
 
     const ImportRequest &m_request;

@@ -10,6 +10,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Returns true if the local state of \p record is the server state with \p version.
@@ -23,7 +25,7 @@ bool hasServerVersion(const Record &record, qint64 version)
 Fields withStoredParts(const ImportedEntry &entry, const Fields &stored)
 {
     Fields fields = entryCollection().withUnknownFields(entry.fields, stored);
-    const QString name = QStringLiteral("values");
+    const QString name = u"values"_s;
     if (!entry.valueKeys || !stored.contains(name))
         return fields;
     EntryFields merged = EntryFields::from(stored);
@@ -165,8 +167,7 @@ Result<void> ImportWriter::write(const ImportedEntry &entry, const Decision &dec
 {
     if (decision.edited)
         return applyEdit(*decision.edited, entry);
-    if (const auto tracker =
-            m_trackerChanges.constFind(entry.fields.get<QString>(QStringLiteral("category")));
+    if (const auto tracker = m_trackerChanges.constFind(entry.fields.get<QString>(u"category"_s));
         tracker != m_trackerChanges.cend()) {
         TRY(m_store->apply(MutationKind::BulkInsert, {*tracker}));
         m_trackerChanges.erase(tracker);
@@ -274,7 +275,7 @@ Result<bool> ImportWriter::isDuplicate(const ImportedEntry &entry)
 Result<qint64> ImportWriter::countStoredEntries(const Fields &fields) const
 {
     const Fields content = comparedContent(fields);
-    Query query = Query(entryCollection().name).orderBy(QStringLiteral("recordedAt"));
+    Query query = Query(entryCollection().name).orderBy(u"recordedAt"_s);
     QStringList jsonNames; // Compared here, because only Fields has their exact form.
     for (const Field &field : m_comparedFields) {
         if (field.type == Field::Json)

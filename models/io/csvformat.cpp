@@ -6,6 +6,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Returns true if a cell that contains \p c must be quoted. Covers all common separators, so that other
@@ -34,11 +36,10 @@ QString toCsvRow(const QStringList &cells, QLatin1Char separator)
     for (const QString &cell : cells) {
         const bool isPlain = std::none_of(cell.begin(), cell.end(), [](QChar c) { return needsQuotes(c); });
         encoded += isPlain ? cell
-                           : QLatin1Char('"') +
-                                 QString(cell).replace(QLatin1Char('"'), QLatin1StringView("\"\"")) +
+                           : QLatin1Char('"') + QString(cell).replace(QLatin1Char('"'), "\"\""_L1) +
                                  QLatin1Char('"');
     }
-    return encoded.join(separator) + QLatin1StringView("\r\n");
+    return encoded.join(separator) + "\r\n"_L1;
 }
 
 QString escapeFormula(const QString &text)

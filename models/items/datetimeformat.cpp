@@ -7,6 +7,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Provides the translation context.
@@ -28,7 +30,7 @@ QString dayFormat(const QLocale &locale, bool withYear)
     QString format = namedDateFormat(locale, withYear ? QStringView(u"yMdE") : QStringView(u"MdE"));
     static const QRegularExpression weekday(QStringLiteral(R"((?<!\p{L})dddd)"));
     if (locale.language() != QLocale::Korean) // In Korean, only a single syllable would remain.
-        format.replace(weekday, QStringLiteral("ddd"));
+        format.replace(weekday, u"ddd"_s);
     return format;
 }
 
@@ -63,8 +65,7 @@ bool hasLocalOffset(const OffsetDateTime &recordedAt)
 
 QString offsetText(const OffsetDateTime &recordedAt)
 {
-    return QStringLiteral("UTC") +
-           (recordedAt.utcOffset.count() == 0 ? QString() : recordedAt.toRfc3339().right(6));
+    return u"UTC"_s + (recordedAt.utcOffset.count() == 0 ? QString() : recordedAt.toRfc3339().right(6));
 }
 
 } // namespace daybook

@@ -38,8 +38,8 @@ QString fieldText(int column, const EntryFields &entry)
 /// Replaces line breaks with a return symbol.
 QString withVisibleLineBreaks(const QString &text)
 {
-    static const QRegularExpression lineBreaks(QStringLiteral("\\s*[\\n\\r\\x{2028}\\x{2029}]\\s*"));
-    return text.trimmed().replace(lineBreaks, QStringLiteral(" ↵ ")).simplified();
+    static const QRegularExpression lineBreaks(u"\\s*[\\n\\r\\x{2028}\\x{2029}]\\s*"_s);
+    return text.trimmed().replace(lineBreaks, u" ↵ "_s).simplified();
 }
 
 } // namespace

@@ -7,6 +7,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Makes the names of the listed \p trackers unique, because offline devices can give two trackers the same
@@ -28,7 +30,7 @@ void numberDuplicateNames(QMap<QString, Tracker> &trackers)
     QHash<QString, int> triedCounts;
     for (Tracker *tracker : std::as_const(renamed)) {
         const auto numbered = [name = tracker->name](int number) {
-            return fitTrackerName(name, QStringLiteral(" (%1)").arg(number));
+            return fitTrackerName(name, u" (%1)"_s.arg(number));
         };
         bool isTaken = names.contains(foldTrackerKey(tracker->name));
         for (int first = 2, end = 10; isTaken; first = end, end *= 10) {

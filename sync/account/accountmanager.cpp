@@ -26,6 +26,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 template<typename Work>
 auto AccountManagerPrivate::read(const Work &work) const
     -> std::invoke_result_t<Work, const AccountRepository &>
@@ -173,9 +175,9 @@ private:
                 finish(stored.error());
             else if (!credentials->isPersistent() &&
                      m_manager.options.tokenFallback == AccountOptions::TokenFallback::None)
-                finish(AccountError(
-                    {ErrorKind::Credentials, QStringLiteral("no keychain is available to store the session")},
-                    AccountError::Reason::NoKeychain));
+                finish(
+                    AccountError({ErrorKind::Credentials, u"no keychain is available to store the session"_s},
+                                 AccountError::Reason::NoKeychain));
             else if (!isCanceled())
                 onStored();
         });
@@ -238,8 +240,7 @@ Result<Schema> withCollections(Schema schema, const QStringList &names)
 {
     for (const QString &name : names) {
         if (std::ranges::count(schema.collections, name, &Collection::name) == 0)
-            return Error{ErrorKind::InvalidArgument,
-                         QStringLiteral("the schema has no collection named %1").arg(name)};
+            return Error{ErrorKind::InvalidArgument, u"the schema has no collection named %1"_s.arg(name)};
     }
     if (!names.isEmpty())
         schema.collections.removeIf([&](const Collection &other) { return !names.contains(other.name); });
@@ -248,7 +249,7 @@ Result<Schema> withCollections(Schema schema, const QStringList &names)
 
 } // namespace
 
-Error notOpenError() { return {ErrorKind::StoreUnavailable, QStringLiteral("the database is not open")}; }
+Error notOpenError() { return {ErrorKind::StoreUnavailable, u"the database is not open"_s}; }
 
 void AccountManagerPrivate::configure(const DatabaseHandle &handle, const AccountOptions &requested)
 {
@@ -261,7 +262,7 @@ void AccountManagerPrivate::configure(const DatabaseHandle &handle, const Accoun
     if (options.sessionScope.isEmpty())
         options.sessionScope = database.path;
     if (options.certificatesPath.isEmpty() && !database.path.isEmpty())
-        options.certificatesPath = database.path + QStringLiteral(".certificates.ini");
+        options.certificatesPath = database.path + u".certificates.ini"_s;
 }
 
 Result<void> AccountManagerPrivate::shareSession(const AccountManager &owner, const Account &account)
@@ -354,7 +355,7 @@ AccountFuture<T> AccountManagerPrivate::request(Signal succeeded, Function funct
     if (!account) {
         finish(account.error());
     } else if (account->isLocalOnly()) {
-        finish(Error{ErrorKind::Credentials, QStringLiteral("no account is signed in")});
+        finish(Error{ErrorKind::Credentials, u"no account is signed in"_s});
     } else {
         auto *client = new AccountClient(
             *account, std::make_unique<CredentialStore>(credentialScope(*account)), createTransport(), call);

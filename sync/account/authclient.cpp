@@ -11,6 +11,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr qsizetype maxDeviceNameLength = 64;
@@ -21,8 +23,8 @@ Result<QString> canonicalOrigin(const QString &input)
     const QString address = canonicalServerAddress(input);
     if (address.isEmpty())
         return Error{ErrorKind::InvalidArgument,
-                     QStringLiteral("the server must be an address such as https://example.org or "
-                                    "http://127.0.0.1:8080")};
+                     u"the server must be an address such as https://example.org or "
+                     "http://127.0.0.1:8080"_s};
     return address;
 }
 

@@ -6,6 +6,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr Milliseconds feedProgressInterval{100};
@@ -15,7 +17,7 @@ constexpr Milliseconds maxRateLimitDelay = std::chrono::minutes(1);
 
 Error signInRequiredError()
 {
-    return {ErrorKind::Credentials, QStringLiteral("The session has ended. Sign in again."),
+    return {ErrorKind::Credentials, u"The session has ended. Sign in again."_s,
             problemInfo(ProblemCode::Unauthenticated).name};
 }
 
@@ -124,11 +126,11 @@ Result<void> ChangeFeedReader::waitUntil(const std::function<bool()> &isDone)
 Error ChangeFeedReader::requestError(ErrorKind kind, const QString &detail, const QString &code) const
 {
     if (code == problemInfo(ProblemCode::AccountDisabled).name)
-        return {ErrorKind::Rejected,
-                QStringLiteral("The account is disabled. Ask the server administrator to enable it."), code};
+        return {ErrorKind::Rejected, u"The account is disabled. Ask the server administrator to enable it."_s,
+                code};
     return {kind,
-            QStringLiteral("The records cannot be read from %1 (%2). Check the connection and try again.")
-                .arg(m_account.serverOrigin, detail),
+            u"The records cannot be read from %1 (%2). Check the connection and try again."_s.arg(
+                m_account.serverOrigin, detail),
             code};
 }
 

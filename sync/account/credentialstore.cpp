@@ -12,13 +12,15 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 QByteArray serializeTokens(const TokenPair &tokens, const QString &accountId)
 {
-    const QJsonObject object{{QStringLiteral("account"), accountId},
-                             {QStringLiteral("accessToken"), tokens.accessToken},
-                             {QStringLiteral("refreshToken"), tokens.refreshToken}};
+    const QJsonObject object{{u"account"_s, accountId},
+                             {u"accessToken"_s, tokens.accessToken},
+                             {u"refreshToken"_s, tokens.refreshToken}};
     return QJsonDocument(object).toJson(QJsonDocument::Compact);
 }
 
@@ -26,10 +28,10 @@ QByteArray serializeTokens(const TokenPair &tokens, const QString &accountId)
 std::optional<TokenPair> deserializeTokens(const QByteArray &bytes, const QString &accountId)
 {
     const QJsonObject object = QJsonDocument::fromJson(bytes).object();
-    if (object.value(QLatin1String("account")).toString(accountId) != accountId)
+    if (object.value("account"_L1).toString(accountId) != accountId)
         return std::nullopt;
-    const TokenPair tokens{object.value(QLatin1String("accessToken")).toString(),
-                           object.value(QLatin1String("refreshToken")).toString()};
+    const TokenPair tokens{object.value("accessToken"_L1).toString(),
+                           object.value("refreshToken"_L1).toString()};
     if (tokens.accessToken.isEmpty() || tokens.refreshToken.isEmpty())
         return std::nullopt;
     return tokens;
@@ -50,7 +52,7 @@ QString sessionFolder(const QString &applicationName)
     const QString folder = qEnvironmentVariable(sessionFolderVariable);
     return !folder.isEmpty() ? folder
                              : QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation) +
-                                   u'/' + applicationName + QStringLiteral("/sessions");
+                                   u'/' + applicationName + u"/sessions"_s;
 }
 
 void createKeychainMarker(const QString &path)
@@ -117,11 +119,10 @@ void CredentialStore::load(std::function<void(Result<std::optional<TokenPair>>)>
                 createKeychainMarker(place.markerPath);
                 callback(deserializeTokens(result.secret, m_scope.serverAccountId));
             } else if (QFileInfo::exists(place.markerPath)) {
-                callback(
-                    Error{ErrorKind::Credentials,
-                          QStringLiteral("The session cannot be read from the keychain. Unlock the keychain "
-                                         "and try again, or sign in again."),
-                          keychainLockedCode});
+                callback(Error{ErrorKind::Credentials,
+                               u"The session cannot be read from the keychain. Unlock the keychain "
+                               "and try again, or sign in again."_s,
+                               keychainLockedCode});
             } else {
                 callback(std::optional<TokenPair>());
             }
@@ -159,7 +160,7 @@ void CredentialStore::clear(std::function<void(Result<void>)> callback)
     const Location place = location();
     Result<void> fileRemoval;
     if (QFileInfo::exists(place.filePath) && !QFile::remove(place.filePath))
-        fileRemoval = Error{ErrorKind::Credentials, QStringLiteral("cannot remove %1").arg(place.filePath)};
+        fileRemoval = Error{ErrorKind::Credentials, u"cannot remove %1"_s.arg(place.filePath)};
     const auto removeRecord = [this, place, fileRemoval, callback] {
         m_scope.keychain.remove(this, place.key,
                                 [fileRemoval, callback](const KeychainResult &) { callback(fileRemoval); });
@@ -173,10 +174,9 @@ void CredentialStore::clear(std::function<void(Result<void>)> callback)
     m_scope.keychain.write(
         this, place.key, "{}", [place, removeRecord, callback](const KeychainResult &result) {
             if (!result.ok) {
-                callback(
-                    Error{ErrorKind::Credentials,
-                          QStringLiteral("cannot remove the session from the keychain; unlock the keychain, "
-                                         "then start the application or sign in to retry the removal")});
+                callback(Error{ErrorKind::Credentials,
+                               u"cannot remove the session from the keychain; unlock the keychain, "
+                               "then start the application or sign in to retry the removal"_s});
                 return;
             }
             QFile::remove(place.markerPath);
@@ -192,10 +192,7 @@ CredentialStore::Location CredentialStore::location() const
 {
     const auto locationFor = [key = sessionKey(m_scope)](const QString &applicationName) {
         const QString path = sessionFolder(applicationName) + u'/' + key;
-        return Location{{applicationName, key},
-                        path + QStringLiteral(".json"),
-                        path + QStringLiteral(".keychain"),
-                        path + QStringLiteral(".lock")};
+        return Location{{applicationName, key}, path + u".json"_s, path + u".keychain"_s, path + u".lock"_s};
     };
     const Location version1 = locationFor(version1ApplicationName);
     const bool isInUse = QFileInfo::exists(version1.filePath) || QFileInfo::exists(version1.markerPath);
@@ -215,8 +212,7 @@ Result<std::optional<TokenPair>> CredentialStore::loadFromFile(const QString &pa
     if (!file.exists())
         return std::optional<TokenPair>();
     if (!file.open(QIODevice::ReadOnly))
-        return Error{ErrorKind::Credentials,
-                     QStringLiteral("cannot read %1: %2").arg(path, file.errorString())};
+        return Error{ErrorKind::Credentials, u"cannot read %1: %2"_s.arg(path, file.errorString())};
     return deserializeTokens(file.readAll(), m_scope.serverAccountId);
 }
 
@@ -231,7 +227,7 @@ Result<void> CredentialStore::storeInFile(const QString &path, const TokenPair &
                          file.write(serializeTokens(tokens, m_scope.serverAccountId)) > 0 && file.commit();
     if (!written)
         return Error{ErrorKind::Credentials,
-                     QStringLiteral("cannot store the session in %1: %2").arg(path, file.errorString())};
+                     u"cannot store the session in %1: %2"_s.arg(path, file.errorString())};
     return {};
 }
 

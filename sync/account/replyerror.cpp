@@ -6,18 +6,16 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 AccountError::Field fieldAtPointer(const QString &pointer)
 {
     using enum AccountError::Field;
     static const QHash<QString, AccountError::Field> fields = {
-        {QStringLiteral("/username"), Username},
-        {QStringLiteral("/displayName"), DisplayName},
-        {QStringLiteral("/password"), Password},
-        {QStringLiteral("/newPassword"), Password},
-        {QStringLiteral("/currentPassword"), CurrentPassword},
-        {QStringLiteral("/name"), TokenName},
+        {u"/username"_s, Username},    {u"/displayName"_s, DisplayName},         {u"/password"_s, Password},
+        {u"/newPassword"_s, Password}, {u"/currentPassword"_s, CurrentPassword}, {u"/name"_s, TokenName},
     };
     return fields.value(pointer, None);
 }
@@ -51,7 +49,7 @@ AccountError errorFromReply(const QString &origin, const TransportReply &reply)
     } else if (response.kind != Kind::Rejected) {
         error.kind = ErrorKind::Network;
         error.reason = Reason::NoConnection;
-        error.detail = QStringLiteral("no valid response from %1: %2").arg(origin, error.detail);
+        error.detail = u"no valid response from %1: %2"_s.arg(origin, error.detail);
     } else if (hasCode(ProblemCode::UsernameTaken)) {
         error.field = Field::Username;
     } else if (problem && !problem->errors.isEmpty()) {

@@ -12,6 +12,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 using DifferenceKind = RecordDifference::Kind;
@@ -80,8 +82,7 @@ private:
     {
         TRY_ASSIGN(const auto snapshot, ReadTransaction::begin(m_connection));
         TRY_ASSIGN(m_pullCursor,
-                   selectOne(m_connection,
-                             QStringLiteral("SELECT change_cursor FROM accounts WHERE account_id = ?"),
+                   selectOne(m_connection, u"SELECT change_cursor FROM accounts WHERE account_id = ?"_s,
                              readText, m_account));
         for (const CollectionTable &table : m_records.tables())
             TRY(scanTable(table));
@@ -98,7 +99,7 @@ private:
         const auto readState = [](const Statement &row) -> Result<std::pair<RecordId, SyncState>> {
             return std::pair(row.id<RecordId>(0), static_cast<SyncState>(row.number(1)));
         };
-        const QString sql = QStringLiteral("SELECT local_id, sync_state FROM %1 WHERE account_id = ?");
+        const QString sql = u"SELECT local_id, sync_state FROM %1 WHERE account_id = ?"_s;
         TRY_ASSIGN(const auto states, selectAll(m_connection, sql.arg(table.name()), readState, m_account));
         for (const auto &[id, state] : states) {
             TRY(m_feed.reportProgress());

@@ -10,6 +10,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 using TokenResultKind = TokenResult::Kind;
@@ -123,8 +125,7 @@ void TokenProvider::lockAndRefresh()
         if (!m_lock->tryLock(0)) {
             if (m_lock->error() != QLockFile::LockFailedError)
                 return fail(TokenResultKind::StoreFailed,
-                            {ErrorKind::Credentials,
-                             QStringLiteral("cannot create the lock file for the token refresh")});
+                            {ErrorKind::Credentials, u"cannot create the lock file for the token refresh"_s});
             return m_timer->start(lockPollInterval); // The timer calls process() again.
         }
     }
@@ -208,7 +209,7 @@ void TokenProvider::useTokens(const TokenPair &tokens, std::optional<Instant> re
 void TokenProvider::endSession()
 {
     m_hasSessionEnded = true;
-    fail(TokenResultKind::SessionEnded, {ErrorKind::Credentials, QStringLiteral("the session has ended")});
+    fail(TokenResultKind::SessionEnded, {ErrorKind::Credentials, u"the session has ended"_s});
 }
 
 void TokenProvider::fail(TokenResultKind kind, const Error &error, std::optional<Milliseconds> retryAfter)

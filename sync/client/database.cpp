@@ -11,6 +11,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Short enough that proxies and NAT gateways do not close the idle connection.
@@ -183,7 +185,7 @@ Database::~Database() = default;
 Result<void> Database::open(const QString &path, const Schema &schema, const DatabaseOptions &options)
 {
     if (isOpen())
-        return Error{ErrorKind::InvalidArgument, QStringLiteral("the database is already open")};
+        return Error{ErrorKind::InvalidArgument, u"the database is already open"_s};
     d->options = options;
     d->manager().configure({path, schema}, options.accounts);
     const Database *owner = options.sessionOwner;
@@ -206,10 +208,7 @@ RecordStore &Database::store() const
     return *d->store;
 }
 
-Error Database::notOpenError()
-{
-    return {ErrorKind::StoreUnavailable, QStringLiteral("the database is not open")};
-}
+Error Database::notOpenError() { return {ErrorKind::StoreUnavailable, u"the database is not open"_s}; }
 
 Result<RecordId> Database::create(const QString &collection, const QVariantMap &values)
 {

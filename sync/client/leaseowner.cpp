@@ -7,6 +7,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Precedes the id in the name of an owner that holds a lock file. Older clients do not write it.
@@ -32,7 +34,7 @@ LeaseOwner::LeaseOwner(const QString &databasePath)
     const QString canonicalPath = QFileInfo(databasePath).canonicalFilePath();
     if (canonicalPath.isEmpty())
         return;
-    m_lockPrefix = canonicalPath + QLatin1String(".owner-");
+    m_lockPrefix = canonicalPath + ".owner-"_L1;
     const QFileInfoList files = QFileInfo(canonicalPath).dir().entryInfoList(QDir::Files);
     for (const QFileInfo &file : files) {
         if (file.filePath().startsWith(m_lockPrefix))

@@ -13,6 +13,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 QString syncStateLabel(SyncState state)
@@ -40,7 +42,7 @@ QVariant displayedValue(const Field &field, const Record &record)
     if (field.type == Field::Boolean)
         return {};
     if (field.type == Field::TextSet)
-        return record.value(field.name).toStringList().join(QLatin1StringView(", "));
+        return record.value(field.name).toStringList().join(", "_L1);
     if (isContainerField(field))
         return QString::fromUtf8(record.fields.get<JsonText>(field.name).json);
     return record.value(field.name);
@@ -81,7 +83,7 @@ QVariant typedInput(const Field &field, const QVariant &value)
     // A year with two digits would be read as one of the 20th century.
     QString format = QLocale().dateFormat(QLocale::ShortFormat);
     if (format.count(u'y') == 2)
-        format.replace(u'y', QLatin1StringView("yy"));
+        format.replace(u'y', "yy"_L1);
     const QDate date = QLocale().toDate(text, format);
     return date.isValid() ? date : QDate::fromString(text, Qt::ISODate);
 }

@@ -2,6 +2,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Returns true if syncing continues from \p phase without user action.
@@ -75,17 +77,17 @@ QLatin1StringView name(SyncPhase phase)
 {
     using enum SyncPhase;
     switch (phase) {
-    case Idle: return QLatin1StringView("idle");
-    case Sending: return QLatin1StringView("sending");
-    case Unreachable: return QLatin1StringView("unreachable");
-    case Probing: return QLatin1StringView("probing");
-    case Throttled: return QLatin1StringView("throttled");
-    case RefreshingSession: return QLatin1StringView("refreshing session");
-    case SignInNeeded: return QLatin1StringView("sign-in needed");
-    case Paused: return QLatin1StringView("paused");
-    case StoreFailed: return QLatin1StringView("store failed");
-    case WorkingOffline: return QLatin1StringView("working offline");
-    case Stopping: return QLatin1StringView("stopping");
+    case Idle: return "idle"_L1;
+    case Sending: return "sending"_L1;
+    case Unreachable: return "unreachable"_L1;
+    case Probing: return "probing"_L1;
+    case Throttled: return "throttled"_L1;
+    case RefreshingSession: return "refreshing session"_L1;
+    case SignInNeeded: return "sign-in needed"_L1;
+    case Paused: return "paused"_L1;
+    case StoreFailed: return "store failed"_L1;
+    case WorkingOffline: return "working offline"_L1;
+    case Stopping: return "stopping"_L1;
     }
     return {};
 }

@@ -13,6 +13,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 /// Creates, owns and destroys the worker and its dependencies in the sync thread.
 class SyncService::WorkerHost final : public QObject
 {
@@ -135,7 +137,7 @@ SyncService::SyncService(const Configuration &configuration, QObject *parent)
     : QObject(parent),
       m_host(std::make_unique<WorkerHost>(configuration, *this))
 {
-    m_thread.setObjectName(QStringLiteral("sync"));
+    m_thread.setObjectName(u"sync"_s);
     m_host->moveToThread(&m_thread);
     connect(&m_thread, &QThread::finished, this, &SyncService::stopped);
 }

@@ -4,12 +4,14 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 QString accessScopeName(AccessScope scope)
 {
     switch (scope) {
-    case AccessScope::Device: return QStringLiteral("device");
-    case AccessScope::AddOnly: return QStringLiteral("add");
-    case AccessScope::ReadOnly: return QStringLiteral("read");
+    case AccessScope::Device: return u"device"_s;
+    case AccessScope::AddOnly: return u"add"_s;
+    case AccessScope::ReadOnly: return u"read"_s;
     }
     return {};
 }

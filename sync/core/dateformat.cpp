@@ -2,10 +2,12 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 QString timeFormat(const QLocale &locale)
 {
     QString format = locale.timeFormat(QLocale::ShortFormat);
-    for (const auto seconds : {QLatin1String(":ss"), QLatin1String(".ss")})
+    for (const auto seconds : {":ss"_L1, ".ss"_L1})
         format.remove(seconds);
     return format;
 }
@@ -13,8 +15,8 @@ QString timeFormat(const QLocale &locale)
 QString dateFormat(const QLocale &locale)
 {
     QString date = locale.dateFormat(QLocale::ShortFormat);
-    if (!date.contains(QLatin1String("yyyy")))
-        date.replace(QLatin1String("yy"), QLatin1String("yyyy"));
+    if (!date.contains("yyyy"_L1))
+        date.replace("yy"_L1, "yyyy"_L1);
     return date;
 }
 

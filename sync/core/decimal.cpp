@@ -11,19 +11,21 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
-Error notANumber() { return {ErrorKind::InvalidValue, QStringLiteral("the value is not a number")}; }
+Error notANumber() { return {ErrorKind::InvalidValue, u"the value is not a number"_s}; }
 
 Error tooManyFractionDigits()
 {
-    return {ErrorKind::InvalidValue, QStringLiteral("the value has more than 3 decimal places")};
+    return {ErrorKind::InvalidValue, u"the value has more than 3 decimal places"_s};
 }
 
 Error outOfRange()
 {
     return {ErrorKind::InvalidValue,
-            QStringLiteral("the value must be between -999,999,999,999.999 and 999,999,999,999.999")};
+            u"the value must be between -999,999,999,999.999 and 999,999,999,999.999"_s};
 }
 
 bool isDigit(char c) { return c >= '0' && c <= '9'; }
@@ -220,12 +222,12 @@ Result<Decimal> Decimal::fromUserText(const QString &text, const QLocale &locale
         return candidates.first();
     const auto invalidValue = [](const QString &detail) { return Error{ErrorKind::InvalidValue, detail}; };
     if (!candidates.isEmpty())
-        return invalidValue(QStringLiteral("the value is ambiguous; enter it without group separators"));
+        return invalidValue(u"the value is ambiguous; enter it without group separators"_s);
     if (const auto commaValue = parseWithDecimalComma(text))
-        return invalidValue(QStringLiteral("use a point as the decimal separator instead of a comma: %1")
-                                .arg(commaValue->toUserText(locale)));
+        return invalidValue(u"use a point as the decimal separator instead of a comma: %1"_s.arg(
+            commaValue->toUserText(locale)));
     return invalidValue(
-        QStringLiteral("the value must be a number up to 999,999,999,999.999 with at most 3 decimal places"));
+        u"the value must be a number up to 999,999,999,999.999 with at most 3 decimal places"_s);
 }
 
 QString Decimal::toString() const

@@ -7,6 +7,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 using namespace std::chrono;
@@ -82,8 +84,7 @@ minutes readOffset(Rfc3339Reader &reader)
 Error invalidRfc3339Error()
 {
     return {ErrorKind::InvalidTime,
-            QStringLiteral(
-                "the time must be in RFC 3339 format with an offset, such as 2026-01-13T09:10:00+09:00")};
+            u"the time must be in RFC 3339 format with an offset, such as 2026-01-13T09:10:00+09:00"_s};
 }
 
 constexpr qsizetype maxRfc3339Length = std::string_view("2026-01-13T09:10:00.123+09:00").size();

@@ -4,11 +4,13 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 QString canonicalServerAddress(const QString &text)
 {
     QUrl url(text.trimmed(), QUrl::StrictMode);
-    const bool isHttps = url.scheme() == QLatin1String("https");
-    if (!url.isValid() || !(isHttps || url.scheme() == QLatin1String("http")) || url.host().isEmpty() ||
+    const bool isHttps = url.scheme() == "https"_L1;
+    if (!url.isValid() || !(isHttps || url.scheme() == "http"_L1) || url.host().isEmpty() ||
         !url.userInfo().isEmpty() || url.hasQuery() || url.hasFragment())
         return {};
     if (url.port() == (isHttps ? 443 : 80))
@@ -25,13 +27,10 @@ bool hasLoopbackHost(const QUrl &url)
     static const QRegularExpression ipv4Loopback(
         QStringLiteral(R"(\A(::ffff:)?127(\.(25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)){3}\z)"));
     const QString host = url.host();
-    return host == QLatin1String("localhost") || host.endsWith(QLatin1String(".localhost")) ||
-           host == QLatin1String("::1") || ipv4Loopback.match(host).hasMatch();
+    return host == "localhost"_L1 || host.endsWith(".localhost"_L1) || host == "::1"_L1 ||
+           ipv4Loopback.match(host).hasMatch();
 }
 
-bool requiresPlainHttpConsent(const QUrl &url)
-{
-    return url.scheme() == QLatin1String("http") && !hasLoopbackHost(url);
-}
+bool requiresPlainHttpConsent(const QUrl &url) { return url.scheme() == "http"_L1 && !hasLoopbackHost(url); }
 
 } // namespace daybook

@@ -2,6 +2,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 enum class CodeUnitKind { Single, SurrogatePair, Unstorable };
@@ -28,16 +30,14 @@ Result<void> checkText(const QString &text, int maximumCodePoints, QAnyStringVie
         const CodeUnitKind kind = codeUnitKindAt(text, i);
         if (kind == CodeUnitKind::Unstorable)
             return Error{ErrorKind::InvalidText,
-                         QStringLiteral("the %1 contains a character that cannot be stored (U+%2)")
-                             .arg(name.toString())
+                         u"the %1 contains a character that cannot be stored (U+%2)"_s.arg(name.toString())
                              .arg(uint{text[i].unicode()}, 4, 16, QLatin1Char('0'))};
         if (kind == CodeUnitKind::SurrogatePair)
             ++i;
     }
     if (codePoints > maximumCodePoints)
         return Error{ErrorKind::InvalidText,
-                     QStringLiteral("the %1 has %2 characters; at most %3 are allowed")
-                         .arg(name.toString())
+                     u"the %1 has %2 characters; at most %3 are allowed"_s.arg(name.toString())
                          .arg(codePoints)
                          .arg(maximumCodePoints)};
     return {};
@@ -77,7 +77,7 @@ QString escapeControlCharacters(const QString &text, EscapeStyle style)
 
 QString toSingleLine(QString text)
 {
-    text.replace(QLatin1StringView("\r\n"), QLatin1StringView(" "));
+    text.replace("\r\n"_L1, " "_L1);
     for (const QChar separator : QStringView(u"\t\n\r\u2028\u2029"))
         text.replace(separator, u' ');
     return text;

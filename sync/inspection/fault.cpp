@@ -9,6 +9,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr qint64 maxLatencyMilliseconds = 600'000;
@@ -31,7 +33,7 @@ QString listChoices(const Choices &choices)
     for (const auto choice : choices)
         QTextStream(&texts.emplaceBack()) << choice;
     const QString last = texts.takeLast();
-    return QStringLiteral("%1 or %2").arg(texts.join(QLatin1StringView(", ")), last);
+    return u"%1 or %2"_s.arg(texts.join(", "_L1), last);
 }
 
 /// Returns true if \p fault affects only requests that contain operations. This includes `duplicate` and
@@ -49,8 +51,7 @@ Result<qint64> parseFaultNumber(QStringView name, QStringView text, qint64 min, 
     bool isNumber = false;
     const qint64 value = text.toLongLong(&isNumber);
     if (!isNumber || value < min || value > max)
-        return invalidFaultError(QStringLiteral("%1 must be a number from %2 to %3, not \"%4\"")
-                                     .arg(name.toString())
+        return invalidFaultError(u"%1 must be a number from %2 to %3, not \"%4\""_s.arg(name.toString())
                                      .arg(min)
                                      .arg(max)
                                      .arg(text.toString()));
@@ -79,8 +80,8 @@ Result<void> applyFaultParameter(Fault &fault, const FaultOption &option)
     }
     fault.status = option.value.toInt();
     if (std::ranges::find(Fault::statuses, fault.status) == Fault::statuses.end())
-        return invalidFaultError(QStringLiteral("status \"%1\" cannot be simulated; use %2")
-                                     .arg(option.value, listChoices(Fault::statuses)));
+        return invalidFaultError(
+            u"status \"%1\" cannot be simulated; use %2"_s.arg(option.value, listChoices(Fault::statuses)));
     return {};
 }
 
@@ -98,8 +99,7 @@ Result<Fault> parseFaultKind(QStringView text)
             TRY(applyFaultParameter(fault, kind));
         return fault;
     }
-    return invalidFaultError(
-        QStringLiteral("unknown fault \"%1\"; use %2").arg(text, listChoices(faultKindNames)));
+    return invalidFaultError(u"unknown fault \"%1\"; use %2"_s.arg(text, listChoices(faultKindNames)));
 }
 
 Result<void> applyFaultTarget(Fault &fault, QStringView text)
@@ -107,8 +107,7 @@ Result<void> applyFaultTarget(Fault &fault, QStringView text)
     const auto *name = std::ranges::find_if(
         faultTargetNames, [text](const char *candidate) { return text == QLatin1StringView(candidate); });
     if (name == faultTargetNames.end())
-        return invalidFaultError(
-            QStringLiteral("unknown target \"%1\"; use %2").arg(text, listChoices(faultTargetNames)));
+        return invalidFaultError(u"unknown target \"%1\"; use %2"_s.arg(text, listChoices(faultTargetNames)));
     fault.target = static_cast<Fault::Target>(name - faultTargetNames.begin());
     return {};
 }
@@ -119,8 +118,7 @@ Result<void> applyFaultRecord(Fault &fault, QStringView text)
     fault.record = text.toString().toLower();
     if (!idPart.match(fault.record).hasMatch())
         return invalidFaultError(
-            QStringLiteral("record must be an id, or at least 4 characters from its start or end, not \"%1\"")
-                .arg(text));
+            u"record must be an id, or at least 4 characters from its start or end, not \"%1\""_s.arg(text));
     return {};
 }
 
@@ -131,9 +129,8 @@ Result<void> checkFaultTarget(const Fault &fault)
     if (!requiresOperations(fault) ||
         (target != Pull && target != Refresh && !(target == Receipts && fault.corruptsIfMatch())))
         return {};
-    return invalidFaultError(
-        QStringLiteral("\"%1\" can affect no request; use on=push, on=batch%2 or on=all")
-            .arg(fault.toText(), QLatin1StringView(fault.corruptsIfMatch() ? "" : ", on=receipts")));
+    return invalidFaultError(u"\"%1\" can affect no request; use on=push, on=batch%2 or on=all"_s.arg(
+        fault.toText(), QLatin1StringView(fault.corruptsIfMatch() ? "" : ", on=receipts")));
 }
 
 Result<void> applyFaultOption(Fault &fault, QStringView text)
@@ -144,25 +141,22 @@ Result<void> applyFaultOption(Fault &fault, QStringView text)
         assign(value);
         return {};
     };
-    if (option.name == QLatin1StringView("on"))
+    if (option.name == "on"_L1)
         return applyFaultTarget(fault, option.value);
-    if (option.name == QLatin1StringView("record"))
+    if (option.name == "record"_L1)
         return applyFaultRecord(fault, option.value);
-    if (option.name == QLatin1StringView("times"))
+    if (option.name == "times"_L1)
         return readNumber(1, maxFaultHits,
                           [&](qint64 times) { fault.remainingHits = static_cast<int>(times); });
-    if (option.name == QLatin1StringView("percent"))
+    if (option.name == "percent"_L1)
         return readNumber(1, 100, [&](qint64 percent) { fault.percent = static_cast<int>(percent); });
-    if (option.name == QLatin1StringView("seed"))
+    if (option.name == "seed"_L1)
         return readNumber(0, maxFaultSeed, [&](qint64 seed) { fault.seed = static_cast<quint64>(seed); });
-    if (option.name == QLatin1StringView("retry-after") && fault.kind == Fault::Kind::Status &&
-        !fault.corruptsIfMatch())
+    if (option.name == "retry-after"_L1 && fault.kind == Fault::Kind::Status && !fault.corruptsIfMatch())
         return readNumber(0, maxRetryAfterSeconds,
                           [&](qint64 seconds) { fault.retryAfter = std::chrono::seconds(seconds); });
-    return invalidFaultError(
-        QStringLiteral("invalid option \"%1\"; use on=TARGET, record=ID, times=N, percent=P, seed=N "
-                       "or, with a status other than 412, retry-after=S")
-            .arg(text.toString()));
+    return invalidFaultError(u"invalid option \"%1\"; use on=TARGET, record=ID, times=N, percent=P, seed=N "
+                             "or, with a status other than 412, retry-after=S"_s.arg(text.toString()));
 }
 
 } // namespace
@@ -177,7 +171,7 @@ Result<Fault> Fault::fromText(const QString &text)
     for (qsizetype i = 1; i < parts.size(); ++i) {
         const QStringView name = splitFaultOption(parts[i]).name;
         if (seen.contains(name))
-            return invalidFaultError(QStringLiteral("duplicate option \"%1\"").arg(parts[i].toString()));
+            return invalidFaultError(u"duplicate option \"%1\""_s.arg(parts[i].toString()));
         TRY(applyFaultOption(fault, parts[i]));
         seen.append(name);
     }
@@ -189,22 +183,21 @@ QString Fault::toText() const
 {
     QString text = QString::fromLatin1(faultKindNames.at(static_cast<size_t>(kind))).section(u'=', 0, 0);
     if (kind == Kind::Latency)
-        text += QStringLiteral("=%1").arg(latency.count());
+        text += u"=%1"_s.arg(latency.count());
     if (kind == Kind::Status)
-        text += QStringLiteral("=%1").arg(status);
+        text += u"=%1"_s.arg(status);
     if (retryAfter)
-        text += QStringLiteral(",retry-after=%1").arg(retryAfter->count());
+        text += u",retry-after=%1"_s.arg(retryAfter->count());
     if (target)
-        text += QStringLiteral(",on=%1").arg(
-            QLatin1StringView(faultTargetNames.at(static_cast<size_t>(*target))));
+        text += u",on=%1"_s.arg(QLatin1StringView(faultTargetNames.at(static_cast<size_t>(*target))));
     if (!record.isEmpty())
-        text += QStringLiteral(",record=%1").arg(record);
+        text += u",record=%1"_s.arg(record);
     if (remainingHits >= 0)
-        text += QStringLiteral(",times=%1").arg(remainingHits);
+        text += u",times=%1"_s.arg(remainingHits);
     if (percent < 100)
-        text += QStringLiteral(",percent=%1").arg(percent);
+        text += u",percent=%1"_s.arg(percent);
     if (seed != Fault().seed)
-        text += QStringLiteral(",seed=%1").arg(seed);
+        text += u",seed=%1"_s.arg(seed);
     return text;
 }
 

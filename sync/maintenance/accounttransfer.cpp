@@ -18,6 +18,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 Result<std::unique_ptr<AccountTransfer>> AccountTransfer::open(const DatabaseHandle &database)
 {
     TRY_ASSIGN(auto context, StoreContext::open(database));
@@ -31,8 +33,7 @@ AccountTransfer::~AccountTransfer() = default;
 Result<qint64> AccountTransfer::transferBatch(std::optional<AccountId> onlySource)
 {
     if (m_context->account.isLocalOnly())
-        return Error{ErrorKind::Credentials,
-                     QStringLiteral("records can only be transferred to a signed-in account")};
+        return Error{ErrorKind::Credentials, u"records can only be transferred to a signed-in account"_s};
     Connection &connection = *m_context->connection;
     const auto yield = qScopeGuard([&connection] { connection.yieldWriteLock(); });
     return runInTransaction(connection, [&](Transaction &transaction) -> Result<qint64> {
@@ -99,12 +100,10 @@ Result<void> AccountTransfer::transferRecord(Transaction &transaction, AccountId
     const RecordId id = duplicate && !isSameRecord
                             ? RecordId::timeOrdered(m_context->random, m_context->clock.now())
                             : record.id;
-    for (const QString &table :
-         {m_context->records.table(record.collection).name(), QStringLiteral("record_history")}) {
+    for (const QString &table : {m_context->records.table(record.collection).name(), u"record_history"_s}) {
         TRY(execute(*m_context->connection,
-                    QStringLiteral("UPDATE %1 SET account_id = ?, local_id = ? "
-                                   "WHERE account_id = ? AND local_id = ?")
-                        .arg(table),
+                    u"UPDATE %1 SET account_id = ?, local_id = ? "
+                    "WHERE account_id = ? AND local_id = ?"_s.arg(table),
                     m_context->account.id, id, source, record.id));
     }
     if (isSameRecord) {
@@ -138,21 +137,19 @@ Result<void> AccountTransfer::finishIfComplete(Transaction &transaction, Account
 {
     Connection &connection = *m_context->connection;
     const AccountId target = m_context->account.id;
-    const QString records = allRecordsSql(m_context->schema, QStringLiteral("account_id, local_id, deleted"));
-    TRY_ASSIGN(
-        const auto remaining,
-        selectFirst(connection,
-                    QStringLiteral("SELECT 1 FROM %1 WHERE account_id = ? AND deleted = 0").arg(records),
-                    readNumber, source));
+    const QString records = allRecordsSql(m_context->schema, u"account_id, local_id, deleted"_s);
+    TRY_ASSIGN(const auto remaining,
+               selectFirst(connection,
+                           u"SELECT 1 FROM %1 WHERE account_id = ? AND deleted = 0"_s.arg(records),
+                           readNumber, source));
     if (hasMovedRecords && remaining)
         return {};
     TRY(transferDeletions(transaction, source));
     TRY_ASSIGN(
         const int revisionCount,
         executeUpdate(connection,
-                      QStringLiteral("UPDATE record_history SET account_id = ? WHERE account_id = ? "
-                                     "AND local_id NOT IN (SELECT local_id FROM %1 WHERE account_id = ?)")
-                          .arg(records),
+                      u"UPDATE record_history SET account_id = ? WHERE account_id = ? "
+                      "AND local_id NOT IN (SELECT local_id FROM %1 WHERE account_id = ?)"_s.arg(records),
                       target, source, source));
     TRY_ASSIGN(const Account account, AccountRepository(connection).byId(source));
     if (!account.isLocalOnly())
@@ -166,14 +163,14 @@ Result<void> AccountTransfer::finishIfComplete(Transaction &transaction, Account
 Result<void> AccountTransfer::transferDeletions(Transaction &transaction, AccountId source)
 {
     Connection &connection = *m_context->connection;
-    TRY_ASSIGN(
-        const auto ids,
-        selectAll(
-            connection,
-            QStringLiteral("SELECT local_id FROM record_tombstones WHERE account_id = ? AND version <> 0 "
-                           "UNION SELECT local_id FROM %1 WHERE account_id = ? AND deleted = 1")
-                .arg(allRecordsSql(m_context->schema, QStringLiteral("account_id, local_id, deleted"))),
-            [](const Statement &row) -> Result<RecordId> { return row.id<RecordId>(0); }, source, source));
+    TRY_ASSIGN(const auto ids,
+               selectAll(
+                   connection,
+                   u"SELECT local_id FROM record_tombstones WHERE account_id = ? AND version <> 0 "
+                   "UNION SELECT local_id FROM %1 WHERE account_id = ? AND deleted = 1"_s.arg(
+                       allRecordsSql(m_context->schema, u"account_id, local_id, deleted"_s)),
+                   [](const Statement &row) -> Result<RecordId> { return row.id<RecordId>(0); }, source,
+                   source));
     RecordTable sourceRecords(connection, m_context->schema, source);
     for (const RecordId &id : ids) {
         TRY(sourceRecords.remove(transaction, id));
@@ -188,17 +185,17 @@ Result<void> AccountTransfer::transferDeletions(Transaction &transaction, Accoun
                 QStringLiteral("DELETE FROM offline_operations WHERE account_id = ? "
                                "AND (state " SQL_IS_UNFINISHED " OR state " SQL_IS_FINISHED ") "
                                "AND local_entity_id NOT IN (SELECT local_id FROM %1 WHERE account_id = ?)")
-                    .arg(allRecordsSql(m_context->schema, QStringLiteral("account_id, local_id"))),
+                    .arg(allRecordsSql(m_context->schema, u"account_id, local_id"_s)),
                 source, source));
     // The user has deleted these records with derived ids (version 8). Another insertion must skip them.
     TRY(execute(connection,
-                QStringLiteral("UPDATE OR IGNORE record_tombstones SET account_id = ? WHERE account_id = ? "
-                               "AND version = 0 AND substr(hex(local_id), 13, 1) = '8' AND (SELECT reason "
-                               "FROM record_history AS revision "
-                               "WHERE revision.account_id = ? AND revision.local_id = "
-                               "record_tombstones.local_id ORDER BY history_id DESC) IS NOT ?"),
+                u"UPDATE OR IGNORE record_tombstones SET account_id = ? WHERE account_id = ? "
+                "AND version = 0 AND substr(hex(local_id), 13, 1) = '8' AND (SELECT reason "
+                "FROM record_history AS revision "
+                "WHERE revision.account_id = ? AND revision.local_id = "
+                "record_tombstones.local_id ORDER BY history_id DESC) IS NOT ?"_s,
                 m_context->account.id, source, source, RevisionReason::BulkInsertUndone));
-    return execute(connection, QStringLiteral("DELETE FROM record_tombstones WHERE account_id = ?"), source);
+    return execute(connection, u"DELETE FROM record_tombstones WHERE account_id = ?"_s, source);
 }
 
 QStringList AccountTransfer::preparedStatements() const

@@ -6,17 +6,16 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 Result<DatabaseInfo> readDatabaseInfo(const DatabaseHandle &database)
 {
     TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
-    TRY_ASSIGN(const auto schemaVersion,
-               selectOne(*connection, QStringLiteral("PRAGMA user_version"), readNumber));
-    TRY_ASSIGN(const auto sqliteVersion,
-               selectOne(*connection, QStringLiteral("SELECT sqlite_version()"), readText));
-    TRY_ASSIGN(const auto accounts,
-               selectOne(*connection,
-                         QStringLiteral("SELECT count(*) FROM accounts WHERE server_origin <> ''"),
-                         readNumber));
+    TRY_ASSIGN(const auto schemaVersion, selectOne(*connection, u"PRAGMA user_version"_s, readNumber));
+    TRY_ASSIGN(const auto sqliteVersion, selectOne(*connection, u"SELECT sqlite_version()"_s, readText));
+    TRY_ASSIGN(
+        const auto accounts,
+        selectOne(*connection, u"SELECT count(*) FROM accounts WHERE server_origin <> ''"_s, readNumber));
     TRY_ASSIGN(const auto attempts, AttemptLog(*connection, database.account).latest(maxReportedAttempts));
     return DatabaseInfo{schemaVersion, sqliteVersion, accounts, attempts};
 }

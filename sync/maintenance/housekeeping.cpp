@@ -6,12 +6,13 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 Result<void> purgeExpiredData(const DatabaseHandle &database, const Progress &progress)
 {
     constexpr int rowsPerTransaction = 200;
     TRY_ASSIGN(auto connection, openDatabase(database.path, database.schema));
-    TRY_ASSIGN(const auto accounts,
-               selectAll(*connection, QStringLiteral("SELECT account_id FROM accounts"), readNumber));
+    TRY_ASSIGN(const auto accounts, selectAll(*connection, u"SELECT account_id FROM accounts"_s, readNumber));
 
     for (const qint64 account : accounts) {
         TRY_ASSIGN(const auto context,

@@ -8,6 +8,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// A query that selects the account id and the subject id of each row that violates an invariant. The
@@ -162,19 +164,16 @@ AND EXISTS (SELECT 1 FROM accounts a CROSS JOIN records e
 
 Result<void> checkDatabaseFile(Connection &connection, IntegrityReport &report)
 {
-    TRY_ASSIGN(const auto lines,
-               selectAll(connection,
-                         QStringLiteral("PRAGMA integrity_check(%1)").arg(maxViolationsPerInvariant),
-                         readText));
+    TRY_ASSIGN(
+        const auto lines,
+        selectAll(connection, u"PRAGMA integrity_check(%1)"_s.arg(maxViolationsPerInvariant), readText));
     for (const QString &line : lines)
-        if (line != QLatin1StringView("ok"))
+        if (line != "ok"_L1)
             report.add(0, line);
     const auto readDangling = [](const Statement &row) -> Result<QString> {
-        return QStringLiteral("row %1 of %2 refers to a missing row of %3")
-            .arg(row.text(1), row.text(0), row.text(2));
+        return u"row %1 of %2 refers to a missing row of %3"_s.arg(row.text(1), row.text(0), row.text(2));
     };
-    TRY_ASSIGN(const auto dangling,
-               selectAll(connection, QStringLiteral("PRAGMA foreign_key_check"), readDangling));
+    TRY_ASSIGN(const auto dangling, selectAll(connection, u"PRAGMA foreign_key_check"_s, readDangling));
     for (const QString &line : dangling)
         report.add(0, line);
     return {};
@@ -184,10 +183,10 @@ Result<void> checkDatabaseFile(Connection &connection, IntegrityReport &report)
 QString withRecordsSql(const Schema &schema)
 {
     // A materialized table would lack the indexes of the collections.
-    return QStringLiteral("WITH records AS NOT MATERIALIZED %1 ")
-        .arg(allRecordsSql(schema, QStringLiteral("account_id, local_id, deleted, sync_state, sync_error, "
-                                                  "next_attempt_at, server_id, version, server_deleted, "
-                                                  "server_fields, extra_fields")));
+    return u"WITH records AS NOT MATERIALIZED %1 "_s.arg(
+        allRecordsSql(schema, u"account_id, local_id, deleted, sync_state, sync_error, "
+                              "next_attempt_at, server_id, version, server_deleted, "
+                              "server_fields, extra_fields"_s));
 }
 
 Result<void> countRows(Connection &connection, const Schema &schema, IntegrityReport &report)
@@ -212,9 +211,9 @@ Result<void> runCheck(Connection &connection, const Schema &schema, const Invari
             return {};
         // Record ids and operation ids are both UUIDs, so either type can format them.
         const QString id = row.isNull(1) ? QString() : QLatin1Char(' ') + row.id<RecordId>(1).toString();
-        report.add(check.invariant, QStringLiteral("%1%2 of account %3: %4")
-                                        .arg(QLatin1StringView(check.subject), id, row.text(0),
-                                             QLatin1StringView(check.message)));
+        report.add(check.invariant,
+                   u"%1%2 of account %3: %4"_s.arg(QLatin1StringView(check.subject), id, row.text(0),
+                                                   QLatin1StringView(check.message)));
     }
 }
 

@@ -11,14 +11,16 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 void addViolation(IntegrityReport &report, int invariant, const char *subject, const QString &id,
                   AccountId account, const char *message)
 {
-    report.add(invariant, QStringLiteral("%1 %2 of account %3: %4")
-                              .arg(QLatin1StringView(subject), id, QString::number(account.key()),
-                                   QLatin1StringView(message)));
+    report.add(invariant,
+               u"%1 %2 of account %3: %4"_s.arg(QLatin1StringView(subject), id,
+                                                QString::number(account.key()), QLatin1StringView(message)));
 }
 
 /// Returns false if it reports a violation.
@@ -143,10 +145,9 @@ Result<void> checkFinishedOperations(Connection &connection, const Schema &schem
 Result<void> checkOperations(Connection &connection, const Schema &schema, IntegrityReport &report)
 {
     // An SQL check reports every operation of the local-only account.
-    TRY_ASSIGN(const auto accounts,
-               selectAll(connection,
-                         QStringLiteral("SELECT account_id FROM accounts WHERE server_origin <> ''"),
-                         readNumber));
+    TRY_ASSIGN(
+        const auto accounts,
+        selectAll(connection, u"SELECT account_id FROM accounts WHERE server_origin <> ''"_s, readNumber));
     for (const qint64 account : accounts) {
         TRY(checkUnfinishedOperations(connection, schema, AccountId(account), report));
         TRY(checkFinishedOperations(connection, schema, AccountId(account), report));

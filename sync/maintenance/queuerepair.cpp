@@ -9,6 +9,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 // The SQL uses the stored values of OperationState, OperationType, AttemptResult and SyncState.
@@ -85,8 +87,7 @@ Result<void> repairAccount(StoreContext &context)
 {
     return runInTransaction(*context.connection, [&](Transaction &transaction) -> Result<void> {
         const auto readId = [](const Statement &row) -> Result<RecordId> { return row.id<RecordId>(0); };
-        const QString records =
-            allRecordsSql(context.schema, QStringLiteral("account_id, local_id, sync_state"));
+        const QString records = allRecordsSql(context.schema, u"account_id, local_id, sync_state"_s);
         TRY_ASSIGN(const auto incomplete, selectAll(*context.connection, incompleteRecordsSql.arg(records),
                                                     readId, context.account.id));
         for (const RecordId &id : incomplete)
@@ -102,12 +103,10 @@ Result<void> repairQueue(const DatabaseHandle &database)
     TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
     for (const auto &statement : {restoreAttemptsSql, clearDanglingSuccessorsSql})
         TRY(execute(*connection, statement));
-    TRY(execute(*connection,
-                beginRepairSql.arg(allRecordsSql(database.schema, QStringLiteral("server_serial")))));
-    TRY_ASSIGN(const auto accounts,
-               selectAll(*connection,
-                         QStringLiteral("SELECT account_id FROM accounts WHERE server_origin <> ''"),
-                         readNumber));
+    TRY(execute(*connection, beginRepairSql.arg(allRecordsSql(database.schema, u"server_serial"_s))));
+    TRY_ASSIGN(
+        const auto accounts,
+        selectAll(*connection, u"SELECT account_id FROM accounts WHERE server_origin <> ''"_s, readNumber));
     for (const qint64 account : accounts) {
         TRY_ASSIGN(const auto context, StoreContext::open(database.withAccount(AccountId(account))));
         TRY(repairAccount(*context));

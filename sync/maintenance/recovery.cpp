@@ -41,7 +41,7 @@ constexpr qsizetype versionValidForOffset = 92;
 Result<std::unique_ptr<Connection>> createEmptyDatabase(const QString &path)
 {
     if (!QFile(path).open(QIODevice::WriteOnly, QFile::ReadOwner | QFile::WriteOwner))
-        return Error{ErrorKind::StoreReadOnly, QStringLiteral("cannot create %1").arg(path)};
+        return Error{ErrorKind::StoreReadOnly, u"cannot create %1"_s.arg(path)};
     return Connection::create(path);
 }
 
@@ -289,20 +289,19 @@ Schema storedSchema(Connection &connection, Schema schema)
 Result<void> attachDamagedDatabase(Connection &connection, const QString &damaged)
 {
     if (QFileInfo(damaged).size() < databasePageSize) // SQLite would initialize the file and discard its WAL.
-        return corruptRowError(QStringLiteral("%1 is truncated").arg(damaged));
-    TRY(execute(connection, QStringLiteral("ATTACH ? AS damaged"), damaged));
+        return corruptRowError(u"%1 is truncated"_s.arg(damaged));
+    TRY(execute(connection, u"ATTACH ? AS damaged"_s, damaged));
     // Fails if another connection has the file open.
-    TRY(selectFirst(connection, QStringLiteral("PRAGMA damaged.locking_mode = EXCLUSIVE"), readText));
+    TRY(selectFirst(connection, u"PRAGMA damaged.locking_mode = EXCLUSIVE"_s, readText));
     TRY_ASSIGN(const auto applicationId,
-               selectOne(connection, QStringLiteral("PRAGMA damaged.application_id"), readNumber));
+               selectOne(connection, u"PRAGMA damaged.application_id"_s, readNumber));
     if (applicationId != storeApplicationId)
-        return corruptRowError(QStringLiteral("%1 is not a Daybook database").arg(damaged));
-    TRY_ASSIGN(const auto version,
-               selectOne(connection, QStringLiteral("PRAGMA damaged.user_version"), readNumber));
+        return corruptRowError(u"%1 is not a Daybook database"_s.arg(damaged));
+    TRY_ASSIGN(const auto version, selectOne(connection, u"PRAGMA damaged.user_version"_s, readNumber));
     TRY(checkSchemaVersion(damaged, version, latestSchemaVersion));
     // Checkpoint the WAL, so that the kept file is self-contained.
-    for (const auto &statement : {QStringLiteral("PRAGMA damaged.journal_mode = DELETE"),
-                                  QStringLiteral("SELECT count(*) FROM damaged.sqlite_schema")})
+    for (const auto &statement :
+         {u"PRAGMA damaged.journal_mode = DELETE"_s, u"SELECT count(*) FROM damaged.sqlite_schema"_s})
         TRY(selectFirst(connection, statement, readText));
     return {};
 }
@@ -363,7 +362,7 @@ Result<void> copyPages(const QString &from, const QString &to,
 /// SQLite cannot read any table without these pages.
 Result<void> copyWithRebuiltSchema(const QString &damaged, const QString &copy, const Schema &schema)
 {
-    const QString newPath = copy + QLatin1StringView(".new");
+    const QString newPath = copy + ".new"_L1;
     { // Closing the connection would also move the pages into the file, but ignores errors.
         TRY_ASSIGN(const auto connection, createEmptyDatabase(newPath));
         TRY(createDatabase(*connection, schema));
@@ -409,11 +408,10 @@ Result<QString> replaceDatabase(const QString &path, const QString &recoveredPat
 {
     const auto native = [](const QString &name) { return QFileInfo(name).filesystemFilePath(); };
     const QFileInfo file(path);
-    const QString backupPath = QStringLiteral("%1/%2-damaged-%3.%4")
-                                   .arg(file.absolutePath(), file.completeBaseName(),
-                                        QDateTime::fromMSecsSinceEpoch(toEpochMilliseconds(now))
-                                            .toString(QStringLiteral("yyyy-MM-dd-HHmmss-zzz")),
-                                        file.suffix());
+    const QString backupPath = u"%1/%2-damaged-%3.%4"_s.arg(
+        file.absolutePath(), file.completeBaseName(),
+        QDateTime::fromMSecsSinceEpoch(toEpochMilliseconds(now)).toString(u"yyyy-MM-dd-HHmmss-zzz"_s),
+        file.suffix());
     std::error_code errorCode;
     for (const auto *suffix : {"", "-wal"}) {
         const QString from = path + QLatin1StringView(suffix);
@@ -423,15 +421,15 @@ Result<QString> replaceDatabase(const QString &path, const QString &recoveredPat
             continue;
         std::filesystem::create_hard_link(native(from), native(to), errorCode);
         if (errorCode && !QFile::copy(from, to)) // Not every file system supports hard links.
-            return Error{ErrorKind::StoreUnavailable, QStringLiteral("cannot create %1").arg(to)};
+            return Error{ErrorKind::StoreUnavailable, u"cannot create %1"_s.arg(to)};
     }
     if (!syncFolder(file.absolutePath()))
-        return Error{ErrorKind::StoreUnavailable, QStringLiteral("cannot create %1").arg(backupPath)};
+        return Error{ErrorKind::StoreUnavailable, u"cannot create %1"_s.arg(backupPath)};
     for (const auto *suffix : {"-wal", "-shm"}) // SQLite would apply them to the new database.
         QFile::remove(path + QLatin1StringView(suffix));
     std::filesystem::rename(native(recoveredPath), native(path), errorCode);
     if (errorCode)
-        return Error{ErrorKind::StoreUnavailable, QStringLiteral("cannot replace %1").arg(path)};
+        return Error{ErrorKind::StoreUnavailable, u"cannot replace %1"_s.arg(path)};
     return QFileInfo::exists(backupPath) ? backupPath : QString();
 }
 
@@ -441,13 +439,11 @@ Result<RecoveryReport> recoverDatabase(const DatabaseHandle &database)
 {
     TRY_ASSIGN(const bool exists, fileExists(database.path));
     if (exists ? !QFileInfo(database.path).isFile() : listSnapshots(database.path).isEmpty())
-        return Error{ErrorKind::StoreUnavailable,
-                     QStringLiteral("the file %1 does not exist").arg(database.path)};
+        return Error{ErrorKind::StoreUnavailable, u"the file %1 does not exist"_s.arg(database.path)};
     const QTemporaryDir directory(Connection::temporaryNameTemplate(database.path));
     if (!directory.isValid())
-        return Error{ErrorKind::StoreReadOnly,
-                     QStringLiteral("cannot create a temporary folder next to %1: %2")
-                         .arg(database.path, directory.errorString())};
+        return Error{ErrorKind::StoreReadOnly, u"cannot create a temporary folder next to %1: %2"_s.arg(
+                                                   database.path, directory.errorString())};
     TRY_ASSIGN(const auto copied, copyBestEffort(directory, database.path, database.schema));
     Connection &connection = *copied.connection;
     { // The migration needs a connection without the damaged file, whose tables have the same names.
@@ -476,7 +472,7 @@ Result<RecoveryReport> recoverDatabase(const DatabaseHandle &database)
     report.unsyncedCount = count("WHERE sync_state BETWEEN 1 AND 6");
     if (copied.lost)
         report.lostCount = std::max<qint64>(0, *copied.lost - (count("") - copiedCount));
-    TRY(selectFirst(connection, QStringLiteral("PRAGMA main.journal_mode = DELETE"), readText));
+    TRY(selectFirst(connection, u"PRAGMA main.journal_mode = DELETE"_s, readText));
     TRY(connection.ioStatus());
     TRY_ASSIGN(const auto backupPath, replaceDatabase(database.path, copied.path, database.clock->now()));
     report.damagedFilePath = backupPath;

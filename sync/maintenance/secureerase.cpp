@@ -17,6 +17,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// The `meta` key that marks the WAL as containing discarded data.
@@ -28,21 +30,21 @@ Result<void> removeFromSnapshot(Connection &connection, const Schema &schema, co
 {
     return runInTransaction(connection, [&](Transaction &) -> Result<void> {
         // The local-only account is included, because the records may have been adopted since the snapshot.
-        const QString isOwned = QStringLiteral(
-            "account_id IN (SELECT account_id FROM accounts WHERE server_account_id IN ('', ?))");
+        const QString isOwned =
+            u"account_id IN (SELECT account_id FROM accounts WHERE server_account_id IN ('', ?))"_s;
         QStringList conditions = {
             QStringLiteral("offline_operations WHERE state " SQL_IS_UNFINISHED " AND local_entity_id = ?"),
             QStringLiteral("offline_operations WHERE state " SQL_IS_FINISHED " AND local_entity_id = ?"),
-            QStringLiteral("record_history WHERE local_id = ?")};
+            u"record_history WHERE local_id = ?"_s};
         for (const Collection &collection : schema.collections)
-            conditions += CollectionTable(collection).name() + QStringLiteral(" WHERE local_id = ?");
+            conditions += CollectionTable(collection).name() + u" WHERE local_id = ?"_s;
         for (const QString &condition : std::as_const(conditions)) {
-            const QString sql = QStringLiteral("DELETE FROM %1 AND %2").arg(condition, isOwned);
+            const QString sql = u"DELETE FROM %1 AND %2"_s.arg(condition, isOwned);
             for (const RecordId &id : ids)
                 TRY(execute(connection, sql, id, account.serverAccountId));
         }
         // If the snapshot ever replaces the database, the synced states must be downloaded again.
-        return execute(connection, QStringLiteral("UPDATE accounts SET change_cursor = '' WHERE ") + isOwned,
+        return execute(connection, u"UPDATE accounts SET change_cursor = '' WHERE "_s + isOwned,
                        account.serverAccountId);
     });
 }
@@ -54,24 +56,24 @@ Result<void> truncateWal(Connection &connection)
     const QDeadlineTimer deadline(connection.busyTimeout());
     for (;;) {
         TRY_ASSIGN(const auto isBusy,
-                   selectOne(connection, QStringLiteral("PRAGMA wal_checkpoint(TRUNCATE)"), readNumber));
+                   selectOne(connection, u"PRAGMA wal_checkpoint(TRUNCATE)"_s, readNumber));
         if (isBusy == 0)
             return {};
         if (deadline.hasExpired())
             return Error{ErrorKind::StoreBusy,
-                         QStringLiteral("another process is using the database; close that process")};
+                         u"another process is using the database; close that process"_s};
         QThread::msleep(10); // The checkpoint takes the write lock, so let other connections write.
     }
 }
 
 Result<void> finishPostponedTruncation(Connection &connection)
 {
-    TRY_ASSIGN(const auto marker, selectFirst(connection, QStringLiteral("SELECT 1 FROM meta WHERE key = ?"),
-                                              readNumber, postponedTruncationKey));
+    TRY_ASSIGN(const auto marker, selectFirst(connection, u"SELECT 1 FROM meta WHERE key = ?"_s, readNumber,
+                                              postponedTruncationKey));
     if (!marker)
         return {};
     TRY(truncateWal(connection));
-    return execute(connection, QStringLiteral("DELETE FROM meta WHERE key = ?"), postponedTruncationKey);
+    return execute(connection, u"DELETE FROM meta WHERE key = ?"_s, postponedTruncationKey);
 }
 
 Result<std::unique_ptr<SecureErase>> SecureErase::open(const DatabaseHandle &database)
@@ -116,7 +118,7 @@ Result<qint64> SecureErase::discard(const QList<Record> &records, InFlightPolicy
     QList<RecordId> discarded;
     const auto discardBatch = [&](Transaction &transaction,
                                   const QList<Record> &batch) -> Result<QList<RecordId>> {
-        TRY(execute(*m_context->connection, QStringLiteral("INSERT OR IGNORE INTO meta VALUES (?, '')"),
+        TRY(execute(*m_context->connection, u"INSERT OR IGNORE INTO meta VALUES (?, '')"_s,
                     postponedTruncationKey));
         QList<RecordId> ids;
         for (const Record &listed : batch) {
@@ -171,8 +173,8 @@ Result<void> SecureErase::eraseUnsentData(Transaction &, const RecordId &id)
     TRY_ASSIGN(const auto revisions,
                selectAll(
                    *m_context->connection,
-                   QStringLiteral("SELECT history_id, fields FROM record_history "
-                                  "WHERE account_id = ? AND local_id = ? AND version IS ?"),
+                   u"SELECT history_id, fields FROM record_history "
+                   "WHERE account_id = ? AND local_id = ? AND version IS ?"_s,
                    [](const Statement &row) -> Result<Row> { return Row(row.number(0), row.bytes(1)); },
                    m_context->account.id, id, server ? std::optional(server->version) : std::nullopt));
     for (const auto &[key, json] : revisions) {
@@ -181,8 +183,7 @@ Result<void> SecureErase::eraseUnsentData(Transaction &, const RecordId &id)
             if (fields && differingFields(*fields, server->fields).isEmpty())
                 continue;
         }
-        TRY(execute(*m_context->connection, QStringLiteral("DELETE FROM record_history WHERE history_id = ?"),
-                    key));
+        TRY(execute(*m_context->connection, u"DELETE FROM record_history WHERE history_id = ?"_s, key));
     }
     return {};
 }

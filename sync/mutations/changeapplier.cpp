@@ -15,9 +15,11 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
-Error outdatedPageError() { return staleError(QStringLiteral("the page of changes is outdated")); }
+Error outdatedPageError() { return staleError(u"the page of changes is outdated"_s); }
 
 Record toSyncedRecord(const RemoteRecord &remote)
 {
@@ -48,9 +50,8 @@ Result<PullPosition> ChangeApplier::position() const
 {
     TRY_ASSIGN(const auto snapshot, ReadTransaction::begin(*m_context.connection));
     TRY_ASSIGN(const auto cursor,
-               selectOne(*m_context.connection,
-                         QStringLiteral("SELECT change_cursor FROM accounts WHERE account_id = ?"), readText,
-                         m_context.account.id));
+               selectOne(*m_context.connection, u"SELECT change_cursor FROM accounts WHERE account_id = ?"_s,
+                         readText, m_context.account.id));
     TRY_ASSIGN(const auto history, m_context.checkpoints.position());
     TRY_ASSIGN(const bool hasInvalid, hasInvalidRecords());
     return PullPosition{cursor, history, hasInvalid};
@@ -59,9 +60,8 @@ Result<PullPosition> ChangeApplier::position() const
 Result<bool> ChangeApplier::hasInvalidRecords() const
 {
     TRY_ASSIGN(const auto row,
-               selectFirst(*m_context.connection,
-                           QStringLiteral("SELECT 1 FROM invalid_records WHERE account_id = ?"), readNumber,
-                           m_context.account.id));
+               selectFirst(*m_context.connection, u"SELECT 1 FROM invalid_records WHERE account_id = ?"_s,
+                           readNumber, m_context.account.id));
     return row.has_value();
 }
 
@@ -76,8 +76,7 @@ Result<PullResult> ChangeApplier::apply(Transaction &transaction, const PullPosi
     TRY_ASSIGN(
         const bool isMoved,
         updateOne(*m_context.connection,
-                  QStringLiteral(
-                      "UPDATE accounts SET change_cursor = ? WHERE account_id = ? AND change_cursor = ?"),
+                  u"UPDATE accounts SET change_cursor = ? WHERE account_id = ? AND change_cursor = ?"_s,
                   isCursorCheck ? QString() : cursor, m_context.account.id, position.cursor));
     if (!isMoved)
         return outdatedPageError();
@@ -91,11 +90,10 @@ Result<PullResult> ChangeApplier::apply(Transaction &transaction, const PullPosi
     for (const RemoteRecord &remote : page) {
         bool wasInvalid = false;
         if (context.hasInvalidRecords) {
-            TRY_ASSIGN(
-                wasInvalid,
-                updateOne(*m_context.connection,
-                          QStringLiteral("DELETE FROM invalid_records WHERE account_id = ? AND local_id = ?"),
-                          m_context.account.id, remote.id));
+            TRY_ASSIGN(wasInvalid,
+                       updateOne(*m_context.connection,
+                                 u"DELETE FROM invalid_records WHERE account_id = ? AND local_id = ?"_s,
+                                 m_context.account.id, remote.id));
         }
         TRY_ASSIGN(bool isChanged, applyRecord(transaction, remote, context));
         if (wasInvalid || !remote.error.isEmpty()) {
@@ -129,8 +127,7 @@ Result<bool> ChangeApplier::applyRecord(Transaction &transaction, const RemoteRe
         return false;
     if (isIdTaken || !remote.error.isEmpty()) {
         TRY(setAside(transaction, remote,
-                     remote.error.isEmpty() ? QStringLiteral("the id belongs to another collection")
-                                            : remote.error));
+                     remote.error.isEmpty() ? u"the id belongs to another collection"_s : remote.error));
         return false;
     }
     if (stored)
@@ -236,8 +233,8 @@ Result<void> ChangeApplier::setAside(Transaction &, const RemoteRecord &remote, 
                                         ? QVariant()
                                         : QString::fromUtf8(encodeFields(remote.server.fields));
     return execute(*m_context.connection,
-                   QStringLiteral("INSERT OR REPLACE INTO invalid_records (account_id, local_id, collection, "
-                                  "version, detail, fields) VALUES (?, ?, ?, ?, ?, ?)"),
+                   u"INSERT OR REPLACE INTO invalid_records (account_id, local_id, collection, "
+                   "version, detail, fields) VALUES (?, ?, ?, ?, ?, ?)"_s,
                    m_context.account.id, remote.id, remote.collection.name, remote.server.version, reason,
                    rejectedFields);
 }
@@ -263,19 +260,17 @@ Result<void> ChangeApplier::recheckInvalidRecords()
         return fields && collection->check(*fields);
     };
     TRY_ASSIGN(const auto accepted, selectAll(connection,
-                                              QStringLiteral("SELECT collection, fields FROM invalid_records "
-                                                             "WHERE account_id = ? AND fields NOTNULL"),
+                                              u"SELECT collection, fields FROM invalid_records "
+                                              "WHERE account_id = ? AND fields NOTNULL"_s,
                                               isAccepted, m_context.account.id));
     if (!accepted.contains(true))
         return {};
     return runInTransaction(connection, [&](Transaction &) -> Result<void> {
         // Without the fields, a restart continues to read the feed instead of starting again. The feed
         // delivers the fields of the records that are still invalid.
-        TRY(execute(connection,
-                    QStringLiteral("UPDATE invalid_records SET fields = NULL WHERE account_id = ?"),
+        TRY(execute(connection, u"UPDATE invalid_records SET fields = NULL WHERE account_id = ?"_s,
                     m_context.account.id));
-        return execute(connection,
-                       QStringLiteral("UPDATE accounts SET change_cursor = '' WHERE account_id = ?"),
+        return execute(connection, u"UPDATE accounts SET change_cursor = '' WHERE account_id = ?"_s,
                        m_context.account.id);
     });
 }
@@ -286,8 +281,8 @@ Result<QList<InvalidRecord>> ChangeApplier::invalidRecords() const
         return InvalidRecord{row.text(0), row.id<RecordId>(1), row.number(2), row.text(3)};
     };
     return selectAll(*m_context.connection,
-                     QStringLiteral("SELECT collection, local_id, version, detail FROM invalid_records "
-                                    "WHERE account_id = ? ORDER BY local_id"),
+                     u"SELECT collection, local_id, version, detail FROM invalid_records "
+                     "WHERE account_id = ? ORDER BY local_id"_s,
                      read, m_context.account.id);
 }
 
@@ -328,13 +323,11 @@ Result<bool> ChangeApplier::repairMissingRecords(Transaction &transaction, qint6
     TRY_ASSIGN(const auto missing,
                selectAll(
                    *m_context.connection,
-                   QStringLiteral(
-                       "SELECT local_id FROM %1 AS scanned WHERE account_id = ? AND local_id > ? "
-                       "AND server_serial < ? AND version > 0 AND NOT EXISTS (SELECT 1 FROM invalid_records "
-                       "WHERE account_id = scanned.account_id AND local_id = scanned.local_id) "
-                       "ORDER BY local_id LIMIT ?")
-                       .arg(allRecordsSql(m_context.schema,
-                                          QStringLiteral("account_id, local_id, server_serial, version"))),
+                   u"SELECT local_id FROM %1 AS scanned WHERE account_id = ? AND local_id > ? "
+                   "AND server_serial < ? AND version > 0 AND NOT EXISTS (SELECT 1 FROM invalid_records "
+                   "WHERE account_id = scanned.account_id AND local_id = scanned.local_id) "
+                   "ORDER BY local_id LIMIT ?"_s.arg(
+                       allRecordsSql(m_context.schema, u"account_id, local_id, server_serial, version"_s)),
                    [](const Statement &row) -> Result<RecordId> { return row.id<RecordId>(0); },
                    m_context.account.id, m_scanPosition, repairSerial, qint64(recordsPerTransaction)));
     for (const RecordId &id : missing) {

@@ -8,6 +8,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Returns true if the record's only unfinished operation is already being canceled.
@@ -37,7 +39,7 @@ bool isRetryable(const Operation &head)
 Result<void> checkDiscardable(const PendingOperations &pending)
 {
     if (pending.head() == nullptr || (isOnlyCancellationPending(pending) && !pending.isQuarantined()))
-        return staleError(QStringLiteral("the record has no change to discard"));
+        return staleError(u"the record has no change to discard"_s);
     return {};
 }
 
@@ -47,7 +49,7 @@ Result<void> FailedOperations::retry(Transaction &transaction, const RecordId &i
 {
     TRY_ASSIGN(const auto head, m_context.queue.head(id));
     if (!head || !isRetryable(*head))
-        return staleError(QStringLiteral("the record has no change to retry"));
+        return staleError(u"the record has no change to retry"_s);
     TRY(m_writer.requeue(transaction, *head));
     return m_context.updateSyncStatus(transaction, id, RevisionReason::Edited);
 }
@@ -64,7 +66,7 @@ Result<void> FailedOperations::discard(Transaction &transaction, const RecordId 
     TRY(checkDiscardable(pending));
     TRY_ASSIGN(const auto record, m_context.records.find(id));
     if (!record)
-        return corruptRowError(QStringLiteral("an operation refers to a missing record"));
+        return corruptRowError(u"an operation refers to a missing record"_s);
     const Operation &head = *pending.head();
     if (conflictsWithUpload(pending.operations, head) && head.fields && !pending.hasConflict() &&
         !pending.isQuarantined())
@@ -109,10 +111,10 @@ Result<void> FailedOperations::sendAsNew(Transaction &transaction, const RecordI
 {
     TRY_ASSIGN(const auto pending, m_writer.pendingOperations(id));
     if (!pending.isRejected() && !pending.hasConflict())
-        return staleError(QStringLiteral("the record is not rejected or in conflict"));
+        return staleError(u"the record is not rejected or in conflict"_s);
     TRY_ASSIGN(const auto stored, m_context.records.find(id));
     if (!stored)
-        return corruptRowError(QStringLiteral("an operation refers to a missing record"));
+        return corruptRowError(u"an operation refers to a missing record"_s);
     const Record &record = *stored;
     Mutation mutation{record.deleted ? std::nullopt : std::optional(fieldsToResend(record, pending)),
                       record.fields, serverVersion(record), false, pending.hasConflict()};

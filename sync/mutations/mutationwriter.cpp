@@ -12,13 +12,14 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 Result<void> checkDescribed(const Collection &collection, const Fields &fields, const Fields &source)
 {
     for (const auto &[name, value] : fields)
         if (!collection.field(name) && value != source.value(name))
-            return Error{
-                ErrorKind::InvalidArgument,
-                QStringLiteral("the collection \"%1\" has no field \"%2\"").arg(collection.name, name)};
+            return Error{ErrorKind::InvalidArgument,
+                         u"the collection \"%1\" has no field \"%2\""_s.arg(collection.name, name)};
     return {};
 }
 
@@ -91,9 +92,8 @@ Result<MutationWriter::Insertion> MutationWriter::insert(Transaction &transactio
     if (isUsed) {
         TRY_ASSIGN(const auto stored, m_context.records.find(record.id));
         if (stored && stored->collection.name != collection.name)
-            return Error{ErrorKind::InvalidArgument,
-                         QStringLiteral("the id %1 is in use in the collection \"%2\"")
-                             .arg(record.id.toString(), stored->collection.name)};
+            return Error{ErrorKind::InvalidArgument, u"the id %1 is in use in the collection \"%2\""_s.arg(
+                                                         record.id.toString(), stored->collection.name)};
         const bool isPresent = stateOfUsedId(stored) == IdState::Present;
         if (isPresent && policy.ifPresent == InsertPolicy::IfPresent::Keep)
             return Insertion{InsertOutcome::Kept};
@@ -150,7 +150,7 @@ Result<MutationWriter::UndoableChange> MutationWriter::replayEdit(Transaction &t
 {
     TRY_ASSIGN(const auto stored, m_context.records.find(id));
     if (!stored)
-        return Error{ErrorKind::NotFound, QStringLiteral("the record no longer exists")};
+        return Error{ErrorKind::NotFound, u"the record no longer exists"_s};
     TRY_ASSIGN(const Fields prepared, prepareFields(stored->collection, fields));
     const Instant now = m_context.clock.now();
     if (stored->sync.state == SyncState::Conflict) { // A conflict has only one local side.
@@ -223,7 +223,7 @@ Result<MutationWriter::UndoableChange> MutationWriter::apply(Transaction &transa
         return edit(transaction, {change.id, *change.before, serverVersion(*stored), *change.after});
     const Collection *collection = m_context.schema.find(change.collection);
     if (!collection || !collection->mergeCreates)
-        return Error{ErrorKind::NotFound, QStringLiteral("the record no longer exists")};
+        return Error{ErrorKind::NotFound, u"the record no longer exists"_s};
 
     TRY(checkDescribed(*collection, *change.after, *change.before));
     TRY_ASSIGN(const Fields fields, prepareFields(*collection, *change.after));
@@ -239,10 +239,10 @@ Result<void> MutationWriter::resolveConflict(Transaction &transaction, const Con
     TRY_ASSIGN(const auto stored, m_context.records.find(resolution.id));
     TRY_ASSIGN(const auto pending, pendingOperations(resolution.id));
     if (!stored || !pending.hasConflict())
-        return staleError(QStringLiteral("the record is no longer in conflict"));
+        return staleError(u"the record is no longer in conflict"_s);
     const Record &before = *stored;
     if (serverVersion(before) != resolution.serverVersion)
-        return staleError(QStringLiteral("the record has changed on the server since it was displayed"));
+        return staleError(u"the record has changed on the server since it was displayed"_s);
     const Fields base = existsOnServer(before.server) ? before.server->fields : before.fields;
     const auto prepare = [&before](const Fields &chosen) -> Result<Fields> {
         return prepareFields(before.collection, before.collection.withUnknownFields(chosen, before.fields));
@@ -264,7 +264,7 @@ Result<Record> MutationWriter::visibleRecord(const RecordId &id) const
 {
     TRY_ASSIGN(const auto stored, m_context.records.find(id));
     if (!stored || stored->deleted)
-        return Error{ErrorKind::NotFound, QStringLiteral("the record no longer exists")};
+        return Error{ErrorKind::NotFound, u"the record no longer exists"_s};
     return *stored;
 }
 
@@ -341,7 +341,7 @@ Result<void> MutationWriter::enqueue(Transaction &transaction, const Record &bef
         TRY_ASSIGN(const auto superseded,
                    m_context.queue.supersedeUnsent(transaction, pending.operations.last(), successorId, now));
         if (!superseded)
-            return staleError(QStringLiteral("the operation has already been sent"));
+            return staleError(u"the operation has already been sent"_s);
         failpoint(Failpoint::OperationsSuperseded);
     }
     return operation ? m_context.queue.append(transaction, *operation) : Result<void>();
@@ -356,7 +356,7 @@ Result<void> MutationWriter::requeue(Transaction &transaction, const Operation &
         requeued.lastErrorDetail.clear();
     }
     TRY_ASSIGN(const auto moved, m_context.queue.transition(transaction, operation, requeued));
-    return moved ? Result<void>() : staleError(QStringLiteral("the record has no change to retry"));
+    return moved ? Result<void>() : staleError(u"the record has no change to retry"_s);
 }
 
 Result<void> MutationWriter::requestCancel(Transaction &transaction, const Operation &head)

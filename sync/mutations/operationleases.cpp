@@ -13,6 +13,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr Milliseconds ownerCheckInterval = std::chrono::seconds(1);
@@ -237,8 +239,7 @@ Result<void> OperationLeases::transition(Transaction &transaction, const Operati
 {
     TRY_ASSIGN(const auto moved, m_context.queue.transition(transaction, from, to));
     if (!moved) // Cannot happen: the row was read under the same write lock.
-        return Error{ErrorKind::Internal,
-                     QStringLiteral("an operation changed while the write lock was held")};
+        return Error{ErrorKind::Internal, u"an operation changed while the write lock was held"_s};
     // Only the first unfinished operation of a record is leased, and it remains the first.
     return m_context.updateSyncStatus(transaction, to);
 }

@@ -16,6 +16,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Returns the next state on a valid path to Done. A late acknowledgment can arrive in any state.
@@ -205,7 +207,7 @@ Result<void> Reconciler::handleConflict(Transaction &transaction, const Operatio
         TRY(updateServerState(transaction, operation.recordId, server));
     TRY_ASSIGN(const auto record, m_context.records.find(operation.recordId));
     if (!record)
-        return corruptRowError(QStringLiteral("an operation refers to a missing record"));
+        return corruptRowError(u"an operation refers to a missing record"_s);
     const std::optional<ServerState> &remote = record->server;
     TRY_ASSIGN(const auto unfinished, m_context.queue.unfinishedOperations(operation.recordId));
     const bool adoptsRemote = operation.yieldsToServer && remote && unfinished.size() == 1;
@@ -252,8 +254,7 @@ Result<void> Reconciler::markDone(Transaction &transaction, Operation operation,
         TRY_ASSIGN(const auto moved,
                    transition(transaction, operation, nextStateTowardDone(operation.state)));
         if (!moved)
-            return Error{ErrorKind::Internal,
-                         QStringLiteral("an operation changed while the write lock was held")};
+            return Error{ErrorKind::Internal, u"an operation changed while the write lock was held"_s};
     }
     return m_context.queue.setBaseVersion(transaction, operation.recordId, version);
 }

@@ -7,6 +7,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Returns true if the queued deletion may have reached the server.
@@ -40,12 +42,10 @@ void UndoResult::operator+=(const UndoResult &other) { changes += other.changes;
 Result<void> UndoResult::toResult(qsizetype requestedCount) const
 {
     if (changes.isEmpty())
-        return Error{ErrorKind::Stale, QStringLiteral("the record has been changed in the meantime"),
-                     QStringLiteral("CHANGED_SINCE")};
+        return Error{ErrorKind::Stale, u"the record has been changed in the meantime"_s, u"CHANGED_SINCE"_s};
     if (changes.size() < requestedCount)
-        return Error{ErrorKind::Stale,
-                     QStringLiteral("some of the records have been changed in the meantime"),
-                     QStringLiteral("SOME_CHANGED_SINCE")};
+        return Error{ErrorKind::Stale, u"some of the records have been changed in the meantime"_s,
+                     u"SOME_CHANGED_SINCE"_s};
     return {};
 }
 

@@ -8,6 +8,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 struct InjectedProblem
@@ -64,7 +66,7 @@ TransportReply injectedErrorReply(const Fault &fault)
     if (const std::optional<ProblemCode> code = injectedProblemCode(fault)) {
         Problem problem;
         problem.code = *code;
-        problem.detail = QStringLiteral("an injected fault simulated HTTP status %1").arg(fault.status);
+        problem.detail = u"an injected fault simulated HTTP status %1"_s.arg(fault.status);
         reply.headers = {{header::protocol, protocolVersion}, {"Content-Type", problemMediaType}};
         reply.body = encodeProblem(problem);
     }
@@ -79,14 +81,14 @@ TransportReply notConnectedReply()
 {
     TransportReply reply;
     reply.completion = TransportReply::Completion::NotConnected;
-    reply.errorText = QStringLiteral("simulated network outage");
+    reply.errorText = u"simulated network outage"_s;
     return reply;
 }
 
 TransportReply lostReply()
 {
     TransportReply reply;
-    reply.errorText = QStringLiteral("simulated connection loss");
+    reply.errorText = u"simulated connection loss"_s;
     return reply;
 }
 
@@ -98,7 +100,7 @@ TransportReply truncatedReply(const TransportReply &complete)
         truncated.status = complete.status;
         truncated.headers = complete.headers;
     }
-    truncated.errorText = QStringLiteral("simulated truncated response");
+    truncated.errorText = u"simulated truncated response"_s;
     return truncated;
 }
 

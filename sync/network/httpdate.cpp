@@ -8,6 +8,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr std::array httpMonthNames = {"Jan", "Feb", "Mar", "Apr", "May", "Jun",
@@ -33,7 +35,7 @@ std::optional<Instant> makeHttpInstant(int year, const QByteArray &monthName, co
     const auto month = std::find(httpMonthNames.begin(), httpMonthNames.end(), monthName);
     const int monthNumber = static_cast<int>(month - httpMonthNames.begin()) + 1;
     const QDate date(year, monthNumber, day.toInt());
-    const QTime clockTime = QTime::fromString(QString::fromLatin1(time), QStringLiteral("HH:mm:ss"));
+    const QTime clockTime = QTime::fromString(QString::fromLatin1(time), u"HH:mm:ss"_s);
     if (month == httpMonthNames.end() || !date.isValid() || !clockTime.isValid())
         return std::nullopt;
     return fromEpochMilliseconds(QDateTime(date, clockTime, utcZone).toMSecsSinceEpoch());

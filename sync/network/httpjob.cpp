@@ -8,6 +8,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 using Completion = TransportReply::Completion;
@@ -108,7 +110,7 @@ bool HttpJob::isOversized() const { return m_reply->bytesAvailable() > maximumRe
 void HttpJob::failOversized()
 {
     TransportReply oversized = replyWithHeaders();
-    oversized.errorText = QStringLiteral("the response exceeds 1 MiB");
+    oversized.errorText = u"the response exceeds 1 MiB"_s;
     finish(oversized);
 }
 

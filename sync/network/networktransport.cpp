@@ -5,6 +5,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 class NetworkCall final : public TransportCall
@@ -29,10 +31,9 @@ Transport::Handler withProxyErrors(const Result<QNetworkProxy> &proxy, Transport
     return [proxy, handler = std::move(handler)](TransportReply reply) {
         if (reply.completion == TransportReply::Completion::NotConnected) {
             reply.isProxyFailure = true;
-            reply.errorText =
-                proxy ? QStringLiteral("%1 (proxy %2:%3)")
-                            .arg(reply.errorText, proxy->hostName(), QString::number(proxy->port()))
-                      : proxy.error().detail;
+            reply.errorText = proxy ? u"%1 (proxy %2:%3)"_s.arg(reply.errorText, proxy->hostName(),
+                                                                QString::number(proxy->port()))
+                                    : proxy.error().detail;
         }
         handler(reply);
     };

@@ -8,6 +8,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 TransportRequest baseRequest(const QByteArray &method, const QString &origin, const QByteArray &path)
@@ -128,12 +130,12 @@ TransportRequest changesRequest(const Account &account, const Schema &schema, co
     for (const Collection &collection : schema.collections)
         names.append(collection.name);
     QUrlQuery query;
-    query.addQueryItem(QStringLiteral("cursor"), QString::fromLatin1(QUrl::toPercentEncoding(cursor)));
-    query.addQueryItem(QStringLiteral("limit"), QString::number(limit));
-    query.addQueryItem(QStringLiteral("wait"), QString::number(longPollTimeout.count()));
-    query.addQueryItem(QStringLiteral("collections"), names.join(QLatin1Char(',')));
+    query.addQueryItem(u"cursor"_s, QString::fromLatin1(QUrl::toPercentEncoding(cursor)));
+    query.addQueryItem(u"limit"_s, QString::number(limit));
+    query.addQueryItem(u"wait"_s, QString::number(longPollTimeout.count()));
+    query.addQueryItem(u"collections"_s, names.join(QLatin1Char(',')));
     if (skipped.size() > 0)
-        query.addQueryItem(QStringLiteral("skip"), skipped.toString());
+        query.addQueryItem(u"skip"_s, skipped.toString());
     result.url.setQuery(query);
     result.acceptsCompression = true;
     result.timeout = requestTimeout + longPollTimeout;
@@ -146,8 +148,7 @@ TransportRequest withHistory(TransportRequest request, const HistoryPosition &hi
     if (const QByteArray checkpoints = encodeCheckpoints(history.checkpoints); !checkpoints.isEmpty())
         request.headers.emplaceBack(header::checkpoint, checkpoints);
     if (history.isRepairing) // No operation is sent during a repair.
-        request.url.setQuery(request.url.query(QUrl::FullyEncoded) +
-                             QLatin1StringView("&changeNumbers=true"));
+        request.url.setQuery(request.url.query(QUrl::FullyEncoded) + "&changeNumbers=true"_L1);
     return request;
 }
 

@@ -14,6 +14,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 using Kind = ClassifiedResponse::Kind;
@@ -86,11 +88,11 @@ ClassifiedResponse classifyIncomplete(const TransportReply &reply)
 
 ClassifiedResponse unexpectedResponse(const TransportReply &reply)
 {
-    QString detail = QStringLiteral("HTTP %1, the response is not from a Daybook server").arg(reply.status);
+    QString detail = u"HTTP %1, the response is not from a Daybook server"_s.arg(reply.status);
     if (reply.status >= 300 && reply.status < 400)
-        detail = QStringLiteral("HTTP %1, redirects are not followed").arg(reply.status);
+        detail = u"HTTP %1, redirects are not followed"_s.arg(reply.status);
     else if (hasProtocolHeader(reply))
-        detail = QStringLiteral("HTTP %1, the response does not match the request").arg(reply.status);
+        detail = u"HTTP %1, the response does not match the request"_s.arg(reply.status);
     return makeResponse(Kind::Unexpected, AttemptResult::Unexpected, reply, clientcode::unexpectedReply,
                         detail);
 }
@@ -99,8 +101,8 @@ QString formatProblemDetail(const QString &detail, const QList<ValidationError> 
 {
     QStringList parts{detail};
     for (const ValidationError &member : members)
-        parts.append(member.pointer + QStringLiteral(": ") + member.detail);
-    return parts.join(QStringLiteral("; "));
+        parts.append(member.pointer + u": "_s + member.detail);
+    return parts.join(u"; "_s);
 }
 
 /// Classifies the errors that have the same meaning for every request. All other errors are Rejected.
@@ -150,7 +152,7 @@ ClassifiedResponse classifyError(const TransportReply &reply, const std::optiona
     if (reply.status == 407)
         return withoutBackoff(makeResponse(Kind::NotReachable, AttemptResult::NotReachable, reply,
                                            clientcode::proxyFailed,
-                                           QStringLiteral("HTTP 407, the proxy requires authentication")));
+                                           u"HTTP 407, the proxy requires authentication"_s));
 
     const std::optional<Milliseconds> delay = retryAfter(reply, now);
     const std::optional<ClassifiedResponse> rejection = classifyServerError(reply, problem);
@@ -286,10 +288,9 @@ ClassifiedResponse asConflict(ClassifiedResponse rejected, std::optional<ServerS
 
 ClassifiedResponse serverTooOldResponse(const TransportReply &reply)
 {
-    return makeResponse(
-        Kind::ServerTooOld, AttemptResult::Deferred, reply, clientcode::serverTooOld,
-        QStringLiteral("The server must be updated before this change can be sent. Contact the "
-                       "server administrator, or edit or discard the change."));
+    return makeResponse(Kind::ServerTooOld, AttemptResult::Deferred, reply, clientcode::serverTooOld,
+                        u"The server must be updated before this change can be sent. Contact the "
+                        "server administrator, or edit or discard the change."_s);
 }
 
 /// Refines \p rejected for the error codes that depend on the operation.

@@ -6,6 +6,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 QByteArray TransportRequest::header(const char *name) const
 {
     for (const auto &[key, value] : headers) {
@@ -32,7 +34,7 @@ TransportReply timeoutReply(TransportReply::Completion completion)
 {
     TransportReply reply;
     reply.completion = completion;
-    reply.errorText = QStringLiteral("the request timed out");
+    reply.errorText = u"the request timed out"_s;
     return reply;
 }
 
@@ -46,8 +48,7 @@ std::unique_ptr<TransportCall> Transport::sendForAccount(const TransportRequest 
             return handler(reply);
         TransportReply discarded;
         discarded.status = reply.status;
-        discarded.errorText =
-            QStringLiteral("The response belongs to another account. Turn off caching in the proxy.");
+        discarded.errorText = u"The response belongs to another account. Turn off caching in the proxy."_s;
         handler(discarded);
     });
 }

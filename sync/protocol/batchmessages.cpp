@@ -8,6 +8,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr QLatin1StringView operations("operations");
@@ -27,7 +29,7 @@ QString readNullableText(ObjectReader &members, QLatin1StringView name)
     const QString text = members.optionalText(name);
     const JsonValue *value = members.any(name);
     const bool isText = value && std::holds_alternative<JsonString>(value->content);
-    return isText && text.isNull() ? QStringLiteral("") : text;
+    return isText && text.isNull() ? u""_s : text;
 }
 
 QByteArray readBody(ObjectReader &members)
@@ -135,8 +137,7 @@ Decoded<std::vector<BatchElement>> decodeBatch(const Schema &schema, const QByte
         std::vector<BatchElement> elements;
         const JsonArray &array = members.array(operations);
         if (array.size() > maximumBatchOperations) {
-            members.reject(operations,
-                           QStringLiteral("must contain at most %1 operations").arg(maximumBatchOperations));
+            members.reject(operations, u"must contain at most %1 operations"_s.arg(maximumBatchOperations));
             return elements;
         }
         for (const JsonValue &value : array)
@@ -161,7 +162,7 @@ std::optional<std::vector<BatchResult>> decodeBatchResults(const QByteArray &tex
             ObjectReader reader(value);
             batch.push_back(readResult(reader));
             if (!reader.isValid())
-                members.reject(results, QStringLiteral("must contain valid results"));
+                members.reject(results, u"must contain valid results"_s);
         }
         return batch;
     });

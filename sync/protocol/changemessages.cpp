@@ -9,6 +9,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr QLatin1StringView changes("changes");
@@ -32,7 +34,7 @@ RemoteChange readChange(const Schema &schema, const JsonValue &element)
         change.changeNumber = members.integer(member::changeNumber, 1);
 
     if (!known) {
-        change.error = QStringLiteral("the collection is unknown");
+        change.error = u"the collection is unknown"_s;
     } else if (!members.isValid()) {
         const ValidationError first = members.problem().errors.first();
         change.error = (first.pointer + u' ' + first.detail).trimmed();
@@ -47,7 +49,7 @@ RemoteChange readChange(const Schema &schema, const JsonValue &element)
 
 } // namespace
 
-QString ChangeRange::toString() const { return QStringLiteral("%1-%2").arg(first).arg(last); }
+QString ChangeRange::toString() const { return u"%1-%2"_s.arg(first).arg(last); }
 
 std::optional<ChangeRange> ChangeRange::fromString(const QString &text)
 {

@@ -5,6 +5,9 @@
 #include "sync/protocol/objectreader.h"
 
 namespace daybook {
+
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr int maximumTimeZoneCodePoints = 64;
@@ -56,11 +59,11 @@ Decoded<ApiTokenRequest> decodeApiTokenRequest(const QByteArray &body)
     return decodeRequest(body, [](ObjectReader &members) {
         const QString name = members.optionalText("name", maximumDeviceNameCodePoints).trimmed();
         if (name.isEmpty() && members.isValid())
-            members.reject("name", QStringLiteral("must not be empty"));
+            members.reject("name", u"must not be empty"_s);
         const AccessScope scope =
             accessScopeFromName(members.optionalText("scope")).value_or(AccessScope::Device);
         if (scope == AccessScope::Device)
-            members.reject("scope", QStringLiteral("must be \"add\" or \"read\""));
+            members.reject("scope", u"must be \"add\" or \"read\""_s);
         return ApiTokenRequest{name, scope, members.optionalText("timeZone", maximumTimeZoneCodePoints)};
     });
 }
@@ -75,7 +78,7 @@ std::optional<NewApiToken> decodeNewApiToken(const QByteArray &body)
     return decodeResponse(body, [](ObjectReader &members) {
         const std::optional<Credential> credential = readCredential(members);
         if (!credential)
-            members.reject("scope", QStringLiteral("is unknown"));
+            members.reject("scope", u"is unknown"_s);
         return NewApiToken{credential.value_or(Credential()), members.text("token")};
     });
 }
@@ -97,7 +100,7 @@ std::optional<QList<Credential>> decodeCredentials(const QByteArray &body)
             if (const std::optional<Credential> credential = readCredential(itemMembers))
                 credentials.append(*credential);
             if (!itemMembers.isValid())
-                members.reject("items", QStringLiteral("has an invalid element"));
+                members.reject("items", u"has an invalid element"_s);
         }
         return credentials;
     });

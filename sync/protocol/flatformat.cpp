@@ -4,6 +4,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 const Collection *flatCollection(const Schema &schema)
 {
     const auto flat = std::ranges::find_if(
@@ -13,8 +15,7 @@ const Collection *flatCollection(const Schema &schema)
 
 QAnyStringView idMember(const Collection &collection)
 {
-    return collection.flatEndpoint ? QAnyStringView(collection.flatEndpoint->idMember)
-                                   : QLatin1StringView("id");
+    return collection.flatEndpoint ? QAnyStringView(collection.flatEndpoint->idMember) : "id"_L1;
 }
 
 const QStringList &flatFieldNames(const Collection &collection)

@@ -11,6 +11,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 using boost::json::error_code;
@@ -166,8 +168,7 @@ QString TreeBuilder::pointer() const
 
 Problem malformedJsonProblem(const QString &detail)
 {
-    return {.code = ProblemCode::MalformedJson,
-            .detail = QStringLiteral("The body is not valid JSON: ") + detail};
+    return {.code = ProblemCode::MalformedJson, .detail = u"The body is not valid JSON: "_s + detail};
 }
 
 } // namespace
@@ -183,7 +184,7 @@ QString JsonString::toString() const
 QString jsonPointerSegment(const QString &name)
 {
     QString step = name;
-    step.replace(QLatin1Char('~'), QLatin1String("~0")).replace(QLatin1Char('/'), QLatin1String("~1"));
+    step.replace(QLatin1Char('~'), "~0"_L1).replace(QLatin1Char('/'), "~1"_L1);
     return QLatin1Char('/') + step;
 }
 
@@ -197,15 +198,15 @@ Decoded<JsonValue> readJson(const QByteArray &text)
     const std::size_t consumed = parser.write_some(false, text.constData(), size, error);
     TreeBuilder &builder = parser.handler();
     if (builder.duplicateKey())
-        return malformedJsonProblem(QStringLiteral("duplicate member \"%1\".").arg(*builder.duplicateKey()));
+        return malformedJsonProblem(u"duplicate member \"%1\"."_s.arg(*builder.duplicateKey()));
     if (builder.hasTooManyValues())
-        return malformedJsonProblem(QStringLiteral("it has more than %1 values.").arg(maximumJsonValues));
+        return malformedJsonProblem(u"it has more than %1 values."_s.arg(maximumJsonValues));
     if (error == boost::json::error::exponent_overflow)
-        return validationFailed({{builder.pointer(), QStringLiteral("the exponent is out of range")}});
+        return validationFailed({{builder.pointer(), u"the exponent is out of range"_s}});
     if (error)
         return malformedJsonProblem(QString::fromStdString(error.message()) + QLatin1Char('.'));
     if (consumed != size)
-        return malformedJsonProblem(QStringLiteral("unexpected data after the value."));
+        return malformedJsonProblem(u"unexpected data after the value."_s);
     return builder.takeRoot();
 }
 

@@ -26,7 +26,7 @@ std::optional<qint64> toInteger(const JsonNumber &number)
 ObjectReader::ObjectReader(const JsonValue &value) : m_members(std::get_if<JsonObject>(&value.content))
 {
     if (!m_members)
-        addError(QString(), QStringLiteral("must be an object"));
+        addError(QString(), u"must be an object"_s);
 }
 
 const JsonMember *ObjectReader::find(QAnyStringView name) const
@@ -63,7 +63,7 @@ const T *ObjectReader::required(QAnyStringView name, QLatin1StringView typeName)
     const JsonValue *value = read(name);
     const T *content = value ? std::get_if<T>(&value->content) : nullptr;
     if (!content)
-        reject(name, value ? QStringLiteral("must be %1").arg(typeName) : QStringLiteral("is required"));
+        reject(name, value ? u"must be %1"_s.arg(typeName) : u"is required"_s);
     return content;
 }
 
@@ -133,9 +133,9 @@ qint64 ObjectReader::integer(QAnyStringView name, qint64 minimum, qint64 maximum
     if (whole && *whole >= minimum && *whole <= maximum)
         return *whole;
     if (maximum == unlimitedInteger)
-        reject(name, QStringLiteral("must be an integer of at least %1").arg(minimum));
+        reject(name, u"must be an integer of at least %1"_s.arg(minimum));
     else
-        reject(name, QStringLiteral("must be an integer from %1 to %2").arg(minimum).arg(maximum));
+        reject(name, u"must be an integer from %1 to %2"_s.arg(minimum).arg(maximum));
     return minimum;
 }
 
@@ -146,7 +146,7 @@ RecordId ObjectReader::recordId(QAnyStringView name)
         return {};
     const auto id = RecordId::fromString(text->toString());
     if (!id)
-        reject(name, QStringLiteral("must be a UUID, such as 4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12"));
+        reject(name, u"must be a UUID, such as 4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12"_s);
     return id.value_or(RecordId());
 }
 
@@ -177,7 +177,7 @@ QList<int> ObjectReader::integers(QAnyStringView name)
         if (whole && *whole >= 0 && *whole <= std::numeric_limits<int>::max())
             integers.append(static_cast<int>(*whole));
         else
-            reject(name, QStringLiteral("must contain integers"));
+            reject(name, u"must contain integers"_s);
     }
     return integers;
 }
@@ -189,7 +189,7 @@ QStringList ObjectReader::texts(QAnyStringView name)
         if (const auto *text = std::get_if<JsonString>(&element.content))
             texts.append(text->toString());
         else
-            reject(name, QStringLiteral("must contain strings"));
+            reject(name, u"must contain strings"_s);
     }
     return texts;
 }
@@ -214,7 +214,7 @@ void ObjectReader::rejectUnknownMembers()
         return;
     for (std::size_t i = 0; i < m_members->size(); ++i)
         if (!m_knownMembers.test(i))
-            reject((*m_members)[i].name.toString(), QStringLiteral("is not a known member"));
+            reject((*m_members)[i].name.toString(), u"is not a known member"_s);
 }
 
 void ObjectReader::addError(const QString &pointer, const QString &detail)
@@ -227,8 +227,8 @@ Problem ObjectReader::problem() const
 {
     if (m_isSchemaUnsupported)
         return {.code = ProblemCode::SchemaVersionUnsupported,
-                .detail = QStringLiteral("The server does not support this schemaVersion. See /v1/config."),
-                .errors = {{QStringLiteral("/schemaVersion"), QStringLiteral("is not supported")}}};
+                .detail = u"The server does not support this schemaVersion. See /v1/config."_s,
+                .errors = {{u"/schemaVersion"_s, u"is not supported"_s}}};
     return validationFailed(m_errors);
 }
 

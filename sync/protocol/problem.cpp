@@ -109,7 +109,7 @@ QList<ValidationError> readErrors(ObjectReader &members, QLatin1StringView name)
         ObjectReader error(element);
         errors.append({error.text("pointer"_L1), error.text("detail"_L1)});
         if (!error.isValid())
-            members.reject(name, QStringLiteral("must contain pointers and details"));
+            members.reject(name, u"must contain pointers and details"_s);
     }
     return errors;
 }
@@ -120,10 +120,10 @@ Problem readProblem(ObjectReader &members, int status, const Collection &collect
     const QString name = members.text("code"_L1);
     const auto code = problemCodeFromName(name);
     if (!code || members.text("type"_L1) != typePrefix + name)
-        members.reject("code"_L1, QStringLiteral("is not a Daybook error code"));
+        members.reject("code"_L1, u"is not a Daybook error code"_s);
     problem.code = code.value_or(InternalError);
     if (status != problem.status() || members.integer("status"_L1) != status)
-        members.reject("status"_L1, QStringLiteral("does not match the error code"));
+        members.reject("status"_L1, u"does not match the error code"_s);
     problem.detail = members.optionalText("detail"_L1);
     if (members.has("errors"_L1))
         problem.errors = readErrors(members, "errors"_L1);
@@ -134,7 +134,7 @@ Problem readProblem(ObjectReader &members, int status, const Collection &collect
         ObjectReader current(*object);
         problem.current = readCurrentRecord(current, collection);
         if (!current.isValid())
-            members.reject("current"_L1, QStringLiteral("is not a record"));
+            members.reject("current"_L1, u"is not a record"_s);
     }
     return problem;
 }
@@ -153,7 +153,7 @@ std::optional<ProblemCode> problemCodeFromName(QStringView name)
 Problem validationFailed(const QList<ValidationError> &errors)
 {
     return {.code = ValidationFailed,
-            .detail = QStringLiteral("The request body is invalid. See the errors member for details."),
+            .detail = u"The request body is invalid. See the errors member for details."_s,
             .errors = errors};
 }
 
@@ -196,9 +196,9 @@ std::optional<UnknownProblem> decodeUnknownProblem(const QByteArray &body, int s
         problem.code = members.text("code"_L1);
         if (problemCodeFromName(problem.code) || !codePattern.match(problem.code).hasMatch() ||
             members.text("type"_L1) != typePrefix + problem.code)
-            members.reject("code"_L1, QStringLiteral("is not a well-formed new code"));
+            members.reject("code"_L1, u"is not a well-formed new code"_s);
         if (members.integer("status"_L1, 400, 599) != status)
-            members.reject("status"_L1, QStringLiteral("differs from the HTTP status"));
+            members.reject("status"_L1, u"differs from the HTTP status"_s);
         problem.detail = members.optionalText("detail"_L1);
         problem.retryable = members.boolean("retryable"_L1);
         if (members.has("errors"_L1))

@@ -11,6 +11,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr QLatin1StringView ifNoFieldsMember("ifNoFields");
@@ -29,7 +31,7 @@ OperationType readOperationType(ObjectReader &members)
                                     [&text](OperationType candidate) { return name(candidate) == text; });
     if (type != types.end())
         return *type;
-    members.reject(operationType, QStringLiteral("has an unknown value"));
+    members.reject(operationType, u"has an unknown value"_s);
     return types.front();
 }
 
@@ -53,7 +55,7 @@ QByteArray encodeRecordRequest(const Collection &collection, const RecordRequest
     if (request.type == OperationType::Delete)
         return {};
     JsonWriter writer;
-    writer.number(QLatin1StringView("schemaVersion"), request.schemaVersion);
+    writer.number("schemaVersion"_L1, request.schemaVersion);
     if (request.type == OperationType::Create)
         writer.text(idMember(collection), request.id.toString());
     writeFields(writer, collection, request.fields);
@@ -106,7 +108,7 @@ std::optional<RecordResource> decodeRecord(const Collection &collection, const Q
 {
     return decodeResponse(body, [&collection](ObjectReader &members) {
         if (members.has(member::deleted) && members.boolean(member::deleted))
-            members.reject(member::deleted, QStringLiteral("must not be true"));
+            members.reject(member::deleted, u"must not be true"_s);
         return readResource(members, collection);
     });
 }
@@ -128,7 +130,7 @@ std::optional<Receipt> decodeReceipt(const QByteArray &body)
 {
     return decodeResponse(body, [](ObjectReader &members) {
         if (members.text(state) != completed)
-            members.reject(state, QStringLiteral("has an unknown value"));
+            members.reject(state, u"has an unknown value"_s);
         Receipt receipt;
         receipt.status = static_cast<int>(members.integer(member::status, 100, 599));
         receipt.operationType = readOperationType(members);

@@ -8,6 +8,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr QLatin1StringView accountId("accountId");
@@ -37,14 +39,14 @@ SessionResource readSession(ObjectReader &members)
     SessionResource session;
     session.accessToken = members.text(accessToken);
     if (members.text(tokenType).compare(bearer, Qt::CaseInsensitive) != 0)
-        members.reject(tokenType, QStringLiteral("must be Bearer"));
+        members.reject(tokenType, u"must be Bearer"_s);
     session.expiresIn = std::chrono::seconds(members.integer(expiresIn));
     session.refreshToken = members.text(refreshToken);
     if (const JsonValue *object = members.object(account)) {
         ObjectReader reader(*object);
         session.account = readAccount(reader);
         if (!reader.isValid())
-            members.reject(account, QStringLiteral("is not an account"));
+            members.reject(account, u"is not an account"_s);
     }
     return session;
 }
@@ -53,22 +55,20 @@ SessionResource readSession(ObjectReader &members)
 
 Result<void> checkUsername(const QString &name)
 {
-    TRY(checkText(name, maximumUsernameCodePoints, QLatin1StringView("username")));
+    TRY(checkText(name, maximumUsernameCodePoints, "username"_L1));
     // DI is the Unicode property Default_Ignorable_Code_Point. U+2800 is the blank Braille pattern.
     static const QRegularExpression invisible(QStringLiteral(R"([\p{Z}\p{Cc}\p{Cf}\p{DI}\x{2800}])"));
     if (name.isEmpty() || name.contains(invisible))
-        return Error{
-            ErrorKind::InvalidText,
-            QStringLiteral("the username must not be empty or contain whitespace or invisible characters")};
+        return Error{ErrorKind::InvalidText,
+                     u"the username must not be empty or contain whitespace or invisible characters"_s};
     return {};
 }
 
 Result<void> checkNewPassword(const QString &text)
 {
     if (text.toUcs4().size() < minimumPasswordCodePoints)
-        return Error{
-            ErrorKind::InvalidText,
-            QStringLiteral("the password must have at least %1 characters").arg(minimumPasswordCodePoints)};
+        return Error{ErrorKind::InvalidText,
+                     u"the password must have at least %1 characters"_s.arg(minimumPasswordCodePoints)};
     return checkText(text, maximumPasswordCodePoints, password);
 }
 

@@ -2,17 +2,19 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 QLatin1StringView name(AttemptTrigger trigger)
 {
     switch (trigger) {
-    case AttemptTrigger::NewOperation: return QLatin1StringView("new_operation");
-    case AttemptTrigger::Scheduled: return QLatin1StringView("scheduled");
-    case AttemptTrigger::Manual: return QLatin1StringView("manual");
-    case AttemptTrigger::SignIn: return QLatin1StringView("sign_in");
-    case AttemptTrigger::Reconnected: return QLatin1StringView("reconnected");
-    case AttemptTrigger::LeaseRecovered: return QLatin1StringView("lease_recovered");
-    case AttemptTrigger::Start: return QLatin1StringView("start");
-    case AttemptTrigger::ExternalChange: return QLatin1StringView("nudge");
+    case AttemptTrigger::NewOperation: return "new_operation"_L1;
+    case AttemptTrigger::Scheduled: return "scheduled"_L1;
+    case AttemptTrigger::Manual: return "manual"_L1;
+    case AttemptTrigger::SignIn: return "sign_in"_L1;
+    case AttemptTrigger::Reconnected: return "reconnected"_L1;
+    case AttemptTrigger::LeaseRecovered: return "lease_recovered"_L1;
+    case AttemptTrigger::Start: return "start"_L1;
+    case AttemptTrigger::ExternalChange: return "nudge"_L1;
     }
     return {};
 }
@@ -20,18 +22,18 @@ QLatin1StringView name(AttemptTrigger trigger)
 QLatin1StringView name(AttemptResult result)
 {
     switch (result) {
-    case AttemptResult::Acknowledged: return QLatin1StringView("confirmed");
-    case AttemptResult::NotReachable: return QLatin1StringView("not_reachable");
-    case AttemptResult::Unknown: return QLatin1StringView("unknown");
-    case AttemptResult::Unexpected: return QLatin1StringView("unexpected");
-    case AttemptResult::Deferred: return QLatin1StringView("not_now");
-    case AttemptResult::ServerError: return QLatin1StringView("server_error");
-    case AttemptResult::AuthenticationFailed: return QLatin1StringView("session_refused");
-    case AttemptResult::Rejected: return QLatin1StringView("refused");
-    case AttemptResult::Conflict: return QLatin1StringView("conflict");
-    case AttemptResult::Aborted: return QLatin1StringView("aborted");
-    case AttemptResult::LeaseExpired: return QLatin1StringView("lease_expired");
-    case AttemptResult::NotExecuted: return QLatin1StringView("absent");
+    case AttemptResult::Acknowledged: return "confirmed"_L1;
+    case AttemptResult::NotReachable: return "not_reachable"_L1;
+    case AttemptResult::Unknown: return "unknown"_L1;
+    case AttemptResult::Unexpected: return "unexpected"_L1;
+    case AttemptResult::Deferred: return "not_now"_L1;
+    case AttemptResult::ServerError: return "server_error"_L1;
+    case AttemptResult::AuthenticationFailed: return "session_refused"_L1;
+    case AttemptResult::Rejected: return "refused"_L1;
+    case AttemptResult::Conflict: return "conflict"_L1;
+    case AttemptResult::Aborted: return "aborted"_L1;
+    case AttemptResult::LeaseExpired: return "lease_expired"_L1;
+    case AttemptResult::NotExecuted: return "absent"_L1;
     }
     return {};
 }

@@ -2,6 +2,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 bool canTransition(OperationState from, OperationState to)
 {
     using enum OperationState;
@@ -27,15 +29,15 @@ QLatin1StringView name(OperationState state)
 {
     using enum OperationState;
     switch (state) {
-    case Pending: return QLatin1StringView("pending");
-    case Sending: return QLatin1StringView("sending");
-    case RetryWaiting: return QLatin1StringView("retry_waiting");
-    case PermanentFailed: return QLatin1StringView("permanent_failed");
-    case Conflict: return QLatin1StringView("conflict");
-    case Quarantined: return QLatin1StringView("quarantined");
-    case Done: return QLatin1StringView("done");
-    case Superseded: return QLatin1StringView("superseded");
-    case Discarded: return QLatin1StringView("discarded");
+    case Pending: return "pending"_L1;
+    case Sending: return "sending"_L1;
+    case RetryWaiting: return "retry_waiting"_L1;
+    case PermanentFailed: return "permanent_failed"_L1;
+    case Conflict: return "conflict"_L1;
+    case Quarantined: return "quarantined"_L1;
+    case Done: return "done"_L1;
+    case Superseded: return "superseded"_L1;
+    case Discarded: return "discarded"_L1;
     }
     return {};
 }
@@ -43,9 +45,9 @@ QLatin1StringView name(OperationState state)
 QLatin1StringView name(OperationType type)
 {
     switch (type) {
-    case OperationType::Create: return QLatin1StringView("CREATE_ENTRY");
-    case OperationType::Update: return QLatin1StringView("UPDATE_ENTRY");
-    case OperationType::Delete: return QLatin1StringView("DELETE_ENTRY");
+    case OperationType::Create: return "CREATE_ENTRY"_L1;
+    case OperationType::Update: return "UPDATE_ENTRY"_L1;
+    case OperationType::Delete: return "DELETE_ENTRY"_L1;
     }
     return {};
 }

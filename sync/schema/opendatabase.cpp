@@ -9,10 +9,12 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 Result<std::unique_ptr<Connection>> openDatabase(const QString &path, const Schema &schema)
 {
     if (path.isEmpty()) // For example, the handle of a Database that is not open
-        return Error{ErrorKind::StoreUnavailable, QStringLiteral("the database is not open, or has no path")};
+        return Error{ErrorKind::StoreUnavailable, u"the database is not open, or has no path"_s};
     TRY(schema.check());
     for (const Collection &collection : schema.collections)
         TRY(CollectionTable(collection).check());
@@ -20,8 +22,7 @@ Result<std::unique_ptr<Connection>> openDatabase(const QString &path, const Sche
     if (isMissing)
         return Error{
             ErrorKind::StoreCorrupt,
-            QStringLiteral("the database %1 is missing, but has snapshots; put the file back, or recover it")
-                .arg(path),
+            u"the database %1 is missing, but has snapshots; put the file back, or recover it"_s.arg(path),
             databaseMissingCode};
     const auto create = [&schema](Connection &created) -> Result<void> {
         for (const Collection &collection : schema.collections)

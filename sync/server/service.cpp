@@ -19,13 +19,16 @@
 #include <atomic>
 
 namespace daybook::server {
+
+using namespace Qt::StringLiterals;
+
 namespace {
 
 ServerResponse livenessResponse() { return jsonResponse(200, R"({"status":"live"})"); }
 
 ServerResponse openApiResponse()
 {
-    QFile file(QStringLiteral(":/openapi.json"));
+    QFile file(u":/openapi.json"_s);
     return file.open(QIODevice::ReadOnly) ? jsonResponse(200, file.readAll()) : problemResponse({});
 }
 
@@ -40,8 +43,7 @@ Result<void> toResult(const ServerResponse &response)
     if (response.status < 300)
         return {};
     const auto problem = decodeProblem(response.body, response.status);
-    return Error{ErrorKind::Rejected,
-                 problem ? problem->detail : QStringLiteral("The request was rejected.")};
+    return Error{ErrorKind::Rejected, problem ? problem->detail : u"The request was rejected."_s};
 }
 
 } // namespace
@@ -105,9 +107,8 @@ void Service::Private::signUp(const ServerRequest &request, ResponseCallback res
 {
     if (options.registrationOpen)
         return accountController.signUp(request, std::move(respond));
-    respond(problemResponse(
-        {ProblemCode::RegistrationClosed,
-         QStringLiteral("Registration is closed. Ask the server administrator for an account.")}));
+    respond(problemResponse({ProblemCode::RegistrationClosed,
+                             u"Registration is closed. Ask the server administrator for an account."_s}));
 }
 
 void Service::Private::handleReadiness(ResponseCallback respond)
@@ -146,7 +147,7 @@ ServerResponse Service::Private::configResponse() const
 Result<std::unique_ptr<Service>> Service::open(const ServiceOptions &options, const Clock &clock)
 {
     if (!initCrypto())
-        return Error{ErrorKind::Internal, QStringLiteral("Cannot initialize libsodium.")};
+        return Error{ErrorKind::Internal, u"Cannot initialize libsodium."_s};
     TRY(options.schema.check());
     TRY_ASSIGN(auto executor, TransactionExecutor::open(options.databaseLocation, options.databaseTimeLimit));
     return std::unique_ptr<Service>(
@@ -182,8 +183,8 @@ void Service::handle(const ServerRequest &request, ResponseCallback respond)
                                                      std::move(respond));
     case Endpoint::AddReading:
         if (!d->options.decodeReading)
-            return respond(problemResponse(
-                {ProblemCode::NotFound, QStringLiteral("This server does not accept readings.")}));
+            return respond(
+                problemResponse({ProblemCode::NotFound, u"This server does not accept readings."_s}));
         return d->recordController.handleDraft(d->options.decodeReading, request, std::move(respond));
     case Endpoint::CreateRecord:
         return d->recordController.handleOperation(OperationType::Create, matched, request,
@@ -267,7 +268,7 @@ Result<QString> Service::addWebhook(const QString &url, const QString &username)
         added = WebhookRepository(transaction).add(url, secret, username, d->clock.now());
     })));
     return added ? Result<QString>(secret)
-                 : Error{ErrorKind::NotFound, QStringLiteral("No account with this username exists.")};
+                 : Error{ErrorKind::NotFound, u"No account with this username exists."_s};
 }
 
 Result<QStringList> Service::webhookSummaries()
@@ -285,8 +286,7 @@ Result<void> Service::removeWebhook(qint64 number)
         [&](Transaction &transaction) { removed = WebhookRepository(transaction).remove(number); })));
     if (removed)
         return {};
-    return Error{ErrorKind::NotFound,
-                 QStringLiteral("No webhook with this number exists. See \"webhook list\".")};
+    return Error{ErrorKind::NotFound, u"No webhook with this number exists. See \"webhook list\"."_s};
 }
 
 void Service::startWebhookDelivery()

@@ -16,6 +16,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr QLatin1StringView temporaryFileSuffix(".new-");
@@ -31,11 +33,11 @@ Result<void> createParentFolder(const QString &path)
     if (folder.isDir())
         return {};
     // Another process may be creating the folder concurrently.
-    if (QDir().mkpath(folder.absolutePath() + QLatin1String("/..")) &&
+    if (QDir().mkpath(folder.absolutePath() + "/.."_L1) &&
         (QDir().mkdir(folder.absoluteFilePath(), ownerOnlyFolder) || folder.isDir()))
         return {};
     return Error{ErrorKind::StoreUnavailable,
-                 QStringLiteral("cannot create the folder %1").arg(folder.absoluteFilePath())};
+                 u"cannot create the folder %1"_s.arg(folder.absoluteFilePath())};
 }
 
 /// Restricts a database that was copied from elsewhere to its owner. SQLite gives new WAL files the mode of
@@ -69,21 +71,21 @@ void removeStaleTemporaryFiles(const QString &path)
 /// the index is checked twice to rule out a race with another process.
 Result<bool> isWalMissing(const QString &path)
 {
-    const QString index = path + QLatin1String("-shm");
+    const QString index = path + "-shm"_L1;
     if (!QFileInfo::exists(index))
         return false;
-    TRY_ASSIGN(const bool hasWal, fileExists(path + QLatin1String("-wal")));
+    TRY_ASSIGN(const bool hasWal, fileExists(path + "-wal"_L1));
     return !hasWal && QFileInfo::exists(index);
 }
 
 Error invalidDatabaseError(const QString &path, const QString &reason)
 {
-    return {ErrorKind::StoreCorrupt, QStringLiteral("cannot open %1: %2").arg(path, reason)};
+    return {ErrorKind::StoreCorrupt, u"cannot open %1: %2"_s.arg(path, reason)};
 }
 
 Result<qint64> readPragma(Connection &connection, const QString &name)
 {
-    return selectOne(connection, QStringLiteral("PRAGMA ") + name, readNumber);
+    return selectOne(connection, u"PRAGMA "_s + name, readNumber);
 }
 
 /// Returns true if \p error from opening \p path is caused by a full disk. SQLite does not report why it
@@ -96,7 +98,7 @@ bool isCausedByFullDisk(const Error &error, const QString &path)
 }
 
 /// Returns the text that marks the names of the read-only connections to \p path.
-QString readOnlyMarker(const QString &path) { return QStringLiteral("<read-only %1>").arg(path); }
+QString readOnlyMarker(const QString &path) { return u"<read-only %1>"_s.arg(path); }
 
 } // namespace
 
@@ -105,17 +107,14 @@ Result<void> checkSchemaVersion(const QString &path, qint64 version, int maximum
     if (version > maximumVersion)
         return Error{
             ErrorKind::StoreTooNew,
-            QStringLiteral(
-                "%1 has schema version %2, but this version of the application supports only up to %3")
-                .arg(path, QString::number(version), QString::number(maximumVersion))};
+            u"%1 has schema version %2, but this version of the application supports only up to %3"_s.arg(
+                path, QString::number(version), QString::number(maximumVersion))};
     if (version <= 0)
-        return invalidDatabaseError(path, QStringLiteral("the schema version is damaged"));
+        return invalidDatabaseError(path, u"the schema version is damaged"_s);
     if (version < oldestSchemaVersion)
-        return Error{
-            ErrorKind::StoreUnavailable,
-            QStringLiteral("the file %1 is from a version before 1.0; open it with version 1.0 first")
-                .arg(path),
-            storecode::tooOld};
+        return Error{ErrorKind::StoreUnavailable,
+                     u"the file %1 is from a version before 1.0; open it with version 1.0 first"_s.arg(path),
+                     storecode::tooOld};
     return {};
 }
 
@@ -123,25 +122,23 @@ Connection::Connection(const QString &path, Access access)
     : m_path(path),
       m_access(access),
       m_database(QSqlDatabase::addDatabase(
-          QStringLiteral("QSQLITE"),
+          u"QSQLITE"_s,
           QUuid::createUuid().toString() + (access == Access::ReadOnly ? readOnlyMarker(path) : QString()))),
       m_turnstile(QFileInfo(path).absolutePath())
 {
     // mode=rw prevents SQLite from creating an empty file.
-    QString uri = QUrl::fromLocalFile(path).toString(QUrl::FullyEncoded) + QLatin1String("?mode=rw");
+    QString uri = QUrl::fromLocalFile(path).toString(QUrl::FullyEncoded) + "?mode=rw"_L1;
     if (access == Access::ReadOnly) {
         // With readonly_shm, SQLite builds the WAL index in memory and uses the index file only for locks.
         // That fails if the index file is missing or the WAL is only a header. A WAL without changes can be
         // ignored.
-        const qint64 walSize = QFileInfo(path + QLatin1String("-wal")).size();
-        if (walSize == walHeaderSize ||
-            (walSize < walHeaderSize && !QFileInfo::exists(path + QLatin1String("-shm"))))
+        const qint64 walSize = QFileInfo(path + "-wal"_L1).size();
+        if (walSize == walHeaderSize || (walSize < walHeaderSize && !QFileInfo::exists(path + "-shm"_L1)))
             m_unlockedFileTime = QFileInfo(path).lastModified();
         uri += QLatin1String(m_unlockedFileTime ? "&immutable=1" : "&readonly_shm=1");
     }
     m_database.setDatabaseName(uri);
-    m_database.setConnectOptions(
-        QStringLiteral("QSQLITE_OPEN_URI;QSQLITE_BUSY_TIMEOUT=%1").arg(m_busyTimeout.count()));
+    m_database.setConnectOptions(u"QSQLITE_OPEN_URI;QSQLITE_BUSY_TIMEOUT=%1"_s.arg(m_busyTimeout.count()));
 }
 
 Connection::~Connection()
@@ -163,7 +160,7 @@ Result<std::unique_ptr<Connection>> Connection::openOrCreate(const QString &path
 
 QString Connection::temporaryNameTemplate(const QString &path)
 {
-    return path + temporaryFileSuffix + QLatin1StringView("XXXXXX");
+    return path + temporaryFileSuffix + "XXXXXX"_L1;
 }
 
 Result<std::unique_ptr<Connection>> Connection::open(const QString &path, Access access)
@@ -182,9 +179,9 @@ Result<std::unique_ptr<Connection>> Connection::create(const QString &path)
 {
     TRY_ASSIGN(auto connection, open(path, Access::ReadWrite));
     // Lets Retention shrink the file. The mode must be set before the first table is created.
-    TRY(execute(*connection, QStringLiteral("PRAGMA auto_vacuum = INCREMENTAL")));
+    TRY(execute(*connection, u"PRAGMA auto_vacuum = INCREMENTAL"_s));
     TRY(connection->configure());
-    TRY(execute(*connection, QStringLiteral("PRAGMA application_id = %1").arg(storeApplicationId)));
+    TRY(execute(*connection, u"PRAGMA application_id = %1"_s.arg(storeApplicationId)));
     return connection;
 }
 
@@ -197,7 +194,7 @@ Result<void> Connection::createDatabaseFile(const QString &path, const Initializ
     if (!file.open()) {
         const bool readOnly = !QFileInfo(QFileInfo(path).absolutePath()).isWritable();
         return Error{readOnly ? ErrorKind::StoreReadOnly : ErrorKind::StoreUnavailable,
-                     QStringLiteral("cannot create %1: %2").arg(path, file.errorString())};
+                     u"cannot create %1: %2"_s.arg(path, file.errorString())};
     }
     file.close();
     // The connection must close before the rename, or the WAL would keep the temporary name.
@@ -209,7 +206,7 @@ Result<void> Connection::createDatabaseFile(const QString &path, const Initializ
     if (created && file.rename(path))
         file.setAutoRemove(false);
     else if (!QFileInfo::exists(path))
-        return created ? Error{ErrorKind::StoreUnavailable, QStringLiteral("cannot create %1").arg(path)}
+        return created ? Error{ErrorKind::StoreUnavailable, u"cannot create %1"_s.arg(path)}
                        : created.error();
     return {};
 }
@@ -218,16 +215,16 @@ Result<std::unique_ptr<Connection>> Connection::openExisting(const QString &path
 {
     const QFileInfo file(path);
     if (!file.isFile())
-        return Error{ErrorKind::StoreUnavailable, QStringLiteral("%1 is not a file").arg(path)};
+        return Error{ErrorKind::StoreUnavailable, u"%1 is not a file"_s.arg(path)};
     // SQLite also creates the WAL and its index in the folder.
     if (!file.isWritable() || !QFileInfo(file.absolutePath()).isWritable())
-        return Error{ErrorKind::StoreReadOnly, QStringLiteral("%1 or its folder is not writable").arg(path)};
+        return Error{ErrorKind::StoreReadOnly, u"%1 or its folder is not writable"_s.arg(path)};
     if (file.size() == 0)
-        return invalidDatabaseError(path, QStringLiteral("the file is empty, which indicates damage"));
+        return invalidDatabaseError(path, u"the file is empty, which indicates damage"_s);
     TRY_ASSIGN(const bool hasLostWal, isWalMissing(path));
     if (hasLostWal)
-        return invalidDatabaseError(
-            path, QStringLiteral("its write-ahead log is missing, so the latest changes are lost"));
+        return invalidDatabaseError(path,
+                                    u"its write-ahead log is missing, so the latest changes are lost"_s);
     // The connections of a process share one WAL index, so they cannot differ in their access.
     const bool isReadOnly = !QSqlDatabase::connectionNames().filter(readOnlyMarker(path)).isEmpty();
     auto opened = open(path, isReadOnly ? Access::ReadOnly : Access::ReadWrite);
@@ -235,9 +232,9 @@ Result<std::unique_ptr<Connection>> Connection::openExisting(const QString &path
         opened = open(path, Access::ReadOnly);
     TRY_ASSIGN(auto connection, std::move(opened));
 
-    TRY_ASSIGN(const auto applicationId, readPragma(*connection, QStringLiteral("application_id")));
+    TRY_ASSIGN(const auto applicationId, readPragma(*connection, u"application_id"_s));
     if (applicationId != storeApplicationId)
-        return invalidDatabaseError(path, QStringLiteral("the file is not a Daybook database"));
+        return invalidDatabaseError(path, u"the file is not a Daybook database"_s);
     TRY_ASSIGN(const int version, connection->userVersion());
     TRY(checkSchemaVersion(path, version, maximumVersion));
 
@@ -249,18 +246,17 @@ Result<std::unique_ptr<Connection>> Connection::openExisting(const QString &path
 
 Result<void> Connection::configure()
 {
-    TRY_ASSIGN(const auto mode, selectFirst(*this, QStringLiteral("PRAGMA journal_mode = WAL"), readText));
-    if (mode.value_or(QString()) != QLatin1String("wal") && m_access == Access::ReadWrite)
-        return Error{ErrorKind::StoreUnavailable,
-                     QStringLiteral("the file system does not support SQLite's WAL mode")};
+    TRY_ASSIGN(const auto mode, selectFirst(*this, u"PRAGMA journal_mode = WAL"_s, readText));
+    if (mode.value_or(QString()) != "wal"_L1 && m_access == Access::ReadWrite)
+        return Error{ErrorKind::StoreUnavailable, u"the file system does not support SQLite's WAL mode"_s};
     // SQLite's busy handler backs off, which would delay a save long after the lock has been released.
     // Statement::execute() polls for the lock instead.
     for (const auto &setting :
-         {QStringLiteral("PRAGMA synchronous = FULL"), QStringLiteral("PRAGMA foreign_keys = ON"),
-          QStringLiteral("PRAGMA fullfsync = ON"),     // Required for durability on macOS; ignored elsewhere.
-          QStringLiteral("PRAGMA secure_delete = ON"), // Overwrites discarded data in free pages.
-          QStringLiteral("PRAGMA temp_store = MEMORY"), // Faster, and lets queries sort on a full disk.
-          QStringLiteral("PRAGMA busy_timeout = 0")})
+         {u"PRAGMA synchronous = FULL"_s, u"PRAGMA foreign_keys = ON"_s,
+          u"PRAGMA fullfsync = ON"_s,      // Required for durability on macOS; ignored elsewhere.
+          u"PRAGMA secure_delete = ON"_s,  // Overwrites discarded data in free pages.
+          u"PRAGMA temp_store = MEMORY"_s, // Faster, and lets queries sort on a full disk.
+          u"PRAGMA busy_timeout = 0"_s})
         TRY(execute(*this, setting));
     return {};
 }
@@ -269,7 +265,7 @@ Result<void> Connection::checkWritable() const
 {
     if (m_access == Access::ReadWrite)
         return {};
-    return Error{ErrorKind::DiskFull, QStringLiteral("the disk is full; free some space and start again"),
+    return Error{ErrorKind::DiskFull, u"the disk is full; free some space and start again"_s,
                  storecode::openedOnFullDisk};
 }
 
@@ -292,13 +288,13 @@ Error Connection::handleError(const QSqlError &sqlError, int systemError)
 
 Result<int> Connection::userVersion()
 {
-    TRY_ASSIGN(const auto version, readPragma(*this, QStringLiteral("user_version")));
+    TRY_ASSIGN(const auto version, readPragma(*this, u"user_version"_s));
     return static_cast<int>(version);
 }
 
 Result<void> Connection::setUserVersion(int version)
 {
-    return execute(*this, QStringLiteral("PRAGMA user_version = %1").arg(version));
+    return execute(*this, u"PRAGMA user_version = %1"_s.arg(version));
 }
 
 QStringList Connection::preparedStatements() const

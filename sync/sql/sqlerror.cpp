@@ -9,6 +9,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Primary result codes from https://www.sqlite.org/rescode.html. An extended code has its primary code in
@@ -48,12 +50,11 @@ ErrorKind errorKindOf(int nativeCode)
 QLatin1StringView sqlErrorMessage(ErrorKind kind)
 {
     switch (kind) {
-    case ErrorKind::DiskFull: return QLatin1StringView("the disk is full; free some space and try again");
-    case ErrorKind::StoreBusy:
-        return QLatin1StringView("another process is writing to the database; try again in a moment");
-    case ErrorKind::StoreReadOnly: return QLatin1StringView("the data folder is not writable");
-    case ErrorKind::StoreCorrupt: return QLatin1StringView("the database is damaged");
-    default: return QLatin1StringView("the database cannot be used");
+    case ErrorKind::DiskFull: return "the disk is full; free some space and try again"_L1;
+    case ErrorKind::StoreBusy: return "another process is writing to the database; try again in a moment"_L1;
+    case ErrorKind::StoreReadOnly: return "the data folder is not writable"_L1;
+    case ErrorKind::StoreCorrupt: return "the database is damaged"_L1;
+    default: return "the database cannot be used"_L1;
     }
 }
 
@@ -73,12 +74,10 @@ bool isOutOfSpace(int systemError)
 Error fileAccessError(const QString &detail, int systemError)
 {
     if (isOutOfSpace(systemError))
-        return {ErrorKind::DiskFull,
-                QStringLiteral("%1 (%2)").arg(sqlErrorMessage(ErrorKind::DiskFull), detail)};
+        return {ErrorKind::DiskFull, u"%1 (%2)"_s.arg(sqlErrorMessage(ErrorKind::DiskFull), detail)};
     return {ErrorKind::StoreUnavailable,
-            QStringLiteral(
-                "a file cannot be read or written (%1); check the disk and its connection, then try again")
-                .arg(detail),
+            u"a file cannot be read or written (%1); check the disk and its connection, then try again"_s.arg(
+                detail),
             storecode::ioError};
 }
 
@@ -99,14 +98,14 @@ Error fromSqlError(const QSqlError &error, int systemError)
         (kind == ErrorKind::StoreUnavailable && (code & 0xFF) == InputOutput && code != ShortRead))
         return fileAccessError(systemError == 0 ? error.databaseText() : qt_error_string(systemError),
                                systemError);
-    return {kind, QStringLiteral("%1 (%2)").arg(sqlErrorMessage(kind), error.text().trimmed())};
+    return {kind, u"%1 (%2)"_s.arg(sqlErrorMessage(kind), error.text().trimmed())};
 }
 
 Error staleError(const QString &detail) { return {ErrorKind::Stale, detail}; }
 
 Error corruptRowError(const QString &detail)
 {
-    return {ErrorKind::StoreCorrupt, QStringLiteral("the database contains invalid data: %1").arg(detail)};
+    return {ErrorKind::StoreCorrupt, u"the database contains invalid data: %1"_s.arg(detail)};
 }
 
 } // namespace daybook

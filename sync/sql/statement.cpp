@@ -13,12 +13,14 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 /// SQLite strips a leading byte order mark from UTF-16 text, so an extra mark is prepended to text that
 /// starts with U+FEFF or U+FFFE.
 QVariant toColumn(const QString &text)
 {
     if (text.isNull())
-        return QString(QLatin1String(""));
+        return QString(""_L1);
     return text.startsWith(QChar(0xFEFF)) || text.startsWith(QChar(0xFFFE)) ? QChar(0xFEFF) + text : text;
 }
 

@@ -9,12 +9,14 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 void rollBack(Connection &connection)
 {
     // ROLLBACK fails harmlessly if SQLite has already rolled back, for example because the disk is full.
-    if (const auto undone = execute(connection, QStringLiteral("ROLLBACK")); !undone)
+    if (const auto undone = execute(connection, u"ROLLBACK"_s); !undone)
         qCDebug(lcStore, "rollback: %ls", qUtf16Printable(undone.error().detail));
 }
 
@@ -23,7 +25,7 @@ void rollBack(Connection &connection)
 Result<Transaction> Transaction::begin(Connection &connection)
 {
     const std::lock_guard turn(connection.m_turnstile);
-    TRY(execute(connection, QStringLiteral("BEGIN IMMEDIATE")));
+    TRY(execute(connection, u"BEGIN IMMEDIATE"_s));
     connection.m_writeStatus.emplace();
     return Transaction(connection);
 }
@@ -45,7 +47,7 @@ Result<void> Transaction::status() const { return m_connection->m_writeStatus.va
 
 Result<void> Transaction::commit()
 {
-    TRY(execute(*m_connection, QStringLiteral("COMMIT")));
+    TRY(execute(*m_connection, u"COMMIT"_s));
     std::exchange(m_connection, nullptr)->m_writeStatus.reset();
     return {};
 }
@@ -54,7 +56,7 @@ Result<ReadTransaction> ReadTransaction::begin(Connection &connection)
 {
     if (connection.m_writeStatus)
         return ReadTransaction(nullptr);
-    TRY(execute(connection, QStringLiteral("BEGIN")));
+    TRY(execute(connection, u"BEGIN"_s));
     return ReadTransaction(&connection);
 }
 

@@ -5,6 +5,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 RecordCursor::RecordCursor(std::unique_ptr<QueryScan> scan) : d(std::move(scan)) {}
 
 RecordCursor::RecordCursor(RecordCursor &&other) noexcept = default;
@@ -18,7 +20,7 @@ Result<bool> RecordCursor::next() { return d->next(); }
 Result<Record> RecordCursor::record() const
 {
     if (!d->values().empty())
-        return Error{ErrorKind::InvalidArgument, QStringLiteral("the cursor reads only some fields")};
+        return Error{ErrorKind::InvalidArgument, u"the cursor reads only some fields"_s};
     return d->record();
 }
 

@@ -20,13 +20,15 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 Result<const Collection *> findCollection(const Schema &schema, const QString &name)
 {
     if (const Collection *collection = schema.find(name))
         return collection;
-    return Error{ErrorKind::InvalidArgument, QStringLiteral("the schema has no collection \"%1\"").arg(name)};
+    return Error{ErrorKind::InvalidArgument, u"the schema has no collection \"%1\""_s.arg(name)};
 }
 
 /// Runs \p work and emits undoStateChanged() if it changed the undo state.
@@ -245,8 +247,8 @@ Result<void> RecordStore::runTransaction(const std::function<Result<void>()> &wo
 
 Result<void> RecordStore::setFlushesEachCommit(bool enabled)
 {
-    TRY(execute(*d->context->connection, enabled ? QStringLiteral("PRAGMA synchronous = FULL")
-                                                 : QStringLiteral("PRAGMA synchronous = NORMAL")));
+    TRY(execute(*d->context->connection,
+                enabled ? u"PRAGMA synchronous = FULL"_s : u"PRAGMA synchronous = NORMAL"_s));
     d->flushesEachCommit = enabled;
     return {};
 }
@@ -257,8 +259,8 @@ Result<void> RecordStore::flush()
         return {};
     // Any write with synchronous = FULL syncs the whole WAL, even if it stores an unchanged value.
     TRY(setFlushesEachCommit(true));
-    const auto written = execute(*d->context->connection,
-                                 QStringLiteral("PRAGMA application_id = %1").arg(storeApplicationId));
+    const auto written =
+        execute(*d->context->connection, u"PRAGMA application_id = %1"_s.arg(storeApplicationId));
     TRY(setFlushesEachCommit(false));
     return written;
 }
@@ -301,7 +303,7 @@ Result<InsertOutcome> RecordStore::create(const QString &collection, const Recor
     QList<InsertResult> results;
     TRY(d->write([&](Transaction &transaction, WriteEffects &effects) -> Result<void> {
         if (id.isNull())
-            return Error{ErrorKind::InvalidArgument, QStringLiteral("the id must not be null")};
+            return Error{ErrorKind::InvalidArgument, u"the id must not be null"_s};
         TRY_ASSIGN(const Collection *descriptor, findCollection(schema(), collection));
         TRY_ASSIGN(const Fields fields, descriptor->toFields(values));
         return d->insert(transaction, effects, *descriptor, {{id, fields}}, policy, results);
@@ -404,8 +406,7 @@ Result<void> RecordStore::Private::apply(Transaction &transaction, WriteEffects 
     QList<InsertResult> results;
     TRY(insert(transaction, creation, *collection, {{change.id, *change.after}}, {}, results));
     if (results.constFirst().outcome != InsertOutcome::Created)
-        return Error{ErrorKind::InvalidArgument,
-                     QStringLiteral("the id %1 is in use").arg(change.id.toString())};
+        return Error{ErrorKind::InvalidArgument, u"the id %1 is in use"_s.arg(change.id.toString())};
     effects.add(results.constFirst().id, kind,
                 creation.kind ? std::optional(creation.undoable.constFirst()) : std::nullopt);
     return {};
@@ -453,11 +454,10 @@ Result<void> RecordStore::resolve(const Record &record, KeptVersion kept)
     return d->write([&](Transaction &transaction, WriteEffects &effects) -> Result<void> {
         TRY_ASSIGN(const auto conflict, d->conflictOf(record.id));
         if (!conflict)
-            return Error{ErrorKind::Stale, QStringLiteral("the record is not in conflict")};
+            return Error{ErrorKind::Stale, u"the record is not in conflict"_s};
         auto resolution = makeResolution(*conflict, kept);
         if (!resolution)
-            return Error{ErrorKind::InvalidArgument,
-                         QStringLiteral("a record with a natural key cannot exist twice")};
+            return Error{ErrorKind::InvalidArgument, u"a record with a natural key cannot exist twice"_s};
         resolution->serverVersion = serverVersion(record);
         return d->resolve(transaction, effects, *resolution);
     });
@@ -589,17 +589,17 @@ Result<void> RecordStore::undoDeletions(const QList<RecordId> &ids)
         }));
     if (total.changes.size() == ids.size())
         return total.toResult(ids.size());
-    return d->fail({ErrorKind::Stale,
-                    QStringLiteral("the record is not deleted, has been purged, or must be synced first")});
+    return d->fail(
+        {ErrorKind::Stale, u"the record is not deleted, has been purged, or must be synced first"_s});
 }
 
 Result<void> RecordStore::revert(UndoHistory::Direction direction)
 {
     if (d->current)
-        return d->fail({ErrorKind::InvalidArgument, QStringLiteral("a transaction cannot undo or redo")});
+        return d->fail({ErrorKind::InvalidArgument, u"a transaction cannot undo or redo"_s});
     const QList<RecordChange> changes = d->history.next(direction);
     if (changes.isEmpty())
-        return Error{ErrorKind::Stale, QStringLiteral("there is nothing to undo or redo")};
+        return Error{ErrorKind::Stale, u"there is nothing to undo or redo"_s};
     const MutationKind kind =
         *(direction == UndoHistory::Direction::Undo ? undoState().undo : undoState().redo);
     UndoResult total;
@@ -652,7 +652,7 @@ Result<Record> RecordStore::record(const RecordId &id) const
 {
     TRY_ASSIGN(const auto stored, d->context->records.find(id));
     if (!stored)
-        return Error{ErrorKind::NotFound, QStringLiteral("the record no longer exists")};
+        return Error{ErrorKind::NotFound, u"the record no longer exists"_s};
     return d->context->withConflictingFields(*stored);
 }
 
@@ -710,10 +710,10 @@ Result<RecordCounts> RecordStore::recordCounts() const
 {
     // Without unlikely(), SQLite scans all unsynced records to find those in one state.
     static const QString sql =
-        QStringLiteral("SELECT (%1), (%1 AND unlikely(sync_state = %2)), (%1 AND unlikely(sync_state = %3))")
-            .arg(QStringLiteral("SELECT count(*) FROM \"%1\" WHERE account_id = @account "
-                                "AND sync_state BETWEEN 1 AND 6"),
-                 QString::number(int(SyncState::NeedsAttention)), QString::number(int(SyncState::Conflict)));
+        u"SELECT (%1), (%1 AND unlikely(sync_state = %2)), (%1 AND unlikely(sync_state = %3))"_s.arg(
+            u"SELECT count(*) FROM \"%1\" WHERE account_id = @account "
+            "AND sync_state BETWEEN 1 AND 6"_s,
+            QString::number(int(SyncState::NeedsAttention)), QString::number(int(SyncState::Conflict)));
     const auto readCounts = [](const Statement &row) -> Result<RecordCounts> {
         return RecordCounts{row.number(0), row.number(1), row.number(2)};
     };
@@ -731,8 +731,7 @@ Result<RecordCounts> RecordStore::recordCounts() const
 Result<bool> RecordStore::hasPulled() const
 {
     return selectOne(
-        *d->context->connection,
-        QStringLiteral("SELECT change_cursor <> '' FROM accounts WHERE account_id = ?"),
+        *d->context->connection, u"SELECT change_cursor <> '' FROM accounts WHERE account_id = ?"_s,
         [](const Statement &row) -> Result<bool> { return row.flag(0); }, account().id);
 }
 
@@ -742,10 +741,9 @@ Result<QList<FailureGroup>> RecordStore::failureGroups() const
     // indexes.
     return selectAll(
         *d->context->connection,
-        QStringLiteral(
-            "SELECT sync_error, count(*) FROM %1 WHERE account_id = ? AND sync_state BETWEEN 1 AND 6 "
-            "AND +sync_state = ? GROUP BY sync_error ORDER BY count(*) DESC, sync_error")
-            .arg(allRecordsSql(schema(), QStringLiteral("account_id, sync_state, sync_error"))),
+        u"SELECT sync_error, count(*) FROM %1 WHERE account_id = ? AND sync_state BETWEEN 1 AND 6 "
+        "AND +sync_state = ? GROUP BY sync_error ORDER BY count(*) DESC, sync_error"_s.arg(
+            allRecordsSql(schema(), u"account_id, sync_state, sync_error"_s)),
         [](const Statement &row) -> Result<FailureGroup> {
             return FailureGroup{row.text(0), row.number(1)};
         },
@@ -764,7 +762,7 @@ Result<QueueMetrics> RecordStore::metrics() const
 
 Result<qint64> RecordStore::dataVersion() const
 {
-    return selectOne(*d->context->connection, QStringLiteral("PRAGMA data_version"), readNumber);
+    return selectOne(*d->context->connection, u"PRAGMA data_version"_s, readNumber);
 }
 
 Result<void> RecordStore::pollQueue(const std::function<void(const OperationChange &)> &report)

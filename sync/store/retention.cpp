@@ -8,17 +8,19 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Free pages that stay in the file for future writes: 1 MiB.
 constexpr qint64 reservedFreePages = 256;
 
 /// Moving a page costs two writes, so a step is kept small enough not to delay a save.
-const QString incrementalVacuumSql = QStringLiteral("PRAGMA incremental_vacuum(32)");
+const QString incrementalVacuumSql = u"PRAGMA incremental_vacuum(32)"_s;
 
 Result<qint64> freePages(Connection &connection)
 {
-    return selectOne(connection, QStringLiteral("PRAGMA freelist_count"), readNumber);
+    return selectOne(connection, u"PRAGMA freelist_count"_s, readNumber);
 }
 
 } // namespace
@@ -83,7 +85,7 @@ Result<qint64> Retention::purgeOperations(Transaction &, const QList<Candidate> 
             "state " SQL_IS_DONE " AND completed_at IS NOT NULL ORDER BY completed_at DESC LIMIT 1) "
             "OR (completed_at <= @expiry "
             "AND NOT EXISTS (SELECT 1 FROM %1 WHERE account_id = @account AND local_id = @record)))")
-            .arg(allRecordsSql(m_context.schema, QStringLiteral("account_id, local_id")));
+            .arg(allRecordsSql(m_context.schema, u"account_id, local_id"_s));
     qint64 position = m_position;
     for (const Candidate &candidate : candidates) {
         if (rows <= 0)

@@ -7,6 +7,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr QLatin1StringView selectAccountsSql(
@@ -35,9 +37,9 @@ constexpr QLatin1StringView pendingRemovalKeyPrefix("removal_");
 Result<QList<Account>> accountsInMeta(Connection &connection, QLatin1StringView keyPrefix)
 {
     return selectAll(connection,
-                     QStringLiteral("SELECT substr(key, length(?) + 1), json_extract(value, '$[0]'), "
-                                    "json_extract(value, '$[1]'), json_extract(value, '$[1]'), '', 0 "
-                                    "FROM meta WHERE key GLOB ? || '*' AND value <> ''"),
+                     u"SELECT substr(key, length(?) + 1), json_extract(value, '$[0]'), "
+                     "json_extract(value, '$[1]'), json_extract(value, '$[1]'), '', 0 "
+                     "FROM meta WHERE key GLOB ? || '*' AND value <> ''"_s,
                      readAccount, keyPrefix, keyPrefix);
 }
 
@@ -51,7 +53,7 @@ Result<BackoffState> readBackoffState(const Statement &row)
 
 Error accountNotFoundError()
 {
-    return {ErrorKind::NotFound, QStringLiteral("the account does not exist in this database")};
+    return {ErrorKind::NotFound, u"the account does not exist in this database"_s};
 }
 
 template<typename... Values>
@@ -68,69 +70,64 @@ Result<Account> selectAccount(Connection &connection, QLatin1StringView conditio
 
 Result<Account> AccountRepository::byId(AccountId id) const
 {
-    return selectAccount(m_connection, QLatin1StringView("WHERE account_id = ?"), id);
+    return selectAccount(m_connection, "WHERE account_id = ?"_L1, id);
 }
 
 Result<Account> AccountRepository::localOnly() const
 {
-    return selectAccount(m_connection, QLatin1StringView("WHERE server_origin = ''"));
+    return selectAccount(m_connection, "WHERE server_origin = ''"_L1);
 }
 
 Result<Account> AccountRepository::current() const
 {
     // The local-only account is never signed in, so it sorts last.
-    return selectAccount(m_connection,
-                         QLatin1StringView("WHERE signed_in = 1 OR server_origin = '' "
-                                           "ORDER BY signed_in DESC, sign_in_number DESC LIMIT 1"));
+    return selectAccount(m_connection, "WHERE signed_in = 1 OR server_origin = '' "
+                                       "ORDER BY signed_in DESC, sign_in_number DESC LIMIT 1"_L1);
 }
 
 Result<QList<Account>> AccountRepository::serverAccounts() const
 {
     return selectAll(m_connection,
-                     QString(selectAccountsSql) +
-                         QLatin1StringView("WHERE server_origin <> '' ORDER BY sign_in_number DESC"),
+                     QString(selectAccountsSql) + "WHERE server_origin <> '' ORDER BY sign_in_number DESC"_L1,
                      readAccount);
 }
 
 Result<Account> AccountRepository::signIn(Transaction &, const Account &account)
 {
     if (account.serverOrigin.isEmpty() || account.serverAccountId.isEmpty())
-        return Error{ErrorKind::InvalidArgument,
-                     QStringLiteral("cannot sign in to an account without a server")};
+        return Error{ErrorKind::InvalidArgument, u"cannot sign in to an account without a server"_s};
     // If the server has recreated an account, the user signs in with the same username but a new account id.
     // Mark the old account as replaced, so that its records can be transferred. It must still be signed in:
     // a matching username alone must not grant access to its records.
     TRY(execute(m_connection,
-                QStringLiteral("INSERT OR REPLACE INTO meta SELECT ? || account_id, '' FROM accounts "
-                               "WHERE signed_in = 1 AND server_origin = ? AND username = ? COLLATE NOCASE "
-                               "AND server_account_id <> ?"),
+                u"INSERT OR REPLACE INTO meta SELECT ? || account_id, '' FROM accounts "
+                "WHERE signed_in = 1 AND server_origin = ? AND username = ? COLLATE NOCASE "
+                "AND server_account_id <> ?"_s,
                 replacedAccountKeyPrefix, account.serverOrigin, account.username, account.serverAccountId));
-    TRY(signOutWhere(QStringLiteral("signed_in = 1")));
+    TRY(signOutWhere(u"signed_in = 1"_s));
     TRY(execute(m_connection,
-                QStringLiteral("INSERT INTO accounts (account_id, server_origin, server_account_id, "
-                               "username, display_name, signed_in, sign_in_number) "
-                               "VALUES ((SELECT max(id) + 1 FROM (SELECT account_id AS id FROM accounts "
-                               "UNION SELECT value + 0 FROM meta WHERE key = 'max_account_id')), "
-                               "?, ?, ?, ?, 1, (SELECT max(sign_in_number) + 1 FROM accounts)) "
-                               "ON CONFLICT (server_origin, server_account_id) DO UPDATE SET "
-                               "username = excluded.username, display_name = excluded.display_name, "
-                               "signed_in = 1, sign_in_number = excluded.sign_in_number"),
+                u"INSERT INTO accounts (account_id, server_origin, server_account_id, "
+                "username, display_name, signed_in, sign_in_number) "
+                "VALUES ((SELECT max(id) + 1 FROM (SELECT account_id AS id FROM accounts "
+                "UNION SELECT value + 0 FROM meta WHERE key = 'max_account_id')), "
+                "?, ?, ?, ?, 1, (SELECT max(sign_in_number) + 1 FROM accounts)) "
+                "ON CONFLICT (server_origin, server_account_id) DO UPDATE SET "
+                "username = excluded.username, display_name = excluded.display_name, "
+                "signed_in = 1, sign_in_number = excluded.sign_in_number"_s,
                 account.serverOrigin, account.serverAccountId, account.username, account.displayName));
     TRY_ASSIGN(const auto stored,
-               selectAccount(m_connection,
-                             QLatin1StringView("WHERE server_origin = ? AND server_account_id = ?"),
+               selectAccount(m_connection, "WHERE server_origin = ? AND server_account_id = ?"_L1,
                              account.serverOrigin, account.serverAccountId));
     // If a replaced account returns, it must download the records that were transferred out of it.
     TRY(execute(m_connection,
-                QStringLiteral("UPDATE accounts SET change_cursor = '' WHERE account_id = ? "
-                               "AND ? || account_id IN (SELECT key FROM meta)"),
+                u"UPDATE accounts SET change_cursor = '' WHERE account_id = ? "
+                "AND ? || account_id IN (SELECT key FROM meta)"_s,
                 stored.id, replacedAccountKeyPrefix));
-    TRY(execute(m_connection, QStringLiteral("DELETE FROM meta WHERE key IN (? || ?, ? || ?, ? || ?)"),
+    TRY(execute(m_connection, u"DELETE FROM meta WHERE key IN (? || ?, ? || ?, ? || ?)"_s,
                 pendingRevocationKeyPrefix, stored.id, replacedAccountKeyPrefix, stored.id,
                 pendingRemovalKeyPrefix, stored.id));
     // The revocation that a removal of this account left pending would delete the new tokens.
-    TRY(execute(m_connection,
-                QStringLiteral("DELETE FROM meta WHERE key GLOB ? || '*' AND value = json_array(?, ?)"),
+    TRY(execute(m_connection, u"DELETE FROM meta WHERE key GLOB ? || '*' AND value = json_array(?, ?)"_s,
                 pendingRevocationKeyPrefix, account.serverOrigin, account.serverAccountId));
     return stored;
 }
@@ -138,24 +135,22 @@ Result<Account> AccountRepository::signIn(Transaction &, const Account &account)
 Result<std::optional<Account>> AccountRepository::atOtherAddress(const Account &remote) const
 {
     // The last condition omits the duplicates that changeServer() has retired.
-    return selectFirst(
-        m_connection,
-        QString(selectAccountsSql) +
-            QLatin1StringView("WHERE server_account_id = ? AND server_origin <> ? AND NOT EXISTS ("
-                              "SELECT 1 FROM meta JOIN accounts kept ON kept.account_id = value "
-                              "WHERE key = ? || accounts.account_id "
-                              "AND kept.server_account_id = accounts.server_account_id) "
-                              "ORDER BY sign_in_number DESC LIMIT 1"),
-        readAccount, remote.serverAccountId, remote.serverOrigin, replacedAccountKeyPrefix);
+    return selectFirst(m_connection,
+                       QString(selectAccountsSql) +
+                           "WHERE server_account_id = ? AND server_origin <> ? AND NOT EXISTS ("
+                           "SELECT 1 FROM meta JOIN accounts kept ON kept.account_id = value "
+                           "WHERE key = ? || accounts.account_id "
+                           "AND kept.server_account_id = accounts.server_account_id) "
+                           "ORDER BY sign_in_number DESC LIMIT 1"_L1,
+                       readAccount, remote.serverAccountId, remote.serverOrigin, replacedAccountKeyPrefix);
 }
 
 Result<bool> AccountRepository::isKnown(const Account &remote) const
 {
-    TRY_ASSIGN(const auto id,
-               selectFirst(m_connection,
-                           QStringLiteral("SELECT account_id FROM accounts WHERE server_origin = ? "
-                                          "AND server_account_id = ?"),
-                           readAccountId, remote.serverOrigin, remote.serverAccountId));
+    TRY_ASSIGN(const auto id, selectFirst(m_connection,
+                                          u"SELECT account_id FROM accounts WHERE server_origin = ? "
+                                          "AND server_account_id = ?"_s,
+                                          readAccountId, remote.serverOrigin, remote.serverAccountId));
     TRY_ASSIGN(const auto moved, atOtherAddress(remote));
     TRY_ASSIGN(const auto merged, moved ? transferSources(moved->id) : QList<AccountId>());
     return id && !merged.contains(*id);
@@ -167,7 +162,7 @@ Result<std::optional<AccountId>> AccountRepository::changeServer(Transaction &tr
 {
     TRY_ASSIGN(const auto account, byId(id));
     if (account.isLocalOnly() || serverOrigin.isEmpty())
-        return Error{ErrorKind::InvalidArgument, QStringLiteral("the local-only account has no address")};
+        return Error{ErrorKind::InvalidArgument, u"the local-only account has no address"_s};
     // Replaced accounts stay at the previous address, but must remain available for a transfer.
     TRY_ASSIGN(const auto sources, transferSources(id));
     TRY_ASSIGN(const auto local, localOnly());
@@ -177,18 +172,16 @@ Result<std::optional<AccountId>> AccountRepository::changeServer(Transaction &tr
     }
 
     const auto setAddress = [this](AccountId target, const QString &address) {
-        return execute(m_connection,
-                       QStringLiteral("UPDATE accounts SET server_origin = ? WHERE account_id = ?"), address,
+        return execute(m_connection, u"UPDATE accounts SET server_origin = ? WHERE account_id = ?"_s, address,
                        target);
     };
-    TRY_ASSIGN(const auto duplicate,
-               selectFirst(m_connection,
-                           QStringLiteral("SELECT account_id FROM accounts WHERE server_origin = ? "
-                                          "AND server_account_id = ? AND account_id <> ?"),
-                           readAccountId, serverOrigin, account.serverAccountId, id));
+    TRY_ASSIGN(const auto duplicate, selectFirst(m_connection,
+                                                 u"SELECT account_id FROM accounts WHERE server_origin = ? "
+                                                 "AND server_account_id = ? AND account_id <> ?"_s,
+                                                 readAccountId, serverOrigin, account.serverAccountId, id));
     if (duplicate) {
         // The accounts swap their addresses. The unique constraint requires an intermediate value.
-        TRY(setAddress(id, QStringLiteral("-")));
+        TRY(setAddress(id, u"-"_s));
         TRY(setAddress(*duplicate, account.serverOrigin));
         TRY(retireDuplicate(schema, *duplicate, id));
         TRY(clearPendingRevocation(transaction, *duplicate));
@@ -204,53 +197,47 @@ Result<std::optional<AccountId>> AccountRepository::changeServer(Transaction &tr
 Result<void> AccountRepository::retireDuplicate(const Schema &schema, AccountId duplicate, AccountId kept)
 {
     for (const Collection &collection : schema.collections) {
-        for (const QString &holder :
-             {CollectionTable(collection).name(), QStringLiteral("record_tombstones")})
-            TRY(execute(
-                m_connection,
-                QStringLiteral("DELETE FROM %1 AS d WHERE account_id = ? AND sync_state = ? AND version "
-                               "<= (SELECT version FROM %2 WHERE account_id = ? AND local_id = d.local_id)")
-                    .arg(CollectionTable(collection).name(), holder),
-                duplicate, qint64(SyncState::Synced), kept));
+        for (const QString &holder : {CollectionTable(collection).name(), u"record_tombstones"_s})
+            TRY(execute(m_connection,
+                        u"DELETE FROM %1 AS d WHERE account_id = ? AND sync_state = ? AND version "
+                        "<= (SELECT version FROM %2 WHERE account_id = ? AND local_id = d.local_id)"_s.arg(
+                            CollectionTable(collection).name(), holder),
+                        duplicate, qint64(SyncState::Synced), kept));
     }
     for (const char *table : {"invalid_records", "record_tombstones"}) {
-        TRY(execute(m_connection,
-                    QStringLiteral("DELETE FROM %1 WHERE account_id = ?").arg(QLatin1StringView(table)),
+        TRY(execute(m_connection, u"DELETE FROM %1 WHERE account_id = ?"_s.arg(QLatin1StringView(table)),
                     duplicate));
     }
     TRY(execute(
         m_connection,
         QStringLiteral("DELETE FROM offline_operations WHERE account_id = ? AND state " SQL_IS_FINISHED),
         duplicate));
-    TRY(execute(m_connection, QStringLiteral("UPDATE record_history SET account_id = ? WHERE account_id = ?"),
-                kept, duplicate));
-    TRY(execute(m_connection, QStringLiteral("UPDATE accounts SET signed_in = 0 WHERE account_id = ?"),
+    TRY(execute(m_connection, u"UPDATE record_history SET account_id = ? WHERE account_id = ?"_s, kept,
                 duplicate));
+    TRY(execute(m_connection, u"UPDATE accounts SET signed_in = 0 WHERE account_id = ?"_s, duplicate));
     return setReplacement(duplicate, kept);
 }
 
 Result<void> AccountRepository::signOut(Transaction &, AccountId id)
 {
     TRY(byId(id));
-    return signOutWhere(QStringLiteral("account_id = %1").arg(id.key()));
+    return signOutWhere(u"account_id = %1"_s.arg(id.key()));
 }
 
 Result<void> AccountRepository::signOutWhere(const QString &condition)
 {
     TRY(execute(m_connection,
-                QStringLiteral("INSERT OR REPLACE INTO meta SELECT ? || "
-                               "account_id, '' FROM accounts WHERE %1")
-                    .arg(condition),
+                u"INSERT OR REPLACE INTO meta SELECT ? || "
+                "account_id, '' FROM accounts WHERE %1"_s.arg(condition),
                 pendingRevocationKeyPrefix));
-    return execute(m_connection, QStringLiteral("UPDATE accounts SET signed_in = 0 WHERE %1").arg(condition));
+    return execute(m_connection, u"UPDATE accounts SET signed_in = 0 WHERE %1"_s.arg(condition));
 }
 
 Result<QList<Account>> AccountRepository::pendingRevocations() const
 {
     TRY_ASSIGN(const auto existing,
                selectAll(m_connection,
-                         QString(selectAccountsSql) +
-                             QLatin1StringView("WHERE ? || account_id IN (SELECT key FROM meta)"),
+                         QString(selectAccountsSql) + "WHERE ? || account_id IN (SELECT key FROM meta)"_L1,
                          readAccount, pendingRevocationKeyPrefix));
     TRY_ASSIGN(const auto removed, accountsInMeta(m_connection, pendingRevocationKeyPrefix));
     return existing + removed;
@@ -258,8 +245,7 @@ Result<QList<Account>> AccountRepository::pendingRevocations() const
 
 Result<void> AccountRepository::clearPendingRevocation(Transaction &, AccountId id)
 {
-    return execute(m_connection, QStringLiteral("DELETE FROM meta WHERE key = ? || ?"),
-                   pendingRevocationKeyPrefix, id);
+    return execute(m_connection, u"DELETE FROM meta WHERE key = ? || ?"_s, pendingRevocationKeyPrefix, id);
 }
 
 Result<void> AccountRepository::scheduleRemoval(Transaction &transaction, const Schema &schema, AccountId id,
@@ -267,15 +253,14 @@ Result<void> AccountRepository::scheduleRemoval(Transaction &transaction, const 
 {
     TRY_ASSIGN(const auto account, byId(id));
     if (account.isLocalOnly())
-        return Error{ErrorKind::InvalidArgument, QStringLiteral("cannot remove the local-only account")};
+        return Error{ErrorKind::InvalidArgument, u"cannot remove the local-only account"_s};
     TRY_ASSIGN(const auto unsynced,
                selectFirst(m_connection,
                            QStringLiteral("SELECT 1 FROM offline_operations "
                                           "WHERE account_id = ? AND state " SQL_IS_UNFINISHED),
                            readNumber, id));
     if (unsynced && !isLossConfirmed)
-        return Error{ErrorKind::Stale,
-                     QStringLiteral("the account has new unsynced changes; sync and try again")};
+        return Error{ErrorKind::Stale, u"the account has new unsynced changes; sync and try again"_s};
     if (account.signedIn)
         TRY(signOut(transaction, id));
 
@@ -289,9 +274,9 @@ Result<void> AccountRepository::scheduleRemoval(Transaction &transaction, const 
     }
     for (const AccountId removed : std::as_const(ids))
         TRY(execute(m_connection,
-                    QStringLiteral("INSERT OR REPLACE INTO meta SELECT ? || account_id, "
-                                   "json_array(server_origin, server_account_id) FROM accounts "
-                                   "WHERE account_id = ? AND server_origin <> ''"),
+                    u"INSERT OR REPLACE INTO meta SELECT ? || account_id, "
+                    "json_array(server_origin, server_account_id) FROM accounts "
+                    "WHERE account_id = ? AND server_origin <> ''"_s,
                     pendingRemovalKeyPrefix, removed));
     return {};
 }
@@ -303,30 +288,27 @@ Result<QList<Account>> AccountRepository::pendingRemovals() const
 
 Result<bool> AccountRepository::removeIfScheduled(Transaction &, AccountId id)
 {
-    TRY_ASSIGN(const bool isRemoved,
-               updateOne(m_connection,
-                         QStringLiteral("DELETE FROM accounts WHERE account_id = ? AND signed_in = 0 "
-                                        "AND ? || account_id IN (SELECT key FROM meta)"),
-                         id, pendingRemovalKeyPrefix));
+    TRY_ASSIGN(const bool isRemoved, updateOne(m_connection,
+                                               u"DELETE FROM accounts WHERE account_id = ? AND signed_in = 0 "
+                                               "AND ? || account_id IN (SELECT key FROM meta)"_s,
+                                               id, pendingRemovalKeyPrefix));
     if (!isRemoved)
         return false;
     TRY(execute(m_connection,
-                QStringLiteral("INSERT INTO meta VALUES ('max_account_id', ?) "
-                               "ON CONFLICT DO UPDATE SET value = max(value + 0, excluded.value + 0)"),
+                u"INSERT INTO meta VALUES ('max_account_id', ?) "
+                "ON CONFLICT DO UPDATE SET value = max(value + 0, excluded.value + 0)"_s,
                 id));
     TRY(execute(m_connection,
-                QStringLiteral("UPDATE meta SET value = (SELECT value FROM meta WHERE key = ? || ?) "
-                               "WHERE key = ? || ?"),
+                u"UPDATE meta SET value = (SELECT value FROM meta WHERE key = ? || ?) "
+                "WHERE key = ? || ?"_s,
                 pendingRemovalKeyPrefix, id, pendingRevocationKeyPrefix, id));
-    TRY(execute(m_connection, QStringLiteral("DELETE FROM meta WHERE key = ? || ?"), replacedAccountKeyPrefix,
-                id));
+    TRY(execute(m_connection, u"DELETE FROM meta WHERE key = ? || ?"_s, replacedAccountKeyPrefix, id));
     return true;
 }
 
 Result<void> AccountRepository::clearPendingRemoval(Transaction &, AccountId id)
 {
-    return execute(m_connection, QStringLiteral("DELETE FROM meta WHERE key = ? || ?"),
-                   pendingRemovalKeyPrefix, id);
+    return execute(m_connection, u"DELETE FROM meta WHERE key = ? || ?"_s, pendingRemovalKeyPrefix, id);
 }
 
 Result<QList<SignedOutAccountSummary>> AccountRepository::signedOutSummaries(const Schema &schema) const
@@ -372,13 +354,13 @@ Result<void> AccountRepository::markReplaced(Transaction &, AccountId source, Ac
     TRY_ASSIGN(const auto targetAccount, byId(target));
     if (!canReplace(sourceAccount, targetAccount))
         return Error{ErrorKind::InvalidArgument,
-                     QStringLiteral("only a signed-out account with the same username can be replaced")};
+                     u"only a signed-out account with the same username can be replaced"_s};
     return setReplacement(source, target);
 }
 
 Result<void> AccountRepository::setReplacement(AccountId source, AccountId target)
 {
-    return execute(m_connection, QStringLiteral("INSERT OR REPLACE INTO meta VALUES (? || ?, ?)"),
+    return execute(m_connection, u"INSERT OR REPLACE INTO meta VALUES (? || ?, ?)"_s,
                    replacedAccountKeyPrefix, source, QString::number(target.key()));
 }
 
@@ -386,11 +368,10 @@ Result<QList<AccountId>> AccountRepository::transferSources(AccountId target) co
 {
     return selectAll(
         m_connection,
-        QStringLiteral(
-            "SELECT a.account_id FROM accounts a JOIN accounts i ON i.account_id = ? "
-            "LEFT JOIN meta ON key = ? || a.account_id "
-            "WHERE a.server_origin = '' OR (a.signed_in = 0 AND (value = i.account_id OR (value = '' "
-            "AND a.server_origin = i.server_origin AND a.username = i.username COLLATE NOCASE)))"),
+        u"SELECT a.account_id FROM accounts a JOIN accounts i ON i.account_id = ? "
+        "LEFT JOIN meta ON key = ? || a.account_id "
+        "WHERE a.server_origin = '' OR (a.signed_in = 0 AND (value = i.account_id OR (value = '' "
+        "AND a.server_origin = i.server_origin AND a.username = i.username COLLATE NOCASE)))"_s,
         readAccountId, target, replacedAccountKeyPrefix);
 }
 
@@ -409,36 +390,33 @@ Result<qint64> AccountRepository::transferableRecordCount(const Schema &schema) 
 Result<qint64> AccountRepository::recordCount(const Schema &schema, AccountId id) const
 {
     return selectOne(m_connection,
-                     QStringLiteral("SELECT count(*) FROM %1 WHERE deleted = 0 AND account_id = ?")
-                         .arg(allRecordsSql(schema, QStringLiteral("account_id, deleted"))),
+                     u"SELECT count(*) FROM %1 WHERE deleted = 0 AND account_id = ?"_s.arg(
+                         allRecordsSql(schema, u"account_id, deleted"_s)),
                      readNumber, id);
 }
 
 Result<BackoffState> AccountRepository::backoffState(AccountId id) const
 {
-    TRY_ASSIGN(const auto state,
-               selectFirst(m_connection,
-                           QStringLiteral("SELECT blocked_at, blocked_until, blocked_reason, "
-                                          "probe_step FROM accounts WHERE account_id = ?"),
-                           readBackoffState, id));
+    TRY_ASSIGN(const auto state, selectFirst(m_connection,
+                                             u"SELECT blocked_at, blocked_until, blocked_reason, "
+                                             "probe_step FROM accounts WHERE account_id = ?"_s,
+                                             readBackoffState, id));
     return state ? Result<BackoffState>(*state) : Result<BackoffState>(accountNotFoundError());
 }
 
 Result<void> AccountRepository::setBackoffState(Transaction &, AccountId id, const BackoffState &state)
 {
-    return execute(
-        m_connection,
-        QStringLiteral("UPDATE accounts SET blocked_at = ?, blocked_until = ?, blocked_reason = ?, "
-                       "probe_step = ? WHERE account_id = ?"),
-        state.throttle ? std::optional(state.throttle->startedAt) : std::nullopt,
-        state.throttle ? std::optional(state.throttle->endsAt()) : std::nullopt, state.throttleReason,
-        state.probeStep, id);
+    return execute(m_connection,
+                   u"UPDATE accounts SET blocked_at = ?, blocked_until = ?, blocked_reason = ?, "
+                   "probe_step = ? WHERE account_id = ?"_s,
+                   state.throttle ? std::optional(state.throttle->startedAt) : std::nullopt,
+                   state.throttle ? std::optional(state.throttle->endsAt()) : std::nullopt,
+                   state.throttleReason, state.probeStep, id);
 }
 
 Result<QString> AccountRepository::installId() const
 {
-    return selectOne(m_connection, QStringLiteral("SELECT value FROM meta WHERE key = 'install_id'"),
-                     readText);
+    return selectOne(m_connection, u"SELECT value FROM meta WHERE key = 'install_id'"_s, readText);
 }
 
 } // namespace daybook

@@ -10,6 +10,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Selects the attempts of one operation. Its parameters are the sequence number, the id and the account. The
@@ -59,24 +61,23 @@ Result<void> AttemptLog::begin(Transaction &, const QList<Operation> &operations
                                Instant now)
 {
     return execute(m_connection,
-                   QStringLiteral("INSERT INTO operation_attempts (operation_seq, attempt_no, account_id, "
-                                  "trigger, started_at) SELECT seq, attempt_count, account_id, ?, ? "
-                                  "FROM offline_operations WHERE seq IN (SELECT value FROM json_each(?))"),
+                   u"INSERT INTO operation_attempts (operation_seq, attempt_no, account_id, "
+                   "trigger, started_at) SELECT seq, attempt_count, account_id, ?, ? "
+                   "FROM offline_operations WHERE seq IN (SELECT value FROM json_each(?))"_s,
                    trigger, now, sequenceNumbers(operations));
 }
 
 Result<void> AttemptLog::finish(Transaction &, const Operation &operation, int number,
                                 const AttemptOutcome &outcome, Instant now)
 {
-    auto result =
-        execute(m_connection,
-                QStringLiteral("UPDATE operation_attempts SET finished_at = ?, result = ?, http_status = ?, "
-                               "error_code = ?, replayed = ?, charged = ? "
-                               "WHERE %1 AND attempt_no = ? AND (result IS NULL OR (result = ? AND ? = ?))")
-                    .arg(ofOperationSql),
-                now, outcome.result, outcome.httpStatus, outcome.errorCode, outcome.replayed,
-                outcome.countsTowardBackoff, operation.sequence, operation.id, m_account, number,
-                AttemptResult::LeaseExpired, outcome.result, AttemptResult::Acknowledged);
+    auto result = execute(
+        m_connection,
+        u"UPDATE operation_attempts SET finished_at = ?, result = ?, http_status = ?, "
+        "error_code = ?, replayed = ?, charged = ? "
+        "WHERE %1 AND attempt_no = ? AND (result IS NULL OR (result = ? AND ? = ?))"_s.arg(ofOperationSql),
+        now, outcome.result, outcome.httpStatus, outcome.errorCode, outcome.replayed,
+        outcome.countsTowardBackoff, operation.sequence, operation.id, m_account, number,
+        AttemptResult::LeaseExpired, outcome.result, AttemptResult::Acknowledged);
     failpoint(Failpoint::AttemptClosed);
     return result;
 }
@@ -89,12 +90,11 @@ Result<void> AttemptLog::finish(Transaction &, const QList<Acknowledgment> &ackn
         groups[{lease.attemptNumber, outcome.httpStatus, outcome.replayed}].append(lease.operation.sequence);
     for (const auto &[values, sequences] : groups) {
         const auto &[number, status, replayed] = values;
-        TRY(execute(
-            m_connection,
-            QStringLiteral("UPDATE operation_attempts SET finished_at = ?, result = ?, http_status = ?, "
-                           "replayed = ?, charged = 1 WHERE attempt_no = ? "
-                           "AND operation_seq IN (SELECT value FROM json_each(?))"),
-            now, AttemptResult::Acknowledged, status, replayed, number, sequences));
+        TRY(execute(m_connection,
+                    u"UPDATE operation_attempts SET finished_at = ?, result = ?, http_status = ?, "
+                    "replayed = ?, charged = 1 WHERE attempt_no = ? "
+                    "AND operation_seq IN (SELECT value FROM json_each(?))"_s,
+                    now, AttemptResult::Acknowledged, status, replayed, number, sequences));
     }
     failpoint(Failpoint::AttemptClosed);
     return {};
@@ -103,25 +103,25 @@ Result<void> AttemptLog::finish(Transaction &, const QList<Acknowledgment> &ackn
 Result<QList<Attempt>> AttemptLog::attemptsOf(const Operation &operation) const
 {
     return selectAll(m_connection,
-                     QStringLiteral("%1 WHERE %2 ORDER BY attempt_no").arg(selectAttemptsSql, ofOperationSql),
-                     readAttempt, operation.sequence, operation.id, m_account);
+                     u"%1 WHERE %2 ORDER BY attempt_no"_s.arg(selectAttemptsSql, ofOperationSql), readAttempt,
+                     operation.sequence, operation.id, m_account);
 }
 
 Result<QList<Attempt>> AttemptLog::latest(int limit) const
 {
-    return selectAll(m_connection,
-                     QStringLiteral("%1 WHERE operation_attempts.account_id = ? "
-                                    "ORDER BY started_at DESC, operation_seq, attempt_no DESC LIMIT ?")
-                         .arg(selectAttemptsSql),
-                     readAttempt, m_account, limit);
+    return selectAll(
+        m_connection,
+        u"%1 WHERE operation_attempts.account_id = ? "
+        "ORDER BY started_at DESC, operation_seq, attempt_no DESC LIMIT ?"_s.arg(selectAttemptsSql),
+        readAttempt, m_account, limit);
 }
 
 Result<qint64> AttemptLog::backoffAttemptCount(const Operation &operation) const
 {
-    return selectOne(m_connection,
-                     QStringLiteral("SELECT count(*) FROM operation_attempts WHERE %1 AND charged = 1")
-                         .arg(ofOperationSql),
-                     readNumber, operation.sequence, operation.id, m_account);
+    return selectOne(
+        m_connection,
+        u"SELECT count(*) FROM operation_attempts WHERE %1 AND charged = 1"_s.arg(ofOperationSql), readNumber,
+        operation.sequence, operation.id, m_account);
 }
 
 Result<bool> AttemptLog::mayHaveArrived(const Operation &operation) const
@@ -130,11 +130,10 @@ Result<bool> AttemptLog::mayHaveArrived(const Operation &operation) const
     // commit.
     return selectOne(
         m_connection,
-        QStringLiteral("SELECT max(attempt_no > ifnull((SELECT max(attempt_no) "
-                       "FROM operation_attempts WHERE operation_seq = ? AND result = ?), 0) "
-                       "AND (result IS NULL OR result IN (?, ?, ?, ?, ?) OR error_code IN (?, ?))) "
-                       "FROM operation_attempts WHERE %1")
-            .arg(ofOperationSql),
+        u"SELECT max(attempt_no > ifnull((SELECT max(attempt_no) "
+        "FROM operation_attempts WHERE operation_seq = ? AND result = ?), 0) "
+        "AND (result IS NULL OR result IN (?, ?, ?, ?, ?) OR error_code IN (?, ?))) "
+        "FROM operation_attempts WHERE %1"_s.arg(ofOperationSql),
         [](const Statement &row) -> Result<bool> { return row.flag(0); }, operation.sequence,
         AttemptResult::NotExecuted, AttemptResult::Unknown, AttemptResult::Unexpected,
         AttemptResult::ServerError, AttemptResult::Aborted, AttemptResult::LeaseExpired,

@@ -7,6 +7,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Stores Operation::mayExistOnServer at the start of base_json. The merge base, if any, follows it.
@@ -16,8 +18,8 @@ constexpr char yieldsMarker[] = R"({"yields":true})";
 
 QString selectOperationsSql(QLatin1StringView condition)
 {
-    return QStringLiteral("SELECT %1 FROM offline_operations WHERE account_id = ? AND %2")
-        .arg(operationColumns(), condition);
+    return u"SELECT %1 FROM offline_operations WHERE account_id = ? AND %2"_s.arg(operationColumns(),
+                                                                                  condition);
 }
 
 /// Returns the unfinished states that may change to \p to, as an SQL list.
@@ -27,7 +29,7 @@ QString sourceStatesSql(OperationState to)
     for (const OperationState from : allOperationStates)
         if (isUnfinished(from) && canTransition(from, to))
             numbers.append(QString::number(static_cast<int>(from)));
-    return numbers.join(QLatin1String(", "));
+    return numbers.join(", "_L1);
 }
 
 std::optional<QString> nullIfEmpty(const QString &text)
@@ -44,12 +46,11 @@ std::optional<OperationId> nullIfEmpty(const OperationId &id)
 
 QString operationColumns()
 {
-    return QStringLiteral(
-        "seq, operation_id, operation_type, local_entity_id, payload_version, payload_json, "
-        "payload_fingerprint, "
-        "base_version, base_json, state, attempt_count, first_attempt_at, wait_started_at, wait_length, "
-        "lease_owner, lease_expires_at, last_error_code, last_error_detail, superseded_by, created_at, "
-        "completed_at, discard_wanted, collection");
+    return u"seq, operation_id, operation_type, local_entity_id, payload_version, payload_json, "
+           "payload_fingerprint, "
+           "base_version, base_json, state, attempt_count, first_attempt_at, wait_started_at, wait_length, "
+           "lease_owner, lease_expires_at, last_error_code, last_error_detail, superseded_by, created_at, "
+           "completed_at, discard_wanted, collection"_s;
 }
 
 Result<Operation> readOperation(const Schema &schema, const Statement &row)
@@ -119,15 +120,15 @@ QJsonArray sequenceNumbers(const QList<Operation> &operations)
 
 Result<std::optional<Operation>> OperationQueue::reload(const Operation &operation) const
 {
-    return selectFirst(m_connection, selectOperationsSql(QLatin1StringView("seq = ? AND operation_id = ?")),
-                       reader(), m_account, operation.sequence, operation.id);
+    return selectFirst(m_connection, selectOperationsSql("seq = ? AND operation_id = ?"_L1), reader(),
+                       m_account, operation.sequence, operation.id);
 }
 
 Result<QList<Operation>> OperationQueue::operationsOf(const RecordId &id) const
 {
     const QString sql =
         selectOperationsSql(QLatin1StringView("local_entity_id = ? AND state " SQL_IS_UNFINISHED)) +
-        QLatin1String(" UNION ALL ") +
+        " UNION ALL "_L1 +
         selectOperationsSql(
             QLatin1StringView("local_entity_id = ? AND state " SQL_IS_FINISHED " ORDER BY seq"));
     return selectAll(m_connection, sql, reader(), m_account, id, m_account, id);
@@ -174,45 +175,40 @@ Result<void> OperationQueue::append(Transaction &, const Operation &operation)
 
 Result<void> OperationQueue::remove(Transaction &, const Operation &operation)
 {
-    return execute(m_connection,
-                   QStringLiteral("DELETE FROM offline_operations WHERE seq = ? AND account_id = ?"),
+    return execute(m_connection, u"DELETE FROM offline_operations WHERE seq = ? AND account_id = ?"_s,
                    operation.sequence, m_account);
 }
 
 Result<bool> OperationQueue::transition(Transaction &, const Operation &from, const Operation &to)
 {
     Q_ASSERT(from.id == to.id && (from.state == to.state || canTransition(from.state, to.state)));
-    return updateOne(
-        m_connection,
-        QStringLiteral("UPDATE offline_operations SET state = ?, attempt_count = ?, "
-                       "first_attempt_at = ?, wait_started_at = ?, wait_length = ?, lease_owner = ?, "
-                       "lease_expires_at = ?, last_error_code = ?, last_error_detail = ?, "
-                       "superseded_by = ?, completed_at = ?, discard_wanted = ? "
-                       "WHERE seq = ? AND operation_id = ? AND account_id = ? AND state = ? "
-                       "AND attempt_count = ? AND lease_owner IS ? AND discard_wanted = ?"),
-        to.state, to.attemptCount, to.firstAttemptAt, to.backoffStartedAt, to.backoffDuration,
-        nullIfEmpty(to.leaseOwner), to.leaseExpiresAt, to.lastErrorCode, to.lastErrorDetail, to.supersededBy,
-        to.completedAt, to.cancelRequested, from.sequence, from.id, m_account, from.state, from.attemptCount,
-        nullIfEmpty(from.leaseOwner), from.cancelRequested);
+    return updateOne(m_connection,
+                     u"UPDATE offline_operations SET state = ?, attempt_count = ?, "
+                     "first_attempt_at = ?, wait_started_at = ?, wait_length = ?, lease_owner = ?, "
+                     "lease_expires_at = ?, last_error_code = ?, last_error_detail = ?, "
+                     "superseded_by = ?, completed_at = ?, discard_wanted = ? "
+                     "WHERE seq = ? AND operation_id = ? AND account_id = ? AND state = ? "
+                     "AND attempt_count = ? AND lease_owner IS ? AND discard_wanted = ?"_s,
+                     to.state, to.attemptCount, to.firstAttemptAt, to.backoffStartedAt, to.backoffDuration,
+                     nullIfEmpty(to.leaseOwner), to.leaseExpiresAt, to.lastErrorCode, to.lastErrorDetail,
+                     to.supersededBy, to.completedAt, to.cancelRequested, from.sequence, from.id, m_account,
+                     from.state, from.attemptCount, nullIfEmpty(from.leaseOwner), from.cancelRequested);
 }
 
 Result<void> OperationQueue::lease(Transaction &, const QList<Operation> &operations, const QString &owner,
                                    Instant now)
 {
-    TRY_ASSIGN(
-        const auto leased,
-        executeUpdate(
-            m_connection,
-            QStringLiteral("UPDATE offline_operations SET state = ?, attempt_count = attempt_count + 1, "
-                           "first_attempt_at = ifnull(first_attempt_at, ?), wait_started_at = NULL, "
-                           "wait_length = 0, lease_owner = ?, lease_expires_at = ? WHERE account_id = ? "
-                           "AND state IN (%1) AND seq IN (SELECT value FROM json_each(?))")
-                .arg(sourceStatesSql(OperationState::Sending)),
-            OperationState::Sending, now, owner, now + leaseDuration, m_account,
-            sequenceNumbers(operations)));
+    TRY_ASSIGN(const auto leased,
+               executeUpdate(m_connection,
+                             u"UPDATE offline_operations SET state = ?, attempt_count = attempt_count + 1, "
+                             "first_attempt_at = ifnull(first_attempt_at, ?), wait_started_at = NULL, "
+                             "wait_length = 0, lease_owner = ?, lease_expires_at = ? WHERE account_id = ? "
+                             "AND state IN (%1) AND seq IN (SELECT value FROM json_each(?))"_s.arg(
+                                 sourceStatesSql(OperationState::Sending)),
+                             OperationState::Sending, now, owner, now + leaseDuration, m_account,
+                             sequenceNumbers(operations)));
     if (leased != operations.size()) // Cannot happen: the rows were read under the same write lock.
-        return Error{ErrorKind::Internal,
-                     QStringLiteral("an operation changed while the write lock was held")};
+        return Error{ErrorKind::Internal, u"an operation changed while the write lock was held"_s};
     return {};
 }
 
@@ -246,13 +242,12 @@ Result<void> OperationQueue::finishAll(Transaction &, const RecordId &id, Operat
 Result<bool> OperationQueue::supersedeUnsent(Transaction &, const Operation &operation,
                                              const OperationId &successor, Instant now)
 {
-    return updateOne(
-        m_connection,
-        QStringLiteral("UPDATE offline_operations SET state = ?, superseded_by = ?, completed_at = ? "
-                       "WHERE seq = ? AND operation_id = ? AND account_id = ? AND state = ? "
-                       "AND first_attempt_at IS NULL"),
-        OperationState::Superseded, nullIfEmpty(successor), now, operation.sequence, operation.id, m_account,
-        OperationState::Pending);
+    return updateOne(m_connection,
+                     u"UPDATE offline_operations SET state = ?, superseded_by = ?, completed_at = ? "
+                     "WHERE seq = ? AND operation_id = ? AND account_id = ? AND state = ? "
+                     "AND first_attempt_at IS NULL"_s,
+                     OperationState::Superseded, nullIfEmpty(successor), now, operation.sequence,
+                     operation.id, m_account, OperationState::Pending);
 }
 
 Result<void> OperationQueue::discardUnsent(Transaction &, const RecordId &id, Instant now)
@@ -268,8 +263,8 @@ Result<void> OperationQueue::discardUnsent(Transaction &, const RecordId &id, In
 Result<void> OperationQueue::setCancelRequested(Transaction &, const Operation &operation)
 {
     return execute(m_connection,
-                   QStringLiteral("UPDATE offline_operations SET discard_wanted = 1 "
-                                  "WHERE seq = ? AND operation_id = ? AND account_id = ?"),
+                   u"UPDATE offline_operations SET discard_wanted = 1 "
+                   "WHERE seq = ? AND operation_id = ? AND account_id = ?"_s,
                    operation.sequence, operation.id, m_account);
 }
 

@@ -10,6 +10,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Returns the earlier instant. An empty value means never.
@@ -89,8 +91,8 @@ Result<QMap<Key, qint64>> countBy(Connection &connection, const QString &sql, Ac
 Result<qint64> databaseBytes(Connection &connection)
 {
     const auto readPath = [](const Statement &row) -> Result<QString> { return row.text(2); };
-    TRY_ASSIGN(const auto file, selectOne(connection, QStringLiteral("PRAGMA database_list"), readPath));
-    return QFileInfo(file).size() + QFileInfo(file + QLatin1String("-wal")).size();
+    TRY_ASSIGN(const auto file, selectOne(connection, u"PRAGMA database_list"_s, readPath));
+    return QFileInfo(file).size() + QFileInfo(file + "-wal"_L1).size();
 }
 
 } // namespace
@@ -162,14 +164,13 @@ Result<QueueMetrics> queueMetrics(Connection &connection, AccountId account, Ins
     TRY_ASSIGN(const auto operations,
                countBy<OperationState>(
                    connection,
-                   QStringLiteral(
-                       "SELECT state, count(*) FROM offline_operations WHERE account_id = ? GROUP BY state"),
+                   u"SELECT state, count(*) FROM offline_operations WHERE account_id = ? GROUP BY state"_s,
                    account, [](const Statement &row) { return static_cast<OperationState>(row.number(0)); }));
     TRY_ASSIGN(const auto attempts,
                countBy<AttemptResult>(
                    connection,
-                   QStringLiteral("SELECT result, count(*) FROM operation_attempts "
-                                  "WHERE account_id = ? AND result IS NOT NULL GROUP BY result"),
+                   u"SELECT result, count(*) FROM operation_attempts "
+                   "WHERE account_id = ? AND result IS NOT NULL GROUP BY result"_s,
                    account, [](const Statement &row) { return static_cast<AttemptResult>(row.number(0)); }));
     TRY_ASSIGN(const auto failures,
                countBy<QString>(
@@ -180,8 +181,7 @@ Result<QueueMetrics> queueMetrics(Connection &connection, AccountId account, Ins
                    account, [](const Statement &row) { return row.text(0); }));
     TRY_ASSIGN(const auto replays,
                selectOne(connection,
-                         QStringLiteral(
-                             "SELECT count(*) FROM operation_attempts WHERE account_id = ? AND replayed = 1"),
+                         u"SELECT count(*) FROM operation_attempts WHERE account_id = ? AND replayed = 1"_s,
                          readNumber, account));
     TRY_ASSIGN(const auto bytes, databaseBytes(connection));
     return QueueMetrics{operations,

@@ -8,12 +8,11 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
-QString recordIdsSql(const Schema &schema)
-{
-    return allRecordsSql(schema, QStringLiteral("account_id, local_id"));
-}
+QString recordIdsSql(const Schema &schema) { return allRecordsSql(schema, u"account_id, local_id"_s); }
 
 /// Reads the columns reason, replaced_at, version, collection and fields, starting at \p column.
 Result<Revision> readRevision(const Schema &schema, const Statement &row, int column = 0)
@@ -34,23 +33,21 @@ Result<void> RevisionLog::append(Transaction &transaction, const Record &record,
     TRY(recordDayOfUse(m_connection, transaction, now)); // Protects the revision if the clock is behind.
     const std::optional<qint64> version =
         record.server ? std::optional(record.server->version) : std::nullopt;
-    return execute(
-        m_connection,
-        QStringLiteral("INSERT INTO record_history (account_id, collection, local_id, reason, replaced_at, "
-                       "version, fields) VALUES (?, ?, ?, ?, ?, ?, ?)"),
-        m_account, record.collection.name, record.id, reason, now, version,
-        QString::fromUtf8(encodeFields(record.fields)));
+    return execute(m_connection,
+                   u"INSERT INTO record_history (account_id, collection, local_id, reason, replaced_at, "
+                   "version, fields) VALUES (?, ?, ?, ?, ?, ?, ?)"_s,
+                   m_account, record.collection.name, record.id, reason, now, version,
+                   QString::fromUtf8(encodeFields(record.fields)));
 }
 
 Result<QList<Revision>> RevisionLog::revisionsOf(const RecordId &id, int limit) const
 {
     const auto read = [this](const Statement &row) { return readRevision(m_schema, row); };
-    return selectAll(
-        m_connection,
-        QStringLiteral("SELECT reason, replaced_at, version, collection, fields FROM record_history "
-                       "WHERE account_id = ? AND local_id = ? "
-                       "ORDER BY history_id DESC LIMIT ?"),
-        read, m_account, id, limit);
+    return selectAll(m_connection,
+                     u"SELECT reason, replaced_at, version, collection, fields FROM record_history "
+                     "WHERE account_id = ? AND local_id = ? "
+                     "ORDER BY history_id DESC LIMIT ?"_s,
+                     read, m_account, id, limit);
 }
 
 Result<QList<DeletedRecord>> RevisionLog::deletedRecords(const Collection &collection) const
@@ -62,12 +59,11 @@ Result<QList<DeletedRecord>> RevisionLog::deletedRecords(const Collection &colle
     // The query has no age limit, so that a wrong clock cannot hide a record that retention has kept.
     return selectAll(
         m_connection,
-        QStringLiteral("SELECT reason, replaced_at, version, collection, fields, local_id "
-                       "FROM record_history h WHERE history_id IN (SELECT max(history_id) "
-                       "FROM record_history WHERE account_id = ? GROUP BY local_id) AND collection = ? "
-                       "AND NOT EXISTS (SELECT 1 FROM \"%1\" e WHERE e.account_id = h.account_id "
-                       "AND e.local_id = h.local_id AND +e.deleted = 0) ORDER BY history_id DESC")
-            .arg(collection.name),
+        u"SELECT reason, replaced_at, version, collection, fields, local_id "
+        "FROM record_history h WHERE history_id IN (SELECT max(history_id) "
+        "FROM record_history WHERE account_id = ? GROUP BY local_id) AND collection = ? "
+        "AND NOT EXISTS (SELECT 1 FROM \"%1\" e WHERE e.account_id = h.account_id "
+        "AND e.local_id = h.local_id AND +e.deleted = 0) ORDER BY history_id DESC"_s.arg(collection.name),
         read, m_account, collection.name);
 }
 
@@ -75,13 +71,12 @@ Result<void> RevisionLog::forEach(const CollectionTable &table,
                                   const std::function<void(const Record &, const Revision &)> &visit) const
 {
     // The aliases contain a space, so that they cannot equal a column of the collection.
-    Statement row(
-        m_connection,
-        QStringLiteral("SELECT %1, h.* FROM (SELECT reason AS 'h 1', replaced_at AS 'h 2', version AS 'h 3', "
-                       "collection AS 'h 4', fields AS 'h 5', local_id AS 'h id' FROM record_history "
-                       "WHERE account_id = ?) AS h CROSS JOIN %2 AS record "
-                       "ON account_id = ? AND local_id = h.\"h id\" WHERE deleted = 0")
-            .arg(table.recordColumns(), table.name()));
+    Statement row(m_connection,
+                  u"SELECT %1, h.* FROM (SELECT reason AS 'h 1', replaced_at AS 'h 2', version AS 'h 3', "
+                  "collection AS 'h 4', fields AS 'h 5', local_id AS 'h id' FROM record_history "
+                  "WHERE account_id = ?) AS h CROSS JOIN %2 AS record "
+                  "ON account_id = ? AND local_id = h.\"h id\" WHERE deleted = 0"_s.arg(table.recordColumns(),
+                                                                                        table.name()));
     row.bind(m_account, m_account);
     for (;;) {
         TRY_ASSIGN(const bool hasRow, row.next());
@@ -99,22 +94,21 @@ Result<std::optional<RecordChange>> RevisionLog::deletionOf(const RecordId &id) 
         TRY_ASSIGN(const Revision revision, readRevision(m_schema, row));
         return RecordChange{id, revision.fields, std::nullopt, row.text(3)};
     };
-    return selectFirst(
-        m_connection,
-        QStringLiteral("SELECT reason, replaced_at, version, collection, fields FROM record_history "
-                       "WHERE account_id = ? AND local_id = ? ORDER BY history_id DESC LIMIT 1"),
-        read, m_account, id);
+    return selectFirst(m_connection,
+                       u"SELECT reason, replaced_at, version, collection, fields FROM record_history "
+                       "WHERE account_id = ? AND local_id = ? ORDER BY history_id DESC LIMIT 1"_s,
+                       read, m_account, id);
 }
 
 Result<QList<RecordId>> RevisionLog::expiredRecords(Instant expiry, const RecordId &after, int limit) const
 {
     return selectAll(
         m_connection,
-        QStringLiteral("SELECT local_id FROM record_history h WHERE account_id = ? AND local_id > ? "
-                       "AND NOT EXISTS (SELECT 1 FROM %1 e "
-                       "WHERE e.account_id = h.account_id AND e.local_id = h.local_id) "
-                       "GROUP BY local_id HAVING max(replaced_at) <= ? ORDER BY local_id LIMIT ?")
-            .arg(recordIdsSql(m_schema)),
+        u"SELECT local_id FROM record_history h WHERE account_id = ? AND local_id > ? "
+        "AND NOT EXISTS (SELECT 1 FROM %1 e "
+        "WHERE e.account_id = h.account_id AND e.local_id = h.local_id) "
+        "GROUP BY local_id HAVING max(replaced_at) <= ? ORDER BY local_id LIMIT ?"_s.arg(
+            recordIdsSql(m_schema)),
         [](const Statement &row) -> Result<RecordId> { return row.id<RecordId>(0); }, m_account, after,
         expiry, limit);
 }
@@ -123,12 +117,11 @@ Result<int> RevisionLog::purgeIfExpired(Transaction &, const RecordId &id, Insta
 {
     return executeUpdate(
         m_connection,
-        QStringLiteral("DELETE FROM record_history WHERE account_id = @account AND local_id = @record "
-                       "AND NOT EXISTS (SELECT 1 FROM %1 "
-                       "WHERE account_id = @account AND local_id = @record) "
-                       "AND (SELECT max(replaced_at) FROM record_history "
-                       "WHERE account_id = @account AND local_id = @record) <= @expiry")
-            .arg(recordIdsSql(m_schema)),
+        u"DELETE FROM record_history WHERE account_id = @account AND local_id = @record "
+        "AND NOT EXISTS (SELECT 1 FROM %1 "
+        "WHERE account_id = @account AND local_id = @record) "
+        "AND (SELECT max(replaced_at) FROM record_history "
+        "WHERE account_id = @account AND local_id = @record) <= @expiry"_s.arg(recordIdsSql(m_schema)),
         m_account, id, expiry);
 }
 

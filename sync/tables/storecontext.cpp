@@ -12,6 +12,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Limits the cost of details(), which the UI calls after every change.
@@ -138,7 +140,7 @@ Result<RecordDetails> StoreContext::details(const RecordId &id) const
     TRY_ASSIGN(const auto snapshot, ReadTransaction::begin(*connection));
     TRY_ASSIGN(const auto record, records.find(id));
     if (!record)
-        return Error{ErrorKind::NotFound, QStringLiteral("the record no longer exists")};
+        return Error{ErrorKind::NotFound, u"the record no longer exists"_s};
     TRY_ASSIGN(const auto operations, queue.operationsOf(id));
     RecordDetails details;
     TRY_ASSIGN(details.record, withConflictingFields(*record));

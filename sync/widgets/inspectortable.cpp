@@ -7,6 +7,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 InspectorTable::InspectorTable(InspectorModel &model, const QString &placeholderText, QWidget *parent)
     : QTreeView(parent),
       m_model(model)
@@ -19,8 +21,8 @@ InspectorTable::InspectorTable(InspectorModel &model, const QString &placeholder
     header()->setStretchLastSection(false);
     header()->setSectionsMovable(false);
     for (int column = 0; column < model.columnCount(); ++column) {
-        const int valueWidth = fontMetrics().horizontalAdvance(model.columns().at(column).typicalValue +
-                                                               QLatin1StringView("MM"));
+        const int valueWidth =
+            fontMetrics().horizontalAdvance(model.columns().at(column).typicalValue + "MM"_L1);
         const int titleWidth = fontMetrics().horizontalAdvance(model.columns().at(column).title + u'M');
         setColumnWidth(column, std::max(valueWidth - fontMetrics().averageCharWidth(), titleWidth));
     }

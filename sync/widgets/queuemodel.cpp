@@ -10,6 +10,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Unlike operationTypeText(), avoids the past tense, because the operation may be unsent.
@@ -29,20 +31,19 @@ QString textFieldsOf(const Collection &collection, const Fields &fields)
         if (field.type == Field::Text && fields.contains(field.name))
             parts << fields.get<QString>(field.name).simplified();
     }
-    return parts.join(QStringLiteral(" · "));
+    return parts.join(u" · "_s);
 }
 
 QList<InspectorModel::Column> queueColumns()
 {
-    return {
-        {QueueModel::tr("Record"), {}},
-        {QueueModel::tr("Type"), queuedTypeText(OperationType::Create)},
-        //: The idempotency key of an operation.
-        {QueueModel::tr("Key"), QStringLiteral("00000000")},
-        {QueueModel::tr("State"), operationStateText(OperationState::RetryWaiting) + QLatin1StringView("MM")},
-        {QueueModel::tr("Attempts"), QStringLiteral("0")},
-        {QueueModel::tr("Lease"), durationText(std::chrono::seconds(59))},
-        {QueueModel::tr("Next Retry"), durationText(std::chrono::seconds(59))}};
+    return {{QueueModel::tr("Record"), {}},
+            {QueueModel::tr("Type"), queuedTypeText(OperationType::Create)},
+            //: The idempotency key of an operation.
+            {QueueModel::tr("Key"), u"00000000"_s},
+            {QueueModel::tr("State"), operationStateText(OperationState::RetryWaiting) + "MM"_L1},
+            {QueueModel::tr("Attempts"), u"0"_s},
+            {QueueModel::tr("Lease"), durationText(std::chrono::seconds(59))},
+            {QueueModel::tr("Next Retry"), durationText(std::chrono::seconds(59))}};
 }
 
 } // namespace
@@ -82,7 +83,7 @@ QVariant QueueModel::cell(int row, int column, int role) const
     if (!isFinished)
         return badgeIcon(deriveSyncStatus({&operation, 1}, false).state);
     return operation.state == OperationState::Done ? badgeIcon(SyncState::Synced)
-                                                   : themedIcon(QLatin1StringView("close"), Severity::Muted);
+                                                   : themedIcon("close"_L1, Severity::Muted);
 }
 
 QString QueueModel::text(const Operation &operation, int column) const

@@ -18,6 +18,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 struct BadgeRow
@@ -30,29 +32,29 @@ struct BadgeRow
 };
 
 constexpr std::array badgeRows = {
-    BadgeRow{SyncState::Synced, QLatin1StringView("synced"), Severity::Muted, "",
+    BadgeRow{SyncState::Synced, "synced"_L1, Severity::Muted, "",
              QT_TRANSLATE_NOOP("SyncBadge", "The entry is synced.")},
-    BadgeRow{SyncState::Pending, QLatin1StringView("waiting"), Severity::Information,
+    BadgeRow{SyncState::Pending, "waiting"_L1, Severity::Information,
              QT_TRANSLATE_NOOP("SyncBadge", "Pending"),
              QT_TRANSLATE_NOOP("SyncBadge", "The change is saved on this device and is waiting to be sent.")},
-    BadgeRow{SyncState::Sending, QLatin1StringView("sending"), Severity::Information,
+    BadgeRow{SyncState::Sending, "sending"_L1, Severity::Information,
              QT_TRANSLATE_NOOP("SyncBadge", "Sending"),
              QT_TRANSLATE_NOOP("SyncBadge", "The change is being sent.")},
-    BadgeRow{SyncState::AwaitingReply, QLatin1StringView("awaiting-reply"), Severity::Warning,
+    BadgeRow{SyncState::AwaitingReply, "awaiting-reply"_L1, Severity::Warning,
              QT_TRANSLATE_NOOP("SyncBadge", "Awaiting response"),
              QT_TRANSLATE_NOOP(
                  "SyncBadge",
                  "The server has not confirmed the change yet. Retrying does not create a duplicate.")},
-    BadgeRow{SyncState::RetryWaiting, QLatin1StringView("retry-waiting"), Severity::Warning,
+    BadgeRow{SyncState::RetryWaiting, "retry-waiting"_L1, Severity::Warning,
              QT_TRANSLATE_NOOP("SyncBadge", "Will retry"),
              QT_TRANSLATE_NOOP("SyncBadge", "The change will be sent again.")},
-    BadgeRow{SyncState::NeedsAttention, QLatin1StringView("needs-attention"), Severity::Error,
+    BadgeRow{SyncState::NeedsAttention, "needs-attention"_L1, Severity::Error,
              QT_TRANSLATE_NOOP("SyncBadge", "Needs attention"),
              QT_TRANSLATE_NOOP("SyncBadge", "The change was made by a newer version of %1.")},
-    BadgeRow{SyncState::Conflict, QLatin1StringView("conflict"), Severity::Conflict,
+    BadgeRow{SyncState::Conflict, "conflict"_L1, Severity::Conflict,
              QT_TRANSLATE_NOOP("SyncBadge", "Conflict"),
              QT_TRANSLATE_NOOP("SyncBadge", "The entry conflicts with the version on the server.")},
-    BadgeRow{SyncState::LocalOnly, QLatin1StringView("local-only"), Severity::Muted,
+    BadgeRow{SyncState::LocalOnly, "local-only"_L1, Severity::Muted,
              QT_TRANSLATE_NOOP("SyncBadge", "On this device"),
              QT_TRANSLATE_NOOP(
                  "SyncBadge",
@@ -109,7 +111,7 @@ SyncBadgeDelegate::SyncBadgeDelegate(QObject *parent)
       d(std::make_unique<Private>())
 {
     d->countdown = new QTimer(this);
-    d->countdown->setObjectName(QStringLiteral("countdown"));
+    d->countdown->setObjectName(u"countdown"_s);
     d->countdown->setSingleShot(true);
     d->countdown->setInterval(std::chrono::seconds(1));
     connect(d->countdown, &QTimer::timeout, this, [this] {
@@ -161,7 +163,7 @@ bool SyncBadgeDelegate::helpEvent(QHelpEvent *event, QAbstractItemView *view,
     if (const std::optional<Badge> shown = text.isEmpty() ? badge(index) : std::nullopt)
         text = badgeToolTip(shown->status, systemClock().now());
     if (!text.isEmpty())
-        text = QStringLiteral("<p style='white-space: pre-wrap'>%1</p>").arg(text.toHtmlEscaped());
+        text = u"<p style='white-space: pre-wrap'>%1</p>"_s.arg(text.toHtmlEscaped());
     QToolTip::showText(event->globalPos(), text, view, view->visualRect(index));
     return true;
 }

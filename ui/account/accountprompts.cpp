@@ -8,6 +8,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// The translation context of this file.
@@ -57,7 +59,7 @@ void openLocalEntriesPrompt(QWidget *parent, const LocalEntriesOffer &offer,
                 "database. This device still has the entries of the earlier account. Moving them uploads "
                 "them "
                 "again.") +
-            QLatin1String("\n\n"));
+            "\n\n"_L1);
     box->setInformativeText(explanation);
     auto *moveButton = box->addButton(AccountPrompts::tr("Move to Account"), QMessageBox::AcceptRole);
     auto *keepButton = box->addButton(AccountPrompts::tr("Keep Separate"), QMessageBox::DestructiveRole);
@@ -66,7 +68,7 @@ void openLocalEntriesPrompt(QWidget *parent, const LocalEntriesOffer &offer,
     QObject::connect(keepButton, &QPushButton::clicked, box, onKeepSeparate);
     box->setDefaultButton(offer.movesByDefault ? moveButton : laterButton);
     box->setEscapeButton(laterButton);
-    box->setObjectName(QStringLiteral("localEntriesMessageBox"));
+    box->setObjectName(u"localEntriesMessageBox"_s);
     openPrompt(box);
 }
 

@@ -12,6 +12,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 ChangePasswordDialog::ChangePasswordDialog(QWidget *parent)
     : QDialog(parent),
       m_tokenNotice(createWrappingLabel()),
@@ -40,13 +42,13 @@ ChangePasswordDialog::ChangePasswordDialog(QWidget *parent)
                      "in again. Read-only API tokens from other devices will be revoked."));
     hint->setForegroundRole(QPalette::PlaceholderText);
     grid->addWidget(hint, 6, 0, 1, 2);
-    m_tokenNotice->setObjectName(QStringLiteral("tokenNotice"));
+    m_tokenNotice->setObjectName(u"tokenNotice"_s);
     grid->addWidget(m_tokenNotice, 7, 0, 1, 2);
     grid->setRowStretch(7, 1);
 
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel);
     m_submitButton = buttons->button(QDialogButtonBox::Ok);
-    m_submitButton->setObjectName(QStringLiteral("changePasswordButton"));
+    m_submitButton->setObjectName(u"changePasswordButton"_s);
     grid->addWidget(buttons, 9, 0, 1, 2);
     connect(buttons, &QDialogButtonBox::accepted, this, &ChangePasswordDialog::submit);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);

@@ -18,6 +18,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr int credentialRole = Qt::UserRole + 1; // updateChildItems() uses Qt::UserRole.
@@ -33,8 +35,8 @@ QString quotedTokenNames(const QList<Credential> &tokens)
 {
     QStringList names;
     for (const Credential &token : tokens)
-        names << QStringLiteral("“%1”").arg(credentialName(token.name));
-    return names.join(QLatin1StringView(", "));
+        names << u"“%1”"_s.arg(credentialName(token.name));
+    return names.join(", "_L1);
 }
 
 std::optional<Credential> selectedCredential(const QTreeWidget &list)
@@ -58,10 +60,10 @@ CredentialsDialog::CredentialsDialog(const Clock &clock, QWidget *parent)
       m_message(new InlineMessage)
 {
     setWindowTitle(tr("Devices and API Tokens"));
-    m_signOutButton->setObjectName(QStringLiteral("signOutButton"));
-    m_newTokenButton->setObjectName(QStringLiteral("newTokenButton"));
-    m_revokeButton->setObjectName(QStringLiteral("revokeButton"));
-    m_refreshButton->setObjectName(QStringLiteral("refreshButton"));
+    m_signOutButton->setObjectName(u"signOutButton"_s);
+    m_newTokenButton->setObjectName(u"newTokenButton"_s);
+    m_revokeButton->setObjectName(u"revokeButton"_s);
+    m_refreshButton->setObjectName(u"refreshButton"_s);
     m_deviceList =
         createList("deviceList", {tr("Name"), tr("Signed In"), tr("Last Active")}, m_signOutButton);
     m_deviceList->setAccessibleName(tr("Devices"));
@@ -216,7 +218,7 @@ void CredentialsDialog::confirmRevocation(const Credential &credential)
                  : tr("Sensors and scripts that use this token will stop working. This cannot be undone."));
     if (const QString notice = tokenRevocationNotice(tokensAffectedBySignOut(m_tokens, credential.id));
         isDevice && !notice.isEmpty())
-        box->setInformativeText(box->informativeText() + QLatin1StringView("\n\n") + notice);
+        box->setInformativeText(box->informativeText() + "\n\n"_L1 + notice);
     disableRichText(*box);
     connect(box->addButton(isDevice ? tr("&Sign Out") : tr("Re&voke"), QMessageBox::AcceptRole),
             &QPushButton::clicked, this, [this, credential] {
@@ -267,7 +269,7 @@ QMessageBox *openTokenRevocationOffer(const QList<Credential> &tokens, const std
                               static_cast<int>(tokens.size()));
     auto *box = new QMessageBox(QMessageBox::Question, CredentialsDialog::tr("Revoke Tokens"),
                                 question.arg(quotedTokenNames(tokens)), QMessageBox::NoButton, parent);
-    box->setObjectName(QStringLiteral("tokenRevocationOffer"));
+    box->setObjectName(u"tokenRevocationOffer"_s);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setInformativeText(CredentialsDialog::tr(
         "A sensor with a revoked token loses its readings until you give it a new token. You can also revoke "

@@ -11,6 +11,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 NewTokenDialog::NewTokenDialog(QWidget *parent)
     : QDialog(parent),
       m_nameEdit(new QLineEdit(this)),
@@ -18,17 +20,17 @@ NewTokenDialog::NewTokenDialog(QWidget *parent)
       m_message(new InlineMessage(this))
 {
     setWindowTitle(tr("New API Token"));
-    m_nameEdit->setObjectName(QStringLiteral("nameEdit"));
+    m_nameEdit->setObjectName(u"nameEdit"_s);
     m_nameEdit->setPlaceholderText(tr("For example, Bathroom scale"));
     auto *nameLabel = new QLabel(tr("&Name:"));
     nameLabel->setBuddy(m_nameEdit);
     m_addOnlyButton->setChecked(true);
     auto *readOnlyButton =
         new QRadioButton(tr("&Read-only: can read all of your data, but cannot change it"));
-    readOnlyButton->setObjectName(QStringLiteral("readOnlyButton"));
+    readOnlyButton->setObjectName(u"readOnlyButton"_s);
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel);
     m_submitButton = buttons->button(QDialogButtonBox::Ok);
-    m_submitButton->setObjectName(QStringLiteral("createButton"));
+    m_submitButton->setObjectName(u"createButton"_s);
 
     auto *grid = new QGridLayout(this);
     grid->addWidget(nameLabel, 0, 0);

@@ -13,6 +13,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 RemoveDataDialog::RemoveDataDialog(const QString &username, QWidget *parent)
     : QDialog(parent),
       m_username(username),
@@ -29,19 +31,19 @@ RemoveDataDialog::RemoveDataDialog(const QString &username, QWidget *parent)
     m_progressBar->setRange(0, 0);
     m_progressBar->setAccessibleName(windowTitle());
     m_confirmationLabel->setTextFormat(Qt::PlainText);
-    m_confirmationEdit->setObjectName(QStringLiteral("confirmationEdit"));
+    m_confirmationEdit->setObjectName(u"confirmationEdit"_s);
     m_confirmationEdit->setAccessibleName(m_confirmationLabel->text());
 
     // The dialog can open without user action, so the buttons have no mnemonics.
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Cancel | QDialogButtonBox::Close, this);
     m_cancelButton = buttons->button(QDialogButtonBox::Cancel);
     m_closeButton = buttons->button(QDialogButtonBox::Close);
-    m_closeButton->setObjectName(QStringLiteral("closeButton"));
+    m_closeButton->setObjectName(u"closeButton"_s);
     m_removeButton = buttons->addButton(tr("Remove Data"), QDialogButtonBox::ActionRole);
-    m_removeButton->setObjectName(QStringLiteral("removeButton"));
+    m_removeButton->setObjectName(u"removeButton"_s);
     m_removeButton->setEnabled(false);
     m_retryButton = buttons->addButton(tr("Retry"), QDialogButtonBox::ActionRole);
-    m_retryButton->setObjectName(QStringLiteral("retryButton"));
+    m_retryButton->setObjectName(u"retryButton"_s);
 
     auto *confirmationLayout = new QHBoxLayout;
     confirmationLayout->addWidget(m_confirmationLabel);
@@ -111,7 +113,7 @@ void RemoveDataDialog::askForConfirmation(const QString &warning, const QString 
              tr("If you remove the data of %1, entries and changes that only this device has are lost "
                 "permanently.")
                      .arg(m_username) +
-                 QStringLiteral("\n\n") + advice,
+                 u"\n\n"_s + advice,
              warning);
     m_confirmationEdit->setFocus();
 }

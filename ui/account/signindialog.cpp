@@ -15,13 +15,13 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 QString serverOriginFromText(const QString &text)
 {
     QString address = text.trimmed();
-    if (!address.contains(QLatin1String("://")))
-        address.prepend(hasLoopbackHost(QUrl(QLatin1String("http://") + address))
-                            ? QLatin1String("http://")
-                            : QLatin1String("https://"));
+    if (!address.contains("://"_L1))
+        address.prepend(hasLoopbackHost(QUrl("http://"_L1 + address)) ? "http://"_L1 : "https://"_L1);
     return canonicalServerAddress(address);
 }
 
@@ -32,7 +32,7 @@ SignInDialog::SignInDialog(const Account &account, bool hasLocalEntries, QWidget
     ui->setupUi(this);
     setMinimumWidth(std::min(fontMetrics().averageCharWidth() * 90, 600)); // A wide dialog wraps fewer hints.
     m_submitButton = ui->buttonBox->button(QDialogButtonBox::Ok);
-    m_submitButton->setObjectName(QStringLiteral("signInButton"));
+    m_submitButton->setObjectName(u"signInButton"_s);
     ui->serverEdit->setText(account.serverOrigin);
     ui->usernameEdit->setText(account.username);
     // Align the label with the first button.
@@ -110,7 +110,7 @@ void SignInDialog::confirmPlainHttp(const QString &origin)
     box->setTextFormat(Qt::PlainText);
     box->setInformativeText(ui->plainHttpWarningLabel->text());
     QPushButton *allow = box->addButton(tr("Connect Without Encryption"), QMessageBox::AcceptRole);
-    allow->setObjectName(QStringLiteral("allowPlainHttpButton"));
+    allow->setObjectName(u"allowPlainHttpButton"_s);
     connect(allow, &QPushButton::clicked, this, [this, origin] {
         m_allowedPlainHttpOrigin = origin;
         submit();
@@ -187,7 +187,7 @@ void SignInDialog::setSignedOutAccounts(const QList<SignedOutAccountSummary> &su
         if (summary.unsyncedCount > 0) //: %1 is an account and its number of entries.
             text = tr("%1, %Ln not synced", nullptr, static_cast<int>(summary.unsyncedCount)).arg(text);
         auto *button = addButton(text);
-        button->setObjectName(QStringLiteral("signedOutAccountButton"));
+        button->setObjectName(u"signedOutAccountButton"_s);
         if (summary.isReplaced) {
             connect(button, &QPushButton::clicked, this, &SignInDialog::showExportHint);
         } else {
@@ -196,7 +196,7 @@ void SignInDialog::setSignedOutAccounts(const QList<SignedOutAccountSummary> &su
             connect(button, &QPushButton::clicked, this, [this, account] { selectAccount(account); });
         }
         auto *removeButton = addButton(tr("Remove…"), 1);
-        removeButton->setObjectName(QStringLiteral("removeAccountButton"));
+        removeButton->setObjectName(u"removeAccountButton"_s);
         removeButton->setAccessibleName(tr("Remove the data of %1 from this device").arg(account.username));
         connect(removeButton, &QPushButton::clicked, this, [this, account] {
             reject();
@@ -207,16 +207,16 @@ void SignInDialog::setSignedOutAccounts(const QList<SignedOutAccountSummary> &su
             transferCommands += summary.transferCommand;
     }
     m_cannotSignInButton = addButton(tr("Cannot Sign In?"));
-    m_cannotSignInButton->setObjectName(QStringLiteral("cannotSignInButton"));
+    m_cannotSignInButton->setObjectName(u"cannotSignInButton"_s);
     m_cannotSignInButton->setFlat(true);
     connect(m_cannotSignInButton, &QPushButton::clicked, this, &SignInDialog::showExportHint);
     QString hint = tr("If an account or its server no longer exists, export its entries with this command "
                       "and import the file into another account:\n%1")
                        .arg(commands.join(QLatin1Char('\n')));
     if (!transferCommands.isEmpty())
-        hint += QLatin1String("\n\n") +
-                tr("If the current account replaces it, upload its entries with this command:\n%1")
-                    .arg(transferCommands.join(QLatin1Char('\n')));
+        hint +=
+            "\n\n"_L1 + tr("If the current account replaces it, upload its entries with this command:\n%1")
+                            .arg(transferCommands.join(QLatin1Char('\n')));
     ui->exportHintLabel->setText(hint);
     ui->exportHintLabel->hide();
     ui->signedOutLabel->setVisible(!summaries.isEmpty());

@@ -10,6 +10,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 using namespace std::chrono_literals;
 
 namespace {
@@ -20,7 +22,7 @@ constexpr auto initialSyncDuration = 2s;
 constexpr int maxInitialWidth = 600;
 
 /// Escapes ampersands, which would otherwise mark a mnemonic.
-QString escapeMnemonics(QString name) { return name.replace(QLatin1Char('&'), QLatin1String("&&")); }
+QString escapeMnemonics(QString name) { return name.replace(QLatin1Char('&'), "&&"_L1); }
 
 } // namespace
 
@@ -32,7 +34,7 @@ SignOutDialog::SignOutDialog(const ViewState &state, QWidget *parent)
     ui->setupUi(this);
     setMinimumWidth(std::min(fontMetrics().averageCharWidth() * 100, maxInitialWidth));
     m_signOutButton = ui->buttonBox->button(QDialogButtonBox::Ok);
-    m_signOutButton->setObjectName(QStringLiteral("signOutButton"));
+    m_signOutButton->setObjectName(u"signOutButton"_s);
     m_signOutButton->setText(tr("Sign Out"));
     for (QLabel *hint : {ui->keepHintLabel, ui->syncHintLabel, ui->exportHintLabel, ui->discardHintLabel,
                          ui->removeHintLabel})
@@ -137,7 +139,7 @@ QString SignOutDialog::countsText() const
         lines += tr("%Ln change(s) needing attention", nullptr, rejected);
     if (conflicts > 0)
         lines += tr("%Ln conflict(s) with another device", nullptr, conflicts);
-    return lines.join(QStringLiteral("\n• "));
+    return lines.join(u"\n• "_s);
 }
 
 void SignOutDialog::setViewState(const ViewState &state)
@@ -247,7 +249,7 @@ void SignOutDialog::chooseExportFile()
 {
     openSaveFileDialog(
         this, tr("Export Unsynced Entries"), {tr("CSV files (*.csv)"), tr("JSON files (*.json)")},
-        QStringLiteral("daybook-%1-unsynced").arg(m_viewState.account.username), [this](const QString &path) {
+        u"daybook-%1-unsynced"_s.arg(m_viewState.account.username), [this](const QString &path) {
             setPhase(Phase::Discarding);
             Q_EMIT discardRequested(path);
         });

@@ -17,6 +17,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 TokenSecretDialog::TokenSecretDialog(const NewApiToken &token, const QString &command, QWidget *parent)
     : QDialog(parent)
 {
@@ -27,7 +29,7 @@ TokenSecretDialog::TokenSecretDialog(const NewApiToken &token, const QString &co
                         "password.")
                          .arg(token.credential.name));
     auto *secretEdit = new QLineEdit(token.secret);
-    secretEdit->setObjectName(QStringLiteral("secretEdit"));
+    secretEdit->setObjectName(u"secretEdit"_s);
     secretEdit->setAccessibleName(tr("API token"));
     secretEdit->setReadOnly(true);
     secretEdit->setFont(fixedFont);
@@ -40,7 +42,7 @@ TokenSecretDialog::TokenSecretDialog(const NewApiToken &token, const QString &co
                  "Idempotency-Key for each reading.")
             : tr("This command downloads the first page of your data."));
     auto *commandEdit = new QPlainTextEdit(command);
-    commandEdit->setObjectName(QStringLiteral("commandEdit"));
+    commandEdit->setObjectName(u"commandEdit"_s);
     commandEdit->setAccessibleName(tr("Example command"));
     commandEdit->setTextInteractionFlags(Qt::TextSelectableByKeyboard | Qt::TextSelectableByMouse);
     commandEdit->setTabChangesFocus(true);

@@ -10,6 +10,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Provides the translation context.
@@ -26,8 +28,7 @@ QAction *createAction(QMainWindow *window, const char *icon, const QString &text
         action->setIcon(themedIcon(QLatin1StringView(icon)));
     action->setShortcut(shortcut);
     const QString shortcutText = shortcut.toString(QKeySequence::NativeText);
-    action->setToolTip(shortcutText.isEmpty() ? toolTip
-                                              : QStringLiteral("%1 (%2)").arg(toolTip, shortcutText));
+    action->setToolTip(shortcutText.isEmpty() ? toolTip : u"%1 (%2)"_s.arg(toolTip, shortcutText));
     return action;
 }
 
@@ -194,58 +195,58 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
 
 void MainWindowActions::setObjectNames() const
 {
-    newEntry->setObjectName(QStringLiteral("newEntryAction"));
-    importEntries->setObjectName(QStringLiteral("importEntriesAction"));
-    exportEntries->setObjectName(QStringLiteral("exportEntriesAction"));
-    backUp->setObjectName(QStringLiteral("backUpAction"));
-    restore->setObjectName(QStringLiteral("restoreAction"));
-    quit->setObjectName(QStringLiteral("quitAction"));
-    report->setObjectName(QStringLiteral("reportAction"));
-    settings->setObjectName(QStringLiteral("settingsAction"));
-    moveToTracker->setObjectName(QStringLiteral("moveToTrackerAction"));
-    changeLabel->setObjectName(QStringLiteral("changeLabelAction"));
-    undo->setObjectName(QStringLiteral("undoAction"));
-    redo->setObjectName(QStringLiteral("redoAction"));
-    copyEntries->setObjectName(QStringLiteral("copyEntriesAction"));
-    pasteEntries->setObjectName(QStringLiteral("pasteEntriesAction"));
-    find->setObjectName(QStringLiteral("findAction"));
-    edit->setObjectName(QStringLiteral("editAction"));
-    remove->setObjectName(QStringLiteral("removeAction"));
-    undoDeletion->setObjectName(QStringLiteral("undoDeletionAction"));
-    recentlyDeleted->setObjectName(QStringLiteral("recentlyDeletedAction"));
-    resolveConflict->setObjectName(QStringLiteral("resolveConflictAction"));
-    retry->setObjectName(QStringLiteral("retryAction"));
-    sendAsNew->setObjectName(QStringLiteral("sendAsNewAction"));
-    discard->setObjectName(QStringLiteral("discardAction"));
-    copyDetails->setObjectName(QStringLiteral("copyDetailsAction"));
-    syncDetails->setObjectName(QStringLiteral("syncDetailsAction"));
-    chart->setObjectName(QStringLiteral("chartAction"));
-    sidebar->setObjectName(QStringLiteral("sidebarAction"));
-    previousPeriod->setObjectName(QStringLiteral("previousPeriodAction"));
-    nextPeriod->setObjectName(QStringLiteral("nextPeriodAction"));
-    today->setObjectName(QStringLiteral("todayAction"));
-    goToMonth->setObjectName(QStringLiteral("goToMonthAction"));
-    syncNow->setObjectName(QStringLiteral("syncNowAction"));
-    workOffline->setObjectName(QStringLiteral("workOfflineAction"));
-    compareWithServer->setObjectName(QStringLiteral("compareWithServerAction"));
-    syncInspector->setObjectName(QStringLiteral("syncInspectorAction"));
-    signIn->setObjectName(QStringLiteral("signInAction"));
-    signOut->setObjectName(QStringLiteral("signOutAction"));
-    switchAccount->setObjectName(QStringLiteral("switchAccountAction"));
-    changePassword->setObjectName(QStringLiteral("changePasswordAction"));
-    credentials->setObjectName(QStringLiteral("credentialsAction"));
-    changeServer->setObjectName(QStringLiteral("changeServerAction"));
-    moveLocalEntries->setObjectName(QStringLiteral("moveLocalEntriesAction"));
-    certificate->setObjectName(QStringLiteral("certificateAction"));
-    userGuide->setObjectName(QStringLiteral("userGuideAction"));
-    about->setObjectName(QStringLiteral("aboutAction"));
-    columnsMenu->setObjectName(QStringLiteral("columnsMenu"));
+    newEntry->setObjectName(u"newEntryAction"_s);
+    importEntries->setObjectName(u"importEntriesAction"_s);
+    exportEntries->setObjectName(u"exportEntriesAction"_s);
+    backUp->setObjectName(u"backUpAction"_s);
+    restore->setObjectName(u"restoreAction"_s);
+    quit->setObjectName(u"quitAction"_s);
+    report->setObjectName(u"reportAction"_s);
+    settings->setObjectName(u"settingsAction"_s);
+    moveToTracker->setObjectName(u"moveToTrackerAction"_s);
+    changeLabel->setObjectName(u"changeLabelAction"_s);
+    undo->setObjectName(u"undoAction"_s);
+    redo->setObjectName(u"redoAction"_s);
+    copyEntries->setObjectName(u"copyEntriesAction"_s);
+    pasteEntries->setObjectName(u"pasteEntriesAction"_s);
+    find->setObjectName(u"findAction"_s);
+    edit->setObjectName(u"editAction"_s);
+    remove->setObjectName(u"removeAction"_s);
+    undoDeletion->setObjectName(u"undoDeletionAction"_s);
+    recentlyDeleted->setObjectName(u"recentlyDeletedAction"_s);
+    resolveConflict->setObjectName(u"resolveConflictAction"_s);
+    retry->setObjectName(u"retryAction"_s);
+    sendAsNew->setObjectName(u"sendAsNewAction"_s);
+    discard->setObjectName(u"discardAction"_s);
+    copyDetails->setObjectName(u"copyDetailsAction"_s);
+    syncDetails->setObjectName(u"syncDetailsAction"_s);
+    chart->setObjectName(u"chartAction"_s);
+    sidebar->setObjectName(u"sidebarAction"_s);
+    previousPeriod->setObjectName(u"previousPeriodAction"_s);
+    nextPeriod->setObjectName(u"nextPeriodAction"_s);
+    today->setObjectName(u"todayAction"_s);
+    goToMonth->setObjectName(u"goToMonthAction"_s);
+    syncNow->setObjectName(u"syncNowAction"_s);
+    workOffline->setObjectName(u"workOfflineAction"_s);
+    compareWithServer->setObjectName(u"compareWithServerAction"_s);
+    syncInspector->setObjectName(u"syncInspectorAction"_s);
+    signIn->setObjectName(u"signInAction"_s);
+    signOut->setObjectName(u"signOutAction"_s);
+    switchAccount->setObjectName(u"switchAccountAction"_s);
+    changePassword->setObjectName(u"changePasswordAction"_s);
+    credentials->setObjectName(u"credentialsAction"_s);
+    changeServer->setObjectName(u"changeServerAction"_s);
+    moveLocalEntries->setObjectName(u"moveLocalEntriesAction"_s);
+    certificate->setObjectName(u"certificateAction"_s);
+    userGuide->setObjectName(u"userGuideAction"_s);
+    about->setObjectName(u"aboutAction"_s);
+    columnsMenu->setObjectName(u"columnsMenu"_s);
     using enum Destination::Page;
-    pageAction(Overview)->setObjectName(QStringLiteral("overviewAction"));
-    pageAction(AllEntries)->setObjectName(QStringLiteral("allEntriesAction"));
-    pageAction(NotSynced)->setObjectName(QStringLiteral("notSyncedAction"));
-    pageAction(Errors)->setObjectName(QStringLiteral("errorsAction"));
-    pageAction(Conflicts)->setObjectName(QStringLiteral("conflictsAction"));
+    pageAction(Overview)->setObjectName(u"overviewAction"_s);
+    pageAction(AllEntries)->setObjectName(u"allEntriesAction"_s);
+    pageAction(NotSynced)->setObjectName(u"notSyncedAction"_s);
+    pageAction(Errors)->setObjectName(u"errorsAction"_s);
+    pageAction(Conflicts)->setObjectName(u"conflictsAction"_s);
 }
 
 void MainWindowActions::addMenus(QMainWindow *window)
@@ -269,7 +270,7 @@ void MainWindowActions::addMenus(QMainWindow *window)
     addMenu(Menus::tr("Vie&w"), {QList<QAction *>(pages.begin(), pages.end()) << sidebar,
                                  {previousPeriod, nextPeriod, today, goToMonth},
                                  {chart, syncDetails, columnsMenu->menuAction()}})
-        ->setObjectName(QStringLiteral("viewMenu"));
+        ->setObjectName(u"viewMenu"_s);
     trackerMenu = addMenu(Menus::tr("&Tracker"), {});
     addMenu(Menus::tr("S&ync"), {{syncNow, workOffline},
                                  {resolveConflict, retry, sendAsNew, discard, copyDetails},

@@ -12,6 +12,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 using Side = ConflictGrid::Side;
 
 namespace {
@@ -31,9 +33,9 @@ ConflictDialog::ConflictDialog(const RecordConflict &conflict, TrackerList track
     ui->setupUi(this);
     setMinimumWidth(fontMetrics().averageCharWidth() * 76);
     resize(fontMetrics().averageCharWidth() * 100, 0);
-    ui->conflictIcon->setIcon(themedIcon(QLatin1StringView("conflict"), Severity::Conflict));
+    ui->conflictIcon->setIcon(themedIcon("conflict"_L1, Severity::Conflict));
     QPushButton *saveButton = ui->buttonBox->button(QDialogButtonBox::Save);
-    saveButton->setObjectName(QStringLiteral("saveButton"));
+    saveButton->setObjectName(u"saveButton"_s);
     saveButton->setDefault(true);
     // Qt Designer does not support custom layouts.
     auto *keepButtonLayout = new FlowLayout(ui->keepButtonBar);

@@ -12,6 +12,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 QLabel *createColumnHeader(const QString &text)
@@ -39,7 +41,7 @@ QString withoutLines(const QString &text, const QStringList &omitted)
         return text;
     QStringList lines = text.split(u'\n');
     lines.removeIf([&omitted](const QString &line) { return omitted.contains(line); });
-    return lines.isEmpty() ? QStringLiteral("–") : lines.join(u'\n');
+    return lines.isEmpty() ? u"–"_s : lines.join(u'\n');
 }
 
 } // namespace

@@ -4,48 +4,48 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 QString isoTimestamp(Instant instant) { return toUtcDateTime(instant).toString(Qt::ISODateWithMs); }
 
-QString orHyphen(const QString &text) { return text.isEmpty() ? QStringLiteral("-") : text; }
+QString orHyphen(const QString &text) { return text.isEmpty() ? u"-"_s : text; }
 
 QString operationReport(const Operation &operation)
 {
-    QStringList parts{QStringLiteral("Operation %1").arg(operation.id.toString()), name(operation.type),
-                      name(operation.state),
-                      QStringLiteral("created %1").arg(isoTimestamp(operation.createdAt)),
-                      QStringLiteral("error %1").arg(orHyphen(operation.lastErrorCode))};
+    QStringList parts{u"Operation %1"_s.arg(operation.id.toString()), name(operation.type),
+                      name(operation.state), u"created %1"_s.arg(isoTimestamp(operation.createdAt)),
+                      u"error %1"_s.arg(orHyphen(operation.lastErrorCode))};
     if (operation.cancelRequested)
-        parts << QStringLiteral("cancel requested");
+        parts << u"cancel requested"_s;
     if (operation.baseVersion)
-        parts << QStringLiteral("base version %1").arg(*operation.baseVersion);
+        parts << u"base version %1"_s.arg(*operation.baseVersion);
     if (operation.backoffStartedAt)
-        parts << QStringLiteral("next attempt %1")
-                     .arg(isoTimestamp(*operation.backoffStartedAt + operation.backoffDuration));
+        parts << u"next attempt %1"_s.arg(
+            isoTimestamp(*operation.backoffStartedAt + operation.backoffDuration));
     if (operation.supersededBy)
-        parts << QStringLiteral("superseded by %1").arg(operation.supersededBy->toString());
+        parts << u"superseded by %1"_s.arg(operation.supersededBy->toString());
     if (operation.completedAt)
-        parts << QStringLiteral("completed %1").arg(isoTimestamp(*operation.completedAt));
-    return parts.join(QStringLiteral(", "));
+        parts << u"completed %1"_s.arg(isoTimestamp(*operation.completedAt));
+    return parts.join(u", "_s);
 }
 
 QString attemptReport(const Attempt &attempt)
 {
-    QStringList parts{
-        QStringLiteral("  Attempt %1: %2").arg(attempt.number).arg(isoTimestamp(attempt.startedAt)),
-        attempt.finishedAt ? QStringLiteral("%1 ms").arg((*attempt.finishedAt - attempt.startedAt).count())
-                           : QStringLiteral("in flight"),
-        name(attempt.trigger)};
+    QStringList parts{u"  Attempt %1: %2"_s.arg(attempt.number).arg(isoTimestamp(attempt.startedAt)),
+                      attempt.finishedAt ? u"%1 ms"_s.arg((*attempt.finishedAt - attempt.startedAt).count())
+                                         : u"in flight"_s,
+                      name(attempt.trigger)};
     if (attempt.result)
         parts << name(*attempt.result);
     if (attempt.httpStatus > 0)
-        parts << QStringLiteral("HTTP %1").arg(attempt.httpStatus);
+        parts << u"HTTP %1"_s.arg(attempt.httpStatus);
     if (!attempt.errorCode.isEmpty())
         parts << attempt.errorCode;
     if (attempt.replayed)
-        parts << QStringLiteral("replayed");
-    return parts.join(QStringLiteral(", "));
+        parts << u"replayed"_s;
+    return parts.join(u", "_s);
 }
 
 } // namespace
@@ -53,12 +53,10 @@ QString attemptReport(const Attempt &attempt)
 QString attemptReport(const RecordDetails &details, Instant now)
 {
     const Record &entry = details.record;
-    QStringList lines{
-        QStringLiteral("Daybook %1, %2").arg(QStringLiteral(DAYBOOK_VERSION), isoTimestamp(now)),
-        QStringLiteral("Entry %1, server version %2, error %3")
-            .arg(entry.id.toString(),
-                 entry.server ? QString::number(entry.server->version) : QStringLiteral("-"),
-                 orHyphen(entry.sync.errorCode))};
+    QStringList lines{u"Daybook %1, %2"_s.arg(QStringLiteral(DAYBOOK_VERSION), isoTimestamp(now)),
+                      u"Entry %1, server version %2, error %3"_s.arg(
+                          entry.id.toString(), entry.server ? QString::number(entry.server->version) : u"-"_s,
+                          orHyphen(entry.sync.errorCode))};
     for (const OperationDetails &operationDetails : details.operations) {
         lines << operationReport(operationDetails.operation);
         for (const Attempt &attempt : operationDetails.attempts)

@@ -16,6 +16,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 QString historyReasonText(RevisionReason reason)
@@ -35,15 +37,15 @@ QString historyReasonText(RevisionReason reason)
 QLatin1StringView historyReasonIcon(RevisionReason reason)
 {
     switch (reason) {
-    case RevisionReason::Edited: return QLatin1StringView("edit");
+    case RevisionReason::Edited: return "edit"_L1;
     case RevisionReason::BulkInsertUndone:
-    case RevisionReason::Deleted: return QLatin1StringView("delete");
+    case RevisionReason::Deleted: return "delete"_L1;
     case RevisionReason::Merged:
-    case RevisionReason::ChangedRemotely: return QLatin1StringView("sync-now");
-    case RevisionReason::Discarded: return QLatin1StringView("discard");
+    case RevisionReason::ChangedRemotely: return "sync-now"_L1;
+    case RevisionReason::Discarded: return "discard"_L1;
     case RevisionReason::ConflictResolved: break;
     }
-    return QLatin1StringView("conflict");
+    return "conflict"_L1;
 }
 
 } // namespace
@@ -53,14 +55,12 @@ HistoryView::HistoryView(const Clock &clock, QWidget *parent)
       m_clock(clock),
       m_model(new QStandardItemModel(this)),
       m_view(new WrappingTreeView),
-      m_restoreButton(
-          createIconButton(QLatin1StringView("undo"), tr("Restore"), tr("Restore the selected version"))),
-      m_copyButton(
-          createIconButton(QLatin1StringView("copy"), tr("Copy"), tr("Copy the selected version as text")))
+      m_restoreButton(createIconButton("undo"_L1, tr("Restore"), tr("Restore the selected version"))),
+      m_copyButton(createIconButton("copy"_L1, tr("Copy"), tr("Copy the selected version as text")))
 {
-    m_view->setObjectName(QStringLiteral("revisionView"));
-    m_restoreButton->setObjectName(QStringLiteral("restoreButton"));
-    m_copyButton->setObjectName(QStringLiteral("copyRevisionButton"));
+    m_view->setObjectName(u"revisionView"_s);
+    m_restoreButton->setObjectName(u"restoreButton"_s);
+    m_copyButton->setObjectName(u"copyRevisionButton"_s);
     m_view->setModel(m_model);
     m_view->setRootIsDecorated(false);
     m_view->setAccessibleName(tr("Earlier versions"));
@@ -121,7 +121,7 @@ void HistoryView::populate()
             new QStandardItem(themedIcon(historyReasonIcon(revision.reason), Severity::Muted),
                               heading + QLatin1Char('\n') +
                                   recordText(m_current.collection, revision.fields, m_trackers, locale())
-                                      .replace(QLatin1Char('\n'), QStringLiteral(" · ")));
+                                      .replace(QLatin1Char('\n'), u" · "_s));
         item->setEditable(false);
         m_model->appendRow(item);
     }

@@ -24,6 +24,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 using namespace std::chrono_literals;
 
 namespace {
@@ -40,8 +42,7 @@ QString truncatedText(const QString &text)
     constexpr int maxLines = 6;
     constexpr int maxCharacters = 300;
     const QString start = text.section(QLatin1Char('\n'), 0, maxLines - 1).left(maxCharacters);
-    return start.size() == text.size() ? text
-                                       : removeUnstorableCharacters(start).trimmed() + QStringLiteral("…");
+    return start.size() == text.size() ? text : removeUnstorableCharacters(start).trimmed() + u"…"_s;
 }
 
 } // namespace
@@ -73,20 +74,20 @@ struct SyncDetailsPanel::Private
     QLabel *stateLabel = createWrappingLabel();
     QLabel *adviceLabel = createWrappingLabel();
     QPushButton *undoDeletionButton =
-        createIconButton(QLatin1StringView("undo"), tr("Undo Deletion"), tr("Restore the deleted entry"));
+        createIconButton("undo"_L1, tr("Undo Deletion"), tr("Restore the deleted entry"));
     QPushButton *retryButton =
-        createIconButton(QLatin1StringView("sync-now"), tr("Retry Now"), tr("Send the change immediately"));
+        createIconButton("sync-now"_L1, tr("Retry Now"), tr("Send the change immediately"));
     QPushButton *editButton =
-        createIconButton(QLatin1StringView("edit"), tr("Edit and Resend…"),
+        createIconButton("edit"_L1, tr("Edit and Resend…"),
                          tr("Correct the entry and send it in place of the rejected change"));
-    QPushButton *resolveButton = createIconButton(QLatin1StringView("conflict"), tr("Resolve Conflict…"),
+    QPushButton *resolveButton = createIconButton("conflict"_L1, tr("Resolve Conflict…"),
                                                   tr("Compare both versions and choose which to keep"));
-    QPushButton *sendAsNewButton = createIconButton(QLatin1StringView("send-as-new"), tr("Send as New"),
-                                                    tr("Send the change again as a new operation"));
-    QPushButton *discardButton = createIconButton(QLatin1StringView("discard"), tr("Discard Change…"),
-                                                  tr("Discard the unsynced change"));
+    QPushButton *sendAsNewButton =
+        createIconButton("send-as-new"_L1, tr("Send as New"), tr("Send the change again as a new operation"));
+    QPushButton *discardButton =
+        createIconButton("discard"_L1, tr("Discard Change…"), tr("Discard the unsynced change"));
     QPushButton *copyButton =
-        createIconButton(QLatin1StringView("copy"), tr("Copy Details"),
+        createIconButton("copy"_L1, tr("Copy Details"),
                          tr("Copy IDs, times and error codes, without the contents of the entry"));
     WrappingTreeView *attemptView = new WrappingTreeView;
     QLabel *noOperationsLabel = createWrappingLabel();
@@ -103,20 +104,20 @@ SyncDetailsPanel::Private::Private(SyncDetailsPanel *detailsPanel, const Clock &
       historyView(new HistoryView(appClock)),
       countdownTimer(new QTimer(detailsPanel))
 {
-    placeholderLabel->setObjectName(QStringLiteral("selectionHintLabel"));
-    headlineLabel->setObjectName(QStringLiteral("headlineLabel"));
-    timeLabel->setObjectName(QStringLiteral("timeLabel"));
-    fieldsLabel->setObjectName(QStringLiteral("fieldsLabel"));
-    stateLabel->setObjectName(QStringLiteral("syncStateLabel"));
-    adviceLabel->setObjectName(QStringLiteral("adviceLabel"));
-    noOperationsLabel->setObjectName(QStringLiteral("noOperationsLabel"));
-    retryButton->setObjectName(QStringLiteral("retryButton"));
-    editButton->setObjectName(QStringLiteral("editButton"));
-    resolveButton->setObjectName(QStringLiteral("resolveButton"));
-    sendAsNewButton->setObjectName(QStringLiteral("sendAsNewButton"));
-    discardButton->setObjectName(QStringLiteral("discardButton"));
-    copyButton->setObjectName(QStringLiteral("copyDetailsButton"));
-    attemptView->setObjectName(QStringLiteral("attemptView"));
+    placeholderLabel->setObjectName(u"selectionHintLabel"_s);
+    headlineLabel->setObjectName(u"headlineLabel"_s);
+    timeLabel->setObjectName(u"timeLabel"_s);
+    fieldsLabel->setObjectName(u"fieldsLabel"_s);
+    stateLabel->setObjectName(u"syncStateLabel"_s);
+    adviceLabel->setObjectName(u"adviceLabel"_s);
+    noOperationsLabel->setObjectName(u"noOperationsLabel"_s);
+    retryButton->setObjectName(u"retryButton"_s);
+    editButton->setObjectName(u"editButton"_s);
+    resolveButton->setObjectName(u"resolveButton"_s);
+    sendAsNewButton->setObjectName(u"sendAsNewButton"_s);
+    discardButton->setObjectName(u"discardButton"_s);
+    copyButton->setObjectName(u"copyDetailsButton"_s);
+    attemptView->setObjectName(u"attemptView"_s);
     proxyModel.setSourceModel(&attemptModel);
     attemptView->setAccessibleName(tr("Operations and attempts"));
     attemptView->setModel(&proxyModel);
@@ -142,7 +143,7 @@ void SyncDetailsPanel::Private::setupUi()
     stateLayout->addWidget(stateIcon, 0, 0, Qt::AlignTop);
     stateLayout->addWidget(stateLabel, 0, 1);
     stateLayout->addWidget(adviceLabel, 1, 1);
-    undoDeletionButton->setObjectName(QStringLiteral("undoDeletionButton"));
+    undoDeletionButton->setObjectName(u"undoDeletionButton"_s);
     auto *buttonLayout = new FlowLayout;
     for (QPushButton *button : {resolveButton, undoDeletionButton, retryButton, editButton, sendAsNewButton,
                                 discardButton, copyButton})

@@ -10,6 +10,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 enum DifferenceColumn { DifferenceKindColumn, LocalVersionColumn, ServerVersionColumn };
@@ -76,23 +78,22 @@ void ComparisonDialog::showProgress(qint64 receivedCount)
 {
     setState(State::Running,
              tr("Comparing… %Ln record(s) read from the server.", nullptr, static_cast<int>(receivedCount)),
-             themedIcon(QLatin1StringView("verify"), Severity::Muted));
+             themedIcon("verify"_L1, Severity::Muted));
 }
 
 void ComparisonDialog::showRepairing()
 {
     setState(State::Running, tr("Repairing… The repair continues if you close this dialog."),
-             themedIcon(QLatin1StringView("sync-now"), Severity::Muted));
+             themedIcon("sync-now"_L1, Severity::Muted));
 }
 
 void ComparisonDialog::showResult(const ServerComparison &comparison)
 {
     const QString summary = comparisonSummary(comparison);
     if (comparison.mismatchCount() > 0)
-        setState(State::Repairable, summary,
-                 themedIcon(QLatin1StringView("needs-attention"), Severity::Error));
+        setState(State::Repairable, summary, themedIcon("needs-attention"_L1, Severity::Error));
     else
-        setState(State::Finished, summary, themedIcon(QLatin1StringView("synced"), Severity::Information));
+        setState(State::Finished, summary, themedIcon("synced"_L1, Severity::Information));
     for (const RecordDifference &difference : comparison.differences.mid(0, maxDifferenceRows))
         addRow(difference);
     announce(this, summary);
@@ -101,7 +102,7 @@ void ComparisonDialog::showResult(const ServerComparison &comparison)
 void ComparisonDialog::showError(const QString &text)
 {
     setState(State::Finished, tr("The entries could not be compared with the server."),
-             themedIcon(QLatin1StringView("verify"), Severity::Muted));
+             themedIcon("verify"_L1, Severity::Muted));
     ui->errorMessage->showError(text);
 }
 

@@ -13,6 +13,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 struct DatabaseErrorText
@@ -44,7 +46,7 @@ DatabaseErrorText databaseErrorText(const Error &error, const QString &folder)
             DatabaseErrorDialog::tr(
                 "Daybook can recover all readable entries, including unsynced changes, into a new database. "
                 "The damaged file is kept. Synced entries are downloaded again automatically.") +
-                QStringLiteral("\n\n") + snapshotHint()};
+                u"\n\n"_s + snapshotHint()};
     case ErrorKind::StoreTooNew:
         return {DatabaseErrorDialog::tr("The database was created by a newer version of Daybook."),
                 DatabaseErrorDialog::tr(
@@ -130,7 +132,7 @@ QString recoveryReportText(const RecoveryReport &report)
     lines += snapshotHint();
     lines += DatabaseErrorDialog::tr("The damaged database was saved as:\n%1")
                  .arg(QDir::toNativeSeparators(report.damagedFilePath));
-    return lines.join(QStringLiteral("\n\n"));
+    return lines.join(u"\n\n"_s);
 }
 
 } // namespace daybook

@@ -7,11 +7,13 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 InvalidRecordsBanner::InvalidRecordsBanner(QWidget *parent) : Banner(parent), m_text(createWrappingLabel())
 {
     auto *detailsButton = new QPushButton(tr("Show Details"));
     connect(detailsButton, &QPushButton::clicked, this, &InvalidRecordsBanner::detailsRequested);
-    setContents(QLatin1StringView("needs-attention"), m_text, detailsButton);
+    setContents("needs-attention"_L1, m_text, detailsButton);
 }
 
 void InvalidRecordsBanner::setCount(qsizetype count)

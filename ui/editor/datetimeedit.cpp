@@ -11,6 +11,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// The width that QLineEdit reserves for an action, including its margins.
@@ -27,8 +29,7 @@ DateTimeEdit::DateTimeEdit(Parts parts, std::function<QDate()> today, QWidget *p
     connect(this, &QLineEdit::editingFinished, this, &DateTimeEdit::completeText);
     if (parts == Parts::Time)
         return;
-    QAction *action =
-        addAction(themedIcon(QLatin1StringView("drop-down"), Severity::Muted), TrailingPosition);
+    QAction *action = addAction(themedIcon("drop-down"_L1, Severity::Muted), TrailingPosition);
     action->setText(tr("Show calendar"));
     connect(action, &QAction::triggered, this, &DateTimeEdit::showCalendar);
 }

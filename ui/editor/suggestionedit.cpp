@@ -11,6 +11,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 SuggestionEdit::SuggestionEdit(QWidget *parent) : QLineEdit(parent), m_suggestions(new QStringListModel(this))
 {
     auto *completer = new QCompleter(m_suggestions, this);
@@ -19,8 +21,7 @@ SuggestionEdit::SuggestionEdit(QWidget *parent) : QLineEdit(parent), m_suggestio
     completer->popup()->installEventFilter(this);
     completer->popup()->setAccessibleName(tr("Suggestions"));
     setCompleter(completer);
-    QAction *action =
-        addAction(themedIcon(QLatin1StringView("drop-down"), Severity::Muted), TrailingPosition);
+    QAction *action = addAction(themedIcon("drop-down"_L1, Severity::Muted), TrailingPosition);
     action->setText(tr("Show suggestions"));
     connect(action, &QAction::triggered, this, &SuggestionEdit::showAllSuggestions);
 }

@@ -13,6 +13,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 TypedDateTime toEditorDateTime(const OffsetDateTime &recordedAt)
@@ -36,13 +38,13 @@ TimestampEdit::TimestampEdit(const Clock &clock, QWidget *parent)
 {
     m_edit->setAccessibleName(tr("Time"));
     connect(m_edit, &QLineEdit::textChanged, this, [this] { setFollowingClock(false); });
-    m_occurrence->setObjectName(QStringLiteral("occurrenceComboBox"));
+    m_occurrence->setObjectName(u"occurrenceComboBox"_s);
     m_occurrence->setToolTip(tr("This time occurs twice because the clocks move back"));
     m_occurrence->setAccessibleName(m_occurrence->toolTip());
     m_occurrence->setSizeAdjustPolicy(QComboBox::AdjustToContents);
 
     // The data of an item is the number of days by which the editor starts before the current time.
-    m_presets->setObjectName(QStringLiteral("timePresetComboBox"));
+    m_presets->setObjectName(u"timePresetComboBox"_s);
     m_presets->setAccessibleName(m_edit->accessibleName());
     m_presets->addItem(tr("Now"));
     m_presets->addItem(tr("Earlier Today"), 0);
@@ -54,7 +56,7 @@ TimestampEdit::TimestampEdit(const Clock &clock, QWidget *parent)
     });
     m_presets->installEventFilter(this);
 
-    m_nowButton->setIcon(themedIcon(QLatin1StringView("waiting")));
+    m_nowButton->setIcon(themedIcon("waiting"_L1));
     m_nowButton->setAutoRaise(true);
     m_nowButton->setToolTip(tr("Use the current time"));
     m_nowButton->setAccessibleName(m_nowButton->toolTip());

@@ -6,6 +6,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 void ValueEdit::setUnit(const QString &unit)
 {
     m_unit = unit;
@@ -32,7 +34,7 @@ void ValueEdit::paintEvent(QPaintEvent *event)
 
 void ValueEdit::keyPressEvent(QKeyEvent *event)
 {
-    const bool isSeparator = event->text() == QLatin1String(".") || event->text() == QLatin1String(",");
+    const bool isSeparator = event->text() == "."_L1 || event->text() == ","_L1;
     if (!isSeparator || !event->modifiers().testFlag(Qt::KeypadModifier)) {
         QLineEdit::keyPressEvent(event);
         return;

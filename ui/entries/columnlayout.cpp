@@ -15,6 +15,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 using Column = EntryTableModel::Column;
@@ -29,7 +31,7 @@ QList<int> defaultColumnOrder()
 
 bool isValueColumn(int column) { return column == Column::Value || column >= EntryColumns::commonCount(); }
 
-QString menuText(QString title) { return title.replace(u'&', QLatin1StringView("&&")); }
+QString menuText(QString title) { return title.replace(u'&', "&&"_L1); }
 
 } // namespace
 
@@ -71,7 +73,7 @@ ColumnLayout::ColumnLayout(EntryTableView *table)
 QMenu *ColumnLayout::createMoveMenu(const QString &title, int step)
 {
     auto *menu = new QMenu(title, m_table);
-    menu->setObjectName(step < 0 ? QStringLiteral("moveLeftMenu") : QStringLiteral("moveRightMenu"));
+    menu->setObjectName(step < 0 ? u"moveLeftMenu"_s : u"moveRightMenu"_s);
     connect(menu, &QMenu::aboutToShow, this, [this, menu, step] {
         menu->clear();
         QList<int> visible = m_order;
@@ -92,7 +94,7 @@ QMenu *ColumnLayout::createMoveMenu(const QString &title, int step)
 QMenu *ColumnLayout::createSortMenu()
 {
     auto *menu = new QMenu(tr("&Sort By"), m_table);
-    menu->setObjectName(QStringLiteral("sortMenu"));
+    menu->setObjectName(u"sortMenu"_s);
     connect(menu, &QMenu::aboutToShow, this, [this, menu] {
         menu->clear();
         const int sortColumn = m_header->sortIndicatorSection();
@@ -135,8 +137,7 @@ QStringList ColumnLayout::saveState() const
     QStringList columns;
     for (const int column : m_order) {
         const QAction *action = m_visibilityActions.value(column);
-        columns += QStringLiteral("%1 %2 %3")
-                       .arg(column)
+        columns += u"%1 %2 %3"_s.arg(column)
                        .arg(m_userWidths.value(column))
                        .arg(!action || action->isChecked() ? 1 : 0);
     }
@@ -155,7 +156,7 @@ void ColumnLayout::restoreState(const QStringList &state)
             return;
         order += column;
         widths[column] = std::clamp(numbers[1].toInt(), 0, 10'000);
-        if (numbers[2] == QLatin1StringView("0"))
+        if (numbers[2] == "0"_L1)
             hidden += column;
     }
     if (order.size() < Column::FirstExtraColumn)

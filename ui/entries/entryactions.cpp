@@ -21,6 +21,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Limits deleting and copying, which read every selected entry on the GUI thread.
@@ -30,7 +32,7 @@ QString confirmationSummary(const Collection &collection, const Fields &fields, 
 {
     const QString headline = headlineText(collection, fields, trackers, QLocale());
     const QString time = recordedAtText(collection, fields, QLocale());
-    return time.isEmpty() ? headline : headline + QStringLiteral(", ") + time;
+    return time.isEmpty() ? headline : headline + u", "_s + time;
 }
 
 /// Explains why \p text cannot be stored in the entry field \p name. Returns an empty string if it can.
@@ -108,10 +110,10 @@ TrackerList EntryActions::trackers() const
 void EntryActions::askForText(const TextPrompt &prompt, const std::function<QString(const QString &)> &submit)
 {
     auto *dialog = new TrackerDialog(prompt.title, prompt.acceptText, m_browser.window());
-    dialog->setObjectName(QStringLiteral("bulkEditDialog"));
+    dialog->setObjectName(u"bulkEditDialog"_s);
     m_dialog.reset(dialog);
     auto *edit = new SuggestionEdit;
-    edit->setObjectName(QStringLiteral("textEdit"));
+    edit->setObjectName(u"textEdit"_s);
     edit->setSuggestions(prompt.suggestions);
     edit->setText(prompt.initialText);
     edit->selectAll();
@@ -155,8 +157,7 @@ void EntryActions::moveToTracker()
             sources += trackers().forKey(trackerKey);
     }
     const auto submit = [this, ids, sources, warnedName = QString()](const QString &name) mutable {
-        QString problem =
-            name.isEmpty() ? tr("Choose a tracker.") : textProblem(QStringLiteral("category"), name);
+        QString problem = name.isEmpty() ? tr("Choose a tracker.") : textProblem(u"category"_s, name);
         if (!problem.isEmpty())
             return problem;
         const Tracker target = trackers().resolve(name);
@@ -165,7 +166,7 @@ void EntryActions::moveToTracker()
         if (!hidden.isEmpty() && std::exchange(warnedName, name) != name)
             return tr("“%1” has no fields for these values: %2. They will be kept, but will not appear in "
                       "columns, charts or statistics. Choose another tracker, or click Move again.")
-                .arg(target.title(), hidden.join(QLatin1StringView(", ")));
+                .arg(target.title(), hidden.join(", "_L1));
         Q_EMIT moveRequested(ids, exists ? target : Tracker::forKey(name));
         return QString();
     };
@@ -189,7 +190,7 @@ void EntryActions::changeLabel()
                 tr("Leave the field empty to remove the label."),
                 m_lookup ? m_lookup->labels(first.trackerKey) : QStringList(), first.label},
                [this, ids](const QString &label) {
-                   QString problem = textProblem(QStringLiteral("label"), label);
+                   QString problem = textProblem(u"label"_s, label);
                    if (problem.isEmpty())
                        Q_EMIT labelChangeRequested(ids, label);
                    return problem;

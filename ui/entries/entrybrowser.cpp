@@ -22,6 +22,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr QLatin1StringView detailsSplitterKey("why-share");
@@ -83,7 +85,7 @@ EntryBrowser::EntryBrowser(const Clock &clock, const AccountState &state, QWidge
 
 void EntryBrowser::setupUi()
 {
-    m_busyLabel->setObjectName(QStringLiteral("busyLabel"));
+    m_busyLabel->setObjectName(u"busyLabel"_s);
     m_busyLabel->setForegroundRole(QPalette::PlaceholderText);
     m_searchField->setFixedWidth(fontMetrics().averageCharWidth() * 30);
     auto *headerRow = new QHBoxLayout;
@@ -100,7 +102,7 @@ void EntryBrowser::setupUi()
     listsLayout->addWidget(m_recordList);
     listsLayout->addLayout(headerRow);
     listsLayout->addWidget(m_table, 1);
-    m_detailsSplitter->setObjectName(QStringLiteral("detailsSplitter"));
+    m_detailsSplitter->setObjectName(u"detailsSplitter"_s);
     m_detailsSplitter->addWidget(lists);
     m_detailsSplitter->addWidget(m_detailsPane);
     m_detailsSplitter->setStretchFactor(0, 3);
@@ -120,8 +122,8 @@ void EntryBrowser::setupUi()
 void EntryBrowser::setupDetailsPane()
 {
     auto *closeButton = new QToolButton;
-    closeButton->setObjectName(QStringLiteral("closeDetailsButton"));
-    closeButton->setIcon(themedIcon(QLatin1StringView("close"), Severity::Muted));
+    closeButton->setObjectName(u"closeDetailsButton"_s);
+    closeButton->setIcon(themedIcon("close"_L1, Severity::Muted));
     closeButton->setAutoRaise(true);
     closeButton->setToolTip(tr("Close Sync Details"));
     closeButton->setAccessibleName(closeButton->toolTip());
@@ -446,10 +448,9 @@ QString EntryBrowser::placeholderText() const
         text = tr("No entries yet.\nType a value above and press Enter.\n\nSign in to sync your entries "
                   "with other devices.");
     if (status.localEntryCount > 0 && !m_scope.trackerKey)
-        text +=
-            QStringLiteral("\n\n") + tr("This device has %Ln local entry(s) outside this account. To sync "
-                                        "local entries, choose Account > Move Local Entries to Account.",
-                                        nullptr, static_cast<int>(status.localEntryCount));
+        text += u"\n\n"_s + tr("This device has %Ln local entry(s) outside this account. To sync "
+                               "local entries, choose Account > Move Local Entries to Account.",
+                               nullptr, static_cast<int>(status.localEntryCount));
     return text;
 }
 

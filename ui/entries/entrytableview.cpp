@@ -18,6 +18,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Returns the rectangle of the badge's section in \p header, moved into the viewport. Returns a null
@@ -68,8 +70,7 @@ protected:
         const QRect textRect = rect.adjusted(padding, 0, -padding, 0);
         QString arrow;
         if (column == sortIndicatorSection())
-            arrow =
-                sortIndicatorOrder() == Qt::AscendingOrder ? QStringLiteral(" ▴ ") : QStringLiteral(" ▾ ");
+            arrow = sortIndicatorOrder() == Qt::AscendingOrder ? u" ▴ "_s : u" ▾ "_s;
         const QString title =
             fontMetrics().elidedText(model()->headerData(column, Qt::Horizontal).toString(), Qt::ElideRight,
                                      textRect.width() - fontMetrics().horizontalAdvance(arrow.trimmed()));

@@ -14,6 +14,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr size_t maxVisibleCauseRows = 3;
@@ -62,15 +64,15 @@ struct FailureSummary::Row
 {
     explicit Row(QString code) : errorCode(std::move(code))
     {
-        auto *layout = createSummaryRowLayout(
-            widget.get(), themedIcon(QLatin1StringView("needs-attention"), Severity::Error), label);
+        auto *layout =
+            createSummaryRowLayout(widget.get(), themedIcon("needs-attention"_L1, Severity::Error), label);
         layout->addWidget(showButton);
         layout->addWidget(retryButton);
         layout->addWidget(discardButton);
-        label->setObjectName(QStringLiteral("causeLabel"));
-        showButton->setObjectName(QStringLiteral("showCauseButton"));
-        retryButton->setObjectName(QStringLiteral("retryCauseButton"));
-        discardButton->setObjectName(QStringLiteral("discardCauseButton"));
+        label->setObjectName(u"causeLabel"_s);
+        showButton->setObjectName(u"showCauseButton"_s);
+        retryButton->setObjectName(u"retryCauseButton"_s);
+        discardButton->setObjectName(u"discardCauseButton"_s);
         showButton->setCheckable(true);
         showButton->setToolTip(tr("Show only the entries with this error"));
         retryButton->setToolTip(isLostDeletion ? tr("Delete all of these entries again")
@@ -153,11 +155,11 @@ void FailureSummary::setCauses(const QList<FailureGroup> &causes)
 
 void FailureSummary::addConflictsRow()
 {
-    auto *rowLayout = createSummaryRowLayout(
-        m_conflictsRow, themedIcon(QLatin1StringView("conflict"), Severity::Conflict), m_conflictsLabel);
+    auto *rowLayout = createSummaryRowLayout(m_conflictsRow, themedIcon("conflict"_L1, Severity::Conflict),
+                                             m_conflictsLabel);
     QPushButton *showButton = createSummaryButton(tr("Show Conflicts"));
-    showButton->setObjectName(QStringLiteral("showConflictsButton"));
-    m_conflictsLabel->setObjectName(QStringLiteral("conflictsLabel"));
+    showButton->setObjectName(u"showConflictsButton"_s);
+    m_conflictsLabel->setObjectName(u"conflictsLabel"_s);
     showButton->setToolTip(tr("Show only the entries that have a conflict"));
     rowLayout->addWidget(showButton);
     connect(showButton, &QPushButton::clicked, this, &FailureSummary::conflictsRequested);

@@ -6,14 +6,16 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 SearchField::SearchField(QWidget *parent) : QLineEdit(parent)
 {
-    setObjectName(QStringLiteral("searchEdit"));
+    setObjectName(u"searchEdit"_s);
     setAccessibleName(tr("Search"));
     setPlaceholderText(tr("Search"));
     setToolTip(tr("Show only entries that contain these words (Ctrl+F)"));
     setClearButtonEnabled(true);
-    addAction(themedIcon(QLatin1StringView("search"), Severity::Muted), LeadingPosition);
+    addAction(themedIcon("search"_L1, Severity::Muted), LeadingPosition);
     m_debounceTimer.setSingleShot(true);
     m_debounceTimer.setInterval(std::chrono::milliseconds(60));
     connect(&m_debounceTimer, &QTimer::timeout, this, &SearchField::apply);

@@ -7,6 +7,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 using namespace std::chrono_literals;
 
 namespace {
@@ -20,7 +22,7 @@ SelectionSummary::SelectionSummary(const EntryTableView &table, QWidget *parent)
     : ElidedLabel(parent),
       m_table(table)
 {
-    setObjectName(QStringLiteral("selectionSummary"));
+    setObjectName(u"selectionSummary"_s);
     setTextFormat(Qt::PlainText);
     setForegroundRole(QPalette::PlaceholderText);
     m_checkTimer.setSingleShot(true);
@@ -108,7 +110,7 @@ void SelectionSummary::showSummary(bool hasTotals)
         parts.insert(m_tracker->kind == TrackerKind::Amount ? 2 : 1,
                      tr("Mean %1").arg(joinValues(fields, means, locale())));
     }
-    setText(parts.join(QStringLiteral("  ·  ")));
+    setText(parts.join(u"  ·  "_s));
     setToolTip(plainToolTip(parts.join(u'\n')));
 }
 

@@ -7,6 +7,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 bool matchesSyncFilter(const SyncStatus &status, const EntryFilter &filter)
@@ -27,7 +29,7 @@ UnsyncedRecordList::UnsyncedRecordList(const Clock &clock, QWidget *parent)
     : QListWidget(parent),
       m_clock(clock)
 {
-    setObjectName(QStringLiteral("unsyncedRecordList"));
+    setObjectName(u"unsyncedRecordList"_s);
     setAccessibleName(tr("Trackers and settings"));
     setFrameShape(NoFrame);
     const int iconExtent = style()->pixelMetric(QStyle::PM_SmallIconSize);
@@ -54,7 +56,7 @@ void UnsyncedRecordList::setRecords(const QList<Record> &records, const EntryFil
         }
         const QString description = badgeToolTip(record.sync, m_clock.now(), blocker);
         row->setIcon(badgeIcon(record.sync.state));
-        row->setText(QStringLiteral("%1 · %2").arg(recordTitle(record), badgeLabel(record.sync.state)));
+        row->setText(u"%1 · %2"_s.arg(recordTitle(record), badgeLabel(record.sync.state)));
         row->setToolTip(plainToolTip(description));
         row->setData(Qt::AccessibleDescriptionRole, description);
         row->setSizeHint({0, rowHeight});

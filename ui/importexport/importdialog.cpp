@@ -47,7 +47,7 @@ ImportDialog::ImportDialog(const QString &path, const TrackerList &trackers, QWi
       m_summary(createWrappingLabel()),
       m_progress(new QProgressBar),
       m_message(new InlineMessage),
-      m_copyButton(new QPushButton(themedIcon(QLatin1StringView("copy")), tr("Copy Skipped &List"))),
+      m_copyButton(new QPushButton(themedIcon("copy"_L1), tr("Copy Skipped &List"))),
       m_importButton(new QPushButton(tr("&Import"))),
       m_closeButton(new QPushButton)
 {
@@ -77,7 +77,7 @@ ImportDialog::ImportDialog(const QString &path, const TrackerList &trackers, QWi
 
 void ImportDialog::setupUi()
 {
-    m_mapping->setVisible(!m_path.endsWith(QLatin1StringView(".json"), Qt::CaseInsensitive));
+    m_mapping->setVisible(!m_path.endsWith(".json"_L1, Qt::CaseInsensitive));
     m_skipDuplicates->setChecked(true);
     m_useSavedOptions->setChecked(true);
     m_useSavedOptions->setToolTip(tr("Apply the choices that you made for the last file with these columns"));

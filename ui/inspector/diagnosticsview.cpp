@@ -16,6 +16,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 enum MetricColumn { LabelColumn, ValueColumn, NameColumn, MetricColumnCount };
@@ -28,9 +30,9 @@ DiagnosticsView::DiagnosticsView(QWidget *parent)
 {
     ui->setupUi(this);
     setupMetricsView();
-    ui->refreshButton->setIcon(themedIcon(QLatin1StringView("sync-now")));
-    ui->verifyButton->setIcon(themedIcon(QLatin1StringView("verify")));
-    ui->saveReportButton->setIcon(themedIcon(QLatin1StringView("save-report")));
+    ui->refreshButton->setIcon(themedIcon("sync-now"_L1));
+    ui->verifyButton->setIcon(themedIcon("verify"_L1));
+    ui->saveReportButton->setIcon(themedIcon("save-report"_L1));
     ui->violationsEdit->setMinimumHeight(fontMetrics().lineSpacing() * 4);
     ui->violationsEdit->hide();
     ui->savedLabel->hide();
@@ -63,7 +65,7 @@ void DiagnosticsView::setupMetricsView()
     header->setSectionResizeMode(NameColumn, QHeaderView::Stretch);
     new PlaceholderLabel(tr("Loading…"), tree);
 
-    auto *copyAction = new QAction(themedIcon(QLatin1StringView("copy")), tr("Copy"), tree);
+    auto *copyAction = new QAction(themedIcon("copy"_L1), tr("Copy"), tree);
     copyAction->setShortcut(QKeySequence::Copy);
     copyAction->setShortcutContext(Qt::WidgetShortcut);
     connect(copyAction, &QAction::triggered, this, &DiagnosticsView::copySelection);
@@ -75,7 +77,7 @@ void DiagnosticsView::verify()
     ui->errorMessage->clear();
     ui->violationsEdit->hide();
     setVerifying(true);
-    setStatus(tr("Verifying…"), themedIcon(QLatin1StringView("verify"), Severity::Muted));
+    setStatus(tr("Verifying…"), themedIcon("verify"_L1, Severity::Muted));
     Q_EMIT verifyRequested();
 }
 
@@ -106,7 +108,7 @@ void DiagnosticsView::setVerifying(bool verifying)
 void DiagnosticsView::showVerifyHint()
 {
     setStatus(tr("Click Verify to check the integrity of the database."),
-              themedIcon(QLatin1StringView("verify"), Severity::Muted));
+              themedIcon("verify"_L1, Severity::Muted));
 }
 
 void DiagnosticsView::setStatus(const QString &text, const QIcon &icon)
@@ -131,7 +133,7 @@ void DiagnosticsView::copySelection() const
 
 void DiagnosticsView::saveReport()
 {
-    const QString name = QStringLiteral("daybook-report-%1").arg(QDate::currentDate().toString(Qt::ISODate));
+    const QString name = u"daybook-report-%1"_s.arg(QDate::currentDate().toString(Qt::ISODate));
     openSaveFileDialog(this, tr("Save Report"), {tr("Text files (*.txt)")}, name,
                        [this](const QString &path) {
                            ui->errorMessage->clear();
@@ -169,9 +171,8 @@ void DiagnosticsView::setMetrics(const QList<DiagnosticMetric> &metrics)
 void DiagnosticsView::setVerificationResult(const VerificationResult &result)
 {
     setVerifying(false);
-    setStatus(result.summary, result.isClean
-                                  ? themedIcon(QLatin1StringView("synced"), Severity::Information)
-                                  : themedIcon(QLatin1StringView("needs-attention"), Severity::Error));
+    setStatus(result.summary, result.isClean ? themedIcon("synced"_L1, Severity::Information)
+                                             : themedIcon("needs-attention"_L1, Severity::Error));
     ui->violationsEdit->setPlainText(result.violations.join(QLatin1Char('\n')));
     ui->violationsEdit->setVisible(!result.violations.isEmpty());
 }

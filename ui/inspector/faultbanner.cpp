@@ -9,15 +9,17 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 FaultBanner::FaultBanner(QWidget *parent)
     : Banner(parent),
-      m_text(createElidedLabel(QStringLiteral("faultBannerLabel"))),
+      m_text(createElidedLabel(u"faultBannerLabel"_s)),
       m_button(new QPushButton)
 {
     m_text->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    m_button->setObjectName(QStringLiteral("faultBannerButton"));
+    m_button->setObjectName(u"faultBannerButton"_s);
     connect(m_button, &QPushButton::clicked, this, &FaultBanner::resetRequested);
-    setContents(QLatin1StringView("faults"), m_text, m_button);
+    setContents("faults"_L1, m_text, m_button);
 }
 
 void FaultBanner::setViewState(const ViewState &viewState)

@@ -17,6 +17,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 BannerArea::BannerArea(const AccountState &state, const MainWindowActions &actions, QWidget *parent)
     : QWidget(parent),
       m_profileLabel(createWrappingLabel()),
@@ -49,13 +51,13 @@ BannerArea::BannerArea(const AccountState &state, const MainWindowActions &actio
         "certificate", "session", tr("Syncing has stopped because the server’s certificate is not trusted."),
         tr("Review Certificate…"), actions.certificate);
     m_problemBanner = addBanner("problem", "needs-attention", m_problemLabel, m_problemButton);
-    m_problemButton->setObjectName(QStringLiteral("problemButton"));
+    m_problemButton->setObjectName(u"problemButton"_s);
     column->addWidget(m_faultBanner);
     column->addWidget(m_invalidRecordsBanner);
     m_backupBanners = new BackupBanners(actions.settings, this);
     m_reminderBanner = addBanner("reminder", "waiting", m_reminderLabel, createReminderButtons());
     column->addWidget(m_message);
-    m_message->setObjectName(QStringLiteral("windowMessage"));
+    m_message->setObjectName(u"windowMessage"_s);
 
     connect(m_problemButton, &QPushButton::clicked, this, [this, &actions] {
         using enum Destination::Page;
@@ -70,7 +72,7 @@ BannerArea::BannerArea(const AccountState &state, const MainWindowActions &actio
 Banner *BannerArea::addBanner(const char *name, const char *icon, QLabel *label, QWidget *button)
 {
     auto *banner = new Banner;
-    banner->setObjectName(QLatin1StringView(name) + QStringLiteral("Banner"));
+    banner->setObjectName(QLatin1StringView(name) + u"Banner"_s);
     banner->setContents(QLatin1StringView(icon), label, button);
     layout()->addWidget(banner);
     return banner;
@@ -82,7 +84,7 @@ Banner *BannerArea::addActionBanner(const char *name, const char *icon, const QS
     QLabel *label = createWrappingLabel();
     label->setText(text);
     auto *button = new QPushButton(buttonText);
-    button->setObjectName(QLatin1StringView(name) + QStringLiteral("Button"));
+    button->setObjectName(QLatin1StringView(name) + u"Button"_s);
     connect(button, &QPushButton::clicked, action, &QAction::trigger);
     return addBanner(name, icon, label, button);
 }
@@ -91,8 +93,8 @@ QWidget *BannerArea::createReminderButtons()
 {
     auto *openButton = new QPushButton(tr("Add Entry"));
     auto *dismissButton = new QPushButton(tr("Dismiss"));
-    openButton->setObjectName(QStringLiteral("openReminderButton"));
-    dismissButton->setObjectName(QStringLiteral("dismissReminderButton"));
+    openButton->setObjectName(u"openReminderButton"_s);
+    dismissButton->setObjectName(u"dismissReminderButton"_s);
     connect(openButton, &QPushButton::clicked, this, [this] { Q_EMIT trackerRequested(m_reminderKey); });
     connect(dismissButton, &QPushButton::clicked, this, [this] {
         m_reminderBanner->hide();

@@ -36,6 +36,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 // The keys of saveUiState(). They are stored in the settings file.
@@ -257,7 +259,7 @@ void MainWindow::setupUi()
     statusBar()->addWidget(new SyncStatusBar(m_clock, m_state));
     statusBar()->addWidget(new StatusBarButtons(m_state, m_actions), 1);
     auto *sidebarButton = new QToolButton;
-    sidebarButton->setObjectName(QStringLiteral("sidebarButton"));
+    sidebarButton->setObjectName(u"sidebarButton"_s);
     sidebarButton->setDefaultAction(m_actions.sidebar);
     sidebarButton->setAutoRaise(true);
     sidebarButton->setFocusPolicy(Qt::NoFocus);

@@ -12,6 +12,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 QToolButton *createStatusButton(QAction *action)
@@ -44,7 +46,7 @@ StatusBarButtons::StatusBarButtons(const AccountState &state, const MainWindowAc
       m_syncButtons{createStatusButton(actions.syncNow), createStatusCheckBox(actions.workOffline),
                     createStatusButton(actions.syncInspector)}
 {
-    m_accountButton->setObjectName(QStringLiteral("accountButton"));
+    m_accountButton->setObjectName(u"accountButton"_s);
     connect(m_accountButton, &QToolButton::clicked, this, [this, menu = actions.accountMenu] {
         const QSize menuSize = menu->sizeHint();
         menu->popup(mapToGlobal(QPoint(width() - menuSize.width(), -menuSize.height())));
@@ -67,7 +69,7 @@ void StatusBarButtons::updateStatus(const ViewState &viewState)
     m_hasAccount = !viewState.account.isLocalOnly();
     QString username = fontMetrics().elidedText(viewState.account.username, Qt::ElideRight,
                                                 fontMetrics().averageCharWidth() * 24);
-    m_accountButton->setText(username.replace(u'&', QLatin1StringView("&&")) + QStringLiteral(" ▾"));
+    m_accountButton->setText(username.replace(u'&', "&&"_L1) + u" ▾"_s);
     m_accountButton->setToolTip(plainToolTip(accountText(viewState.account)));
     m_accountButton->setAccessibleName(tr("Account: %1").arg(accountText(viewState.account)));
     updateVisibility();

@@ -17,6 +17,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 using namespace std::chrono_literals;
 
 namespace {
@@ -107,7 +109,7 @@ QString attentionText(const RecordCounts &entries)
         texts << SyncStatusBar::tr("%Ln error(s)", nullptr, static_cast<int>(entries.needAttention));
     if (entries.conflicts > 0)
         texts << SyncStatusBar::tr("%Ln conflict(s)", nullptr, static_cast<int>(entries.conflicts));
-    return texts.join(QLatin1String(", "));
+    return texts.join(", "_L1);
 }
 
 QString attentionToolTip(const ViewState &viewState)
@@ -157,8 +159,7 @@ QString accountText(const Account &account)
     if (account.isLocalOnly())
         return SyncStatusBar::tr("On this device only");
     //: %1 is the username and %2 is the server address.
-    return SyncStatusBar::tr("%1 at %2")
-        .arg(account.username, account.serverOrigin.section(QLatin1String("://"), 1));
+    return SyncStatusBar::tr("%1 at %2").arg(account.username, account.serverOrigin.section("://"_L1, 1));
 }
 
 QString statusSummary(const ViewState &viewState)
@@ -196,13 +197,13 @@ SyncStatusBar::SyncStatusBar(const Clock &clock, const AccountState &state, QWid
     m_lastSyncedLabel = addLabel(tr("Last synced"), new ElidedLabel);
     m_activityLabel = addLabel(tr("Activity"), new QLabel); // Last, so that the other labels stay in place.
     rowLayout->addStretch(1);
-    m_accountLabel->setObjectName(QStringLiteral("accountLabel"));
-    m_connectionLabel->setObjectName(QStringLiteral("connectionLabel"));
-    m_activityLabel->setObjectName(QStringLiteral("activityLabel"));
-    m_queueLabel->setObjectName(QStringLiteral("queueLabel"));
-    m_attentionLabel->setObjectName(QStringLiteral("attentionLabel"));
-    m_nextAttemptLabel->setObjectName(QStringLiteral("nextAttemptLabel"));
-    m_lastSyncedLabel->setObjectName(QStringLiteral("lastSyncedLabel"));
+    m_accountLabel->setObjectName(u"accountLabel"_s);
+    m_connectionLabel->setObjectName(u"connectionLabel"_s);
+    m_activityLabel->setObjectName(u"activityLabel"_s);
+    m_queueLabel->setObjectName(u"queueLabel"_s);
+    m_attentionLabel->setObjectName(u"attentionLabel"_s);
+    m_nextAttemptLabel->setObjectName(u"nextAttemptLabel"_s);
+    m_lastSyncedLabel->setObjectName(u"lastSyncedLabel"_s);
     connect(m_refreshTimer, &QTimer::timeout, this, &SyncStatusBar::refresh);
     connect(new DateWatcher(clock, this), &DateWatcher::dateChanged, this, &SyncStatusBar::refresh);
     connect(&state, &AccountState::statusChanged, this, &SyncStatusBar::updateStatus);

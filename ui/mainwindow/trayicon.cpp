@@ -11,6 +11,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr QLatin1StringView pendingEmblem("waiting");
@@ -20,10 +22,10 @@ QLatin1StringView emblemFor(const ViewState &viewState)
 {
     if (viewState.service.connection == ServiceStatus::Connection::SignInNeeded ||
         viewState.service.untrustedCertificate)
-        return QLatin1StringView("sign-in");
+        return "sign-in"_L1;
     if (viewState.service.isAccountDisabled ||
         viewState.entryCounts.needAttention + viewState.entryCounts.conflicts > 0)
-        return QLatin1StringView("needs-attention");
+        return "needs-attention"_L1;
     return viewState.queue.queued() > 0 ? pendingEmblem : QLatin1StringView();
 }
 

@@ -102,7 +102,7 @@ FigureTiles::FigureTiles(QWidget *parent)
     : QWidget(parent),
       m_layout(new TileLayout(TileLayout::Columns::Balanced, 1, this))
 {
-    setObjectName(QStringLiteral("figureTiles"));
+    setObjectName(u"figureTiles"_s);
 }
 
 void FigureTiles::setFigures(const QList<Figure> &figures)

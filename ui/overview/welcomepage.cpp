@@ -41,7 +41,7 @@ TemplateButton::TemplateButton(const TrackerTemplate &trackerTemplate, QWidget *
       m_color(trackerTemplate.tracker.color),
       m_dotArea(new QWidget)
 {
-    setObjectName(trackerTemplate.id + QStringLiteral("Template"));
+    setObjectName(trackerTemplate.id + u"Template"_s);
     setAccessibleName(trackerTemplate.tracker.name);
     setAccessibleDescription(trackerTemplate.description);
     setAttribute(Qt::WA_Hover);

@@ -22,6 +22,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 // These keys are stored in the settings file.
@@ -104,8 +106,8 @@ void EntryPage::setupUi()
 {
     m_title->setFont(scaledFont(font(), 1.6, QFont::Bold));
     m_title->setTextFormat(Qt::PlainText);
-    m_title->setObjectName(QStringLiteral("pageTitle"));
-    m_badgeButton->setObjectName(QStringLiteral("trackerBadgeButton"));
+    m_title->setObjectName(u"pageTitle"_s);
+    m_badgeButton->setObjectName(u"trackerBadgeButton"_s);
     m_badgeButton->setAutoRaise(true);
     m_chartButton->setIcon(m_actions.chart->icon());
     m_chartButton->setAccessibleName(tr("Chart"));

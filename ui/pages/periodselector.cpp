@@ -15,6 +15,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Indexed by PeriodSelector::Length.
@@ -40,12 +42,12 @@ PeriodSelector::PeriodSelector(const Clock &clock, QWidget *parent)
       m_nextButton(createShiftButton("next", tr("Next period"), 1)),
       m_lengthCombo(new QComboBox)
 {
-    m_previousButton->setObjectName(QStringLiteral("previousPeriodButton"));
-    m_titleButton->setObjectName(QStringLiteral("periodButton"));
-    m_fromEdit->setObjectName(QStringLiteral("fromDateEdit"));
-    m_toEdit->setObjectName(QStringLiteral("toDateEdit"));
-    m_nextButton->setObjectName(QStringLiteral("nextPeriodButton"));
-    m_lengthCombo->setObjectName(QStringLiteral("periodCombo"));
+    m_previousButton->setObjectName(u"previousPeriodButton"_s);
+    m_titleButton->setObjectName(u"periodButton"_s);
+    m_fromEdit->setObjectName(u"fromDateEdit"_s);
+    m_toEdit->setObjectName(u"toDateEdit"_s);
+    m_nextButton->setObjectName(u"nextPeriodButton"_s);
+    m_lengthCombo->setObjectName(u"periodCombo"_s);
 
     m_titleButton->setToolTip(tr("Go to a month or to today"));
     m_lengthCombo->setAccessibleName(tr("Length of the period"));
@@ -127,7 +129,7 @@ void PeriodSelector::showMonthMenu()
 {
     auto *menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    menu->setObjectName(QStringLiteral("monthMenu"));
+    menu->setObjectName(u"monthMenu"_s);
     menu->addAction(tr("&Today"), this, [this] {
         setPeriod(m_calendar.period(m_period.unit.value_or(PeriodUnit::Month), m_today));
     });

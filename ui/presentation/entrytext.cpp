@@ -32,9 +32,9 @@ QString spreadsheetTime(const OffsetDateTime &time)
     const QList<OffsetDateTime> localTimes = resolveLocalTime(wallClock);
     if (localTimes.isEmpty() || localTimes.first() != time)
         return time.toRfc3339();
-    return wallClock.toString(timeOfDay.msec() != 0     ? QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz")
-                              : timeOfDay.second() != 0 ? QStringLiteral("yyyy-MM-dd HH:mm:ss")
-                                                        : QStringLiteral("yyyy-MM-dd HH:mm"));
+    return wallClock.toString(timeOfDay.msec() != 0     ? u"yyyy-MM-dd HH:mm:ss.zzz"_s
+                              : timeOfDay.second() != 0 ? u"yyyy-MM-dd HH:mm:ss"_s
+                                                        : u"yyyy-MM-dd HH:mm"_s);
 }
 
 QString titledLine(const QString &title, const QString &text)

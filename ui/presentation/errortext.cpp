@@ -10,6 +10,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// The translation context of errorText().
@@ -23,7 +25,7 @@ QString rejectionText(const QString &code)
 {
     if (code.isEmpty())
         return ErrorText::tr("The server rejected the request.");
-    if (code == QLatin1StringView("VALIDATION_FAILED"))
+    if (code == "VALIDATION_FAILED"_L1)
         return ErrorText::tr("The server rejected the username, display name or password.");
     const ProblemText problem = problemText(code);
     const QString text = ErrorText::tr("The server rejected the request: %1.").arg(problem.reason);
@@ -82,13 +84,13 @@ QString errorText(const Error &error)
     case ErrorKind::InvalidText:
         return ErrorText::tr("A field contains too much text. Shorten it and try again.");
     case ErrorKind::InvalidArgument:
-        if (error.code == QLatin1StringView("FILE_ERROR")) // The detail consists of translated sentences.
+        if (error.code == "FILE_ERROR"_L1) // The detail consists of translated sentences.
             return error.detail;
         return invalidArgumentText(error);
     case ErrorKind::NotFound: return ErrorText::tr("The entry no longer exists.");
     case ErrorKind::Canceled: return ErrorText::tr("The task was canceled.");
     case ErrorKind::Stale:
-        if (error.code == QLatin1StringView("SOME_CHANGED_SINCE"))
+        if (error.code == "SOME_CHANGED_SINCE"_L1)
             return ErrorText::tr("The action was undone, except for entries that have changed since.");
         if (!error.code.isEmpty()) // The undo would overwrite a later change.
             return ErrorText::tr("This action cannot be undone because the entry has changed since.");
@@ -118,17 +120,17 @@ QString errorText(const Error &error)
             "The server did not respond. Check the address and your connection, then try again.");
     case ErrorKind::Rejected: return rejectionText(error.code);
     case ErrorKind::Credentials:
-        if (error.code == QLatin1StringView("KEYCHAIN_LOCKED"))
+        if (error.code == "KEYCHAIN_LOCKED"_L1)
             return ErrorText::tr(
                 "Your session cannot be read from the keychain. Unlock the keychain and try again.");
-        if (error.code == QLatin1StringView("UNAUTHENTICATED"))
+        if (error.code == "UNAUTHENTICATED"_L1)
             return ErrorText::tr("Your session has expired. Sign in again.");
         return error.code.isEmpty() ? ErrorText::tr("The session cannot be saved or loaded on this device.")
                                     : ErrorText::tr("The username or password is incorrect.");
     case ErrorKind::Internal: break;
     }
     return ErrorText::tr("An internal error occurred. No changes were made.") +
-           (error.detail.isEmpty() ? QString() : QStringLiteral(" (%1)").arg(error.detail));
+           (error.detail.isEmpty() ? QString() : u" (%1)"_s.arg(error.detail));
 }
 
 QString readErrorText(const Error &error)
@@ -189,7 +191,7 @@ QString syncErrorText(const Error &error)
     default:
         return ErrorText::tr("Syncing stopped because of an internal error. Your saved entries are safe. "
                              "Restart Daybook to resume syncing.") +
-               (error.detail.isEmpty() ? QString() : QStringLiteral(" (%1)").arg(error.detail));
+               (error.detail.isEmpty() ? QString() : u" (%1)"_s.arg(error.detail));
     }
 }
 

@@ -8,6 +8,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr qreal controlRadius = 5;
@@ -77,7 +79,7 @@ void drawButtonPanel(const QStyleOption &option, QPainter *painter)
 } // namespace
 
 FlatStyle::FlatStyle(const QString &desktopStyleName)
-    : QProxyStyle(QStringLiteral("fusion")),
+    : QProxyStyle(u"fusion"_s),
       m_desktopStyleName(desktopStyleName)
 {
 }
@@ -101,11 +103,11 @@ int FlatStyle::pixelMetric(PixelMetric metric, const QStyleOption *option, const
 QIcon FlatStyle::standardIcon(StandardPixmap icon, const QStyleOption *option, const QWidget *widget) const
 {
     switch (icon) {
-    case SP_MessageBoxQuestion: return themedIcon(QLatin1StringView("question"), Severity::Information);
-    case SP_MessageBoxWarning: return themedIcon(QLatin1StringView("needs-attention"), Severity::Warning);
+    case SP_MessageBoxQuestion: return themedIcon("question"_L1, Severity::Information);
+    case SP_MessageBoxWarning: return themedIcon("needs-attention"_L1, Severity::Warning);
     // Fusion's versions of these icons load all image plugins at startup and are invisible on dark palettes.
-    case SP_LineEditClearButton: return themedIcon(QLatin1StringView("close"), Severity::Muted);
-    case SP_ToolBarHorizontalExtensionButton: return themedIcon(QLatin1StringView("more"));
+    case SP_LineEditClearButton: return themedIcon("close"_L1, Severity::Muted);
+    case SP_ToolBarHorizontalExtensionButton: return themedIcon("more"_L1);
     default: return QProxyStyle::standardIcon(icon, option, widget);
     }
 }

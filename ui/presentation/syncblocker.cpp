@@ -8,6 +8,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Provides the translation context.
@@ -34,9 +36,9 @@ SyncBlocker connectionBlocker(const ViewState &viewState, QLatin1StringView fall
 /// mismatch, which requires a new sign-in.
 SyncBlocker pauseBlocker(const ViewState &viewState)
 {
-    const bool isAccountMismatch = viewState.service.lastErrorCode == QLatin1StringView("ACCOUNT_MISMATCH");
+    const bool isAccountMismatch = viewState.service.lastErrorCode == "ACCOUNT_MISMATCH"_L1;
     const ProblemText description =
-        problemText(isAccountMismatch ? viewState.service.lastErrorCode : QStringLiteral("STORE_FAILED"));
+        problemText(isAccountMismatch ? viewState.service.lastErrorCode : u"STORE_FAILED"_s);
     return {description.reason, description.advice, viewState.service.nextAttemptAt, isAccountMismatch};
 }
 
@@ -61,7 +63,7 @@ SyncBlocker syncBlockerFor(const ViewState &viewState)
     default: break;
     }
     if (viewState.service.isAccountDisabled) {
-        const ProblemText description = problemText(QStringLiteral("ACCOUNT_DISABLED"));
+        const ProblemText description = problemText(u"ACCOUNT_DISABLED"_s);
         return {description.reason, description.advice, {}, true};
     }
     if (viewState.isSingleStepping)

@@ -7,6 +7,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// The colors that differ between the light and dark palettes.
@@ -112,7 +114,7 @@ void applyTheme(Theme theme)
     const auto *flatStyle = dynamic_cast<const FlatStyle *>(QApplication::style());
     const QString desktopStyle = flatStyle ? flatStyle->desktopStyleName() : QApplication::style()->name();
     // Qt uses Fusion if the desktop has no style. Native styles may ignore a custom palette.
-    const bool usesFlatStyle = theme != Theme::System || desktopStyle == QLatin1StringView("fusion");
+    const bool usesFlatStyle = theme != Theme::System || desktopStyle == "fusion"_L1;
     if (usesFlatStyle && !flatStyle)
         QApplication::setStyle(new FlatStyle(desktopStyle));
     else if (!usesFlatStyle && flatStyle)
@@ -129,6 +131,6 @@ void applyTheme(Theme theme)
         QApplication::setPalette(isDark(desktop) ? darkPalette() : lightPalette());
 }
 
-QIcon applicationIcon() { return themedIcon(QLatin1StringView("daybook")); }
+QIcon applicationIcon() { return themedIcon("daybook"_L1); }
 
 } // namespace daybook

@@ -7,6 +7,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// The language of the strings in the code. Its translation file contains only plural forms.
@@ -32,8 +34,7 @@ void installTranslation(const QString &name)
 QStringList availableLanguages()
 {
     QStringList languages;
-    for (const QFileInfo &file :
-         QDir(translationsFolder).entryInfoList({daybookPrefix + QStringLiteral("*")}))
+    for (const QFileInfo &file : QDir(translationsFolder).entryInfoList({daybookPrefix + u"*"_s}))
         languages << file.baseName().mid(daybookPrefix.size());
     return languages;
 }
@@ -41,7 +42,7 @@ QStringList availableLanguages()
 QString nativeLanguageName(const QString &language)
 {
     // QLocale would return "American English".
-    return language == sourceLanguage ? QStringLiteral("English") : QLocale(language).nativeLanguageName();
+    return language == sourceLanguage ? u"English"_s : QLocale(language).nativeLanguageName();
 }
 
 QString preferredLanguage(const QStringList &uiLanguages)
@@ -64,7 +65,7 @@ void applyLanguage(const QString &language)
     // The translator installed last is searched first, so the English plurals are the fallback.
     installTranslation(daybookPrefix + QString(sourceLanguage));
     if (effective != sourceLanguage) {
-        installTranslation(QStringLiteral("qtbase_") + effective);
+        installTranslation(u"qtbase_"_s + effective);
         installTranslation(daybookPrefix + effective);
     }
 }

@@ -9,11 +9,13 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 Sidebar::Sidebar(const Clock &clock, const AccountState &state, QWidget *parent)
     : QListView(parent),
       m_model(new SidebarModel(clock, this))
 {
-    setObjectName(QStringLiteral("sidebar"));
+    setObjectName(u"sidebar"_s);
     setAccessibleName(tr("Pages and trackers"));
     setFrameShape(NoFrame);
     setViewportMargins(0, 10, 0, 0);

@@ -9,6 +9,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 using SidebarRowType = SidebarModel::Row::Type;
@@ -85,7 +87,7 @@ void SidebarDelegate::paint(QPainter *painter, const QStyleOptionViewItem &optio
                         scaledFont(option.font, 0.82, QFont::Bold), muted, Qt::AlignBottom);
         break;
     case SidebarRowType::NewTracker:
-        drawSidebarText(*painter, rect, QStringLiteral("+"), option.font, accentColor(option.palette));
+        drawSidebarText(*painter, rect, u"+"_s, option.font, accentColor(option.palette));
         drawSidebarText(*painter, afterSymbol, title, option.font, accentColor(option.palette));
         break;
     case SidebarRowType::ArchiveHeading:

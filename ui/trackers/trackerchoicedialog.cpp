@@ -11,6 +11,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 TrackerChoiceDialog::TrackerChoiceDialog(const QString &title, const QString &acceptText,
                                          const QString &prompt, const QList<Choice> &choices, QWidget *parent)
     : TrackerDialog(title, acceptText, parent),
@@ -22,7 +24,7 @@ TrackerChoiceDialog::TrackerChoiceDialog(const QString &title, const QString &ac
     addWidget(promptLabel);
     addWidget(m_list, 1);
 
-    m_list->setObjectName(QStringLiteral("choiceList"));
+    m_list->setObjectName(u"choiceList"_s);
     m_list->setAccessibleName(prompt);
     m_list->setColumnCount(2);
     m_list->setHeaderHidden(true);
@@ -54,7 +56,7 @@ TrackerChoiceDialog::TrackerChoiceDialog(const QString &title, const QString &ac
 void TrackerChoiceDialog::addNote(const QString &text)
 {
     QLabel *note = createWrappingLabel();
-    note->setObjectName(QStringLiteral("noteLabel"));
+    note->setObjectName(u"noteLabel"_s);
     note->setForegroundRole(QPalette::PlaceholderText);
     note->setText(text);
     addWidget(note);

@@ -15,6 +15,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 TrackerDialog::TrackerDialog(const QString &title, const QString &acceptText, QWidget *parent)
     : QDialog(parent),
       m_contents(new QVBoxLayout),
@@ -26,8 +28,8 @@ TrackerDialog::TrackerDialog(const QString &title, const QString &acceptText, QW
     auto *buttonBox = new QDialogButtonBox(this);
     m_acceptButton = buttonBox->addButton(acceptText, QDialogButtonBox::AcceptRole);
     buttonBox->addButton(QDialogButtonBox::Cancel);
-    m_message->setObjectName(QStringLiteral("errorMessage"));
-    m_acceptButton->setObjectName(QStringLiteral("acceptButton"));
+    m_message->setObjectName(u"errorMessage"_s);
+    m_acceptButton->setObjectName(u"acceptButton"_s);
     auto *layout = new QVBoxLayout(this);
     layout->setSpacing(10);
     layout->addLayout(m_contents, 1);

@@ -8,6 +8,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr char promptProperty[] = "isPrompt";
@@ -30,7 +32,7 @@ QMessageBox *openConfirmation(QWidget *window, const QString &question, const QS
                               const QString &acceptText, const std::function<void()> &onAccepted)
 {
     // Use one text, because QMessageBox wraps informative text even if there is enough space.
-    const QString text = details.isEmpty() ? question : question + QStringLiteral("\n\n") + details;
+    const QString text = details.isEmpty() ? question : question + u"\n\n"_s + details;
     auto *box = new QMessageBox(QMessageBox::Question, window->windowTitle(), text, {}, window);
     QObject::connect(box->addButton(acceptText, QMessageBox::AcceptRole), &QPushButton::clicked, box,
                      onAccepted);

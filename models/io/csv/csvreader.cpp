@@ -6,6 +6,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 bool isLineBreak(QChar c) { return c == u'\n' || c == u'\r'; }
@@ -62,9 +64,9 @@ QStringView CsvDocument::readCell(CsvRow &row)
             const QStringView cell = text.sliced(opening + 1, closing - opening - 1);
             m_position = skipSpaces(closing + 1);
             m_line += cell.count(u'\n') + cell.count(u'\r') - cell.count(u"\r\n");
-            return cell.contains(u'"') ? m_unescapedCells.emplace_back(cell.toString().replace(
-                                             QLatin1StringView("\"\""), QLatin1StringView("\"")))
-                                       : cell;
+            return cell.contains(u'"')
+                       ? m_unescapedCells.emplace_back(cell.toString().replace("\"\""_L1, "\""_L1))
+                       : cell;
         }
         row.hasUnmatchedQuote = true;
     }

@@ -5,6 +5,9 @@
 #include "sync/testhooks/failpoint.h"
 
 namespace daybook::server {
+
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Checks the content type of \p request and decodes its body with \p decode.
@@ -124,8 +127,7 @@ void AccountController::revokeCredential(CredentialKind kind, const QString &id,
         if (std::ranges::find(owned, id, &Credential::id) == owned.end())
             return problemResponse(
                 {ProblemCode::NotFound,
-                 QStringLiteral(
-                     "This account has no such device or token. It may already have been revoked.")});
+                 u"This account has no such device or token. It may already have been revoked."_s});
         m_authenticator.sessions(transaction).revokeCredential(id);
         return ServerResponse{204, {}, {}, {}};
     };

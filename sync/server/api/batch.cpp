@@ -9,6 +9,9 @@
 #include <QSet>
 
 namespace daybook::server {
+
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Converts \p operation to the equivalent standalone request. Its body is always JSON.
@@ -37,11 +40,9 @@ Decoded<RecordOperation> parseOperation(const Route &route, const ServerRequest 
 {
     const std::optional<OperationType> type = operationType(route.endpoint);
     if (!type)
-        return validationFailed(
-            {{QStringLiteral("/path"), QStringLiteral("must be the path of an operation on a record")}});
+        return validationFailed({{u"/path"_s, u"must be the path of an operation on a record"_s}});
     if (request.body.size() > maxRequestBodyBytes)
-        return Problem{ProblemCode::PayloadTooLarge,
-                       QStringLiteral("The body of this operation is too large.")};
+        return Problem{ProblemCode::PayloadTooLarge, u"The body of this operation is too large."_s};
     return parseRecordOperation(route.collection, *type, route.recordId, request);
 }
 
@@ -55,17 +56,16 @@ BatchResult toBatchResult(const QString &operationId, const ServerResponse &resp
 
 ServerResponse batchFullResponse()
 {
-    return problemResponse(
-        {ProblemCode::DependencyFailed,
-         QStringLiteral("The earlier results fill the response. Send this operation again.")});
+    return problemResponse({ProblemCode::DependencyFailed,
+                            u"The earlier results fill the response. Send this operation again."_s});
 }
 
 /// Returns the problem for \p operation if an earlier operation on its record has failed.
 Problem dependencyFailedProblem(const RecordOperation &operation)
 {
     return {ProblemCode::DependencyFailed,
-            QStringLiteral("An earlier operation on the same %1 in this batch failed.")
-                .arg(QLatin1StringView(operation.collection.flatEndpoint ? "entry" : "record"))};
+            u"An earlier operation on the same %1 in this batch failed."_s.arg(
+                QLatin1StringView(operation.collection.flatEndpoint ? "entry" : "record"))};
 }
 
 } // namespace
@@ -75,7 +75,7 @@ Decoded<Batch> Batch::parse(const Schema &schema, const ServerRequest &request)
     if (const auto problem = checkJsonContent(request))
         return *problem;
     if (request.body.size() > maximumBatchBytes)
-        return Problem{ProblemCode::PayloadTooLarge, QStringLiteral("A batch must not exceed 1 MiB.")};
+        return Problem{ProblemCode::PayloadTooLarge, u"A batch must not exceed 1 MiB."_s};
     const Decoded<std::vector<BatchElement>> elements = decodeBatch(schema, request.body);
     if (const auto *problem = std::get_if<Problem>(&elements))
         return *problem;

@@ -10,6 +10,9 @@
 #include <algorithm>
 
 namespace daybook::server {
+
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr int defaultPageChanges = 500;
@@ -43,12 +46,12 @@ Decoded<FeedRequest> parseFeedRequest(const ServerRequest &request)
     for (const char *name : {"cursor", "skip", "limit", "wait", "changeNumbers"}) {
         const QStringList values = items.allQueryItemValues(QLatin1StringView(name));
         if (values.count(text(name)) != values.size())
-            return Problem{ProblemCode::MalformedRequest,
-                           QStringLiteral("The %1 parameter has several values. Send only one.")
-                               .arg(QLatin1StringView(name))};
+            return Problem{
+                ProblemCode::MalformedRequest,
+                u"The %1 parameter has several values. Send only one."_s.arg(QLatin1StringView(name))};
     }
     ChangeQuery query;
-    if (const QString name = QStringLiteral("collections"); items.hasQueryItem(name)) {
+    if (const QString name = u"collections"_s; items.hasQueryItem(name)) {
         query.collections = items.allQueryItemValues(name, QUrl::FullyDecoded).join(u',').split(u',');
         query.collections.sort();
         query.collections.removeDuplicates();
@@ -58,26 +61,24 @@ Decoded<FeedRequest> parseFeedRequest(const ServerRequest &request)
     if (const QString cursor = text("cursor"); !cursor.isEmpty()) {
         query.cursor = ChangeCursor::fromString(cursor);
         if (!query.cursor)
-            return Problem{ProblemCode::InvalidCursor, QStringLiteral("The cursor is not valid.")};
+            return Problem{ProblemCode::InvalidCursor, u"The cursor is not valid."_s};
     }
     if (const QString skip = text("skip"); !skip.isEmpty()) {
         const std::optional<ChangeRange> range = ChangeRange::fromString(skip);
         if (!range)
-            return Problem{
-                ProblemCode::MalformedRequest,
-                QStringLiteral("The skip parameter must be a range of change numbers, such as 41-140.")};
+            return Problem{ProblemCode::MalformedRequest,
+                           u"The skip parameter must be a range of change numbers, such as 41-140."_s};
         query.skipped = *range;
     }
     const auto limit = parseClampedNumber(
         text("limit").isEmpty() ? QString::number(defaultPageChanges) : text("limit"), 1, maximumPageChanges);
-    const auto wait = parseClampedNumber(text("wait").isEmpty() ? QStringLiteral("0") : text("wait"), 0,
-                                         maxLongPollSeconds);
+    const auto wait =
+        parseClampedNumber(text("wait").isEmpty() ? u"0"_s : text("wait"), 0, maxLongPollSeconds);
     if (!limit || !wait)
-        return Problem{
-            ProblemCode::MalformedRequest,
-            QStringLiteral("The limit and wait parameters must be integers; limit must be at least 1.")};
+        return Problem{ProblemCode::MalformedRequest,
+                       u"The limit and wait parameters must be integers; limit must be at least 1."_s};
     query.limit = *limit;
-    query.withChangeNumbers = text("changeNumbers") == QLatin1StringView("true");
+    query.withChangeNumbers = text("changeNumbers") == "true"_L1;
     return FeedRequest{query, std::chrono::seconds(*wait)};
 }
 
@@ -179,7 +180,7 @@ void ChangeFeed::startLongPoll(const PollPointer &poll)
 {
     if (!registerLongPoll(poll))
         return poll->responder.respond(withAccountHeader(
-            rateLimitedResponse(QStringLiteral("Too many long polls are open."), std::chrono::seconds(5)),
+            rateLimitedResponse(u"Too many long polls are open."_s, std::chrono::seconds(5)),
             poll->accountId));
     const auto remaining = poll->deadline - std::chrono::steady_clock::now();
     // A weak pointer lets a completed poll be freed before the timer fires.

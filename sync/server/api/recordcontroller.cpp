@@ -12,6 +12,9 @@
 #include <QCryptographicHash>
 
 namespace daybook::server {
+
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr std::chrono::seconds duplicateTimeout(2);
@@ -185,8 +188,8 @@ ServerResponse RecordController::executeDraft(Transaction &transaction, const Ac
     if (records.find(recordId))
         return gate(transaction, actor)
             .execute(operation, Problem{ProblemCode::OperationResultExpired,
-                                        QStringLiteral("A reading with this Idempotency-Key was already "
-                                                       "added. Use a new key for a new reading.")})
+                                        u"A reading with this Idempotency-Key was already "
+                                        "added. Use a new key for a new reading."_s})
             .response;
     const Decoded<Fields> fields = draft.complete(
         {m_clock.now(), actor.timeZone, [&records](const QString &name) { return records.all(name); }});

@@ -102,8 +102,8 @@ void logRequest(const RequestLogContext &context, const ServerResponse &response
 void installJsonLogger(const QString &level)
 {
     const auto rule = [&level](const char *type, const char *levels) {
-        return QStringLiteral("daybook.*.%1=%2\n")
-            .arg(QLatin1StringView(type), QLatin1StringView(levels).contains(level) ? u"true"_s : u"false"_s);
+        return u"daybook.*.%1=%2\n"_s.arg(QLatin1StringView(type),
+                                          QLatin1StringView(levels).contains(level) ? u"true"_s : u"false"_s);
     };
     QLoggingCategory::setFilterRules(rule("debug", "debug") + rule("info", "debug info"));
     qInstallMessageHandler(writeJsonLogLine);

@@ -9,6 +9,9 @@
 #include <array>
 
 namespace daybook::server {
+
+using namespace Qt::StringLiterals;
+
 namespace {
 
 struct RouteDefinition
@@ -68,9 +71,8 @@ Decoded<Collection> collectionAt(const Schema &schema, const QByteArray &path)
     if (!isValidCollectionName(name))
         return invalidCollectionProblem();
     if (flat && name == flat->name)
-        return Problem{
-            ProblemCode::InvalidCollection,
-            QStringLiteral("Use %1 for this collection.").arg(QLatin1StringView(flat->flatEndpoint->path))};
+        return Problem{ProblemCode::InvalidCollection,
+                       u"Use %1 for this collection."_s.arg(QLatin1StringView(flat->flatEndpoint->path))};
     return collectionNamed(schema, name);
 }
 
@@ -122,7 +124,7 @@ std::variant<Route, ServerResponse> route(const Schema &schema, const ServerRequ
     if (allowed.isEmpty())
         return unknownPathResponse();
     ServerResponse response = problemResponse(
-        {ProblemCode::MethodNotAllowed, QStringLiteral("This method is not allowed. See the Allow header.")});
+        {ProblemCode::MethodNotAllowed, u"This method is not allowed. See the Allow header."_s});
     response.headers.emplaceBack("Allow", allowed.join(", "));
     return response;
 }

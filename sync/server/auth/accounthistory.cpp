@@ -9,6 +9,8 @@
 
 namespace daybook::server {
 
+using namespace Qt::StringLiterals;
+
 Checkpoint AccountHistory::current()
 {
     Checkpoint checkpoint;
@@ -51,18 +53,15 @@ std::optional<ServerResponse> AccountHistory::checkRequest(const ServerRequest &
         return std::nullopt;
     std::optional<QList<Checkpoint>> lost = decodeCheckpoints(values.join(','));
     if (!lost)
-        return problemResponse(
-            {ProblemCode::MalformedRequest,
-             QStringLiteral("Daybook-Checkpoint must list 1 to %1 checkpoints from earlier "
-                            "responses, separated by commas.")
-                 .arg(maxCheckpointsPerRequest)});
+        return problemResponse({ProblemCode::MalformedRequest,
+                                u"Daybook-Checkpoint must list 1 to %1 checkpoints from earlier "
+                                "responses, separated by commas."_s.arg(maxCheckpointsPerRequest)});
     lost->removeIf([this](const Checkpoint &checkpoint) { return contains(checkpoint); });
     if (lost->isEmpty())
         return std::nullopt;
     ServerResponse response = problemResponse(
         {ProblemCode::HistoryDiverged,
-         QStringLiteral(
-             "The server has lost changes that this client has seen. Compare all records again.")});
+         u"The server has lost changes that this client has seen. Compare all records again."_s});
     response.headers.emplaceBack(header::lostCheckpoints, encodeCheckpoints(*lost));
     return response;
 }

@@ -11,25 +11,26 @@
 #include <array>
 
 namespace daybook::server {
+
+using namespace Qt::StringLiterals;
+
 namespace {
 
 using Outcome = TransactionExecutor::Outcome;
 
 ServerResponse usernameTaken()
 {
-    return problemResponse({ProblemCode::UsernameTaken, QStringLiteral("This username is already taken.")});
+    return problemResponse({ProblemCode::UsernameTaken, u"This username is already taken."_s});
 }
 
 ServerResponse invalidCredentials()
 {
-    return problemResponse(
-        {ProblemCode::InvalidCredentials, QStringLiteral("The username or password is incorrect.")});
+    return problemResponse({ProblemCode::InvalidCredentials, u"The username or password is incorrect."_s});
 }
 
 Error unknownAccountError()
 {
-    return {ErrorKind::NotFound,
-            QStringLiteral("No account with this username exists. See \"account list\".")};
+    return {ErrorKind::NotFound, u"No account with this username exists. See \"account list\"."_s};
 }
 
 /// Returns the account \p username, or all accounts by name if it is empty, each with its actor ID. Omits the
@@ -210,7 +211,7 @@ ServerResponse AccountService::changePassword(const Actor &actor, const Password
 
 Result<QList<Credential>> AccountService::changePassword(const QString &username, const QString &newPassword)
 {
-    const Error storeError{ErrorKind::StoreUnavailable, QStringLiteral("Cannot store the password.")};
+    const Error storeError{ErrorKind::StoreUnavailable, u"Cannot store the password."_s};
     const QByteArray passwordHash = hashPassword(newPassword);
     if (passwordHash.isEmpty())
         return storeError;
@@ -249,7 +250,7 @@ Result<void> AccountService::removeAccount(const QString &username)
     if (outcome == Outcome::Committed)
         return {};
     return Error{ErrorKind::StoreUnavailable,
-                 QStringLiteral("The account could not be removed completely. Run the command again.")};
+                 u"The account could not be removed completely. Run the command again."_s};
 }
 
 Result<void> AccountService::setDisabled(const QString &username, bool isDisabled)
@@ -287,8 +288,7 @@ Result<QList<Credential>> AccountService::revokeCredential(const QString &id)
     })));
     if (tokens)
         return *tokens;
-    return Error{ErrorKind::NotFound,
-                 QStringLiteral("No session with this ID exists. See \"session list\".")};
+    return Error{ErrorKind::NotFound, u"No session with this ID exists. See \"session list\"."_s};
 }
 
 Result<int> AccountService::revokeAllCredentials(const QString &username)

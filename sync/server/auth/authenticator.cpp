@@ -5,6 +5,9 @@
 #include "sync/server/common/response.h"
 
 namespace daybook::server {
+
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr qint64 scopeLimitFactor = 10;
@@ -19,10 +22,10 @@ std::optional<Problem> checkAccount(const ServerRequest &request, const Actor &a
         return std::nullopt;
     if (lines.size() != 1 || lines.first().isEmpty())
         return Problem{ProblemCode::AccountHeaderMissing,
-                       QStringLiteral("A single Daybook-Account header with the account ID is required.")};
+                       u"A single Daybook-Account header with the account ID is required."_s};
     if (QString::fromLatin1(lines.first()) != actor.account.accountId)
         return Problem{ProblemCode::AccountMismatch,
-                       QStringLiteral("The Daybook-Account header does not match the signed-in account.")};
+                       u"The Daybook-Account header does not match the signed-in account."_s};
     return std::nullopt;
 }
 
@@ -35,8 +38,8 @@ std::optional<Problem> checkAccess(const Actor &actor, AccessRule rule)
         return std::nullopt;
     return Problem{ProblemCode::Forbidden,
                    actor.scope == AccessScope::AddOnly
-                       ? QStringLiteral("This API token is add-only. Use it with POST /v1/readings.")
-                       : QStringLiteral("This API token is read-only. Use it with GET /v1/changes.")};
+                       ? u"This API token is add-only. Use it with POST /v1/readings."_s
+                       : u"This API token is read-only. Use it with GET /v1/changes."_s};
 }
 
 } // namespace
@@ -104,10 +107,9 @@ std::optional<ServerResponse> Authenticator::checkRateLimit(const Transaction &t
     // limit.
     const std::lock_guard lock(m_limiterMutex);
     if (const auto delay = m_credentialLimiter->retryAfter(credentialKey, now); delay.count() > 0)
-        return rateLimitedResponse(QStringLiteral("This device or API token has exceeded its request limit."),
-                                   delay);
+        return rateLimitedResponse(u"This device or API token has exceeded its request limit."_s, delay);
     if (const auto delay = m_scopeLimiter->tryAcquire(scopeKey, now); delay.count() > 0)
-        return rateLimitedResponse(QStringLiteral("This account has exceeded its request limit."), delay);
+        return rateLimitedResponse(u"This account has exceeded its request limit."_s, delay);
     m_credentialLimiter->tryAcquire(credentialKey, now);
     return std::nullopt;
 }

@@ -5,6 +5,9 @@
 #include "sync/server/common/response.h"
 
 namespace daybook::server {
+
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// The thread checks about 15 passwords per second, so a round of all clients takes up to 17 seconds.
@@ -62,10 +65,9 @@ void PasswordWorker::enqueue(const QString &username, const ServerRequest &reque
         isNewClient ? m_queues.size() >= maxQueuedClients : queue->size() >= maxQueuedAttemptsPerClient;
     if (m_isStopped || isFull) {
         lock.unlock();
-        return respond(
-            isFull ? problemResponse({ProblemCode::RateLimited,
-                                      QStringLiteral("The server is handling too many password checks.")})
-                   : shuttingDownResponse());
+        return respond(isFull ? problemResponse({ProblemCode::RateLimited,
+                                                 u"The server is handling too many password checks."_s})
+                              : shuttingDownResponse());
     }
     (isNewClient ? m_queues.emplace_back() : *queue)
         .push_back({usernameKey(username).toUtf8(), client, std::move(check), std::move(respond)});
@@ -99,7 +101,7 @@ ServerResponse PasswordWorker::process(const Attempt &attempt)
         retryAfter = std::max(retryAfter, m_usernameLimiter.retryAfter(attempt.username, now));
     if (retryAfter > std::chrono::seconds::zero()) {
         logFailedAttempt(attempt.client);
-        return rateLimitedResponse(QStringLiteral("Too many failed password attempts."), retryAfter);
+        return rateLimitedResponse(u"Too many failed password attempts."_s, retryAfter);
     }
 
     ServerResponse response = attempt.check();

@@ -4,6 +4,9 @@
 #include "sync/server/common/crypto.h"
 
 namespace daybook::server {
+
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Within this time after the first use of a pair, the previous refresh token is treated as a race between
@@ -72,7 +75,7 @@ Decoded<Actor> SessionRepository::authenticate(const ServerRequest &request)
         if (!rows.next())
             return unauthenticated("The token is invalid or was revoked, or the session has ended.");
         if (toEpochMilliseconds(m_now) >= rows.integer(2))
-            return Problem{ProblemCode::TokenExpired, QStringLiteral("The access token has expired.")};
+            return Problem{ProblemCode::TokenExpired, u"The access token has expired."_s};
         actor = {.id = rows.integer(4),
                  .sessionId = rows.integer(0),
                  .account = {rows.text(5), rows.text(6), rows.text(7)},
@@ -117,17 +120,15 @@ Decoded<NewApiToken> SessionRepository::createApiToken(const Actor &actor, const
     if (std::ranges::none_of(tokens, &Credential::isCurrent))
         return unauthenticated("The session has ended.");
     tokens.removeIf([](const Credential &credential) { return credential.scope == AccessScope::Device; });
-    const QString pointer = QStringLiteral("/name");
+    const QString pointer = u"/name"_s;
     if (std::ranges::any_of(tokens, [&request](const Credential &token) {
             return token.name.compare(request.name, Qt::CaseInsensitive) == 0;
         }))
         return validationFailed(
-            {{pointer,
-              QStringLiteral("is used by another token; choose another name or revoke that token")}});
+            {{pointer, u"is used by another token; choose another name or revoke that token"_s}});
     if (tokens.size() >= maxApiTokens)
         return validationFailed(
-            {{pointer, QStringLiteral("would exceed the limit of %1 tokens; revoke a token first")
-                           .arg(maxApiTokens)}});
+            {{pointer, u"would exceed the limit of %1 tokens; revoke a token first"_s.arg(maxApiTokens)}});
 
     const Credential credential{.id = newCredentialId(),
                                 .name = request.name,
@@ -312,7 +313,7 @@ void SessionRepository::purgeIdle()
 SessionResource SessionRepository::addPair(qint64 sessionId, const QString &family, qint64 number,
                                            const AccountResource &account)
 {
-    const QString refreshToken = QStringLiteral("%1.%2.%3").arg(family, QString::number(number), newToken());
+    const QString refreshToken = u"%1.%2.%3"_s.arg(family, QString::number(number), newToken());
     const SessionResource resource{newToken(), m_lifetimes.accessToken, refreshToken, account};
     m_transaction.execute("UPDATE sessions SET last_used_at = ?, family_hash = ? WHERE session_id = ?",
                           {toEpochMilliseconds(m_now), tokenHash(family), sessionId});

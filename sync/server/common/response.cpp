@@ -5,6 +5,9 @@
 #include <QLocale>
 
 namespace daybook::server {
+
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr std::chrono::seconds defaultRetryAfter(5);
@@ -44,32 +47,30 @@ ServerResponse withAccountHeader(ServerResponse response, const QByteArray &acco
 
 ServerResponse shuttingDownResponse()
 {
-    return problemResponse({ProblemCode::StorageUnavailable, QStringLiteral("The server is shutting down.")});
+    return problemResponse({ProblemCode::StorageUnavailable, u"The server is shutting down."_s});
 }
 
 Problem accountDisabledProblem()
 {
     return {ProblemCode::AccountDisabled,
-            QStringLiteral("This account is disabled. Ask the server administrator to enable it.")};
+            u"This account is disabled. Ask the server administrator to enable it."_s};
 }
 
 Problem invalidCollectionProblem()
 {
     return {ProblemCode::InvalidCollection,
-            QStringLiteral(
-                "A collection name must start with a letter and have 1 to 32 characters from a-z 0-9 _")};
+            u"A collection name must start with a letter and have 1 to 32 characters from a-z 0-9 _"_s};
 }
 
 ServerResponse unknownPathResponse()
 {
-    return problemResponse({ProblemCode::NotFound, QStringLiteral("This path does not exist.")});
+    return problemResponse({ProblemCode::NotFound, u"This path does not exist."_s});
 }
 
 ServerResponse inProgressResponse()
 {
-    return problemResponse(
-        {ProblemCode::OperationInProgress,
-         QStringLiteral("An earlier request with this Idempotency-Key is still in progress.")});
+    return problemResponse({ProblemCode::OperationInProgress,
+                            u"An earlier request with this Idempotency-Key is still in progress."_s});
 }
 
 QByteArray entityTag(qint64 version) { return '"' + QByteArray::number(version) + '"'; }

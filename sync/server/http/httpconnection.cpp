@@ -18,6 +18,9 @@ namespace http = boost::beast::http;
 using boost::beast::error_code;
 
 namespace daybook::server {
+
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr std::size_t readChunkSize = 4096;
@@ -146,8 +149,7 @@ void HttpConnection::parseHeader()
     if (m_parser->is_done())
         return handle();
     if (!reserveBodyBuffer(maxBodySize))
-        return reject(
-            {ProblemCode::RateLimited, QStringLiteral("The server is handling too many large requests.")});
+        return reject({ProblemCode::RateLimited, u"The server is handling too many large requests."_s});
     const bool expectsContinue =
         header.version() == 11 && boost::beast::iequals(header[http::field::expect], "100-continue");
     if (expectsContinue && m_buffer.size() == 0)
@@ -337,8 +339,8 @@ bool HttpConnection::handleReadTimeout()
     if (m_phase == Phase::Idle)
         close();
     else
-        reject({ProblemCode::RequestTimeout, QStringLiteral("The request was not received within %1 ms.")
-                                                 .arg(m_context->limits.requestTimeout.count())});
+        reject({ProblemCode::RequestTimeout, u"The request was not received within %1 ms."_s.arg(
+                                                 m_context->limits.requestTimeout.count())});
     return true;
 }
 

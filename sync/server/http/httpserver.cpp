@@ -18,6 +18,9 @@ using boost::beast::error_code;
 using net::ip::tcp;
 
 namespace daybook::server {
+
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr int ioThreadCount = 2;
@@ -28,9 +31,7 @@ constexpr auto acceptRetryDelay = std::chrono::milliseconds(100);
 QString formatEndpoint(const tcp::endpoint &endpoint)
 {
     const QString host = QString::fromStdString(endpoint.address().to_string());
-    return (endpoint.address().is_v6() ? QStringLiteral("[%1]:%2") : QStringLiteral("%1:%2"))
-        .arg(host)
-        .arg(endpoint.port());
+    return (endpoint.address().is_v6() ? u"[%1]:%2"_s : u"%1:%2"_s).arg(host).arg(endpoint.port());
 }
 
 Error listenError(const tcp::endpoint &endpoint, const QString &option, const error_code &error)
@@ -38,21 +39,21 @@ Error listenError(const tcp::endpoint &endpoint, const QString &option, const er
     const QString address = formatEndpoint(endpoint);
     if (error == net::error::address_in_use)
         return {ErrorKind::Network,
-                QStringLiteral("%1 is already in use. Stop the other program or choose another port with %2.")
-                    .arg(address, option)};
+                u"%1 is already in use. Stop the other program or choose another port with %2."_s.arg(
+                    address, option)};
     if (error == net::error::access_denied)
         return {ErrorKind::Network,
-                QStringLiteral("Permission to listen on %1 was denied. Choose a port above 1023 with %2.")
-                    .arg(address, option)};
-    return {ErrorKind::Network, QStringLiteral("Cannot listen on %1 (%2). Choose another address with %3.")
-                                    .arg(address, QString::fromStdString(error.message()), option)};
+                u"Permission to listen on %1 was denied. Choose a port above 1023 with %2."_s.arg(address,
+                                                                                                  option)};
+    return {ErrorKind::Network, u"Cannot listen on %1 (%2). Choose another address with %3."_s.arg(
+                                    address, QString::fromStdString(error.message()), option)};
 }
 
 Error tlsFileError(const char *fileKind, const QString &path, const std::string &reason)
 {
     return {ErrorKind::InvalidArgument,
-            QStringLiteral("Cannot use the TLS %1 %2: %3.")
-                .arg(QLatin1StringView(fileKind), path, QString::fromStdString(reason))};
+            u"Cannot use the TLS %1 %2: %3."_s.arg(QLatin1StringView(fileKind), path,
+                                                   QString::fromStdString(reason))};
 }
 
 /// Returns a context for TLS 1.2 or later, or nothing if no certificate is configured.
@@ -63,7 +64,7 @@ Result<std::optional<net::ssl::context>> createTlsContext(const HttpOptions &opt
     net::ssl::context tls(net::ssl::context::tls_server);
     tls.set_options(net::ssl::context::no_tlsv1 | net::ssl::context::no_tlsv1_1);
     if (SSL_CTX_set_cipher_list(tls.native_handle(), tls12Ciphers) != 1)
-        return Error{ErrorKind::Internal, QStringLiteral("OpenSSL provides none of the required ciphers.")};
+        return Error{ErrorKind::Internal, u"OpenSSL provides none of the required ciphers."_s};
     // For an encrypted key, OpenSSL would otherwise block at a password prompt.
     SSL_CTX_set_default_passwd_cb(tls.native_handle(), [](char *, int, int, void *) { return -1; });
     error_code error;
@@ -82,7 +83,7 @@ Result<std::optional<net::ssl::context>> createTlsContext(const HttpOptions &opt
 /// Sends 429 without blocking, because a connection over the limit must not hold any resources.
 void rejectConnection(tcp::socket socket)
 {
-    const Problem problem{ProblemCode::RateLimited, QStringLiteral("Too many connections.")};
+    const Problem problem{ProblemCode::RateLimited, u"Too many connections."_s};
     error_code ignored;
     socket.non_blocking(true, ignored);
     boost::beast::http::write(socket, toHttpResponse(problemResponse(problem), {}), ignored);
@@ -213,7 +214,7 @@ Result<std::unique_ptr<HttpServer>> HttpServer::listen(const HttpOptions &option
     const auto address = net::ip::make_address(options.host.toStdString(), error);
     if (error)
         return Error{ErrorKind::InvalidArgument,
-                     QStringLiteral("Cannot listen on \"%1\": not an IP address.").arg(options.host)};
+                     u"Cannot listen on \"%1\": not an IP address."_s.arg(options.host)};
     TRY_ASSIGN(auto tls, createTlsContext(options));
     const tcp::endpoint endpoint(address, options.port);
     auto d = std::make_unique<Private>(options, std::move(tls), std::move(handler));
@@ -228,8 +229,7 @@ Result<std::unique_ptr<HttpServer>> HttpServer::listen(const HttpOptions &option
 
 QString HttpServer::url() const
 {
-    return (d->context->tls ? QStringLiteral("https://") : QStringLiteral("http://")) +
-           formatEndpoint(d->endpoint);
+    return (d->context->tls ? u"https://"_s : u"http://"_s) + formatEndpoint(d->endpoint);
 }
 
 Result<void> HttpServer::reloadCertificate()

@@ -10,6 +10,9 @@
 namespace http = boost::beast::http;
 
 namespace daybook::server {
+
+using namespace Qt::StringLiterals;
+
 namespace {
 
 Problem malformedRequest(const char *detail)
@@ -19,7 +22,7 @@ Problem malformedRequest(const char *detail)
 
 Problem sizeLimitExceeded(ProblemCode code, const char *subject, std::size_t bytes)
 {
-    return {code, QStringLiteral("%1 must not exceed %2 bytes.").arg(QLatin1StringView(subject)).arg(bytes)};
+    return {code, u"%1 must not exceed %2 bytes."_s.arg(QLatin1StringView(subject)).arg(bytes)};
 }
 
 /// Returns the target from a request line that may be incomplete.
@@ -124,10 +127,10 @@ std::optional<Problem> problemFromParser(const boost::beast::error_code &error)
     Problem problem = malformedRequest("The request is not well-formed HTTP/1.1.");
     if (error == http::error::body_limit) {
         problem.code = ProblemCode::PayloadTooLarge;
-        problem.detail = QStringLiteral("The request body is too large.");
+        problem.detail = u"The request body is too large."_s;
     } else if (error == http::error::header_limit) {
         problem.code = ProblemCode::HeadersTooLarge;
-        problem.detail = QStringLiteral("The request header is too large.");
+        problem.detail = u"The request header is too large."_s;
     }
     return problem;
 }

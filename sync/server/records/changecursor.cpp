@@ -8,6 +8,9 @@
 #include <algorithm>
 
 namespace daybook::server {
+
+using namespace Qt::StringLiterals;
+
 namespace {
 
 QString shortHashString(const QByteArray &id) { return QString::fromLatin1(shortHash(id)); }
@@ -66,11 +69,10 @@ Decoded<ChangePage> findChanges(Transaction &transaction, const Schema &schema, 
     const ChangeCursor after = query.cursor.value_or(start);
     const bool isCurrentEpoch = after.epoch == start.epoch;
     if (isCurrentEpoch && after.accountHash != start.accountHash)
-        return Problem{ProblemCode::InvalidCursor, QStringLiteral("The cursor belongs to another account.")};
+        return Problem{ProblemCode::InvalidCursor, u"The cursor belongs to another account."_s};
     if (!isCurrentEpoch || isRolledBack(after, history, latest))
-        return Problem{
-            ProblemCode::CursorExpired,
-            QStringLiteral("The database was restored from a backup. Read the feed again from the start.")};
+        return Problem{ProblemCode::CursorExpired,
+                       u"The database was restored from a backup. Read the feed again from the start."_s};
 
     ChangeCursor cursor = after.collectionsHash == start.collectionsHash ? after : start;
     ChangePage page;

@@ -8,6 +8,9 @@
 #include "sync/testhooks/failpoint.h"
 
 namespace daybook::server {
+
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Returns the headers that a replay must repeat, one per line.
@@ -113,8 +116,8 @@ ServerResponse IdempotencyGate::receipt(const QByteArray &operationId)
     else if (!record)
         record = find(operationId);
     if (!record || record->fingerprint.isEmpty()) // empty if withdrawn
-        return problemResponse({ProblemCode::OperationUnknown,
-                                QStringLiteral("This account has not executed an operation with this key.")});
+        return problemResponse(
+            {ProblemCode::OperationUnknown, u"This account has not executed an operation with this key."_s});
     return jsonResponse(200,
                         encodeReceipt({record->response.status, record->type, record->recordId,
                                        record->version, record->completedAt, record->responseExpiresAt}));
@@ -230,8 +233,8 @@ ServerResponse IdempotencyGate::replayExpired(const RecordOperation &operation,
         return rejectOperation(operation.collection, operation.request.type, current).response;
     if (current && current->resource.version == record.version)
         return confirmOperation(*current).response;
-    return problemResponse({ProblemCode::OperationResultExpired,
-                            QStringLiteral("The operation succeeded, but its response has expired.")});
+    return problemResponse(
+        {ProblemCode::OperationResultExpired, u"The operation succeeded, but its response has expired."_s});
 }
 
 } // namespace daybook::server

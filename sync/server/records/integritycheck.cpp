@@ -8,6 +8,9 @@
 #include <utility>
 
 namespace daybook::server {
+
+using namespace Qt::StringLiterals;
+
 namespace {
 
 struct IntegrityRule
@@ -59,7 +62,7 @@ QStringList checkSqliteIntegrity(Transaction &transaction)
     QStringList violations;
     Rows rows = transaction.execute("PRAGMA integrity_check");
     while (rows.next())
-        if (rows.text(0) != QLatin1StringView("ok"))
+        if (rows.text(0) != "ok"_L1)
             violations.append(rows.text(0));
     return violations;
 }
@@ -93,7 +96,7 @@ qint64 countUnreadableRecords(Transaction &transaction, const Schema &schema)
 Result<QStringList> checkIntegrity(const QString &location, const Schema &schema)
 {
     TRY_ASSIGN(const auto database, openReadOnly(location, RequiredSchema::Current));
-    const Error unreadable{ErrorKind::StoreUnavailable, QStringLiteral("Cannot read the database.")};
+    const Error unreadable{ErrorKind::StoreUnavailable, u"Cannot read the database."_s};
     if (database->beginRead().has_value())
         return unreadable;
     Transaction transaction(*database, Transaction::Access::Read);
@@ -105,7 +108,7 @@ Result<QStringList> checkIntegrity(const QString &location, const Schema &schema
             violations.append(QString::fromLatin1(rule.message).arg(rows.integer(0)));
     }
     if (const qint64 count = countUnreadableRecords(transaction, schema); count > 0)
-        violations.append(QStringLiteral("Records with invalid fields: %1").arg(count));
+        violations.append(u"Records with invalid fields: %1"_s.arg(count));
     if (transaction.hasFailed() || !database->run("COMMIT"))
         return unreadable;
     return violations;

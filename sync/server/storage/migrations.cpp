@@ -13,6 +13,9 @@
 #include <unistd.h>
 
 namespace daybook::server {
+
+using namespace Qt::StringLiterals;
+
 namespace {
 
 // The schema of Daybook 1.0. Do not change it; add a migration instead.
@@ -200,7 +203,7 @@ bool keepEarlierSnapshot(const QString &path)
 /// its own connection, because VACUUM cannot run in a transaction.
 bool writeSnapshot(const QString &location, const QString &path)
 {
-    QTemporaryFile copy(path + QLatin1StringView(".partial-XXXXXX")); // Only its owner can read it.
+    QTemporaryFile copy(path + ".partial-XXXXXX"_L1); // Only its owner can read it.
     const auto source = Database::open(location, Database::OpenMode::ReadOnly);
     if (!source || !copy.open() ||
         (*source)->query("VACUUM INTO ?", std::array{SqlValue(copy.fileName())})->failure() ||
@@ -216,11 +219,11 @@ Result<void> checkSchemaVersion(int version)
 {
     if (version > latestVersion)
         return Error{ErrorKind::StoreTooNew,
-                     QStringLiteral("The database was created by a newer version of daybook-server.")};
+                     u"The database was created by a newer version of daybook-server."_s};
     if (version > 0 && version < migrations.front().version)
         return Error{ErrorKind::StoreUnavailable,
-                     QStringLiteral("The database is from a version before 1.0. To upgrade it, open it with "
-                                    "daybook-server 1.0 first.")};
+                     u"The database is from a version before 1.0. To upgrade it, open it with "
+                     "daybook-server 1.0 first."_s};
     return {};
 }
 
@@ -228,7 +231,7 @@ Result<void> checkSchemaVersion(int version)
 Result<void> runMigration(Database &database, const QString &location)
 {
     const Error failure{ErrorKind::StoreUnavailable,
-                        QStringLiteral("Cannot upgrade the database schema. The database is unchanged.")};
+                        u"Cannot upgrade the database schema. The database is unchanged."_s};
     const std::optional<int> version = database.beginMigration();
     if (!version)
         return failure;
@@ -236,13 +239,11 @@ Result<void> runMigration(Database &database, const QString &location)
     if (*version == latestVersion)
         return database.run("COMMIT") ? Result<void>() : failure;
     // The write lock is held, so the snapshot contains exactly the state that is migrated.
-    const QString path = location + QStringLiteral(".before-schema-%1").arg(latestVersion);
+    const QString path = location + u".before-schema-%1"_s.arg(latestVersion);
     if (*version > 0 && !isPostgres(location) && !writeSnapshot(location, path))
-        return Error{
-            ErrorKind::StoreUnavailable,
-            QStringLiteral("Cannot write the snapshot %1 before upgrading the schema. Check the free disk "
-                           "space and the permissions of the folder. The database is unchanged.")
-                .arg(path)};
+        return Error{ErrorKind::StoreUnavailable,
+                     u"Cannot write the snapshot %1 before upgrading the schema. Check the free disk "
+                     "space and the permissions of the folder. The database is unchanged."_s.arg(path)};
     return applyMigrations(database, *version) && database.endMigration(latestVersion) ? Result<void>()
                                                                                        : failure;
 }
@@ -262,15 +263,14 @@ Result<std::unique_ptr<Database>> openReadOnly(const QString &location, Required
     TRY_ASSIGN(auto database, Database::open(location, Database::OpenMode::ReadOnly));
     const std::optional<int> version = database->schemaVersion();
     if (!version)
-        return Error{ErrorKind::StoreUnavailable, QStringLiteral("Cannot read the schema version.")};
+        return Error{ErrorKind::StoreUnavailable, u"Cannot read the schema version."_s};
     if (*version <= 0)
-        return Error{ErrorKind::NotFound, QStringLiteral("This is not a daybook-server database.")};
+        return Error{ErrorKind::NotFound, u"This is not a daybook-server database."_s};
     TRY(checkSchemaVersion(*version));
     if (*version < latestVersion && required == RequiredSchema::Current)
         return Error{ErrorKind::StoreUnavailable,
-                     QStringLiteral("The database has schema version %1 instead of %2. Run \"serve\" on it, "
-                                    "or on a copy, to upgrade it.")
-                         .arg(*version)
+                     u"The database has schema version %1 instead of %2. Run \"serve\" on it, "
+                     "or on a copy, to upgrade it."_s.arg(*version)
                          .arg(latestVersion)};
     return database;
 }

@@ -15,6 +15,9 @@
 #include <vector>
 
 namespace daybook::server {
+
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// The lock timeout is shorter than the client's request timeout, so that the client gets a response. The
@@ -197,8 +200,8 @@ QString withoutPassword(const QString &location)
         return location;
     const auto parts = matchPostgresUrl(location);
     const QString user = parts.captured(1);
-    return QStringLiteral("postgresql://") + (user.isEmpty() ? user : user + QLatin1Char('@')) +
-           parts.captured(3) + QLatin1Char('/') + parts.captured(4);
+    return u"postgresql://"_s + (user.isEmpty() ? user : user + QLatin1Char('@')) + parts.captured(3) +
+           QLatin1Char('/') + parts.captured(4);
 }
 
 Result<std::unique_ptr<PostgresDatabase>> PostgresDatabase::open(const QString &url)
@@ -207,7 +210,7 @@ Result<std::unique_ptr<PostgresDatabase>> PostgresDatabase::open(const QString &
     // Parse the URL separately, because libpq's message for an invalid URL may quote the password.
     PQconninfoOption *parsed = PQconninfoParse(url.toUtf8().constData(), nullptr);
     if (parsed == nullptr)
-        return error(QStringLiteral("The PostgreSQL URL is invalid. Check its options, and write % as %25."));
+        return error(u"The PostgreSQL URL is invalid. Check its options, and write % as %25."_s);
     PQconninfoFree(parsed);
 
     PGconn *connection = connectToPostgres(url.toUtf8());
@@ -220,10 +223,10 @@ Result<std::unique_ptr<PostgresDatabase>> PostgresDatabase::open(const QString &
     const auto processId = isConnected ? database->queryInt("SELECT pg_backend_pid()") : std::nullopt;
     database->setTimeLimit(TimeLimit::None);
     if (database->m_hasTimedOut)
-        return error(QStringLiteral("PostgreSQL does not respond. Check the database server."));
+        return error(u"PostgreSQL does not respond. Check the database server."_s);
     if (!processId)
-        return error(QStringLiteral("Cannot connect to PostgreSQL: %1")
-                         .arg(QString::fromUtf8(PQerrorMessage(connection)).simplified()));
+        return error(u"Cannot connect to PostgreSQL: %1"_s.arg(
+            QString::fromUtf8(PQerrorMessage(connection)).simplified()));
     // A pooler invents the process ID in its handshake, because it has not assigned a session yet.
     database->m_isPooled = *processId != PQbackendPID(connection);
     return database;

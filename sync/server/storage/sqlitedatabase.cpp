@@ -11,6 +11,9 @@
 #include <utility>
 
 namespace daybook::server {
+
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// How long to wait for a lock that another process holds, such as `account add` or `purge`.
@@ -27,9 +30,8 @@ Error openError(sqlite3 *connection)
 {
     const int code = sqlite3_errcode(connection);
     const bool damaged = code == SQLITE_CORRUPT || code == SQLITE_NOTADB;
-    return {
-        damaged ? ErrorKind::StoreCorrupt : ErrorKind::StoreUnavailable,
-        QStringLiteral("Cannot open the database: %1.").arg(QString::fromUtf8(sqlite3_errmsg(connection)))};
+    return {damaged ? ErrorKind::StoreCorrupt : ErrorKind::StoreUnavailable,
+            u"Cannot open the database: %1."_s.arg(QString::fromUtf8(sqlite3_errmsg(connection)))};
 }
 
 /// Logs the result \p code of \p sql and classifies it.
@@ -113,9 +115,8 @@ Result<void> createPrivateFile(const QString &path)
     const auto owner = QFileDevice::ReadOwner | QFileDevice::WriteOwner;
     QDir folder = QFileInfo(path).dir();
     if (!folder.exists()) {
-        if (!folder.mkpath(QStringLiteral(".")))
-            return Error{ErrorKind::StoreUnavailable,
-                         QStringLiteral("Cannot create the folder %1.").arg(folder.path())};
+        if (!folder.mkpath(u"."_s))
+            return Error{ErrorKind::StoreUnavailable, u"Cannot create the folder %1."_s.arg(folder.path())};
         QFile::setPermissions(folder.path(), owner | QFileDevice::ExeOwner);
     }
     QFile file(path);
@@ -123,7 +124,7 @@ Result<void> createPrivateFile(const QString &path)
         return {};
     if (!file.open(QIODevice::ReadWrite, owner))
         return Error{ErrorKind::StoreUnavailable,
-                     QStringLiteral("Cannot create the file %1: %2.").arg(path, file.errorString())};
+                     u"Cannot create the file %1: %2."_s.arg(path, file.errorString())};
     return {};
 }
 
@@ -133,7 +134,7 @@ Result<std::unique_ptr<Database>> SqliteDatabase::open(const QString &path, Open
 {
     const bool isReadOnly = mode == OpenMode::ReadOnly;
     if (isReadOnly && !QFile::exists(path))
-        return Error{ErrorKind::NotFound, QStringLiteral("The database file does not exist.")};
+        return Error{ErrorKind::NotFound, u"The database file does not exist."_s};
     TRY(isReadOnly ? Result<void>() : createPrivateFile(path));
     std::unique_ptr<SqliteDatabase> database(new SqliteDatabase);
     sqlite3 *&connection = database->m_connection;
@@ -148,7 +149,7 @@ Result<std::unique_ptr<Database>> SqliteDatabase::open(const QString &path, Open
     int hasMoved = 0;
     sqlite3_file_control(connection, "main", SQLITE_FCNTL_HAS_MOVED, &hasMoved);
     if (hasMoved != 0)
-        return Error{ErrorKind::StoreBusy, QStringLiteral("The database file was replaced. Try again.")};
+        return Error{ErrorKind::StoreBusy, u"The database file was replaced. Try again."_s};
     sqlite3_progress_handler(connection, instructionsPerDeadlineCheck, isOverdue, database.get());
     return std::unique_ptr<Database>(std::move(database));
 }

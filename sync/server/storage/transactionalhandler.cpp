@@ -4,6 +4,8 @@
 
 namespace daybook::server {
 
+using namespace Qt::StringLiterals;
+
 TransactionExecutor::Task makeTask(TransactionalHandler handler, ResponseCallback respond)
 {
     const auto response = std::make_shared<ServerResponse>();
@@ -20,25 +22,25 @@ Result<void> toResult(TransactionExecutor::Outcome outcome)
 {
     if (outcome == TransactionExecutor::Outcome::Committed)
         return {};
-    return Error{ErrorKind::StoreUnavailable, QStringLiteral("The database is unavailable.")};
+    return Error{ErrorKind::StoreUnavailable, u"The database is unavailable."_s};
 }
 
 ServerResponse storageErrorResponse(TransactionExecutor::Outcome outcome)
 {
     switch (outcome) {
     case TransactionExecutor::Outcome::Unavailable:
-        return problemResponse({ProblemCode::StorageUnavailable,
-                                QStringLiteral("The database is unavailable. No changes were made.")});
+        return problemResponse(
+            {ProblemCode::StorageUnavailable, u"The database is unavailable. No changes were made."_s});
     case TransactionExecutor::Outcome::Unknown: // Not 503, which promises that no changes were made.
         return problemResponse(
             {ProblemCode::OperationInProgress,
-             QStringLiteral("The database connection was lost during the commit. Retry to get the result.")});
+             u"The database connection was lost during the commit. Retry to get the result."_s});
     case TransactionExecutor::Outcome::InProgress: return inProgressResponse();
     case TransactionExecutor::Outcome::Committed:
     case TransactionExecutor::Outcome::InternalError: break;
     }
     return problemResponse(
-        {ProblemCode::InternalError, QStringLiteral("An internal error occurred. No changes were made.")});
+        {ProblemCode::InternalError, u"An internal error occurred. No changes were made."_s});
 }
 
 } // namespace daybook::server

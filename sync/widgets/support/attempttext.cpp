@@ -10,6 +10,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 struct OperationTypeRow
@@ -20,12 +22,9 @@ struct OperationTypeRow
 };
 
 constexpr std::array operationTypeRows = {
-    OperationTypeRow{OperationType::Create, QLatin1StringView("add"),
-                     QT_TRANSLATE_NOOP("AttemptText", "Created")},
-    OperationTypeRow{OperationType::Update, QLatin1StringView("edit"),
-                     QT_TRANSLATE_NOOP("AttemptText", "Edited")},
-    OperationTypeRow{OperationType::Delete, QLatin1StringView("delete"),
-                     QT_TRANSLATE_NOOP("AttemptText", "Deleted")},
+    OperationTypeRow{OperationType::Create, "add"_L1, QT_TRANSLATE_NOOP("AttemptText", "Created")},
+    OperationTypeRow{OperationType::Update, "edit"_L1, QT_TRANSLATE_NOOP("AttemptText", "Edited")},
+    OperationTypeRow{OperationType::Delete, "delete"_L1, QT_TRANSLATE_NOOP("AttemptText", "Deleted")},
 };
 
 struct OperationStateRow
@@ -76,35 +75,35 @@ struct AttemptResultRow
 };
 
 constexpr std::array attemptResultRows = {
-    AttemptResultRow{AttemptResult::Acknowledged, QLatin1StringView("synced"), Severity::Information, false,
+    AttemptResultRow{AttemptResult::Acknowledged, "synced"_L1, Severity::Information, false,
                      QT_TRANSLATE_NOOP("AttemptText", "Succeeded")},
-    AttemptResultRow{AttemptResult::NotReachable, QLatin1StringView("unreachable"), Severity::Warning, true,
+    AttemptResultRow{AttemptResult::NotReachable, "unreachable"_L1, Severity::Warning, true,
                      QT_TRANSLATE_NOOP("AttemptText", "Not sent")},
     AttemptResultRow{
-        AttemptResult::Unknown, QLatin1StringView("awaiting-reply"), Severity::Warning, false,
+        AttemptResult::Unknown, "awaiting-reply"_L1, Severity::Warning, false,
         QT_TRANSLATE_NOOP("AttemptText", "No complete response; the server may have received the change")},
     AttemptResultRow{
-        AttemptResult::Unexpected, QLatin1StringView("unexpected-reply"), Severity::Warning, false,
+        AttemptResult::Unexpected, "unexpected-reply"_L1, Severity::Warning, false,
         QT_TRANSLATE_NOOP("AttemptText", "Invalid response; the server may have received the change")},
-    AttemptResultRow{AttemptResult::Deferred, QLatin1StringView("retry-waiting"), Severity::Warning, true,
+    AttemptResultRow{AttemptResult::Deferred, "retry-waiting"_L1, Severity::Warning, true,
                      QT_TRANSLATE_NOOP("AttemptText", "Deferred")},
-    AttemptResultRow{AttemptResult::ServerError, QLatin1StringView("server-error"), Severity::Warning, true,
+    AttemptResultRow{AttemptResult::ServerError, "server-error"_L1, Severity::Warning, true,
                      QT_TRANSLATE_NOOP("AttemptText", "Failed")},
-    AttemptResultRow{AttemptResult::AuthenticationFailed, QLatin1StringView("session"), Severity::Warning,
-                     true, QT_TRANSLATE_NOOP("AttemptText", "Authentication failed")},
-    AttemptResultRow{AttemptResult::Rejected, QLatin1StringView("needs-attention"), Severity::Error, true,
+    AttemptResultRow{AttemptResult::AuthenticationFailed, "session"_L1, Severity::Warning, true,
+                     QT_TRANSLATE_NOOP("AttemptText", "Authentication failed")},
+    AttemptResultRow{AttemptResult::Rejected, "needs-attention"_L1, Severity::Error, true,
                      QT_TRANSLATE_NOOP("AttemptText", "Rejected by the server")},
-    AttemptResultRow{AttemptResult::Conflict, QLatin1StringView("conflict"), Severity::Conflict, true,
+    AttemptResultRow{AttemptResult::Conflict, "conflict"_L1, Severity::Conflict, true,
                      QT_TRANSLATE_NOOP("AttemptText", "Conflict")},
     AttemptResultRow{
-        AttemptResult::Aborted, QLatin1StringView("interrupted"), Severity::Warning, false,
+        AttemptResult::Aborted, "interrupted"_L1, Severity::Warning, false,
         QT_TRANSLATE_NOOP("AttemptText",
                           "Interrupted on this device; the server may have received the change")},
     AttemptResultRow{
-        AttemptResult::LeaseExpired, QLatin1StringView("lease-expired"), Severity::Warning, false,
+        AttemptResult::LeaseExpired, "lease-expired"_L1, Severity::Warning, false,
         QT_TRANSLATE_NOOP("AttemptText",
                           "Did not finish on this device; the server may have received the change")},
-    AttemptResultRow{AttemptResult::NotExecuted, QLatin1StringView("discard"), Severity::Information, false,
+    AttemptResultRow{AttemptResult::NotExecuted, "discard"_L1, Severity::Information, false,
                      QT_TRANSLATE_NOOP("AttemptText", "Not applied by the server")},
 };
 
@@ -169,10 +168,10 @@ QIcon operationTypeIcon(OperationType type) { return themedIcon(operationTypeRow
 QIcon attemptResultIcon(const Attempt &attempt)
 {
     if (!attempt.result)
-        return themedIcon(QLatin1StringView("sending"), Severity::Information);
+        return themedIcon("sending"_L1, Severity::Information);
     const AttemptResultRow &row = attemptResultRow(*attempt.result);
     const bool isReplayed = attempt.replayed && *attempt.result == AttemptResult::Acknowledged;
-    return themedIcon(isReplayed ? QLatin1StringView("replayed") : row.icon, row.severity);
+    return themedIcon(isReplayed ? "replayed"_L1 : row.icon, row.severity);
 }
 
 QString operationSummary(const Operation &operation, Instant now)
@@ -197,7 +196,7 @@ QString attemptSummary(const Attempt &attempt, Instant now)
                       attemptTriggerText(attempt.trigger)};
     if (attempt.finishedAt)
         parts << preciseDurationText(*attempt.finishedAt - attempt.startedAt);
-    return parts.join(QStringLiteral(" · "));
+    return parts.join(u" · "_s);
 }
 
 } // namespace daybook

@@ -11,6 +11,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 InlineMessage::InlineMessage(CloseMode closeMode, QWidget *parent)
     : QWidget(parent),
       m_row(new QHBoxLayout(this)),
@@ -26,7 +28,7 @@ InlineMessage::InlineMessage(CloseMode closeMode, QWidget *parent)
     m_row->addWidget(m_text, 1);
     if (closeMode == CloseMode::CloseButton) {
         auto *close = new QToolButton;
-        close->setIcon(themedIcon(QLatin1StringView("close")));
+        close->setIcon(themedIcon("close"_L1));
         close->setAutoRaise(true);
         close->setToolTip(tr("Close message"));
         close->setAccessibleName(close->toolTip());
@@ -57,13 +59,13 @@ void InlineMessage::showSuggestions(const QString &text, const QStringList &sugg
 void InlineMessage::showQuestion(const QString &text, const QStringList &choices, QWidget *field)
 {
     showSuggestions(text, choices, field);
-    m_icon->setIcon(themedIcon(QLatin1StringView("question"), Severity::Warning));
+    m_icon->setIcon(themedIcon("question"_L1, Severity::Warning));
 }
 
 void InlineMessage::showOffer(const QString &text, const QString &offer)
 {
     showSuggestions(text, {offer}, findChild<QToolButton *>());
-    m_icon->setIcon(themedIcon(QLatin1StringView("synced"), Severity::Muted));
+    m_icon->setIcon(themedIcon("synced"_L1, Severity::Muted));
 }
 
 void InlineMessage::removeSuggestions()
@@ -78,7 +80,7 @@ void InlineMessage::removeSuggestions()
 void InlineMessage::showError(const QString &text)
 {
     removeSuggestions();
-    m_icon->setIcon(themedIcon(QLatin1StringView("needs-attention"), Severity::Error));
+    m_icon->setIcon(themedIcon("needs-attention"_L1, Severity::Error));
     m_text->setText(text);
     setAccessibleName(text);
     setVisible(true);
@@ -97,7 +99,7 @@ void InlineMessage::appendError(const QString &text)
 void InlineMessage::showSuccess(const QString &text)
 {
     showError(text);
-    m_icon->setIcon(themedIcon(QLatin1StringView("synced"), Severity::Muted));
+    m_icon->setIcon(themedIcon("synced"_L1, Severity::Muted));
 }
 
 void InlineMessage::clear()

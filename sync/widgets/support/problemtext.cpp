@@ -6,6 +6,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// In these texts, `%1` is the name of the application.
@@ -171,7 +173,7 @@ ProblemText problemText(const QString &code)
 
 QString withApplicationName(QString text)
 {
-    return text.replace(QLatin1StringView("%1"), QGuiApplication::applicationDisplayName());
+    return text.replace("%1"_L1, QGuiApplication::applicationDisplayName());
 }
 
 } // namespace daybook

@@ -9,6 +9,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// The translation context of this file.
@@ -34,7 +36,7 @@ void confirmOverwrite(QWidget *parent, const QString &path, const std::function<
     box->setTextFormat(Qt::PlainText);
     box->setAttribute(Qt::WA_DeleteOnClose);
     auto *replace = box->addButton(SaveFile::tr("&Replace"), QMessageBox::AcceptRole);
-    replace->setObjectName(QStringLiteral("replaceButton"));
+    replace->setObjectName(u"replaceButton"_s);
     QObject::connect(replace, &QPushButton::clicked, parent, onConfirmed);
     box->setDefaultButton(box->addButton(QMessageBox::Cancel));
     box->open();

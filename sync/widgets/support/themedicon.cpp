@@ -15,6 +15,8 @@ static void loadResources() { Q_INIT_RESOURCE(daybooksyncwidgets); }
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Renders an SVG file, replacing `currentColor` with a color from the current application palette.
@@ -88,7 +90,7 @@ QColor severityColor(Severity severity, const QPalette &palette)
 QIcon themedIcon(QLatin1StringView name, Severity severity)
 {
     loadResources();
-    return QIcon(new ThemedIconEngine(QStringLiteral(":/daybook/icons/%1.svg").arg(name), severity));
+    return QIcon(new ThemedIconEngine(u":/daybook/icons/%1.svg"_s.arg(name), severity));
 }
 
 } // namespace daybook

@@ -7,6 +7,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 using namespace std::chrono;
 
 namespace {
@@ -27,8 +29,8 @@ QString formatInstant(Instant instant, Instant now, const QString &timeOnlyForma
 
 QString withSeconds(QString format)
 {
-    if (const auto index = format.lastIndexOf(QLatin1StringView("mm")); index > 0)
-        format.insert(index + 2, format.mid(index - 1, 1) + QLatin1StringView("ss"));
+    if (const auto index = format.lastIndexOf("mm"_L1); index > 0)
+        format.insert(index + 2, format.mid(index - 1, 1) + "ss"_L1);
     return format;
 }
 

@@ -10,6 +10,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 QLabel *createWrappingLabel()
 {
     auto *label = new QLabel;
@@ -51,7 +53,7 @@ QString plainToolTip(const QString &text)
 {
     if (!text.contains(u'<') && !text.contains(u'&'))
         return text;
-    return QStringLiteral("<p style='white-space: pre-wrap'>%1</p>").arg(text.toHtmlEscaped());
+    return u"<p style='white-space: pre-wrap'>%1</p>"_s.arg(text.toHtmlEscaped());
 }
 
 void disableRichText(QMessageBox &box)
@@ -69,10 +71,9 @@ void assignMissingMnemonics(const QWidget &window)
     for (const QLabel *label : labels)
         usedTexts += label->buddy() ? label->text() : QString();
     const auto isFree = [&usedTexts](QChar c) {
-        return c.unicode() < 128 && c.isLetter() &&
-               !usedTexts.contains(QStringLiteral("&") + c, Qt::CaseInsensitive);
+        return c.unicode() < 128 && c.isLetter() && !usedTexts.contains(u"&"_s + c, Qt::CaseInsensitive);
     };
-    const QString alphabet = QStringLiteral("ABCDEFGHIJKLMNOPQRSTUVWXYZ");
+    const QString alphabet = u"ABCDEFGHIJKLMNOPQRSTUVWXYZ"_s;
     for (QLabel *label : labels) {
         QString text = label->text();
         if (!label->buddy() || text.contains(u'&'))
@@ -80,7 +81,7 @@ void assignMissingMnemonics(const QWidget &window)
         if (const auto letter = std::find_if(text.cbegin(), text.cend(), isFree); letter != text.cend())
             text.insert(letter - text.cbegin(), u'&');
         else if (const auto other = std::ranges::find_if(alphabet, isFree); other != alphabet.end())
-            text.insert(text.size() - (text.endsWith(u':') ? 1 : 0), QStringLiteral("(&%1)").arg(*other));
+            text.insert(text.size() - (text.endsWith(u':') ? 1 : 0), u"(&%1)"_s.arg(*other));
         label->setText(text);
         usedTexts += text;
     }
