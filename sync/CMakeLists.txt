@@ -35,7 +35,7 @@ add_library(daybook_core STATIC
   record/syncstate.cpp
   record/undohistory.cpp
   testhooks/failpoint.cpp testhooks/failpoint.h)
-target_link_libraries(daybook_core PUBLIC $<BUILD_INTERFACE:daybook_options> Qt6::Core)
+target_link_libraries(daybook_core PUBLIC daybook_options Qt6::Core)
 
 # The messages that the client and the server exchange, and their JSON encoding.
 add_library(daybook_protocol STATIC
@@ -57,7 +57,7 @@ add_library(daybook_protocol STATIC
   protocol/recordcodec.cpp protocol/recordcodec.h
   protocol/recordmessages.cpp
   protocol/sessionmessages.cpp)
-target_link_libraries(daybook_protocol PUBLIC daybook_core PRIVATE $<BUILD_INTERFACE:Boost::headers>)
+target_link_libraries(daybook_protocol PUBLIC daybook_core PRIVATE Boost::headers)
 set_source_files_properties(protocol/boostjson.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 
 # The client's SQLite database: records and the operation queue.
@@ -191,7 +191,7 @@ if(TARGET Qt6::Widgets AND TARGET Qt6::Concurrent)
   add_subdirectory(widgets)
 endif()
 
-include(package/Install.cmake)
+include(package/Package.cmake)
 
 if(DAYBOOK_SERVER)
   add_subdirectory(server)

@@ -1,6 +1,6 @@
 # Defines daybook_options, which every target links: definitions, warnings, sanitizers and hardening.
 add_library(daybook_options INTERFACE)
-target_include_directories(daybook_options INTERFACE ${CMAKE_SOURCE_DIR})
+target_include_directories(daybook_options INTERFACE ${PROJECT_SOURCE_DIR})
 target_compile_definitions(daybook_options INTERFACE
   QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_KEYWORDS QT_NO_FOREACH DAYBOOK_SHORT_MACROS
   DAYBOOK_VERSION="${PROJECT_VERSION}"

@@ -1,14 +1,26 @@
-# A separate project that uses only the installed library. See ../install.
+# A separate project that uses the library in the way that METHOD names. See ../install.
 cmake_minimum_required(VERSION 3.25)
 project(consumer LANGUAGES CXX)
 
-find_package(DaybookSync 1.0 REQUIRED)
-add_executable(consumer main.cpp)
-target_link_libraries(consumer PRIVATE DaybookSync::Client)
+if(METHOD STREQUAL add_subdirectory)
+  add_subdirectory(${DAYBOOK_SOURCE} daybook)
+elseif(METHOD STREQUAL FetchContent)
+  include(FetchContent)
+  FetchContent_Declare(daybook SOURCE_DIR ${DAYBOOK_SOURCE})
+  FetchContent_MakeAvailable(daybook)
+else()
+  find_package(DaybookSync 2.0 REQUIRED COMPONENTS Widgets)
+endif()
+if(CMAKE_UNITY_BUILD OR CMAKE_BUILD_TYPE OR CMAKE_CXX_COMPILER_LAUNCHER OR CMAKE_RUNTIME_OUTPUT_DIRECTORY)
+  message(FATAL_ERROR "Daybook has changed the settings of this project.")
+endif()
 
-# Including all installed headers shows that none of them needs a file that is not installed.
-get_target_property(include_folder DaybookSync::Core INTERFACE_INCLUDE_DIRECTORIES)
-file(GLOB_RECURSE includes RELATIVE ${include_folder} ${include_folder}/*.h)
-list(TRANSFORM includes REPLACE "(.+)" "#include <\\1>\n")
-file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/allheaders.cpp ${includes})
-target_sources(consumer PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/allheaders.cpp)
+# Including all public headers shows that none of them needs a private one.
+file(STRINGS ${DAYBOOK_SOURCE}/sync/package/publicheaders.txt includes REGEX "^[a-z]")
+list(TRANSFORM includes REPLACE "^.* " "")
+list(TRANSFORM includes REPLACE "(.+)" "#include <DaybookSync/\\1>\n")
+file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/allheaders.h ${includes})
+
+add_executable(consumer main.cpp)
+target_include_directories(consumer PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
+target_link_libraries(consumer PRIVATE DaybookSync::Widgets)

@@ -1,23 +1,34 @@
 // Usage: consumer DATABASE
 //
-// Saves a record and reads it back through the model.
+// Saves a record, and reads it back through the model.
 
-#include <DaybookSync/Database>
-#include <DaybookSync/RecordModel>
+#include "allheaders.h"
 
-#include <QCoreApplication>
+#include <QApplication>
+
+#if defined(TRY) || defined(BOOST_VERSION) || defined(QT_NO_KEYWORDS) || defined(QT_NO_CAST_FROM_ASCII)
+#error The library defines a macro without its prefix.
+#endif
+#if __has_include(<sync/core/result.h>)
+#error The private headers of the library are on the include path.
+#endif
+
+using namespace daybook;
 
 int main(int argc, char **argv)
 {
-    const QCoreApplication application(argc, argv);
-    const daybook::Collection notes{.name = "notes", .fields = {{.name = "text"}}};
-    daybook::Database database;
-    const auto opened = database.open(QCoreApplication::arguments().value(1), {{notes}});
+    const QApplication application(argc, argv);
+    const Collection places{.name = "places", .fields = {{"latitude", Field::Real}}};
+    Database database;
+    const auto opened = database.open(QApplication::arguments().value(1), {{places}});
     if (!opened)
         qFatal("Cannot open the database: %s", qPrintable(opened.error().detail));
-    daybook::RecordModel model(&database, daybook::Query("notes"));
-    if (!database.store().create("notes", {{"text", QString("Hello")}}) ||
-        model.index(0, 0).data() != "Hello")
+    const RecordModel model(&database, Query("places"));
+    const SyncInspector inspector(&database);
+    if (!database.create("places", {{"latitude", 52.520008}}) ||
+        model.index(0, 0).data(Qt::EditRole) != QVariant(52.520008))
         qFatal("The model does not show the saved record.");
+    if (badgeIcon(SyncState::Synced).pixmap(16).isNull())
+        qFatal("The icons are missing.");
     return 0;
 }
