@@ -26,6 +26,8 @@ inline QJsonDocument responseBody(QNetworkReply &reply)
 /// Returns why a request failed, preferably from the server's problem details (RFC 9457) in \p body.
 inline QString errorText(const QNetworkReply &reply, const QJsonDocument &body)
 {
+    if (const QJsonValue invalidMember = body[u"errors"][0]; invalidMember.isObject())
+        return invalidMember[u"pointer"].toString() + u' ' + invalidMember[u"detail"].toString();
     const bool hasError = reply.error() != QNetworkReply::NoError;
     return body[u"detail"].toString(hasError ? reply.errorString() : QStringLiteral("Unexpected response"));
 }
