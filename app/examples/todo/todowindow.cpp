@@ -97,12 +97,18 @@ QWidget *TodoWindow::createSignInForm(const QString &server)
 /// Offers to move the items that were added without an account. Records change their account only on request.
 Result<void> TodoWindow::finishSignIn(const Result<SignInResult> &result)
 {
-    TRY(result);
+    if (!result)
+        return result.error();
     if (!result->isSignedIn())
         return Error{ErrorKind::Rejected, u"this account is at %1"_s.arg(result->previous.serverOrigin)};
-    TRY_ASSIGN(const Account local, m_database.accounts().localOnly());
-    TRY_ASSIGN(const qint64 count, m_database.accounts().recordCount(local.id));
-    if (count == 0)
+    const auto localOnly = m_database.accounts().localOnly();
+    if (!localOnly)
+        return localOnly.error();
+    const Account &local = *localOnly;
+    const auto count = m_database.accounts().recordCount(local.id);
+    if (!count)
+        return count.error();
+    if (*count == 0)
         return {};
     auto *box = new QMessageBox(QMessageBox::Question, u"Move Items"_s,
                                 u"Move the items that were added without an account into this account?"_s,
