@@ -2,6 +2,16 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="en_US">
 <context>
+    <name>AccountPrompts</name>
+    <message numerus="yes">
+        <source>Move %Ln local entry(s) to the account “%1”?</source>
+        <translation>
+            <numerusform>Move %Ln local entry to the account “%1”?</numerusform>
+            <numerusform>Move %Ln local entries to the account “%1”?</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ChartData</name>
     <message numerus="yes">
         <source>%1: %Ln value(s) from %2 to %3.</source>
@@ -83,6 +93,30 @@
         <translation>
             <numerusform>%Ln entry</numerusform>
             <numerusform>%Ln entries</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::AccountController</name>
+    <message numerus="yes">
+        <source>If that server lost its database, you can upload the %Ln entry(s) on this device to %1. Otherwise, cancel to keep the accounts separate.</source>
+        <translation>
+            <numerusform>If that server lost its database, you can upload the %Ln entry on this device to %1. Otherwise, cancel to keep the accounts separate.</numerusform>
+            <numerusform>If that server lost its database, you can upload the %Ln entries on this device to %1. Otherwise, cancel to keep the accounts separate.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This device has %Ln entry(s) of an earlier account “%1” at %2. Choose Account &gt; Switch Account to see how to upload or export them.</source>
+        <translation>
+            <numerusform>This device has %Ln entry of an earlier account “%1” at %2. Choose Account &gt; Switch Account to see how to upload or export it.</numerusform>
+            <numerusform>This device has %Ln entries of an earlier account “%1” at %2. Choose Account &gt; Switch Account to see how to upload or export them.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This device has %Ln unsynced entry(s) for the address %1. If the server has moved from there, choose Account &gt; Change Server Address and confirm the current address.</source>
+        <translation>
+            <numerusform>This device has %Ln unsynced entry for the address %1. If the server has moved from there, choose Account &gt; Change Server Address and confirm the current address.</numerusform>
+            <numerusform>This device has %Ln unsynced entries for the address %1. If the server has moved from there, choose Account &gt; Change Server Address and confirm the current address.</numerusform>
         </translation>
     </message>
 </context>
@@ -216,16 +250,6 @@
     </message>
 </context>
 <context>
-    <name>daybook::DialogController</name>
-    <message numerus="yes">
-        <source>Move %Ln local entry(s) to the account “%1”?</source>
-        <translation>
-            <numerusform>Move %Ln local entry to the account “%1”?</numerusform>
-            <numerusform>Move %Ln local entries to the account “%1”?</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>daybook::EntryActions</name>
     <message numerus="yes">
         <source>Cannot delete %Ln entry(s) at once. Select at most %1.</source>
@@ -280,6 +304,27 @@
         <translation>
             <numerusform>%Ln entry moved to “%1”.</numerusform>
             <numerusform>%Ln entries moved to “%1”.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) moved to Recently Deleted.</source>
+        <translation>
+            <numerusform>%Ln entry moved to Recently Deleted.</numerusform>
+            <numerusform>%Ln entries moved to Recently Deleted.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) restored.</source>
+        <translation>
+            <numerusform>%Ln entry restored.</numerusform>
+            <numerusform>%Ln entries restored.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) changed back.</source>
+        <translation>
+            <numerusform>%Ln entry changed back.</numerusform>
+            <numerusform>%Ln entries changed back.</numerusform>
         </translation>
     </message>
 </context>
@@ -424,62 +469,6 @@
         <translation>
             <numerusform>The server was restored from a backup. %Ln change was uploaded again.</numerusform>
             <numerusform>The server was restored from a backup. %Ln changes were uploaded again.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>If that server lost its database, you can upload the %Ln entry(s) on this device to %1. Otherwise, cancel to keep the accounts separate.</source>
-        <translation>
-            <numerusform>If that server lost its database, you can upload the %Ln entry on this device to %1. Otherwise, cancel to keep the accounts separate.</numerusform>
-            <numerusform>If that server lost its database, you can upload the %Ln entries on this device to %1. Otherwise, cancel to keep the accounts separate.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This device has %Ln entry(s) of an earlier account “%1” at %2. Choose Account &gt; Switch Account to see how to upload or export them.</source>
-        <translation>
-            <numerusform>This device has %Ln entry of an earlier account “%1” at %2. Choose Account &gt; Switch Account to see how to upload or export it.</numerusform>
-            <numerusform>This device has %Ln entries of an earlier account “%1” at %2. Choose Account &gt; Switch Account to see how to upload or export them.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This device has %Ln unsynced entry(s) for the address %1. If the server has moved from there, choose Account &gt; Change Server Address and confirm the current address.</source>
-        <translation>
-            <numerusform>This device has %Ln unsynced entry for the address %1. If the server has moved from there, choose Account &gt; Change Server Address and confirm the current address.</numerusform>
-            <numerusform>This device has %Ln unsynced entries for the address %1. If the server has moved from there, choose Account &gt; Change Server Address and confirm the current address.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln unsynced change(s) in a temporary profile will be lost.</source>
-        <translation>
-            <numerusform>%Ln unsynced change in a temporary profile will be lost.</numerusform>
-            <numerusform>%Ln unsynced changes in a temporary profile will be lost.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The second device has %Ln unsynced change(s).</source>
-        <translation>
-            <numerusform>The second device has %Ln unsynced change.</numerusform>
-            <numerusform>The second device has %Ln unsynced changes.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln entry(s) moved to Recently Deleted.</source>
-        <translation>
-            <numerusform>%Ln entry moved to Recently Deleted.</numerusform>
-            <numerusform>%Ln entries moved to Recently Deleted.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln entry(s) restored.</source>
-        <translation>
-            <numerusform>%Ln entry restored.</numerusform>
-            <numerusform>%Ln entries restored.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln entry(s) changed back.</source>
-        <translation>
-            <numerusform>%Ln entry changed back.</numerusform>
-            <numerusform>%Ln entries changed back.</numerusform>
         </translation>
     </message>
 </context>
@@ -741,6 +730,23 @@ Select a single entry to see its sync details.</numerusform>
         <translation>
             <numerusform>This device has %Ln local entry outside this account. To sync local entries, choose Account &gt; Move Local Entries to Account.</numerusform>
             <numerusform>This device has %Ln local entries outside this account. To sync local entries, choose Account &gt; Move Local Entries to Account.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::Workspace</name>
+    <message numerus="yes">
+        <source>The second device has %Ln unsynced change(s).</source>
+        <translation>
+            <numerusform>The second device has %Ln unsynced change.</numerusform>
+            <numerusform>The second device has %Ln unsynced changes.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln unsynced change(s) in a temporary profile will be lost.</source>
+        <translation>
+            <numerusform>%Ln unsynced change in a temporary profile will be lost.</numerusform>
+            <numerusform>%Ln unsynced changes in a temporary profile will be lost.</numerusform>
         </translation>
     </message>
 </context>

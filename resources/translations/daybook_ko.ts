@@ -34,12 +34,57 @@
         <translation>서버 관리자가 이 계정을 비활성화했습니다. 관리자에게 활성화를 요청하세요. 이 기기의 기록은 유지됩니다.</translation>
     </message>
     <message>
-        <source>This server cannot manage devices and API tokens. Ask the server administrator to update it to version 1.0 or later.</source>
-        <translation>이 서버는 기기와 API 토큰 관리를 지원하지 않습니다. 서버 관리자에게 1.0 이상 버전으로 업데이트를 요청하세요.</translation>
-    </message>
-    <message>
         <source>The server cannot be reached. Check the address and your connection, then try again.</source>
         <translation>서버에 연결할 수 없습니다. 주소와 연결 상태를 확인한 후 다시 시도하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>AccountPrompts</name>
+    <message>
+        <source>The certificate of %1 differs from the one you trusted.</source>
+        <translation>%1의 인증서가 이전에 신뢰한 인증서와 다릅니다.</translation>
+    </message>
+    <message>
+        <source>The certificate of %1 is not trusted.</source>
+        <translation>%1의 인증서를 신뢰할 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>Someone may be impersonating the server, so no data was sent. Trust the certificate only if the server administrator confirms this SHA-256 fingerprint:
+
+%1</source>
+        <translation>누군가 서버를 사칭하고 있을 수 있어 데이터를 전송하지 않았습니다. 서버 관리자가 다음 SHA-256 지문을 확인해 준 경우에만 인증서를 신뢰하세요.
+
+%1</translation>
+    </message>
+    <message>
+        <source>Trust Certificate</source>
+        <translation>인증서 신뢰</translation>
+    </message>
+    <message numerus="yes">
+        <source>Move %Ln local entry(s) to the account “%1”?</source>
+        <translation>
+            <numerusform>로컬 기록 %Ln개를 “%1” 계정으로 이동하시겠습니까?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Local entries stay on this device and are not synced. You can also move them later from the Account menu.</source>
+        <translation>로컬 기록은 이 기기에만 저장되며 동기화되지 않습니다. 나중에 계정 메뉴에서 이동할 수도 있습니다.</translation>
+    </message>
+    <message>
+        <source>The server has a new account with this username, possibly because it lost its database. This device still has the entries of the earlier account. Moving them uploads them again.</source>
+        <translation>서버에 이 사용자 이름으로 새 계정이 있습니다. 서버의 데이터베이스가 손실되었을 수 있습니다. 이 기기에는 이전 계정의 기록이 남아 있습니다. 기록을 이동하면 다시 업로드됩니다.</translation>
+    </message>
+    <message>
+        <source>Move to Account</source>
+        <translation>계정으로 이동</translation>
+    </message>
+    <message>
+        <source>Keep Separate</source>
+        <translation>따로 보관</translation>
+    </message>
+    <message>
+        <source>Decide Later</source>
+        <translation>나중에 결정</translation>
     </message>
 </context>
 <context>
@@ -99,10 +144,6 @@
     <message>
         <source>In conflict</source>
         <translation>충돌 발생</translation>
-    </message>
-    <message>
-        <source>Requires a newer version of Daybook</source>
-        <translation>더 새로운 버전의 Daybook 필요</translation>
     </message>
     <message>
         <source>Synced</source>
@@ -211,6 +252,10 @@
     <message>
         <source>Lost by the server</source>
         <translation>서버에서 유실됨</translation>
+    </message>
+    <message>
+        <source>Requires a newer version of %1</source>
+        <translation>더 새로운 버전의 %1 필요</translation>
     </message>
 </context>
 <context>
@@ -667,6 +712,10 @@
         <source>%1 is below the previous reading, %2. Was the meter replaced?</source>
         <translation>입력한 지침(%1)이 이전 지침(%2)보다 작습니다. 계량기를 교체했습니까?</translation>
     </message>
+    <message>
+        <source>%1 is above the next reading, %2. Is it correct?</source>
+        <translation>입력한 지침(%1)이 다음 지침(%2)보다 큽니다. 올바른 값입니까?</translation>
+    </message>
 </context>
 <context>
     <name>ErrorText</name>
@@ -849,6 +898,14 @@
     <message>
         <source>Changes cannot be saved because the disk was full when Daybook started. You can export or back up your entries to another disk. Free up space, then restart Daybook.</source>
         <translation>Daybook을 시작할 때 디스크가 가득 차 있어 변경 사항을 저장할 수 없습니다. 기록을 다른 디스크로 내보내거나 백업할 수 있습니다. 공간을 확보한 후 Daybook을 다시 시작하세요.</translation>
+    </message>
+    <message>
+        <source>The data is from a version of Daybook before 1.0, and was not modified. To upgrade it, open it with Daybook 1.0 first.</source>
+        <translation>Daybook 1.0 이전 버전의 데이터이며 변경하지 않았습니다. 업그레이드하려면 먼저 Daybook 1.0으로 여세요.</translation>
+    </message>
+    <message>
+        <source>The task was canceled.</source>
+        <translation>작업이 취소되었습니다.</translation>
     </message>
 </context>
 <context>
@@ -1751,10 +1808,6 @@
 <context>
     <name>ProblemText</name>
     <message>
-        <source>Install the latest version of Daybook.</source>
-        <translation>최신 버전의 Daybook을 설치하세요.</translation>
-    </message>
-    <message>
         <source>Check both and try again.</source>
         <translation>입력 내용을 확인한 후 다시 시도하세요.</translation>
     </message>
@@ -1793,10 +1846,6 @@
     <message>
         <source>To resume syncing, review the server certificate in the Account menu.</source>
         <translation>동기화를 재개하려면 계정 메뉴에서 서버 인증서를 확인하세요.</translation>
-    </message>
-    <message>
-        <source>Check your connection and the server address. Daybook retries automatically.</source>
-        <translation>연결 상태와 서버 주소를 확인하세요. Daybook이 자동으로 다시 시도합니다.</translation>
     </message>
     <message>
         <source>the request had no idempotency key</source>
@@ -1911,10 +1960,6 @@
         <translation>서버가 이미 이 변경 사항을 적용했습니다</translation>
     </message>
     <message>
-        <source>Shorten the note or discard the change.</source>
-        <translation>메모를 줄이거나 변경 사항을 폐기하세요.</translation>
-    </message>
-    <message>
         <source>the request URL is too long</source>
         <translation>요청 URL이 너무 깁니다</translation>
     </message>
@@ -1929,10 +1974,6 @@
     <message>
         <source>a value is invalid</source>
         <translation>올바르지 않은 값이 있습니다</translation>
-    </message>
-    <message>
-        <source>this version of Daybook is not compatible with the server</source>
-        <translation>이 버전의 Daybook은 서버와 호환되지 않습니다</translation>
     </message>
     <message>
         <source>an earlier change to this entry failed</source>
@@ -1957,10 +1998,6 @@
     <message>
         <source>the server did not respond</source>
         <translation>서버가 응답하지 않습니다</translation>
-    </message>
-    <message>
-        <source>If this network requires a sign-in, complete it in a browser. Daybook retries automatically.</source>
-        <translation>이 네트워크에 로그인이 필요하면 브라우저에서 로그인하세요. Daybook이 자동으로 다시 시도합니다.</translation>
     </message>
     <message>
         <source>the server certificate is not trusted</source>
@@ -2003,10 +2040,6 @@
         <translation>서버가 백업에서 복원되었습니다</translation>
     </message>
     <message>
-        <source>Daybook repairs the differences automatically.</source>
-        <translation>Daybook이 차이를 자동으로 복구합니다.</translation>
-    </message>
-    <message>
         <source>the server lost this change</source>
         <translation>서버에서 이 변경 사항이 유실되었습니다</translation>
     </message>
@@ -2029,6 +2062,34 @@
     <message>
         <source>Check the proxy settings of your system and the environment variables https_proxy and all_proxy.</source>
         <translation>시스템의 프록시 설정과 환경 변수 https_proxy, all_proxy를 확인하세요.</translation>
+    </message>
+    <message>
+        <source>Install the latest version of %1.</source>
+        <translation>최신 버전의 %1을 설치하세요.</translation>
+    </message>
+    <message>
+        <source>To resume syncing, review the server certificate.</source>
+        <translation>동기화를 재개하려면 서버 인증서를 확인하세요.</translation>
+    </message>
+    <message>
+        <source>Check your connection and the server address. %1 retries automatically.</source>
+        <translation>연결 상태와 서버 주소를 확인하세요. %1이 자동으로 다시 시도합니다.</translation>
+    </message>
+    <message>
+        <source>Shorten the text or discard the change.</source>
+        <translation>텍스트를 줄이거나 변경 사항을 폐기하세요.</translation>
+    </message>
+    <message>
+        <source>this version of %1 is not compatible with the server</source>
+        <translation>이 버전의 %1은 서버와 호환되지 않습니다</translation>
+    </message>
+    <message>
+        <source>%1 repairs the differences automatically.</source>
+        <translation>%1이 차이를 자동으로 복구합니다.</translation>
+    </message>
+    <message>
+        <source>If this network requires a sign-in, complete it in a browser. %1 retries automatically.</source>
+        <translation>이 네트워크에 로그인이 필요하면 브라우저에서 로그인하세요. %1이 자동으로 다시 시도합니다.</translation>
     </message>
 </context>
 <context>
@@ -2511,10 +2572,6 @@
         <translation>충돌</translation>
     </message>
     <message>
-        <source>Install the latest version of Daybook.</source>
-        <translation>최신 버전의 Daybook을 설치하세요.</translation>
-    </message>
-    <message>
         <source>Pending</source>
         <translation>대기 중</translation>
     </message>
@@ -2555,24 +2612,12 @@
         <translation>변경 사항을 다시 전송할 예정입니다.</translation>
     </message>
     <message>
-        <source>The change was made by a newer version of Daybook.</source>
-        <translation>더 새로운 버전의 Daybook에서 만든 변경 사항입니다.</translation>
-    </message>
-    <message>
         <source>The entry conflicts with the version on the server.</source>
         <translation>기록이 서버 버전과 충돌합니다.</translation>
     </message>
     <message>
         <source>The entry is stored only on this device because it was created without an account.</source>
         <translation>계정 없이 만든 기록이므로 이 기기에만 저장됩니다.</translation>
-    </message>
-    <message>
-        <source>The discarded or replaced change may have reached the server. Daybook will check with the server.</source>
-        <translation>폐기했거나 대체한 변경 사항이 서버에 전달되었을 수 있습니다. Daybook이 서버에 확인할 예정입니다.</translation>
-    </message>
-    <message>
-        <source>The change has been failing for a day or longer. Daybook keeps retrying.</source>
-        <translation>변경 사항 전송이 하루 이상 실패하고 있습니다. Daybook이 계속 다시 시도합니다.</translation>
     </message>
     <message>
         <source>you are working offline</source>
@@ -2633,6 +2678,30 @@
     <message>
         <source>the keychain is locked</source>
         <translation>키체인이 잠겨 있습니다</translation>
+    </message>
+    <message>
+        <source>The change was made by a newer version of %1.</source>
+        <translation>더 새로운 버전의 %1에서 만든 변경 사항입니다.</translation>
+    </message>
+    <message>
+        <source>The discarded or replaced change may have reached the server. %1 will check with the server.</source>
+        <translation>폐기했거나 대체한 변경 사항이 서버에 전달되었을 수 있습니다. %1이 서버에 확인할 예정입니다.</translation>
+    </message>
+    <message>
+        <source>The change has been failing for a day or longer. %1 keeps retrying.</source>
+        <translation>변경 사항 전송이 하루 이상 실패하고 있습니다. %1이 계속 다시 시도합니다.</translation>
+    </message>
+    <message>
+        <source>Outdated</source>
+        <translation>이전 버전</translation>
+    </message>
+    <message>
+        <source>Install the latest version of %1.</source>
+        <translation>최신 버전의 %1을 설치하세요.</translation>
+    </message>
+    <message>
+        <source>The server has a newer version of the entry, which this device cannot read.</source>
+        <translation>서버에 이 기기에서 읽을 수 없는 더 새로운 버전의 기록이 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -2986,6 +3055,51 @@
     </message>
 </context>
 <context>
+    <name>daybook::AccountController</name>
+    <message>
+        <source>The server address is now %1.</source>
+        <translation>서버 주소를 %1(으)로 변경했습니다.</translation>
+    </message>
+    <message>
+        <source>The server address is now %1. The previous session is no longer used, but could not be removed from this device.</source>
+        <translation>서버 주소를 %1(으)로 변경했습니다. 이전 세션은 더 이상 사용되지 않지만 이 기기에서 제거하지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>The previous session could not be removed from this device. Check that the keychain is unlocked, then restart Daybook to try again.</source>
+        <translation>이 기기에서 이전 세션을 삭제하지 못했습니다. 키체인이 잠금 해제되어 있는지 확인한 후 Daybook을 다시 시작하세요.</translation>
+    </message>
+    <message>
+        <source>The server did not confirm the sign-out, so the previous session may still be valid. To end it, sign in and choose Account &gt; Devices and API Tokens.</source>
+        <translation>서버가 로그아웃을 확인하지 않아 이전 세션이 아직 유효할 수 있습니다. 세션을 끝내려면 로그인한 후 계정 &gt; 기기 및 API 토큰을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Does this account replace “%1” at %2?</source>
+        <translation>이 계정이 %2의 “%1” 계정을 대체합니까?</translation>
+    </message>
+    <message numerus="yes">
+        <source>If that server lost its database, you can upload the %Ln entry(s) on this device to %1. Otherwise, cancel to keep the accounts separate.</source>
+        <translation>
+            <numerusform>해당 서버의 데이터베이스가 손실되었다면 이 기기의 기록 %Ln개를 %1에 업로드할 수 있습니다. 그렇지 않다면 취소하여 계정을 따로 유지하세요.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Upload Entries</source>
+        <translation>기록 업로드</translation>
+    </message>
+    <message numerus="yes">
+        <source>This device has %Ln entry(s) of an earlier account “%1” at %2. Choose Account &gt; Switch Account to see how to upload or export them.</source>
+        <translation>
+            <numerusform>이 기기에 %2의 이전 계정 “%1”의 기록 %Ln개가 있습니다. 업로드하거나 내보내는 방법을 보려면 계정 &gt; 계정 전환을 선택하세요.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This device has %Ln unsynced entry(s) for the address %1. If the server has moved from there, choose Account &gt; Change Server Address and confirm the current address.</source>
+        <translation>
+            <numerusform>이 기기에 %1 주소의 동기화되지 않은 기록 %Ln개가 있습니다. 서버가 그 주소에서 이전되었다면 계정 &gt; 서버 주소 변경을 선택하고 현재 주소를 확인하세요.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>daybook::AttemptProxyModel</name>
     <message>
         <source>Operation ID: %1</source>
@@ -3038,10 +3152,6 @@ Last error: %2</source>
 <context>
     <name>daybook::BackupController</name>
     <message>
-        <source>The daily snapshot was not saved. Check the free space and the permissions of %1.</source>
-        <translation>일일 스냅샷을 저장하지 못했습니다. 여유 공간과 %1 폴더의 권한을 확인하세요.</translation>
-    </message>
-    <message>
         <source>Back Up Entries</source>
         <translation>기록 백업</translation>
     </message>
@@ -3062,10 +3172,6 @@ Last error: %2</source>
         <translation>
             <numerusform>레코드 %Ln개를 %1 파일에 백업했습니다.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The daily snapshot was not saved because the database is damaged. Choose Sync &gt; Sync Inspector, open Diagnostics and click Verify.</source>
-        <translation>데이터베이스가 손상되어 일일 스냅샷을 저장하지 못했습니다. 동기화 &gt; 동기화 검사기에서 진단을 열고 검사를 클릭하세요.</translation>
     </message>
     <message>
         <source>Restoring entries…</source>
@@ -3101,6 +3207,17 @@ Last error: %2</source>
     <message>
         <source>The last backup is from %1.</source>
         <translation>마지막 백업 시각은 %1입니다.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::BackupScheduler</name>
+    <message>
+        <source>The daily snapshot was not saved because the database is damaged. Choose Sync &gt; Sync Inspector, open Diagnostics and click Verify.</source>
+        <translation>데이터베이스가 손상되어 일일 스냅샷을 저장하지 못했습니다. 동기화 &gt; 동기화 검사기에서 진단을 열고 검사를 클릭하세요.</translation>
+    </message>
+    <message>
+        <source>The daily snapshot was not saved. Check the free space and the permissions of %1.</source>
+        <translation>일일 스냅샷을 저장하지 못했습니다. 여유 공간과 %1 폴더의 권한을 확인하세요.</translation>
     </message>
 </context>
 <context>
@@ -4124,55 +4241,6 @@ If you have moved the database, quit and put it back in this folder:
     </message>
 </context>
 <context>
-    <name>daybook::DialogController</name>
-    <message>
-        <source>The certificate of %1 differs from the one you trusted.</source>
-        <translation>%1의 인증서가 이전에 신뢰한 인증서와 다릅니다.</translation>
-    </message>
-    <message>
-        <source>The certificate of %1 is not trusted.</source>
-        <translation>%1의 인증서를 신뢰할 수 없습니다.</translation>
-    </message>
-    <message>
-        <source>Someone may be impersonating the server, so no data was sent. Trust the certificate only if the server administrator confirms this SHA-256 fingerprint:
-
-%1</source>
-        <translation>누군가 서버를 사칭하고 있을 수 있어 데이터를 전송하지 않았습니다. 서버 관리자가 다음 SHA-256 지문을 확인해 준 경우에만 인증서를 신뢰하세요.
-
-%1</translation>
-    </message>
-    <message>
-        <source>Trust Certificate</source>
-        <translation>인증서 신뢰</translation>
-    </message>
-    <message>
-        <source>Move to Account</source>
-        <translation>계정으로 이동</translation>
-    </message>
-    <message>
-        <source>Keep Separate</source>
-        <translation>따로 보관</translation>
-    </message>
-    <message>
-        <source>Decide Later</source>
-        <translation>나중에 결정</translation>
-    </message>
-    <message numerus="yes">
-        <source>Move %Ln local entry(s) to the account “%1”?</source>
-        <translation>
-            <numerusform>로컬 기록 %Ln개를 “%1” 계정으로 이동하시겠습니까?</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Local entries stay on this device and are not synced. You can also move them later from the Account menu.</source>
-        <translation>로컬 기록은 이 기기에만 저장되며 동기화되지 않습니다. 나중에 계정 메뉴에서 이동할 수도 있습니다.</translation>
-    </message>
-    <message>
-        <source>The server has a new account with this username, possibly because it lost its database. This device still has the entries of the earlier account. Moving them uploads them again.</source>
-        <translation>서버에 이 사용자 이름으로 새 계정이 있습니다. 서버의 데이터베이스가 손실되었을 수 있습니다. 이 기기에는 이전 계정의 기록이 남아 있습니다. 기록을 이동하면 다시 업로드됩니다.</translation>
-    </message>
-</context>
-<context>
     <name>daybook::EntryActions</name>
     <message>
         <source>The list has changed. Select the entries again.</source>
@@ -4353,6 +4421,56 @@ Sign in to sync your entries with other devices.</source>
         <translation>
             <numerusform>기록 %Ln개를 “%1” 트래커로 옮겼습니다.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The settings were changed back.</source>
+        <translation>설정을 되돌렸습니다.</translation>
+    </message>
+    <message>
+        <source>The tracker “%1” was removed.</source>
+        <translation>“%1” 트래커를 제거했습니다.</translation>
+    </message>
+    <message>
+        <source>The previous state of the tracker “%1” was restored.</source>
+        <translation>“%1” 트래커를 이전 상태로 복원했습니다.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) moved to Recently Deleted.</source>
+        <translation>
+            <numerusform>기록 %Ln개를 최근 삭제한 기록으로 옮겼습니다.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) restored.</source>
+        <translation>
+            <numerusform>기록 %Ln개를 복원했습니다.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) changed back.</source>
+        <translation>
+            <numerusform>기록 %Ln개를 되돌렸습니다.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>“%1” (%2) was moved to Recently Deleted.</source>
+        <translation>“%1”(%2) 기록을 최근 삭제한 기록으로 옮겼습니다.</translation>
+    </message>
+    <message>
+        <source>“%1” (%2) was restored.</source>
+        <translation>“%1”(%2) 기록을 복원했습니다.</translation>
+    </message>
+    <message>
+        <source>The entry was changed back to “%1” (%2).</source>
+        <translation>기록을 “%1”(%2) 상태로 되돌렸습니다.</translation>
+    </message>
+    <message>
+        <source>The entry was saved, but the current filter hides it.</source>
+        <translation>기록을 저장했지만 현재 필터 때문에 표시되지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation>다시 실행</translation>
     </message>
 </context>
 <context>
@@ -4706,10 +4824,6 @@ Sign in to sync your entries with other devices.</source>
         <translation>장애</translation>
     </message>
     <message>
-        <source>The fault in the syntax of “daybook-cli sync --fault”. You can edit it.</source>
-        <translation>“daybook-cli sync --fault” 구문으로 나타낸 장애입니다. 직접 편집할 수 있습니다.</translation>
-    </message>
-    <message>
         <source>Add</source>
         <translation>추가</translation>
     </message>
@@ -4728,6 +4842,10 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>The fault is invalid: %1.</source>
         <translation>장애가 올바르지 않습니다: %1.</translation>
+    </message>
+    <message>
+        <source>The fault as text. You can edit it.</source>
+        <translation>텍스트로 나타낸 장애입니다. 직접 편집할 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -4974,9 +5092,6 @@ Sign in to sync your entries with other devices.</source>
             <numerusform>기록 %Ln개를 %1 파일로 내보냈습니다.</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>daybook::ImportExportJob</name>
     <message>
         <source>An import of more than %L1 entries cannot be undone.</source>
         <translation>기록이 %L1개를 넘는 가져오기는 실행 취소할 수 없습니다.</translation>
@@ -5141,10 +5256,30 @@ Sign in to sync your entries with other devices.</source>
     </message>
 </context>
 <context>
-    <name>daybook::InspectorController</name>
+    <name>daybook::InspectorDock</name>
     <message>
-        <source>The traffic was exported to %1.</source>
-        <translation>트래픽을 %1 파일로 내보냈습니다.</translation>
+        <source>Sync Inspector</source>
+        <translation>동기화 검사기</translation>
+    </message>
+    <message>
+        <source>Scenarios</source>
+        <translation>시나리오</translation>
+    </message>
+    <message>
+        <source>Diagnostics</source>
+        <translation>진단</translation>
+    </message>
+    <message>
+        <source>The fault in the syntax of “daybook-cli sync --fault”. You can edit it.</source>
+        <translation>“daybook-cli sync --fault” 구문으로 나타낸 장애입니다. 직접 편집할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Open Second Device</source>
+        <translation>두 번째 기기 열기</translation>
+    </message>
+    <message>
+        <source>Open this account in a second window, on a temporary profile</source>
+        <translation>임시 프로필을 사용하는 두 번째 창에서 이 계정을 엽니다</translation>
     </message>
 </context>
 <context>
@@ -5176,13 +5311,6 @@ Sign in to sync your entries with other devices.</source>
     </message>
 </context>
 <context>
-    <name>daybook::LegendButton</name>
-    <message>
-        <source>Show or hide this field in the chart</source>
-        <translation>차트에서 이 필드 표시 또는 숨기기</translation>
-    </message>
-</context>
-<context>
     <name>daybook::MainWindow</name>
     <message>
         <source>Daybook</source>
@@ -5196,81 +5324,11 @@ Sign in to sync your entries with other devices.</source>
         <source>&amp;Quit</source>
         <translation>종료(&amp;Q)</translation>
     </message>
-    <message>
-        <source>Sign out now?</source>
-        <translation>지금 로그아웃하시겠습니까?</translation>
-    </message>
-    <message>
-        <source>The previous session could not be removed from this device. Check that the keychain is unlocked, then restart Daybook to try again.</source>
-        <translation>이 기기에서 이전 세션을 삭제하지 못했습니다. 키체인이 잠금 해제되어 있는지 확인한 후 Daybook을 다시 시작하세요.</translation>
-    </message>
-    <message>
-        <source>A bulk change is still running. The remaining entries will not be changed.</source>
-        <translation>일괄 변경이 아직 진행 중입니다. 남은 기록은 변경되지 않습니다.</translation>
-    </message>
-    <message>
-        <source>Sign &amp;In</source>
-        <translation>로그인(&amp;I)</translation>
-    </message>
-    <message>
-        <source>Sign &amp;Out</source>
-        <translation>로그아웃(&amp;O)</translation>
-    </message>
-    <message>
-        <source>The entry was saved, but the current filter hides it.</source>
-        <translation>기록을 저장했지만 현재 필터 때문에 표시되지 않습니다.</translation>
-    </message>
     <message numerus="yes">
         <source>The server was restored from a backup. %Ln change(s) were uploaded again.</source>
         <translation>
             <numerusform>서버가 백업에서 복원되었습니다. 변경 사항 %Ln개를 다시 업로드했습니다.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Does this account replace “%1” at %2?</source>
-        <translation>이 계정이 %2의 “%1” 계정을 대체합니까?</translation>
-    </message>
-    <message numerus="yes">
-        <source>If that server lost its database, you can upload the %Ln entry(s) on this device to %1. Otherwise, cancel to keep the accounts separate.</source>
-        <translation>
-            <numerusform>해당 서버의 데이터베이스가 손실되었다면 이 기기의 기록 %Ln개를 %1에 업로드할 수 있습니다. 그렇지 않다면 취소하여 계정을 따로 유지하세요.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Upload Entries</source>
-        <translation>기록 업로드</translation>
-    </message>
-    <message numerus="yes">
-        <source>This device has %Ln entry(s) of an earlier account “%1” at %2. Choose Account &gt; Switch Account to see how to upload or export them.</source>
-        <translation>
-            <numerusform>이 기기에 %2의 이전 계정 “%1”의 기록 %Ln개가 있습니다. 업로드하거나 내보내는 방법을 보려면 계정 &gt; 계정 전환을 선택하세요.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This device has %Ln unsynced entry(s) for the address %1. If the server has moved from there, choose Account &gt; Change Server Address and confirm the current address.</source>
-        <translation>
-            <numerusform>이 기기에 %1 주소의 동기화되지 않은 기록 %Ln개가 있습니다. 서버가 그 주소에서 이전되었다면 계정 &gt; 서버 주소 변경을 선택하고 현재 주소를 확인하세요.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>This server has a different account, so the address was not changed. If the server lost its database, sign in with Account &gt; Switch Account to upload your entries.</source>
-        <translation>이 서버의 계정이 달라 주소를 변경하지 않았습니다. 서버의 데이터베이스가 손실되었다면 계정 &gt; 계정 전환으로 로그인하여 기록을 업로드하세요.</translation>
-    </message>
-    <message>
-        <source>The server address is now %1.</source>
-        <translation>서버 주소를 %1(으)로 변경했습니다.</translation>
-    </message>
-    <message>
-        <source>The server address is now %1. The previous session is no longer used, but could not be removed from this device.</source>
-        <translation>서버 주소를 %1(으)로 변경했습니다. 이전 세션은 더 이상 사용되지 않지만 이 기기에서 제거하지 못했습니다.</translation>
-    </message>
-    <message>
-        <source>Change the server address now?</source>
-        <translation>지금 서버 주소를 변경하시겠습니까?</translation>
-    </message>
-    <message>
-        <source>&amp;Change Address</source>
-        <translation>주소 변경(&amp;C)</translation>
     </message>
     <message>
         <source>The server was restored from a backup. All entries were compared with the server.</source>
@@ -5287,80 +5345,6 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>The tracker that you are editing has not been saved.</source>
         <translation>편집 중인 트래커가 저장되지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>Sign in now? Switching to another account discards unsaved input.</source>
-        <translation>지금 로그인할까요? 다른 계정으로 전환하면 저장하지 않은 입력이 사라집니다.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln unsynced change(s) in a temporary profile will be lost.</source>
-        <translation>
-            <numerusform>임시 프로필에서 동기화되지 않은 변경 사항 %Ln개가 사라집니다.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A temporary profile cannot sign in. Sign in from the main window.</source>
-        <translation>임시 프로필에서는 로그인할 수 없습니다. 기본 창에서 로그인하세요.</translation>
-    </message>
-    <message>
-        <source>You are still signed in because Daybook could not check for unsynced changes. Check the database in the Diagnostics tab of the Sync Inspector.</source>
-        <translation>동기화되지 않은 변경 사항을 확인할 수 없어 로그인 상태가 유지됩니다. 동기화 검사기의 진단 탭에서 데이터베이스를 검사하세요.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The second device has %Ln unsynced change(s).</source>
-        <translation>
-            <numerusform>두 번째 기기에 동기화되지 않은 변경 사항이 %Ln개 있습니다.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The server did not confirm the sign-out, so the previous session may still be valid. To end it, sign in and choose Account &gt; Devices and API Tokens.</source>
-        <translation>서버가 로그아웃을 확인하지 않아 이전 세션이 아직 유효할 수 있습니다. 세션을 끝내려면 로그인한 후 계정 &gt; 기기 및 API 토큰을 선택하세요.</translation>
-    </message>
-    <message>
-        <source>The settings were changed back.</source>
-        <translation>설정을 되돌렸습니다.</translation>
-    </message>
-    <message>
-        <source>The tracker “%1” was removed.</source>
-        <translation>“%1” 트래커를 제거했습니다.</translation>
-    </message>
-    <message>
-        <source>The previous state of the tracker “%1” was restored.</source>
-        <translation>“%1” 트래커를 이전 상태로 복원했습니다.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln entry(s) moved to Recently Deleted.</source>
-        <translation>
-            <numerusform>기록 %Ln개를 최근 삭제한 기록으로 옮겼습니다.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln entry(s) restored.</source>
-        <translation>
-            <numerusform>기록 %Ln개를 복원했습니다.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln entry(s) changed back.</source>
-        <translation>
-            <numerusform>기록 %Ln개를 되돌렸습니다.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>“%1” (%2) was moved to Recently Deleted.</source>
-        <translation>“%1”(%2) 기록을 최근 삭제한 기록으로 옮겼습니다.</translation>
-    </message>
-    <message>
-        <source>“%1” (%2) was restored.</source>
-        <translation>“%1”(%2) 기록을 복원했습니다.</translation>
-    </message>
-    <message>
-        <source>The entry was changed back to “%1” (%2).</source>
-        <translation>기록을 “%1”(%2) 상태로 되돌렸습니다.</translation>
-    </message>
-    <message>
-        <source>Redo</source>
-        <translation>다시 실행</translation>
     </message>
 </context>
 <context>
@@ -5673,6 +5657,33 @@ Last error: %2 %3</source>
     <message>
         <source>Restoring…</source>
         <translation>복원 중…</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::RecordModel</name>
+    <message>
+        <source>Synced</source>
+        <translation>동기화됨</translation>
+    </message>
+    <message>
+        <source>Needs attention</source>
+        <translation>조치 필요</translation>
+    </message>
+    <message>
+        <source>Conflict</source>
+        <translation>충돌</translation>
+    </message>
+    <message>
+        <source>Local only</source>
+        <translation>이 기기에만 있음</translation>
+    </message>
+    <message>
+        <source>Pending</source>
+        <translation>대기 중</translation>
+    </message>
+    <message>
+        <source>Sync</source>
+        <translation>동기화</translation>
     </message>
 </context>
 <context>
@@ -6333,6 +6344,33 @@ Last error: %2 %3</source>
     </message>
 </context>
 <context>
+    <name>daybook::SignInController</name>
+    <message>
+        <source>A temporary profile cannot sign in. Sign in from the main window.</source>
+        <translation>임시 프로필에서는 로그인할 수 없습니다. 기본 창에서 로그인하세요.</translation>
+    </message>
+    <message>
+        <source>Sign in now? Switching to another account discards unsaved input.</source>
+        <translation>지금 로그인할까요? 다른 계정으로 전환하면 저장하지 않은 입력이 사라집니다.</translation>
+    </message>
+    <message>
+        <source>Sign &amp;In</source>
+        <translation>로그인(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Change the server address now?</source>
+        <translation>지금 서버 주소를 변경하시겠습니까?</translation>
+    </message>
+    <message>
+        <source>&amp;Change Address</source>
+        <translation>주소 변경(&amp;C)</translation>
+    </message>
+    <message>
+        <source>This server has a different account, so the address was not changed. If the server lost its database, sign in with Account &gt; Switch Account to upload your entries.</source>
+        <translation>이 서버의 계정이 달라 주소를 변경하지 않았습니다. 서버의 데이터베이스가 손실되었다면 계정 &gt; 계정 전환으로 로그인하여 기록을 업로드하세요.</translation>
+    </message>
+</context>
+<context>
     <name>daybook::SignInDialog</name>
     <message>
         <source>&amp;Create a new account on this server</source>
@@ -6518,6 +6556,21 @@ Last error: %2 %3</source>
     <message>
         <source>If you have forgotten your password, ask the server administrator to set a new one. The entries on this device are kept.</source>
         <translation>비밀번호를 잊었다면 서버 관리자에게 새 비밀번호 설정을 요청하세요. 이 기기의 기록은 유지됩니다.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::SignOutController</name>
+    <message>
+        <source>Sign out now?</source>
+        <translation>지금 로그아웃하시겠습니까?</translation>
+    </message>
+    <message>
+        <source>Sign &amp;Out</source>
+        <translation>로그아웃(&amp;O)</translation>
+    </message>
+    <message>
+        <source>You are still signed in because Daybook could not check for unsynced changes. Check the database in the Diagnostics tab of the Sync Inspector.</source>
+        <translation>동기화되지 않은 변경 사항을 확인할 수 없어 로그인 상태가 유지됩니다. 동기화 검사기의 진단 탭에서 데이터베이스를 검사하세요.</translation>
     </message>
 </context>
 <context>
@@ -6824,14 +6877,6 @@ Select a single entry to see its sync details.</source>
         <translation>장애</translation>
     </message>
     <message>
-        <source>Scenarios</source>
-        <translation>시나리오</translation>
-    </message>
-    <message>
-        <source>Diagnostics</source>
-        <translation>진단</translation>
-    </message>
-    <message>
         <source>Pause</source>
         <translation>일시 중지</translation>
     </message>
@@ -6848,20 +6893,28 @@ Select a single entry to see its sync details.</source>
         <translation>다음 요청을 지금 전송합니다</translation>
     </message>
     <message>
-        <source>Open Second Device</source>
-        <translation>두 번째 기기 열기</translation>
-    </message>
-    <message>
-        <source>Open this account in a second window, on a temporary profile</source>
-        <translation>임시 프로필을 사용하는 두 번째 창에서 이 계정을 엽니다</translation>
-    </message>
-    <message>
         <source>Sign in to simulate network faults.</source>
         <translation>네트워크 장애를 시뮬레이션하려면 로그인하세요.</translation>
     </message>
     <message>
         <source>Queue</source>
         <translation>대기열</translation>
+    </message>
+    <message>
+        <source>Cannot write the traffic to %1 (%2). Choose another location.</source>
+        <translation>%1 파일에 트래픽을 저장할 수 없습니다(%2). 다른 위치를 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Discard all unsynced changes of this record?</source>
+        <translation>이 레코드의 동기화되지 않은 변경 사항을 모두 폐기하시겠습니까?</translation>
+    </message>
+    <message>
+        <source>&amp;Discard</source>
+        <translation>변경 사항 폐기(&amp;D)</translation>
+    </message>
+    <message>
+        <source>The traffic was exported to %1.</source>
+        <translation>트래픽을 %1 파일로 내보냈습니다.</translation>
     </message>
 </context>
 <context>
@@ -7276,6 +7329,13 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>“%1” is not valid. Enter numbers in this order: %2.</source>
         <translation>“%1”은(는) 올바르지 않습니다. 다음 순서로 숫자를 입력하세요: %2.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::TrackerChart</name>
+    <message>
+        <source>Show or hide this field in the chart</source>
+        <translation>차트에서 이 필드 표시 또는 숨기기</translation>
     </message>
 </context>
 <context>
@@ -7733,6 +7793,25 @@ Select a single entry to see its sync details.</source>
         <source>This device has %Ln local entry(s) outside this account. To sync local entries, choose Account &gt; Move Local Entries to Account.</source>
         <translation>
             <numerusform>이 계정에 속하지 않은 로컬 기록이 이 기기에 %Ln개 있습니다. 동기화하려면 계정 &gt; 로컬 기록을 계정으로 이동을 선택하세요.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::Workspace</name>
+    <message>
+        <source>A bulk change is still running. The remaining entries will not be changed.</source>
+        <translation>일괄 변경이 아직 진행 중입니다. 남은 기록은 변경되지 않습니다.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The second device has %Ln unsynced change(s).</source>
+        <translation>
+            <numerusform>두 번째 기기에 동기화되지 않은 변경 사항이 %Ln개 있습니다.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln unsynced change(s) in a temporary profile will be lost.</source>
+        <translation>
+            <numerusform>임시 프로필에서 동기화되지 않은 변경 사항 %Ln개가 사라집니다.</numerusform>
         </translation>
     </message>
 </context>
