@@ -1,6 +1,7 @@
 #include "sync/protocol/batchmessages.h"
 #include "sync/protocol/fieldcodec.h"
 #include "tests/integration/robustness/inprocesssystem.h"
+#include "tests/support/storefixture.h"
 #include "tests/support/testcollections.h"
 #include "tests/support/testing.h"
 
@@ -107,7 +108,9 @@ private Q_SLOTS:
         const auto set = [](const char *letters) {
             return QString::fromLatin1(letters).split(QString(), Qt::SkipEmptyParts);
         };
-        const auto map = [](const char *json) { return QJsonDocument::fromJson(json).toVariant(); };
+        const auto map = [](const char *json) {
+            return QJsonDocument::fromJson(QByteArray(json).replace('\'', '"')).toVariant();
+        };
         const auto row = [](const char *name, const QString &field, const QVariantList &values,
                             bool isConflict = false) {
             QTest::newRow(name) << field << values << isConflict;
@@ -116,12 +119,10 @@ private Q_SLOTS:
         row("first elements", u"set"_s, {{}, set("b"), set("a"), set("ab")});
         row("last elements", u"set"_s, {set("ab"), set("a"), set("b"), {}});
         row("different keys", u"map"_s,
-            {map(R"({"a":1,"b":2,"c":3})"), map(R"({"a":[1,{"}":","}],"b":2,"c":3})"),
-             map(R"({"a":1,"c":3,"\"":1e-9})"), map(R"({"a":[1,{"}":","}],"c":3,"\"":1e-9})")});
+            {map("{'a':1,'b':2,'c':3}"), map("{'a':[1,{'}':','}],'b':2,'c':3}"),
+             map("{'a':1,'c':3,'\\'':1e-9}"), map("{'a':[1,{'}':','}],'c':3,'\\'':1e-9}")});
         row("same key", u"map"_s,
-            {map(R"({"a":1})"), map(R"({"a":2,"b":1})"), map(R"({"a":3,"c":1})"),
-             map(R"({"a":3,"b":1,"c":1})")},
-            true);
+            {map("{'a':1}"), map("{'a':2,'b':1}"), map("{'a':3,'c':1}"), map("{'a':3,'b':1,'c':1}")}, true);
     }
     void mergesOfflineChanges()
     {
