@@ -6,6 +6,7 @@ add_library(daybook_core STATIC
   core/credential.cpp
   core/dateformat.cpp core/dateformat.h
   core/decimal.cpp core/decimal.h
+  core/errordetail.cpp core/errordetail.h
   core/filesync.cpp core/filesync.h
   core/global.h
   core/ids.cpp core/ids.h

@@ -4,6 +4,7 @@
 #include "sync/account/accountmanager_p.h"
 #include "sync/account/authclient.h"
 #include "sync/account/servercomparison.h"
+#include "sync/core/errordetail.h"
 #include "sync/core/logging.h"
 #include "sync/maintenance/accountremoval.h"
 #include "sync/maintenance/accounttransfer.h"
@@ -355,7 +356,8 @@ AccountFuture<T> AccountManagerPrivate::request(Signal succeeded, Function funct
     if (!account) {
         finish(account.error());
     } else if (account->isLocalOnly()) {
-        finish(Error{ErrorKind::Credentials, u"no account is signed in"_s});
+        finish(Error{ErrorKind::Credentials,
+                     errorDetail(QT_TRANSLATE_NOOP("Error", "no account is signed in"))});
     } else {
         auto *client = new AccountClient(
             *account, std::make_unique<CredentialStore>(credentialScope(*account)), createTransport(), call);

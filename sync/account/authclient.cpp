@@ -2,6 +2,7 @@
 
 #include "sync/account/replyerror.h"
 #include "sync/core/account.h"
+#include "sync/core/errordetail.h"
 #include "sync/network/requestbuilder.h"
 #include "sync/network/responseclassifier.h"
 #include "sync/protocol/messages.h"
@@ -22,9 +23,11 @@ Result<QString> canonicalOrigin(const QString &input)
 {
     const QString address = canonicalServerAddress(input);
     if (address.isEmpty())
-        return Error{ErrorKind::InvalidArgument,
-                     u"the server must be an address such as https://example.org or "
-                     "http://127.0.0.1:8080"_s};
+        return Error{
+            ErrorKind::InvalidArgument,
+            errorDetail(QT_TRANSLATE_NOOP(
+                "Error",
+                "the server must be an address such as https://example.org or http://127.0.0.1:8080"))};
     return address;
 }
 

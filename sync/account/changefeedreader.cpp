@@ -1,5 +1,6 @@
 #include "sync/account/changefeedreader.h"
 
+#include "sync/core/errordetail.h"
 #include "sync/network/eventlooptimer.h"
 #include "sync/network/requestbuilder.h"
 #include "sync/network/responseclassifier.h"
@@ -17,7 +18,8 @@ constexpr Milliseconds maxRateLimitDelay = std::chrono::minutes(1);
 
 Error signInRequiredError()
 {
-    return {ErrorKind::Credentials, u"The session has ended. Sign in again."_s,
+    return {ErrorKind::Credentials,
+            errorDetail(QT_TRANSLATE_NOOP("Error", "The session has ended. Sign in again.")),
             problemInfo(ProblemCode::Unauthenticated).name};
 }
 
@@ -126,7 +128,9 @@ Result<void> ChangeFeedReader::waitUntil(const std::function<bool()> &isDone)
 Error ChangeFeedReader::requestError(ErrorKind kind, const QString &detail, const QString &code) const
 {
     if (code == problemInfo(ProblemCode::AccountDisabled).name)
-        return {ErrorKind::Rejected, u"The account is disabled. Ask the server administrator to enable it."_s,
+        return {ErrorKind::Rejected,
+                errorDetail(QT_TRANSLATE_NOOP(
+                    "Error", "The account is disabled. Ask the server administrator to enable it.")),
                 code};
     return {kind,
             u"The records cannot be read from %1 (%2). Check the connection and try again."_s.arg(

@@ -1,5 +1,7 @@
 #include "sync/account/credentialstore.h"
 
+#include "sync/core/errordetail.h"
+
 #include <QCryptographicHash>
 #include <QDebug>
 #include <QDir>
@@ -120,8 +122,9 @@ void CredentialStore::load(std::function<void(Result<std::optional<TokenPair>>)>
                 callback(deserializeTokens(result.secret, m_scope.serverAccountId));
             } else if (QFileInfo::exists(place.markerPath)) {
                 callback(Error{ErrorKind::Credentials,
-                               u"The session cannot be read from the keychain. Unlock the keychain "
-                               "and try again, or sign in again."_s,
+                               errorDetail(QT_TRANSLATE_NOOP(
+                                   "Error", "The session cannot be read from the keychain. Unlock the "
+                                            "keychain and try again, or sign in again.")),
                                keychainLockedCode});
             } else {
                 callback(std::optional<TokenPair>());
@@ -174,9 +177,11 @@ void CredentialStore::clear(std::function<void(Result<void>)> callback)
     m_scope.keychain.write(
         this, place.key, "{}", [place, removeRecord, callback](const KeychainResult &result) {
             if (!result.ok) {
-                callback(Error{ErrorKind::Credentials,
-                               u"cannot remove the session from the keychain; unlock the keychain, "
-                               "then start the application or sign in to retry the removal"_s});
+                callback(
+                    Error{ErrorKind::Credentials,
+                          errorDetail(QT_TRANSLATE_NOOP(
+                              "Error", "cannot remove the session from the keychain; unlock the keychain, "
+                                       "then start the application or sign in to retry the removal"))});
                 return;
             }
             QFile::remove(place.markerPath);
@@ -227,7 +232,8 @@ Result<void> CredentialStore::storeInFile(const QString &path, const TokenPair &
                          file.write(serializeTokens(tokens, m_scope.serverAccountId)) > 0 && file.commit();
     if (!written)
         return Error{ErrorKind::Credentials,
-                     u"cannot store the session in %1: %2"_s.arg(path, file.errorString())};
+                     errorDetail(QT_TRANSLATE_NOOP("Error", "cannot store the session in %1: %2"))
+                         .arg(path, file.errorString())};
     return {};
 }
 

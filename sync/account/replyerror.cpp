@@ -1,5 +1,6 @@
 #include "sync/account/replyerror.h"
 
+#include "sync/core/errordetail.h"
 #include "sync/network/responseclassifier.h"
 
 #include <QHash>
@@ -49,7 +50,8 @@ AccountError errorFromReply(const QString &origin, const TransportReply &reply)
     } else if (response.kind != Kind::Rejected) {
         error.kind = ErrorKind::Network;
         error.reason = Reason::NoConnection;
-        error.detail = u"no valid response from %1: %2"_s.arg(origin, error.detail);
+        error.detail = errorDetail(QT_TRANSLATE_NOOP("Error", "no valid response from %1: %2"))
+                           .arg(origin, error.detail);
     } else if (hasCode(ProblemCode::UsernameTaken)) {
         error.field = Field::Username;
     } else if (problem && !problem->errors.isEmpty()) {

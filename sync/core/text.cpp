@@ -1,5 +1,7 @@
 #include "sync/core/text.h"
 
+#include "sync/core/errordetail.h"
+
 namespace daybook {
 
 using namespace Qt::StringLiterals;
@@ -30,16 +32,20 @@ Result<void> checkText(const QString &text, int maximumCodePoints, QAnyStringVie
         const CodeUnitKind kind = codeUnitKindAt(text, i);
         if (kind == CodeUnitKind::Unstorable)
             return Error{ErrorKind::InvalidText,
-                         u"the %1 contains a character that cannot be stored (U+%2)"_s.arg(name.toString())
+                         errorDetail(QT_TRANSLATE_NOOP(
+                                         "Error", "the %1 contains a character that cannot be stored (U+%2)"))
+                             .arg(name.toString())
                              .arg(uint{text[i].unicode()}, 4, 16, QLatin1Char('0'))};
         if (kind == CodeUnitKind::SurrogatePair)
             ++i;
     }
     if (codePoints > maximumCodePoints)
-        return Error{ErrorKind::InvalidText,
-                     u"the %1 has %2 characters; at most %3 are allowed"_s.arg(name.toString())
-                         .arg(codePoints)
-                         .arg(maximumCodePoints)};
+        return Error{
+            ErrorKind::InvalidText,
+            errorDetail(QT_TRANSLATE_NOOP("Error", "the %1 has %2 characters; at most %3 are allowed"))
+                .arg(name.toString())
+                .arg(codePoints)
+                .arg(maximumCodePoints)};
     return {};
 }
 

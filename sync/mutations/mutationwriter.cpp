@@ -1,5 +1,6 @@
 #include "sync/mutations/mutationwriter.h"
 
+#include "sync/core/errordetail.h"
 #include "sync/protocol/fieldcodec.h"
 #include "sync/sql/sqlerror.h"
 #include "sync/sql/transaction.h"
@@ -150,7 +151,8 @@ Result<MutationWriter::UndoableChange> MutationWriter::replayEdit(Transaction &t
 {
     TRY_ASSIGN(const auto stored, m_context.records.find(id));
     if (!stored)
-        return Error{ErrorKind::NotFound, u"the record no longer exists"_s};
+        return Error{ErrorKind::NotFound,
+                     errorDetail(QT_TRANSLATE_NOOP("Error", "the record no longer exists"))};
     TRY_ASSIGN(const Fields prepared, prepareFields(stored->collection, fields));
     const Instant now = m_context.clock.now();
     if (stored->sync.state == SyncState::Conflict) { // A conflict has only one local side.
@@ -223,7 +225,8 @@ Result<MutationWriter::UndoableChange> MutationWriter::apply(Transaction &transa
         return edit(transaction, {change.id, *change.before, serverVersion(*stored), *change.after});
     const Collection *collection = m_context.schema.find(change.collection);
     if (!collection || !collection->mergeCreates)
-        return Error{ErrorKind::NotFound, u"the record no longer exists"_s};
+        return Error{ErrorKind::NotFound,
+                     errorDetail(QT_TRANSLATE_NOOP("Error", "the record no longer exists"))};
 
     TRY(checkDescribed(*collection, *change.after, *change.before));
     TRY_ASSIGN(const Fields fields, prepareFields(*collection, *change.after));
@@ -239,10 +242,11 @@ Result<void> MutationWriter::resolveConflict(Transaction &transaction, const Con
     TRY_ASSIGN(const auto stored, m_context.records.find(resolution.id));
     TRY_ASSIGN(const auto pending, pendingOperations(resolution.id));
     if (!stored || !pending.hasConflict())
-        return staleError(u"the record is no longer in conflict"_s);
+        return staleError(errorDetail(QT_TRANSLATE_NOOP("Error", "the record is no longer in conflict")));
     const Record &before = *stored;
     if (serverVersion(before) != resolution.serverVersion)
-        return staleError(u"the record has changed on the server since it was displayed"_s);
+        return staleError(errorDetail(
+            QT_TRANSLATE_NOOP("Error", "the record has changed on the server since it was displayed")));
     const Fields base = existsOnServer(before.server) ? before.server->fields : before.fields;
     const auto prepare = [&before](const Fields &chosen) -> Result<Fields> {
         return prepareFields(before.collection, before.collection.withUnknownFields(chosen, before.fields));
@@ -264,7 +268,8 @@ Result<Record> MutationWriter::visibleRecord(const RecordId &id) const
 {
     TRY_ASSIGN(const auto stored, m_context.records.find(id));
     if (!stored || stored->deleted)
-        return Error{ErrorKind::NotFound, u"the record no longer exists"_s};
+        return Error{ErrorKind::NotFound,
+                     errorDetail(QT_TRANSLATE_NOOP("Error", "the record no longer exists"))};
     return *stored;
 }
 

@@ -1,5 +1,6 @@
 #include "sync/mutations/undowriter.h"
 
+#include "sync/core/errordetail.h"
 #include "sync/record/merge.h"
 #include "sync/sql/transaction.h"
 
@@ -42,10 +43,14 @@ void UndoResult::operator+=(const UndoResult &other) { changes += other.changes;
 Result<void> UndoResult::toResult(qsizetype requestedCount) const
 {
     if (changes.isEmpty())
-        return Error{ErrorKind::Stale, u"the record has been changed in the meantime"_s, u"CHANGED_SINCE"_s};
+        return Error{ErrorKind::Stale,
+                     errorDetail(QT_TRANSLATE_NOOP("Error", "the record has been changed in the meantime")),
+                     u"CHANGED_SINCE"_s};
     if (changes.size() < requestedCount)
-        return Error{ErrorKind::Stale, u"some of the records have been changed in the meantime"_s,
-                     u"SOME_CHANGED_SINCE"_s};
+        return Error{
+            ErrorKind::Stale,
+            errorDetail(QT_TRANSLATE_NOOP("Error", "some of the records have been changed in the meantime")),
+            u"SOME_CHANGED_SINCE"_s};
     return {};
 }
 

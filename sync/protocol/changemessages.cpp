@@ -1,5 +1,6 @@
 #include "sync/protocol/changemessages.h"
 
+#include "sync/core/errordetail.h"
 #include "sync/protocol/fieldcodec.h"
 #include "sync/protocol/flatformat.h"
 #include "sync/protocol/jsonwriter.h"
@@ -22,6 +23,7 @@ RemoteChange readChange(const Schema &schema, const JsonValue &element)
 {
     ObjectReader members(element);
     const QString name = members.optionalText(collectionMember);
+    const UntranslatedErrors untranslated; // RemoteChange::error is stored, and appears in support reports.
     const Collection *known = name.isEmpty() ? flatCollection(schema) : schema.find(name);
     RemoteChange change{known ? *known : Collection{name}, {}, members.boolean(member::deleted)};
     if (change.deleted) {

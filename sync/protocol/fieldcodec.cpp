@@ -1,5 +1,6 @@
 #include "sync/protocol/fieldcodec.h"
 
+#include "sync/core/errordetail.h"
 #include "sync/protocol/flatformat.h"
 #include "sync/protocol/jsonreader.h"
 #include "sync/protocol/jsonwriter.h"
@@ -170,12 +171,13 @@ Result<void> checkFieldLimits(const Collection &collection, const Fields &fields
             ->first;
     };
     const auto sizeError = [&](const QString &message, qsizetype limit, const auto &measure) {
-        return limitError(u"the %1 is too large; "_s.arg(largest(measure)) + message, limit);
+        return limitError(message.arg(largest(measure)), limit);
     };
     const QByteArray json = encodeFields(nested);
     if (json.size() > maximumFieldsBytes)
-        return sizeError(u"the fields can have at most %1 bytes of JSON"_s, maximumFieldsBytes,
-                         [](const QByteArray &field) { return field.size(); });
+        return sizeError(errorDetail(QT_TRANSLATE_NOOP(
+                             "Error", "the %1 is too large; the fields can have at most %2 bytes of JSON")),
+                         maximumFieldsBytes, [](const QByteArray &field) { return field.size(); });
 
     TRY_ASSIGN(const JsonValue object, parseFieldJson(json));
     const JsonSize size = measureJson(object);
@@ -184,10 +186,14 @@ Result<void> checkFieldLimits(const Collection &collection, const Fields &fields
         return parsed ? measureJson(*parsed) : JsonSize();
     };
     if (size.depth > maximumFieldsDepth)
-        return sizeError(u"the fields can have at most %1 levels of nesting"_s, maximumFieldsDepth,
-                         [&](const QByteArray &field) { return sizeOf(field).depth; });
+        return sizeError(
+            errorDetail(QT_TRANSLATE_NOOP(
+                "Error", "the %1 is too large; the fields can have at most %2 levels of nesting")),
+            maximumFieldsDepth, [&](const QByteArray &field) { return sizeOf(field).depth; });
     if (size.valueCount > maximumFieldsValues)
-        return sizeError(u"the fields can have at most %1 JSON values"_s, maximumFieldsValues,
+        return sizeError(errorDetail(QT_TRANSLATE_NOOP(
+                             "Error", "the %1 is too large; the fields can have at most %2 JSON values")),
+                         maximumFieldsValues,
                          [&](const QByteArray &field) { return sizeOf(field).valueCount; });
     return {};
 }
@@ -199,7 +205,10 @@ Result<Fields> prepareFields(const Collection &collection, const Fields &fields)
         if (const auto *time = std::get_if<OffsetDateTime>(&value); time && !isEncodable(*time))
             return Error{
                 ErrorKind::InvalidTime,
-                u"the %1 must be in the years 0001 to 9999, with a UTC offset below 24 hours"_s.arg(name)};
+                errorDetail(QT_TRANSLATE_NOOP(
+                                "Error",
+                                "the %1 must be in the years 0001 to 9999, with a UTC offset below 24 hours"))
+                    .arg(name)};
         const auto *text = std::get_if<JsonText>(&value);
         if (!text)
             continue;

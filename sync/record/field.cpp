@@ -1,5 +1,6 @@
 #include "sync/record/collection.h"
 
+#include "sync/core/errordetail.h"
 #include "sync/core/text.h"
 
 #include <QDebug>
@@ -20,27 +21,42 @@ namespace {
 /// A double represents every integer up to this magnitude.
 constexpr qint64 maxExactInteger = qint64(1) << std::numeric_limits<double>::digits;
 
-Error typeError(const Field &field)
+QString wrongTypeDetail(const Field &field)
 {
-    QString expected;
     switch (field.type) {
-    case Field::Text: expected = u"text"_s; break;
-    case Field::Boolean: expected = u"true or false"_s; break;
-    case Field::Integer: expected = u"a whole number that fits in 64 bits"_s; break;
-    case Field::Real: expected = u"a finite number that fits in a double"_s; break;
+    case Field::Text: return errorDetail(QT_TRANSLATE_NOOP("Error", "the %1 must be text")).arg(field.name);
+    case Field::Boolean:
+        return errorDetail(QT_TRANSLATE_NOOP("Error", "the %1 must be true or false")).arg(field.name);
+    case Field::Integer:
+        return errorDetail(QT_TRANSLATE_NOOP("Error", "the %1 must be a whole number that fits in 64 bits"))
+            .arg(field.name);
+    case Field::Real:
+        return errorDetail(QT_TRANSLATE_NOOP("Error", "the %1 must be a finite number that fits in a double"))
+            .arg(field.name);
     case Field::Decimal:
-        expected = u"a decimal number with at most %1 digits before the point and %2 after it"_s
-                       .arg(Field::maximumScale - field.scale)
-                       .arg(field.scale);
-        break;
-    case Field::Date: expected = u"a date in the years 0001 to 9999"_s; break;
-    case Field::DateTime: expected = u"a time with a UTC offset"_s; break;
-    case Field::TextSet: expected = u"a list of texts"_s; break;
-    case Field::Map: expected = u"a map of JSON values"_s; break;
-    case Field::Json: expected = u"a JSON array or object"_s; break;
+        return errorDetail(QT_TRANSLATE_NOOP("Error", "the %1 must be a decimal number with at most %2 "
+                                                      "digits before the point and %3 after it"))
+            .arg(field.name)
+            .arg(Field::maximumScale - field.scale)
+            .arg(field.scale);
+    case Field::Date:
+        return errorDetail(QT_TRANSLATE_NOOP("Error", "the %1 must be a date in the years 0001 to 9999"))
+            .arg(field.name);
+    case Field::DateTime:
+        return errorDetail(QT_TRANSLATE_NOOP("Error", "the %1 must be a time with a UTC offset"))
+            .arg(field.name);
+    case Field::TextSet:
+        return errorDetail(QT_TRANSLATE_NOOP("Error", "the %1 must be a list of texts")).arg(field.name);
+    case Field::Map:
+        return errorDetail(QT_TRANSLATE_NOOP("Error", "the %1 must be a map of JSON values")).arg(field.name);
+    case Field::Json:
+        return errorDetail(QT_TRANSLATE_NOOP("Error", "the %1 must be a JSON array or object"))
+            .arg(field.name);
     }
-    return {ErrorKind::InvalidArgument, u"the %1 must be %2"_s.arg(field.name, expected)};
+    return {};
 }
+
+Error typeError(const Field &field) { return {ErrorKind::InvalidArgument, wrongTypeDetail(field)}; }
 
 // --- Numbers ---------------------------------------------------------------------------------------------
 
@@ -267,7 +283,8 @@ bool Field::accepts(const FieldValue &value) const
 Result<void> Field::check(const FieldValue &value) const
 {
     if (std::holds_alternative<std::monostate>(value))
-        return isRequired ? Error{ErrorKind::InvalidArgument, u"the %1 is required"_s.arg(name)}
+        return isRequired ? Error{ErrorKind::InvalidArgument,
+                                  errorDetail(QT_TRANSLATE_NOOP("Error", "the %1 is required")).arg(name)}
                           : Result<void>();
     if (!accepts(value))
         return typeError(*this);

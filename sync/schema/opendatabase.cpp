@@ -1,5 +1,6 @@
 #include "sync/schema/opendatabase.h"
 
+#include "sync/core/errordetail.h"
 #include "sync/core/logging.h"
 #include "sync/record/reports.h"
 #include "sync/schema/collectionlayout.h"
@@ -22,7 +23,11 @@ Result<std::unique_ptr<Connection>> openDatabase(const QString &path, const Sche
     if (isMissing)
         return Error{
             ErrorKind::StoreCorrupt,
-            u"the database %1 is missing, but has snapshots; put the file back, or recover it"_s.arg(path),
+            errorDetail(
+                QT_TRANSLATE_NOOP(
+                    "Error",
+                    "the database %1 is missing, but has snapshots; put the file back, or recover it"))
+                .arg(path),
             databaseMissingCode};
     const auto create = [&schema](Connection &created) -> Result<void> {
         for (const Collection &collection : schema.collections)

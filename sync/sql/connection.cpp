@@ -1,5 +1,6 @@
 #include "sync/sql/connection.h"
 
+#include "sync/core/errordetail.h"
 #include "sync/core/result.h"
 #include "sync/sql/sqlerror.h"
 #include "sync/sql/statement.h"
@@ -37,7 +38,8 @@ Result<void> createParentFolder(const QString &path)
         (QDir().mkdir(folder.absoluteFilePath(), ownerOnlyFolder) || folder.isDir()))
         return {};
     return Error{ErrorKind::StoreUnavailable,
-                 u"cannot create the folder %1"_s.arg(folder.absoluteFilePath())};
+                 errorDetail(QT_TRANSLATE_NOOP("Error", "cannot create the folder %1"))
+                     .arg(folder.absoluteFilePath())};
 }
 
 /// Restricts a database that was copied from elsewhere to its owner. SQLite gives new WAL files the mode of
@@ -80,7 +82,8 @@ Result<bool> isWalMissing(const QString &path)
 
 Error invalidDatabaseError(const QString &path, const QString &reason)
 {
-    return {ErrorKind::StoreCorrupt, u"cannot open %1: %2"_s.arg(path, reason)};
+    return {ErrorKind::StoreCorrupt,
+            errorDetail(QT_TRANSLATE_NOOP("Error", "cannot open %1: %2")).arg(path, reason)};
 }
 
 Result<qint64> readPragma(Connection &connection, const QString &name)
@@ -107,14 +110,21 @@ Result<void> checkSchemaVersion(const QString &path, qint64 version, int maximum
     if (version > maximumVersion)
         return Error{
             ErrorKind::StoreTooNew,
-            u"%1 has schema version %2, but this version of the application supports only up to %3"_s.arg(
-                path, QString::number(version), QString::number(maximumVersion))};
+            errorDetail(
+                QT_TRANSLATE_NOOP(
+                    "Error",
+                    "%1 has schema version %2, but this version of the application supports only up to %3"))
+                .arg(path, QString::number(version), QString::number(maximumVersion))};
     if (version <= 0)
         return invalidDatabaseError(path, u"the schema version is damaged"_s);
     if (version < oldestSchemaVersion)
-        return Error{ErrorKind::StoreUnavailable,
-                     u"the file %1 is from a version before 1.0; open it with version 1.0 first"_s.arg(path),
-                     storecode::tooOld};
+        return Error{
+            ErrorKind::StoreUnavailable,
+            errorDetail(
+                QT_TRANSLATE_NOOP("Error",
+                                  "the file %1 is from a version before 1.0; open it with version 1.0 first"))
+                .arg(path),
+            storecode::tooOld};
     return {};
 }
 
@@ -218,9 +228,11 @@ Result<std::unique_ptr<Connection>> Connection::openExisting(const QString &path
         return Error{ErrorKind::StoreUnavailable, u"%1 is not a file"_s.arg(path)};
     // SQLite also creates the WAL and its index in the folder.
     if (!file.isWritable() || !QFileInfo(file.absolutePath()).isWritable())
-        return Error{ErrorKind::StoreReadOnly, u"%1 or its folder is not writable"_s.arg(path)};
+        return Error{ErrorKind::StoreReadOnly,
+                     errorDetail(QT_TRANSLATE_NOOP("Error", "%1 or its folder is not writable")).arg(path)};
     if (file.size() == 0)
-        return invalidDatabaseError(path, u"the file is empty, which indicates damage"_s);
+        return invalidDatabaseError(
+            path, errorDetail(QT_TRANSLATE_NOOP("Error", "the file is empty, which indicates damage")));
     TRY_ASSIGN(const bool hasLostWal, isWalMissing(path));
     if (hasLostWal)
         return invalidDatabaseError(path,
@@ -265,7 +277,8 @@ Result<void> Connection::checkWritable() const
 {
     if (m_access == Access::ReadWrite)
         return {};
-    return Error{ErrorKind::DiskFull, u"the disk is full; free some space and start again"_s,
+    return Error{ErrorKind::DiskFull,
+                 errorDetail(QT_TRANSLATE_NOOP("Error", "the disk is full; free some space and start again")),
                  storecode::openedOnFullDisk};
 }
 

@@ -1,5 +1,6 @@
 #include "sync/sql/sqlerror.h"
 
+#include "sync/core/errordetail.h"
 #include "sync/core/result.h"
 
 #include <QFileInfo>
@@ -47,14 +48,18 @@ ErrorKind errorKindOf(int nativeCode)
     }
 }
 
-QLatin1StringView sqlErrorMessage(ErrorKind kind)
+QString sqlErrorMessage(ErrorKind kind)
 {
     switch (kind) {
-    case ErrorKind::DiskFull: return "the disk is full; free some space and try again"_L1;
-    case ErrorKind::StoreBusy: return "another process is writing to the database; try again in a moment"_L1;
-    case ErrorKind::StoreReadOnly: return "the data folder is not writable"_L1;
-    case ErrorKind::StoreCorrupt: return "the database is damaged"_L1;
-    default: return "the database cannot be used"_L1;
+    case ErrorKind::DiskFull:
+        return errorDetail(QT_TRANSLATE_NOOP("Error", "the disk is full; free some space and try again"));
+    case ErrorKind::StoreBusy:
+        return errorDetail(
+            QT_TRANSLATE_NOOP("Error", "another process is writing to the database; try again in a moment"));
+    case ErrorKind::StoreReadOnly:
+        return errorDetail(QT_TRANSLATE_NOOP("Error", "the data folder is not writable"));
+    case ErrorKind::StoreCorrupt: return errorDetail(QT_TRANSLATE_NOOP("Error", "the database is damaged"));
+    default: return errorDetail(QT_TRANSLATE_NOOP("Error", "the database cannot be used"));
     }
 }
 
@@ -75,10 +80,14 @@ Error fileAccessError(const QString &detail, int systemError)
 {
     if (isOutOfSpace(systemError))
         return {ErrorKind::DiskFull, u"%1 (%2)"_s.arg(sqlErrorMessage(ErrorKind::DiskFull), detail)};
-    return {ErrorKind::StoreUnavailable,
-            u"a file cannot be read or written (%1); check the disk and its connection, then try again"_s.arg(
-                detail),
-            storecode::ioError};
+    return {
+        ErrorKind::StoreUnavailable,
+        errorDetail(
+            QT_TRANSLATE_NOOP(
+                "Error",
+                "a file cannot be read or written (%1); check the disk and its connection, then try again"))
+            .arg(detail),
+        storecode::ioError};
 }
 
 Result<bool> fileExists(const QString &path)

@@ -1,5 +1,6 @@
 #include "sync/store/recordstore.h"
 
+#include "sync/core/errordetail.h"
 #include "sync/core/logging.h"
 #include "sync/mutations/changeapplier.h"
 #include "sync/mutations/failedoperations.h"
@@ -454,7 +455,8 @@ Result<void> RecordStore::resolve(const Record &record, KeptVersion kept)
     return d->write([&](Transaction &transaction, WriteEffects &effects) -> Result<void> {
         TRY_ASSIGN(const auto conflict, d->conflictOf(record.id));
         if (!conflict)
-            return Error{ErrorKind::Stale, u"the record is not in conflict"_s};
+            return Error{ErrorKind::Stale,
+                         errorDetail(QT_TRANSLATE_NOOP("Error", "the record is not in conflict"))};
         auto resolution = makeResolution(*conflict, kept);
         if (!resolution)
             return Error{ErrorKind::InvalidArgument, u"a record with a natural key cannot exist twice"_s};
@@ -652,7 +654,8 @@ Result<Record> RecordStore::record(const RecordId &id) const
 {
     TRY_ASSIGN(const auto stored, d->context->records.find(id));
     if (!stored)
-        return Error{ErrorKind::NotFound, u"the record no longer exists"_s};
+        return Error{ErrorKind::NotFound,
+                     errorDetail(QT_TRANSLATE_NOOP("Error", "the record no longer exists"))};
     return d->context->withConflictingFields(*stored);
 }
 

@@ -1,5 +1,6 @@
 #include "sync/tables/storecontext.h"
 
+#include "sync/core/errordetail.h"
 #include "sync/schema/opendatabase.h"
 #include "sync/sql/connection.h"
 #include "sync/sql/transaction.h"
@@ -140,7 +141,8 @@ Result<RecordDetails> StoreContext::details(const RecordId &id) const
     TRY_ASSIGN(const auto snapshot, ReadTransaction::begin(*connection));
     TRY_ASSIGN(const auto record, records.find(id));
     if (!record)
-        return Error{ErrorKind::NotFound, u"the record no longer exists"_s};
+        return Error{ErrorKind::NotFound,
+                     errorDetail(QT_TRANSLATE_NOOP("Error", "the record no longer exists"))};
     TRY_ASSIGN(const auto operations, queue.operationsOf(id));
     RecordDetails details;
     TRY_ASSIGN(details.record, withConflictingFields(*record));
