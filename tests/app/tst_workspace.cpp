@@ -167,7 +167,7 @@ private Q_SLOTS:
         QVERIFY(dialog);
         const QAccessible::Id id = QAccessible::uniqueId(QAccessible::queryAccessibleInterface(dialog));
         m_fixture->switchAccount();
-        QVERIFY(!driver().dialog<QDialog>());
+        QVERIFY(!dialog->isVisible());
         WAIT_VERIFY(!dialog);
         QVERIFY(!QAccessible::accessibleInterface(id)); // A screen reader could access the deleted widget.
     }

@@ -45,6 +45,7 @@ public:
                              detailsEntryId = id;
                              sendDetails();
                          });
+        QObject::connect(&entryActions, &EntryActions::failed, &window.message(), &InlineMessage::showError);
         window.setEntryModel(&model);
         window.state().setStatus(signedInState());
         window.showPage({Destination::Page::AllEntries});
