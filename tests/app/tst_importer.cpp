@@ -504,7 +504,7 @@ void TestImporter::keepsServerStateOfExportedConflict()
 
 void TestImporter::matchesEntriesWithoutDerivedId_data()
 {
-    QTest::addColumn<QString>("category");
+    QTest::addColumn<QString>("trackerKey");
     QTest::addColumn<QString>("note");
     QTest::addColumn<qint64>("added");
     const auto row = [](const char *trackerKey, const char *note, qint64 added) {

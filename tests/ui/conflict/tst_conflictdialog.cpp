@@ -46,14 +46,15 @@ private Q_SLOTS:
             labels().join(u'\n').contains(recordedAtText(entryCollection(), *m_conflict.local, QLocale())));
     }
 
-    void appliesOnlyWholeVersionToAllConflicts()
+    void appliesOnlyKeepButtonToAllConflicts()
     {
         open(editConflict());
         auto *checkBox = childNamed<QAbstractButton>(*m_dialog, "applyToAllCheckBox");
         QVERIFY(!checkBox->isVisible());
         m_dialog->setConflictCount(29);
         QVERIFY(checkBox->isVisible());
-        QTest::mouseClick(findOption("73"), Qt::LeftButton); // The local note is preselected.
+        QTest::mouseClick(findOption("73"), Qt::LeftButton);
+        QTest::mouseClick(visibleOptions().last(), Qt::LeftButton); // No Keep button drops the local note.
         checkBox->click();
         QVERIFY(!button("saveButton")->isEnabled());
 
