@@ -718,6 +718,189 @@
     </message>
 </context>
 <context>
+    <name>Error</name>
+    <message>
+        <source>no account is signed in</source>
+        <translation>로그인한 계정이 없습니다</translation>
+    </message>
+    <message>
+        <source>the server must be an address such as https://example.org or http://127.0.0.1:8080</source>
+        <translation>서버는 https://example.org 또는 http://127.0.0.1:8080 같은 주소여야 합니다</translation>
+    </message>
+    <message>
+        <source>The session has ended. Sign in again.</source>
+        <translation>세션이 종료되었습니다. 다시 로그인하세요.</translation>
+    </message>
+    <message>
+        <source>The account is disabled. Ask the server administrator to enable it.</source>
+        <translation>계정이 비활성화되었습니다. 서버 관리자에게 활성화를 요청하세요.</translation>
+    </message>
+    <message>
+        <source>The session cannot be read from the keychain. Unlock the keychain and try again, or sign in again.</source>
+        <translation>키체인에서 세션을 읽을 수 없습니다. 키체인의 잠금을 해제하고 다시 시도하거나 다시 로그인하세요.</translation>
+    </message>
+    <message>
+        <source>cannot remove the session from the keychain; unlock the keychain, then start the application or sign in to retry the removal</source>
+        <translation>키체인에서 세션을 제거할 수 없습니다. 키체인의 잠금을 해제한 뒤 애플리케이션을 시작하거나 로그인하면 제거를 다시 시도합니다</translation>
+    </message>
+    <message>
+        <source>cannot store the session in %1: %2</source>
+        <translation>%1에 세션을 저장할 수 없습니다: %2</translation>
+    </message>
+    <message>
+        <source>no valid response from %1: %2</source>
+        <translation>%1에서 올바른 응답을 받지 못했습니다: %2</translation>
+    </message>
+    <message>
+        <source>the %1 contains a character that cannot be stored (U+%2)</source>
+        <translation>%1 값에 저장할 수 없는 문자(U+%2)가 있습니다</translation>
+    </message>
+    <message>
+        <source>the %1 has %2 characters; at most %3 are allowed</source>
+        <translation>%1 값이 %2자입니다. 최대 %3자까지 허용됩니다</translation>
+    </message>
+    <message>
+        <source>the record no longer exists</source>
+        <translation>레코드가 더 이상 존재하지 않습니다</translation>
+    </message>
+    <message>
+        <source>the record is no longer in conflict</source>
+        <translation>레코드가 더 이상 충돌 상태가 아닙니다</translation>
+    </message>
+    <message>
+        <source>the record has changed on the server since it was displayed</source>
+        <translation>표시된 이후 서버에서 레코드가 변경되었습니다</translation>
+    </message>
+    <message>
+        <source>the record has been changed in the meantime</source>
+        <translation>그 사이에 레코드가 변경되었습니다</translation>
+    </message>
+    <message>
+        <source>some of the records have been changed in the meantime</source>
+        <translation>그 사이에 일부 레코드가 변경되었습니다</translation>
+    </message>
+    <message>
+        <source>the %1 is too large; the fields can have at most %2 bytes of JSON</source>
+        <translation>%1 값이 너무 큽니다. 필드의 JSON은 최대 %2바이트까지 허용됩니다</translation>
+    </message>
+    <message>
+        <source>the %1 is too large; the fields can have at most %2 levels of nesting</source>
+        <translation>%1 값이 너무 큽니다. 필드는 최대 %2단계까지 중첩할 수 있습니다</translation>
+    </message>
+    <message>
+        <source>the %1 is too large; the fields can have at most %2 JSON values</source>
+        <translation>%1 값이 너무 큽니다. 필드의 JSON 값은 최대 %2개까지 허용됩니다</translation>
+    </message>
+    <message>
+        <source>the %1 must be in the years 0001 to 9999, with a UTC offset below 24 hours</source>
+        <translation>%1 값은 0001년부터 9999년 사이여야 하며 UTC 오프셋은 24시간 미만이어야 합니다</translation>
+    </message>
+    <message>
+        <source>the %1 must be text</source>
+        <translation>%1 값은 텍스트여야 합니다</translation>
+    </message>
+    <message>
+        <source>the %1 must be true or false</source>
+        <translation>%1 값은 참 또는 거짓이어야 합니다</translation>
+    </message>
+    <message>
+        <source>the %1 must be a whole number that fits in 64 bits</source>
+        <translation>%1 값은 64비트 범위의 정수여야 합니다</translation>
+    </message>
+    <message>
+        <source>the %1 must be a finite number that fits in a double</source>
+        <translation>%1 값은 배정밀도 범위의 유한한 숫자여야 합니다</translation>
+    </message>
+    <message>
+        <source>the %1 must be a decimal number with at most %2 digits before the point and %3 after it</source>
+        <translation>%1 값은 소수점 앞이 최대 %2자리, 뒤가 최대 %3자리인 숫자여야 합니다</translation>
+    </message>
+    <message>
+        <source>the %1 must be a date in the years 0001 to 9999</source>
+        <translation>%1 값은 0001년부터 9999년 사이의 날짜여야 합니다</translation>
+    </message>
+    <message>
+        <source>the %1 must be a time with a UTC offset</source>
+        <translation>%1 값은 UTC 오프셋이 있는 시각이어야 합니다</translation>
+    </message>
+    <message>
+        <source>the %1 must be a list of texts</source>
+        <translation>%1 값은 텍스트 목록이어야 합니다</translation>
+    </message>
+    <message>
+        <source>the %1 must be a map of JSON values</source>
+        <translation>%1 값은 JSON 값의 맵이어야 합니다</translation>
+    </message>
+    <message>
+        <source>the %1 must be a JSON array or object</source>
+        <translation>%1 값은 JSON 배열 또는 객체여야 합니다</translation>
+    </message>
+    <message>
+        <source>the %1 is required</source>
+        <translation>%1 값은 필수입니다</translation>
+    </message>
+    <message>
+        <source>the database %1 is missing, but has snapshots; put the file back, or recover it</source>
+        <translation>데이터베이스 %1 파일이 없지만 스냅샷이 있습니다. 파일을 되돌려 놓거나 복구하세요</translation>
+    </message>
+    <message>
+        <source>cannot create the folder %1</source>
+        <translation>%1 폴더를 만들 수 없습니다</translation>
+    </message>
+    <message>
+        <source>cannot open %1: %2</source>
+        <translation>%1 파일을 열 수 없습니다: %2</translation>
+    </message>
+    <message>
+        <source>%1 has schema version %2, but this version of the application supports only up to %3</source>
+        <translation>%1 파일의 스키마 버전은 %2이지만 이 버전의 애플리케이션은 %3까지만 지원합니다</translation>
+    </message>
+    <message>
+        <source>the file %1 is from a version before 1.0; open it with version 1.0 first</source>
+        <translation>%1 파일은 1.0 이전 버전에서 만들어졌습니다. 먼저 버전 1.0으로 여세요</translation>
+    </message>
+    <message>
+        <source>%1 or its folder is not writable</source>
+        <translation>%1 파일 또는 그 폴더에 쓸 수 없습니다</translation>
+    </message>
+    <message>
+        <source>the file is empty, which indicates damage</source>
+        <translation>파일이 비어 있어 손상된 것으로 보입니다</translation>
+    </message>
+    <message>
+        <source>the disk is full; free some space and start again</source>
+        <translation>디스크가 가득 찼습니다. 공간을 확보하고 다시 시작하세요</translation>
+    </message>
+    <message>
+        <source>the disk is full; free some space and try again</source>
+        <translation>디스크가 가득 찼습니다. 공간을 확보하고 다시 시도하세요</translation>
+    </message>
+    <message>
+        <source>another process is writing to the database; try again in a moment</source>
+        <translation>다른 프로세스가 데이터베이스에 쓰고 있습니다. 잠시 후 다시 시도하세요</translation>
+    </message>
+    <message>
+        <source>the data folder is not writable</source>
+        <translation>데이터 폴더에 쓸 수 없습니다</translation>
+    </message>
+    <message>
+        <source>the database is damaged</source>
+        <translation>데이터베이스가 손상되었습니다</translation>
+    </message>
+    <message>
+        <source>the database cannot be used</source>
+        <translation>데이터베이스를 사용할 수 없습니다</translation>
+    </message>
+    <message>
+        <source>a file cannot be read or written (%1); check the disk and its connection, then try again</source>
+        <translation>파일을 읽거나 쓸 수 없습니다(%1). 디스크와 연결 상태를 확인한 뒤 다시 시도하세요</translation>
+    </message>
+    <message>
+        <source>the record is not in conflict</source>
+        <translation>레코드가 충돌 상태가 아닙니다</translation>
+    </message>
+</context>
+<context>
     <name>ErrorText</name>
     <message>
         <source>The server rejected the request.</source>
