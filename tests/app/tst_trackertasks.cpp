@@ -74,6 +74,8 @@ public:
 
     void openTracker(const QString &name) const
     {
+        const QAbstractItemModel *model = sidebar().model(); // It is filled in the background.
+        WAIT_VERIFY(!model->match(model->index(0, 0), Qt::DisplayRole, name, 1, Qt::MatchExactly).isEmpty());
         trigger("sidebarAction");
         press(Qt::Key_Home);
         for (int i = 0; i < sidebar().model()->rowCount() && sidebar().currentIndex().data() != name; ++i)
