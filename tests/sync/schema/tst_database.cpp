@@ -1,4 +1,5 @@
 #include "sync/protocol/fieldcodec.h"
+#include "sync/schema/migrator.h"
 #include "sync/tables/recordtable.h"
 #include "tests/support/files.h"
 #include "tests/support/storefixture.h"
@@ -140,6 +141,44 @@ private Q_SLOTS:
         QCOMPARE(cursors(tasks), QStringList({QString(), u"second"_s}));
     }
 
+    void failedMigrationChangesNothing_data()
+    {
+        QTest::addColumn<QString>("event");
+        QTest::newRow("after adding the column") << u"UPDATE ON accounts"_s;
+        QTest::newRow("after setting the version") << u"UPDATE ON tasks"_s;
+    }
+    void failedMigrationChangesNothing()
+    {
+        QFETCH(const QString, event);
+        // The new descriptor makes the same transaction rewrite the task.
+        const auto connection = open(withoutFields(taskCollection(), {u"done"_s}));
+        const Fields fields = withField(taskFields(u"kept"_s), "done", true);
+        insertTasks(*connection, {fields}, withoutFields(taskCollection(), {u"done"_s}));
+        for (const QString &sql :
+             {u"INSERT INTO accounts (account_id, server_origin, server_account_id, username, "
+              "display_name, signed_in, change_cursor) VALUES (2, 'o', 'a', '', '', 1, 'first')"_s,
+              u"INSERT INTO invalid_records VALUES (2, x'01', 'tasks', 1, '', NULL)"_s,
+              u"ALTER TABLE invalid_records DROP fields"_s, u"PRAGMA user_version = 11"_s,
+              u"CREATE TRIGGER fault BEFORE %1 BEGIN SELECT RAISE(ABORT, 'injected'); END"_s.arg(event)})
+            unwrap(execute(*connection, sql));
+        const auto fileContentsAfterCheckpoint = [&] {
+            unwrap(execute(*connection, u"PRAGMA wal_checkpoint(TRUNCATE)"_s));
+            return fileContents(m_path);
+        };
+        const QByteArray before = fileContentsAfterCheckpoint();
+
+        const auto opened = openDatabase(m_path, {{taskCollection()}});
+        QVERIFY(!opened);
+        QVERIFY2(opened.error().detail.contains("injected"_L1), qPrintable(opened.error().detail));
+        QCOMPARE(unwrap(connection->userVersion()), 11);
+        QCOMPARE(fileContentsAfterCheckpoint(), before);
+
+        unwrap(execute(*connection, u"DROP TRIGGER fault"_s));
+        const auto migrated = open(taskCollection());
+        QCOMPARE(unwrap(migrated->userVersion()), latestSchemaVersion);
+        QCOMPARE(storedRecords(*migrated, taskCollection(), localAccount).value(0).fields, fields);
+    }
+
     void fieldsCanHaveNamesOfCommonColumns()
     {
         const Collection releases{
@@ -208,15 +247,16 @@ private:
         return unwrap(openDatabase(m_path, {{descriptor}}));
     }
 
-    static void insertTasks(Connection &connection, const QList<Fields> &values)
+    static void insertTasks(Connection &connection, const QList<Fields> &values,
+                            const Collection &descriptor = taskCollection())
     {
-        RecordTable table(connection, {{taskCollection()}}, localAccount);
+        RecordTable table(connection, {{descriptor}}, localAccount);
         FakeClock clock;
         SeededRandom random(1);
         auto transaction = unwrap(Transaction::begin(connection));
         for (const Fields &fields : values) {
             clock.advance(Milliseconds(1));
-            unwrap(table.insert(transaction, {taskCollection(),
+            unwrap(table.insert(transaction, {descriptor,
                                               RecordId::timeOrdered(random, clock.now()),
                                               fields,
                                               false,
