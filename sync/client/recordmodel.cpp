@@ -2,6 +2,7 @@
 
 #include "sync/client/database.h"
 #include "sync/client/editedrecord.h"
+#include "sync/core/errordetail.h"
 #include "sync/record/merge.h"
 #include "sync/record/querydata.h"
 
@@ -10,6 +11,7 @@
 #include <QTimer>
 
 #include <algorithm>
+#include <limits>
 
 namespace daybook {
 
@@ -32,6 +34,8 @@ QString syncStateLabel(SyncState state)
     return RecordModel::tr("Pending");
 }
 
+bool isEditorRole(int role) { return role == Qt::EditRole || role == RecordModel::InputRole; }
+
 bool isContainerField(const Field &field)
 {
     return field.type == Field::TextSet || field.type == Field::Map || field.type == Field::Json;
@@ -46,6 +50,28 @@ QVariant displayedValue(const Field &field, const Record &record)
     if (isContainerField(field))
         return QString::fromUtf8(record.fields.get<JsonText>(field.name).json);
     return record.value(field.name);
+}
+
+/// Returns the short format of the default locale. A year with two digits would be read as one of the 20th
+/// century, so the year has four.
+QString inputDateFormat()
+{
+    QString format = QLocale().dateFormat(QLocale::ShortFormat);
+    return format.count(u'y') == 2 ? format.replace(u'y', "yy"_L1) : format;
+}
+
+/// Returns the text that typedInput() converts to exactly \p value.
+QString inputText(const QVariant &value)
+{
+    QLocale locale;
+    locale.setNumberOptions(QLocale::OmitGroupSeparator);
+    switch (value.typeId()) {
+    case QMetaType::LongLong: return locale.toString(value.toLongLong());
+    case QMetaType::Double: return locale.toString(value.toDouble(), 'f', QLocale::FloatingPointShortest);
+    case QMetaType::QDate: return locale.toString(value.toDate(), inputDateFormat());
+    case QMetaType::QDateTime: return value.toDateTime().toString(Qt::ISODateWithMs).remove(".000"_L1);
+    default: return value.toString();
+    }
 }
 
 /// Returns \p text as a number of the default locale or of the C locale. Returns the text itself if it is
@@ -80,11 +106,7 @@ QVariant typedInput(const Field &field, const QVariant &value)
         return parsedNumber<double>(text, &QLocale::toDouble);
     if (field.type == Field::DateTime)
         return QDateTime::fromString(text, Qt::ISODate);
-    // A year with two digits would be read as one of the 20th century.
-    QString format = QLocale().dateFormat(QLocale::ShortFormat);
-    if (format.count(u'y') == 2)
-        format.replace(u'y', "yy"_L1);
-    const QDate date = QLocale().toDate(text, format);
+    const QDate date = QLocale().toDate(text, inputDateFormat());
     return date.isValid() ? date : QDate::fromString(text, Qt::ISODate);
 }
 
@@ -99,6 +121,30 @@ bool isUnchangedInput(const Field &field, const Record &base, const QVariant &va
     const auto converted = field.fromVariant(value);
     return converted &&
            differingFields(base.fields, Fields(base.fields).set(field.name, *converted)).isEmpty();
+}
+
+/// Returns true if one of Qt's editors may show \p value because it cannot show \p stored. The type of
+/// \p value identifies the editor, and the constants are its defaults. The editor has shown \p previous
+/// before.
+bool isSubstitute(const QVariant &value, const QVariant &stored, const QVariant &previous)
+{
+    switch (value.typeId()) {
+    case QMetaType::Int: // QSpinBox
+        return value.toInt() == stored.toInt() || value.toInt() == std::clamp(stored.toInt(), 0, 99);
+    case QMetaType::Double: // QDoubleSpinBox. Rounding to fewer decimals than its default is a usual edit.
+        for (int decimals = 2; decimals <= std::numeric_limits<double>::digits10; ++decimals) {
+            const double rounded = QString::number(stored.toDouble(), 'f', decimals).toDouble();
+            if (value.toDouble() == rounded || value.toDouble() == std::clamp(rounded, 0.0, 99.99))
+                return true;
+        }
+        return false;
+    case QMetaType::QDate:
+    case QMetaType::QDateTime: // QDateTimeEdit
+        if (stored.isNull())
+            return value == previous || value.toDate() == QDate(2000, 1, 1);
+        return value.toDate() == QDate(1752, 9, 14) && stored.toDate() < value.toDate();
+    default: return false;
+    }
 }
 
 } // namespace
@@ -117,6 +163,7 @@ struct RecordModel::Private
     Query sortedQuery() const;
     const Field *fieldAt(const QModelIndex &index, int role) const;
     QVariant startEdit(const Record &record, const QString &field);
+    bool rejectSubstitute(const Record &base, const QString &field, const QVariant &value);
     Result<void> save(const Record &base, const QString &field, const QVariant &value);
     void followChanges(const QList<RecordId> &ids, bool isReload);
     void emitLayoutChanged();
@@ -133,6 +180,9 @@ struct RecordModel::Private
     bool isNotifying = false;       ///< set while the model reports a change
     bool isReloading = false;
     std::optional<Rejection> rejection = {};
+    std::optional<Error> substituteError = {}; ///< Unlike a Rejection, a substitute is never tried again.
+    /// The last present value that an editor has read, by field. Mapped widgets keep it after a reset.
+    QVariantMap lastEditorValues = {};
 };
 
 RecordModel::RecordModel(Database *database, const Query &query, QObject *parent)
@@ -202,17 +252,18 @@ QVariant RecordModel::data(const QModelIndex &index, int role) const
     case RecordIdRole: return shown->id.toString();
     case SyncStateRole: return int(shown->sync.state);
     case SyncErrorRole: return shown->sync.errorCode;
-    case SyncStatusRole: return QVariant::fromValue(shown->sync);
+    case SyncStatusRole:
+        return index.column() == syncStateColumn() ? QVariant::fromValue(shown->sync) : QVariant();
     case IsDeletedRole: return shown->deleted;
     default: break;
     }
     const Field *field = d->fieldAt(index, role);
     if (!field)
-        return role == Qt::DisplayRole || role == Qt::EditRole ? syncStateLabel(shown->sync.state)
-                                                               : QVariant();
+        return role == Qt::DisplayRole || isEditorRole(role) ? syncStateLabel(shown->sync.state) : QVariant();
     switch (role) {
     case Qt::DisplayRole: return displayedValue(*field, *shown);
     case Qt::EditRole: return d->startEdit(*shown, field->name);
+    case InputRole: return inputText(d->startEdit(*shown, field->name));
     case Qt::CheckStateRole:
         if (field->type != Field::Boolean)
             return {};
@@ -257,19 +308,24 @@ bool RecordModel::setData(const QModelIndex &index, const QVariant &value, int r
 {
     const Field *target = d->fieldAt(index, role);
     const std::optional<Record> shown = target ? record(index.row()) : std::nullopt;
-    if (!shown || !(role == Qt::EditRole || role >= FirstFieldRole ||
+    if (!shown || !(isEditorRole(role) || role >= FirstFieldRole ||
                     (role == Qt::CheckStateRole && target->type == Field::Boolean)))
         return false;
     const Field field = *target; // A receiver of the signals can reset the model.
     const QVariant input = role == Qt::CheckStateRole ? value.toInt() == Qt::Checked : value;
 
     // The other roles come from delegates that always show the latest value.
-    const EditedRecord editors = role == Qt::EditRole ? d->edited.value(shown->id) : EditedRecord();
+    const EditedRecord editors = isEditorRole(role) ? d->edited.value(shown->id) : EditedRecord();
     const bool isOpen = editors.isOpen(field.name);
     const Record base = isOpen ? editors.mergeBase() : *shown;
-    if (!(isOpen && isUnchangedInput(field, base, input)) &&
-        !d->save(base, field.name, typedInput(field, input)))
-        return false;
+    // Qt's delegates write the value of an editor even if the user has not changed it.
+    const bool mayBeUnchanged = isOpen && role == Qt::EditRole;
+    if (!mayBeUnchanged || !isUnchangedInput(field, base, input)) {
+        if (mayBeUnchanged && d->rejectSubstitute(base, field.name, input))
+            return false;
+        if (!d->save(base, field.name, typedInput(field, input)))
+            return false;
+    }
     if (const auto entry = d->edited.find(shown->id);
         entry != d->edited.end() && entry->isOutdated(field.name)) {
         entry->close(field.name);
@@ -281,9 +337,12 @@ bool RecordModel::setData(const QModelIndex &index, const QVariant &value, int r
 bool RecordModel::submit()
 {
     const auto rejection = std::exchange(d->rejection, std::nullopt);
+    const auto substituteError = std::exchange(d->substituteError, std::nullopt);
+    if (substituteError)
+        Q_EMIT saveFailed(*substituteError);
     if (rejection)
         Q_EMIT saveFailed(rejection->error);
-    return !rejection;
+    return !rejection && !substituteError;
 }
 
 /// Omits the cells that may be in an editor.
@@ -348,7 +407,25 @@ QVariant RecordModel::Private::startEdit(const Record &record, const QString &fi
     // something else, such as a proxy model, and must not move the merge base.
     if (!editors->isOutdated(field) || !(isNotifying || q.isApplyingScan()))
         editors->open(field);
-    return editors->latest().value(field);
+    QVariant value = editors->latest().value(field);
+    if (!value.isNull())
+        lastEditorValues.insert(field, value);
+    return value;
+}
+
+/// Returns true and schedules an error if an editor may show \p value instead of the value in \p base.
+bool RecordModel::Private::rejectSubstitute(const Record &base, const QString &field, const QVariant &value)
+{
+    if (!isSubstitute(value, base.value(field), lastEditorValues.value(field)))
+        return false;
+    substituteError = Error{
+        ErrorKind::InvalidArgument,
+        errorDetail(
+            QT_TRANSLATE_NOOP(
+                "Error", "the %1 was not changed, because its editor may be unable to show the stored value"))
+            .arg(field)};
+    QTimer::singleShot(0, &q, &RecordModel::submit);
+    return true;
 }
 
 Result<void> RecordModel::Private::save(const Record &base, const QString &field, const QVariant &value)

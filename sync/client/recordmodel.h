@@ -16,28 +16,33 @@ class Database;
 /// Each setData() saves immediately. The model protects input in the editors of a view and in the widgets of
 /// a QDataWidgetMapper as follows:
 ///
-/// - Reading Qt::EditRole starts an edit, and makes that value the merge base. Read another role for any
-/// other
-///   purpose.
+/// - Reading Qt::EditRole or InputRole starts an edit, and makes that value the merge base. Read another role
+///   for any other purpose.
 /// - Qt overwrites an editor on dataChanged(). If another device or process changes an edited cell, the model
 ///   therefore emits layoutChanged() and changedWhileEditing() instead. Views show the new value, and editors
 ///   keep their content. If the user saves another value, the record gets a conflict.
 /// - If an editor writes back the value that it has read, nothing is saved, and the editor is updated.
+/// - A spin box or date editor shows a substitute for a value that it cannot represent: a rounded number, the
+///   limit of its default range, or its previous date. The model cannot distinguish a substitute from user
+///   input, so it keeps the stored value and emits saveFailed().
 ///
-/// An editor must be able to show its value exactly. For example, a QDoubleSpinBox needs enough decimals, and
-/// a QDateEdit cannot show that a date is absent.
+/// Set a RecordDelegate for each view and mapper. It knows whether the user has changed an editor, so it
+/// needs no such rejection, and also supports combo boxes and spin boxes with any range and precision.
 class DAYBOOKSYNC_EXPORT RecordModel : public AbstractRecordModel
 {
     Q_OBJECT
 
 public:
-    /// These roles have the same value in every column of a row.
+    /// The roles in roleNames() have the same value in every column of a row.
     enum Role {
         RecordIdRole = Qt::UserRole, ///< `recordId`: the RecordId as text
         SyncStateRole,               ///< `syncState`: the SyncState as an int
         SyncErrorRole,               ///< `syncError`: SyncStatus::errorCode
         IsDeletedRole,               ///< `isDeleted`: true for a deletion; see Query::including()
-        SyncStatusRole,              ///< the SyncStatus, for SyncBadgeDelegate
+        SyncStatusRole,              ///< the SyncStatus in syncStateColumn(), for SyncBadgeDelegate
+        /// Replaces Qt::EditRole for a delegate that writes only the values that the user has changed. data()
+        /// returns the exact value as text: numbers and dates in the default locale, and times in ISO 8601.
+        InputRole,
         /// `FirstFieldRole + n` has the name and the value of the field in column n. QML delegates use these
         /// roles.
         FirstFieldRole,
@@ -69,7 +74,7 @@ public:
     ///
     /// Accepts the types of Field::fromVariant(). A number or date can also be text, in the default locale or
     /// in the form in which QVariant converts it; empty text removes the value. A spin box shows an absent
-    /// number as 0, so that number counts as unchanged.
+    /// number as 0, so that number counts as unchanged for Qt::EditRole.
     ///
     /// A rejected value is tried again together with the following fields of the same form, because
     /// Collection::validate may accept only the combination.

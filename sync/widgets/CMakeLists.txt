@@ -1,5 +1,6 @@
-# DaybookSync::Widgets: the sync badge and the Sync Inspector. The headers in the subfolders are private.
+# DaybookSync::Widgets: the delegates and the Sync Inspector. The headers in the subfolders are private.
 add_library(daybook_widgets STATIC
+  recorddelegate.cpp recorddelegate.h
   syncbadgedelegate.cpp syncbadgedelegate.h
   syncinspector.cpp syncinspector.h
   faultsview.cpp faultsview.h

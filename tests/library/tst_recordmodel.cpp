@@ -1,10 +1,12 @@
 #include "sync/client/database.h"
 #include "sync/client/recordmodel.h"
+#include "sync/widgets/recorddelegate.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
 
 #include <QAbstractItemModelTester>
 #include <QCheckBox>
+#include <QComboBox>
 #include <QDataWidgetMapper>
 #include <QDateEdit>
 #include <QDoubleSpinBox>
@@ -19,7 +21,7 @@ namespace daybook::tst_recordmodel {
 
 using namespace Qt::StringLiterals;
 
-enum Column { Title, Price, Due, Done, Count, Start, Tags, Extra, Sync };
+enum Column { Title, Price, Due, Done, Count, Start, Tags, Extra, Latitude, Sync };
 
 /// A task that is done must have a due date.
 Result<void> validateTask(const Fields &fields)
@@ -37,10 +39,28 @@ const Collection tasks{.name = u"tasks"_s,
                                   {u"count"_s, Field::Integer},
                                   {u"start"_s, Field::DateTime},
                                   {u"tags"_s, Field::TextSet},
-                                  {u"extra"_s, Field::Json}},
+                                  {u"extra"_s, Field::Json},
+                                  {u"latitude"_s, Field::Real}},
                        .validate = validateTask};
 const Schema schema{{tasks, {u"notes"_s, {{u"title"_s}}}}};
 const QDate march(2027, 3, 1);
+const QDateTime tokyoTime = QDateTime::fromString(u"2026-03-01T08:30:15.250+09:00"_s, Qt::ISODate);
+
+/// Returns the widget with default settings that a form would use for \p column.
+std::unique_ptr<QWidget> createWidget(int column)
+{
+    switch (column) {
+    case Title: {
+        auto comboBox = std::make_unique<QComboBox>();
+        comboBox->addItems({u"a"_s, u"c"_s});
+        return comboBox;
+    }
+    case Due: return std::make_unique<QDateEdit>();
+    case Count: return std::make_unique<QSpinBox>();
+    case Start: return std::make_unique<QDateTimeEdit>();
+    default: return std::make_unique<QDoubleSpinBox>();
+    }
+}
 
 /// A form of plain Qt widgets that shows the first row of a model.
 struct Form
@@ -126,6 +146,13 @@ class TestRecordModel : public QObject
         QTest::addColumn<int>("policy");
         QTest::newRow("manual submit") << int(QDataWidgetMapper::ManualSubmit);
         QTest::newRow("automatic submit") << int(QDataWidgetMapper::AutoSubmit);
+    }
+
+    /// Adds the rows `a` and `b` with the given values in \p column, and returns the id of the second.
+    RecordId addTwoRows(int column, const QVariant &first, const QVariant &second)
+    {
+        add(u"a"_s, {{tasks.fields[column].name, first}});
+        return add(u"b"_s, {{tasks.fields[column].name, second}});
     }
 
     static QDataWidgetMapper::SubmitPolicy currentPolicy()
@@ -365,6 +392,189 @@ private Q_SLOTS:
             form.mapper.toNext();
         }
         QCOMPARE(m_database->records(m_model->query()).value(), before);
+    }
+
+    void untouchedWidgetKeepsValue_data()
+    {
+        QTest::addColumn<bool>("hasDelegate");
+        QTest::addColumn<int>("column");
+        QTest::addColumn<QVariant>("previous");
+        QTest::addColumn<QVariant>("value");
+        QTest::addColumn<bool>("isReported");
+        const auto rows = [](const char *name, int column, const QVariant &previous, const QVariant &value,
+                             bool isAmbiguous = true) {
+            QTest::addRow("%s, plain", name) << false << column << previous << value << isAmbiguous;
+            QTest::addRow("%s, delegate", name) << true << column << previous << value << false;
+        };
+        rows("rounded", Latitude, 1, 52.520008);
+        rows("above the range", Price, 1, 1234.5);
+        rows("below the range", Latitude, 1, -33.8688);
+        rows("large integer", Count, 1, 100);
+        rows("integer with 64 bits", Count, 1, (1LL << 53) + 1);
+        rows("absent number", Price, 1, {}, false);
+        rows("date of the previous row", Due, march, {});
+        rows("default date", Due, {}, {});
+        rows("early date", Due, march, QDate(1685, 3, 31));
+        rows("time of the previous row", Start, tokyoTime, {});
+        rows("default time", Start, {}, {});
+        rows("offset and milliseconds", Start, {}, tokyoTime, false);
+        QTest::newRow("not an item, delegate") << true << int(Title) << QVariant() << QVariant() << false;
+    }
+
+    void untouchedWidgetKeepsValue()
+    {
+        QFETCH(bool, hasDelegate);
+        QFETCH(int, column);
+        QFETCH(QVariant, previous);
+        QFETCH(QVariant, value);
+        QFETCH(bool, isReported);
+        const RecordId id = addTwoRows(column, previous, value);
+        Fields expected = stored(id).fields;
+        const QSignalSpy failures(m_model.get(), &RecordModel::saveFailed);
+        const auto widget = createWidget(column);
+        QDataWidgetMapper mapper;
+        mapper.setModel(m_model.get());
+        mapper.setSubmitPolicy(QDataWidgetMapper::ManualSubmit);
+        if (hasDelegate)
+            mapper.setItemDelegate(new RecordDelegate(&mapper));
+        mapper.addMapping(widget.get(), column);
+        QLineEdit title;
+        if (column != Title)
+            mapper.addMapping(&title, Title);
+        mapper.toFirst();
+        mapper.toNext();
+        widget->show();
+        QTest::keyClick(widget.get(), Qt::Key_Return); // The widget parses its own text.
+        if (hasDelegate && value.isNull())
+            QCOMPARE(widget->property(column == Title ? "currentText" : "text").toString().trimmed(), u"");
+
+        if (column != Title) {
+            title.setText(u"edited"_s);
+            expected.set(u"title"_s, u"edited"_s);
+        }
+        QCOMPARE(mapper.submit(), !isReported);
+        QCOMPARE(stored(id).fields, expected);
+        QCOMPARE(failures.size(), isReported ? 1 : 0);
+        if (isReported)
+            QVERIFY(failures.first().first().value<Error>().detail.contains(tasks.fields[column].name));
+    }
+
+    void delegateSavesChangedWidget_data()
+    {
+        QTest::addColumn<int>("column");
+        QTest::addColumn<QVariant>("previous");
+        QTest::addColumn<QVariant>("value");
+        QTest::addColumn<QString>("keys");
+        QTest::addColumn<QVariant>("expected");
+        const auto row = [](const char *name, int column, const QVariant &previous, const QVariant &value,
+                            const QString &keys, const QVariant &expected) {
+            QTest::newRow(name) << column << previous << value << keys << expected;
+        };
+        row("zero for an absent number", Count, 1, {}, u"0"_s, 0);
+        row("decimal", Latitude, 1, 52.520008, u"52,53"_s, 52.53);
+        row("date of the previous row", Due, march, {}, u"010327"_s, march);
+        row("item", Title, {}, {}, u"c"_s, u"c"_s);
+    }
+
+    void delegateSavesChangedWidget()
+    {
+        QFETCH(int, column);
+        QFETCH(QVariant, previous);
+        QFETCH(QVariant, value);
+        QFETCH(QString, keys);
+        QFETCH(QVariant, expected);
+        const RecordId id = addTwoRows(column, previous, value);
+        const auto widget = createWidget(column);
+        QDataWidgetMapper mapper;
+        mapper.setModel(m_model.get());
+        mapper.setItemDelegate(new RecordDelegate(&mapper));
+        mapper.addMapping(widget.get(), column);
+        mapper.toFirst();
+        mapper.toNext();
+        if (auto *spinBox = qobject_cast<QAbstractSpinBox *>(widget.get()))
+            spinBox->selectAll();
+        QTest::keyClicks(widget.get(), keys);
+        QVERIFY(mapper.submit());
+        QCOMPARE(stored(id).value(tasks.fields[column].name), expected);
+    }
+
+    void viewEditsExactText_data()
+    {
+        QTest::addColumn<int>("column");
+        QTest::addColumn<QVariant>("value");
+        QTest::addColumn<QString>("text");
+        QTest::addColumn<QString>("input");
+        QTest::addColumn<QVariant>("expected");
+        const auto row = [](const char *name, int column, const QVariant &value, const QString &text,
+                            const QString &input, const QVariant &expected) {
+            QTest::newRow(name) << column << value << text << input << expected;
+        };
+        row("latitude", Latitude, 52.520008, u"52,520008"_s, u"-33,868819"_s, -33.868819);
+        row("rounded by the user", Latitude, 52.520008, u"52,520008"_s, u"52,52"_s, 52.52);
+        row("64 bits", Count, (1LL << 53) + 1, u"9007199254740993"_s, u"-9007199254740995"_s,
+            -(1LL << 53) - 3);
+        row("absent", Price, {}, {}, u"0"_s, 0.0);
+        row("removed", Price, 1234.5, u"1234,5"_s, {}, {});
+        row("date", Due, QDate(1685, 3, 31), u"31.03.1685"_s, u"01.03.2027"_s, march);
+        row("time", Start, tokyoTime, u"2026-03-01T08:30:15.250+09:00"_s, u"2026-03-02T08:30:15.250+09:00"_s,
+            tokyoTime.addDays(1));
+    }
+
+    void viewEditsExactText()
+    {
+        QFETCH(int, column);
+        QFETCH(QVariant, value);
+        QFETCH(QString, text);
+        QFETCH(QString, input);
+        QFETCH(QVariant, expected);
+        const RecordId id = add(u"a"_s, {{tasks.fields[column].name, value}});
+        const Record before = stored(id);
+        const QModelIndex cell = m_model->index(0, column);
+        QTableView view;
+        view.setModel(m_model.get());
+        const auto commit = [&] {
+            QTest::keyClick(view.indexWidget(cell), Qt::Key_Return);
+            WAIT_VERIFY(!view.indexWidget(cell));
+        };
+        view.edit(cell); // Qt's own editor
+        commit();
+        QCOMPARE(stored(id), before);
+
+        view.setItemDelegate(new RecordDelegate(&view));
+        view.edit(cell);
+        QCOMPARE(view.indexWidget(cell)->property("text").toString(), text);
+        commit();
+        QCOMPARE(stored(id), before);
+
+        view.edit(cell);
+        view.indexWidget(cell)->setProperty("text", input);
+        commit();
+        QCOMPARE(stored(id).fields,
+                 tasks.toFields({{tasks.fields[column].name, expected}}, before.fields).value());
+    }
+
+    void delegateShowsAllDigitsAndOneBadge()
+    {
+        add(u"a"_s);
+        QCOMPARE(RecordDelegate().displayText(1234.520008, QLocale()), u"1.234,520008");
+        QVERIFY(!m_model->index(0, Title).data(RecordModel::SyncStatusRole).isValid());
+        QVERIFY(m_model->index(0, Sync).data(RecordModel::SyncStatusRole).isValid());
+    }
+
+    void delegateKeepsMergeBaseOfChangedWidgetOnly()
+    {
+        signUp();
+        const RecordId id = add(u"a"_s);
+        Form form(*m_model, QDataWidgetMapper::ManualSubmit);
+        form.mapper.setItemDelegate(new RecordDelegate(&form.mapper));
+        form.mapper.revert();
+        QTest::keyClicks(&form.title, u"bc"_s);
+        changeOnPhone(id, {{u"price"_s, 2.125}, {u"title"_s, u"theirs"_s}});
+        QVERIFY(form.save());
+        QCOMPARE(form.price.text().left(3), u"2,1");
+        WAIT_COMPARE(stored(id).sync.state, SyncState::Conflict);
+        QCOMPARE(stored(id).value(u"title"_s), u"abc"_s);
+        QCOMPARE(stored(id).conflictingFields, QStringList{u"title"_s});
     }
 
     void formFollowsUndo()

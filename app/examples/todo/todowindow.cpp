@@ -1,6 +1,6 @@
 #include "todowindow.h"
 
-#include <DaybookSync/SyncBadgeDelegate>
+#include <DaybookSync/RecordDelegate>
 #include <DaybookSync/SyncInspector>
 
 #include <QtWidgets>
@@ -128,7 +128,7 @@ QWidget *TodoWindow::createList()
 {
     auto *list = new QTableView;
     list->setModel(&m_model);
-    list->setItemDelegateForColumn(m_model.syncStateColumn(), new SyncBadgeDelegate(list));
+    list->setItemDelegate(new RecordDelegate(list));
     list->setSelectionMode(QAbstractItemView::SingleSelection);
     list->setSelectionBehavior(QAbstractItemView::SelectRows);
     list->setShowGrid(false);

@@ -1,0 +1,117 @@
+#include "sync/widgets/recorddelegate.h"
+
+#include "sync/client/recordmodel.h"
+
+#include <QComboBox>
+#include <QDateTimeEdit>
+#include <QItemEditorFactory>
+#include <QKeyEvent>
+#include <QMetaProperty>
+#include <QSpinBox>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+// Dynamic properties of an editor: the text of its cell, and its own value, when it was filled.
+constexpr char cellTextProperty[] = "daybookCellText";
+constexpr char initialValueProperty[] = "daybookInitialValue";
+
+bool showsAbsentDate(const QDateTimeEdit &edit)
+{
+    return !edit.specialValueText().isEmpty() && edit.dateTime() == edit.minimumDateTime();
+}
+
+/// Returns the value of \p editor, or a null QVariant if it is an empty spin box or date editor.
+QVariant editorValue(QWidget *editor)
+{
+    if (auto *spinBox = qobject_cast<QAbstractSpinBox *>(editor)) {
+        if (spinBox->property("cleanText") == QVariant(u""_s))
+            return {};
+        if (!spinBox->keyboardTracking())
+            spinBox->interpretText();
+    }
+    if (const auto *dateEdit = qobject_cast<QDateTimeEdit *>(editor); dateEdit && showsAbsentDate(*dateEdit))
+        return {};
+    return editor->metaObject()->userProperty().read(editor);
+}
+
+bool startsDateInput(const QEvent &event)
+{
+    if (event.type() != QEvent::KeyPress)
+        return event.type() == QEvent::MouseButtonPress || event.type() == QEvent::Wheel;
+    const auto &press = static_cast<const QKeyEvent &>(event);
+    return (!press.text().isEmpty() && press.text().at(0).isDigit()) || press.key() == Qt::Key_Up ||
+           press.key() == Qt::Key_PageUp;
+}
+
+} // namespace
+
+RecordDelegate::RecordDelegate(QObject *parent) : SyncBadgeDelegate(parent) {}
+
+QString RecordDelegate::displayText(const QVariant &value, const QLocale &locale) const
+{
+    return value.typeId() == QMetaType::Double
+               ? locale.toString(value.toDouble(), 'f', QLocale::FloatingPointShortest)
+               : SyncBadgeDelegate::displayText(value, locale);
+}
+
+QWidget *RecordDelegate::createEditor(QWidget *parent, const QStyleOptionViewItem &,
+                                      const QModelIndex &) const
+{
+    // Only text can represent every value, including an absent one.
+    return QItemEditorFactory::defaultFactory()->createEditor(QMetaType::QString, parent);
+}
+
+void RecordDelegate::setEditorData(QWidget *editor, const QModelIndex &index) const
+{
+    const QString text = index.data(RecordModel::InputRole).toString();
+    // These widgets ignore a value that they cannot show, and would keep the value of the previous row.
+    if (auto *comboBox = qobject_cast<QComboBox *>(editor))
+        comboBox->setCurrentIndex(comboBox->findText(text));
+    if (auto *dateEdit = qobject_cast<QDateTimeEdit *>(editor)) {
+        if (dateEdit->specialValueText().trimmed().isEmpty())
+            dateEdit->setSpecialValueText(text.isEmpty() ? u" "_s : QString());
+        if (text.isEmpty())
+            dateEdit->setDateTime(dateEdit->minimumDateTime());
+    }
+
+    const QMetaProperty property = editor->metaObject()->userProperty();
+    if (property.typeId() == QMetaType::QString)
+        property.write(editor, text);
+    else
+        SyncBadgeDelegate::setEditorData(editor, index);
+    if (text.isEmpty() && (qobject_cast<QSpinBox *>(editor) || qobject_cast<QDoubleSpinBox *>(editor)))
+        static_cast<QAbstractSpinBox *>(editor)->clear();
+
+    editor->setProperty(cellTextProperty, text);
+    editor->setProperty(initialValueProperty, editorValue(editor));
+}
+
+void RecordDelegate::setModelData(QWidget *editor, QAbstractItemModel *model, const QModelIndex &index) const
+{
+    const QVariant value = editorValue(editor);
+    const QVariant initial = editor->property(initialValueProperty);
+    // QVariant compares doubles only approximately.
+    if (value != initial || value.toString() != initial.toString()) {
+        if (model->setData(index, value, RecordModel::InputRole))
+            editor->setProperty(initialValueProperty, editorValue(editor));
+    } else if (index.data(RecordModel::InputRole) != editor->property(cellTextProperty)) {
+        setEditorData(editor, index); // Another device has changed the cell.
+    }
+}
+
+bool RecordDelegate::eventFilter(QObject *editor, QEvent *event)
+{
+    // An empty date editor accepts no typing, and would step from its minimum, which is in 1752 by default.
+    auto *dateEdit = startsDateInput(*event) ? qobject_cast<QDateTimeEdit *>(editor) : nullptr;
+    if (dateEdit && dateEdit->isEnabled() && !dateEdit->isReadOnly() && showsAbsentDate(*dateEdit)) {
+        dateEdit->setDate(QDate::currentDate());
+        dateEdit->setSelectedSection(dateEdit->sectionAt(0));
+    }
+    return SyncBadgeDelegate::eventFilter(editor, event);
+}
+
+} // namespace daybook
