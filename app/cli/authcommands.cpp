@@ -104,7 +104,7 @@ Result<SignInResult> requestSession(const CommandContext &context, const SignInA
         accounts.trustCertificate(*certificate))
         result = attempt();
     if (result)
-        return result;
+        return *result;
     Error error = toCommandError(result.error());
     if (const auto certificate = result.error().untrustedCertificate)
         error.detail += u". The password was not sent. If the server administrator confirms this "

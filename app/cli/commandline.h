@@ -127,7 +127,7 @@ public:
     /// Adds an option whose parsed value is stored in \p target. The last occurrence wins.
     template<typename Target, typename Parser = decltype(&parseText)>
     Option addOption(const char *name, const char *valueName, const std::string &help, Target &target,
-                     Parser parse = &parseText) const
+                     const Parser &parse = &parseText) const
     {
         return addHandledOption(name, valueName, help, [&target, parse](const QString &text) -> Result<void> {
             TRY_ASSIGN(target, parse(text));

@@ -144,7 +144,8 @@ Result<void> ScenarioRun::signIn(const QString &username)
         return future.isFinished() && (!future.result() || database().status().isPullComplete);
     }));
     m_application->window().showPage({Destination::Page::AllEntries});
-    TRY(future.result());
+    if (const auto result = future.result(); !result)
+        return scenarioFailure(result.error().detail);
     return {};
 }
 

@@ -193,7 +193,11 @@ public:
     using Result<T>::Result;
     AccountResult() = default;
     AccountResult(Result<T> result) : Result<T>(std::move(result)) {}
-    AccountResult(const AccountError &error) : Result<T>(Error(error)), m_details(error) {}
+    AccountResult(const AccountError &error)
+        : Result<T>(Error{error.kind, error.detail, error.code}),
+          m_details(error)
+    {
+    }
 
     AccountError error() const { return m_details.value_or(Result<T>::error()); }
 

@@ -34,8 +34,8 @@ enum class ErrorKind {
     Internal,         ///< a bug in Daybook
 };
 
-/// An error category with an untranslated description for logs and developers. The description must not
-/// contain secrets.
+/// An error category with a description, which must not contain secrets. The description is translated in the
+/// context `Error` if a user can cause the error, except for the parts that come from the server or SQLite.
 struct Error
 {
     ErrorKind kind = ErrorKind::Internal;

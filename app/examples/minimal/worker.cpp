@@ -58,8 +58,10 @@ void Worker::handleReply(QNetworkReply &reply, const Operation &operation, const
     // entry. Neither the 200 of a captive portal nor the 403 of a proxy may end the operation.
     if (!reply.hasRawHeader("Daybook-Protocol")) {
         m_store.recordRetry(operation, error);
-    } else if ((status / 100 == 2 && body[u"id"] == operation.entryId) ||
-               code == u"OPERATION_RESULT_EXPIRED") { // Executed so long ago that the response is purged.
+        return;
+    }
+    if ((status / 100 == 2 && body[u"id"] == operation.entryId) ||
+        code == u"OPERATION_RESULT_EXPIRED") { // Executed so long ago that the response is purged.
         m_store.recordAcknowledged(operation);
         sendNext();
     } else if (status == 401 || code == u"ACCOUNT_MISMATCH") {
