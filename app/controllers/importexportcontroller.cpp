@@ -42,7 +42,8 @@ ImportExportController::ImportExportController(ProfilePaths paths, AccountSessio
     : QObject(parent),
       m_paths(std::move(paths)),
       m_session(session),
-      m_window(window)
+      m_window(window),
+      m_jobs(this)
 {
     window.setAcceptDrops(true);
     window.installEventFilter(this);

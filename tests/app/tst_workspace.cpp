@@ -11,6 +11,8 @@
 #include <QClipboard>
 #include <QDragEnterEvent>
 #include <QMimeData>
+#include <QProgressDialog>
+#include <QSemaphore>
 
 namespace daybook::tst_workspace {
 
@@ -250,6 +252,37 @@ private Q_SLOTS:
         driver().trigger("exportEntriesAction");
         exportTo(u"/no/such/a.csv"_s);
         QVERIFY(!window().message().text().contains(u"exported"));
+    }
+
+    void stoppedExportShowsNoError()
+    {
+        const QString path = m_fixture->folder.filePath(u"a.csv"_s);
+        auto *jobs = m_fixture->application->workspace().importExport().findChild<JobQueue *>();
+        driver().trigger("exportEntriesAction");
+        auto *chooser = driver().dialog<QFileDialog>();
+        QVERIFY(jobs && chooser);
+
+        // Occupy the queue, so that the export cannot finish before it is stopped.
+        QSemaphore started;
+        QSemaphore stopped;
+        jobs->run(
+            [&](const Progress &) -> Result<void> {
+                started.release();
+                stopped.acquire();
+                return {};
+            },
+            [](const Result<void> &, bool) {});
+        started.acquire();
+        Q_EMIT chooser->fileSelected(path);
+        chooser->close();
+        if (auto *progress = window().findChild<QProgressDialog *>())
+            Q_EMIT progress->canceled();
+        stopped.release();
+        jobs->waitAndFinishAll();
+
+        QVERIFY(!jobs->isBusy());
+        QVERIFY(!QFile::exists(path));
+        QVERIFY2(!window().message().isVisible(), qPrintable(window().message().text()));
     }
 
 private:
