@@ -116,7 +116,7 @@ UNION SELECT account_id, local_id FROM record_history WHERE NOT json_valid(field
     {7, "record", "is synced but differs from the server state",
      R"(SELECT account_id, local_id FROM records e JOIN accounts a USING (account_id)
 WHERE a.server_origin <> ''
-AND (deleted <> 0 OR version IS NULL OR server_deleted <> 0 OR server_fields IS NOT NULL
+AND (deleted <> 0 OR version IS NULL OR server_deleted NOT IN (0, 2) OR server_fields IS NOT NULL
      OR sync_error NOT IN ('', 'OUTDATED') OR next_attempt_at IS NOT NULL)
 AND NOT EXISTS (
     SELECT 1 FROM offline_operations o

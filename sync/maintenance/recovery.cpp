@@ -263,7 +263,7 @@ Result<void> reassignOrphans(Connection &connection, const Schema &schema)
         TRY(execute(
             connection,
             u"UPDATE OR IGNORE %1 SET account_id = 1, sync_state = ?, sync_error = '', "
-            "next_attempt_at = NULL, server_id = NULL, version = NULL, server_deleted = 0, "
+            "next_attempt_at = NULL, server_id = NULL, version = NULL, server_deleted = server_deleted & 2, "
             "server_fields = NULL WHERE sync_state <> ? AND deleted = 0 AND %2"_s.arg(table, isOrphan),
             SyncState::LocalOnly, SyncState::Synced));
         TRY(execute(connection, u"DELETE FROM %1 WHERE %2"_s.arg(table, isOrphan)));

@@ -66,7 +66,7 @@ Result<void> MutationWriter::add(Transaction &transaction, const Collection &col
     operation.yieldsToServer = origin == RecordOrigin::Derived;
     const auto operations = localOnly ? std::span<const Operation>() : std::span(&operation, 1);
     const Record record{collection, id, fields, false, {}, deriveSyncStatus(operations, localOnly)};
-    TRY(m_context.records.insert(transaction, record));
+    TRY(m_context.records.insert(transaction, record, origin == RecordOrigin::New));
     if (localOnly)
         return {};
     failpoint(Failpoint::RecordInserted);

@@ -88,9 +88,14 @@ Fields withUnsentFields(Fields fields, const Operation &operation, const ServerS
 Result<void> Reconciler::acknowledge(Transaction &transaction, const QList<Acknowledgment> &acknowledgments)
 {
     TRY_ASSIGN(const auto syncedIds, acknowledgeUnchanged(transaction, acknowledgments));
-    for (const Acknowledgment &acknowledgment : acknowledgments)
-        if (!syncedIds.contains(acknowledgment.lease.operation.recordId))
-            TRY(acknowledge(transaction, acknowledgment));
+    for (const Acknowledgment &acknowledgment : acknowledgments) {
+        const RecordId &id = acknowledgment.lease.operation.recordId;
+        if (syncedIds.contains(id))
+            continue;
+        TRY(acknowledge(transaction, acknowledgment));
+        if (acknowledgment.isCreation())
+            TRY(m_context.records.markCreatedHere(transaction, id));
+    }
     return {};
 }
 

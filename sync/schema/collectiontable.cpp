@@ -247,7 +247,8 @@ Result<Record> CollectionTable::readRecord(const Statement &row) const
     if (row.isNull(6))
         return record;
     TRY_ASSIGN(const Fields serverFields, row.isNull(8) ? fields : readJsonFields(m_collection, row, 8));
-    record.server = ServerState{row.text(5), row.number(6), serverFields, row.flag(7)};
+    record.server =
+        ServerState{row.text(5), row.number(6), serverFields, (row.number(7) & tombstoneFlag) != 0};
     return record;
 }
 

@@ -23,6 +23,10 @@ public:
         QString definition; ///< the type and constraints, for CREATE TABLE and ADD COLUMN
     };
 
+    // The flags in the column `server_deleted`. SQL statements contain these values as literals.
+    static constexpr int tombstoneFlag = 1;
+    static constexpr int createdHereFlag = 2;
+
     explicit CollectionTable(const Collection &collection);
 
     static QList<Column> columnsOf(const Field &field);

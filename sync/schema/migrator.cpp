@@ -2,6 +2,7 @@
 
 #include "schemasql.h"
 #include "sync/core/logging.h"
+#include "sync/record/operation.h"
 #include "sync/schema/collectionlayout.h"
 #include "sync/schema/collectiontable.h"
 #include "sync/sql/connection.h"
@@ -34,6 +35,15 @@ Result<void> executeSchemaSql(Connection &connection, SchemaPart part)
 Result<void> upgradeToRelease2(Connection &connection, Transaction &)
 {
     TRY(execute(connection, u"ALTER TABLE invalid_records ADD fields TEXT"_s));
+    // An unfinished create without a marker in base_json has a generated id; see Operation::mayExistOnServer.
+    TRY_ASSIGN(const auto layouts, readLayouts(connection, u"main"_s));
+    for (const Collection &layout : layouts)
+        TRY(execute(connection,
+                    u"UPDATE %1 SET server_deleted = server_deleted | ? WHERE (account_id, local_id) IN "
+                    "(SELECT account_id, local_entity_id FROM offline_operations "
+                    "WHERE state <= 5 AND operation_type = ? AND base_json IS NULL)"_s.arg(
+                        CollectionTable(layout).name()),
+                    CollectionTable::createdHereFlag, OperationType::Create));
     // The feed delivers the fields of the existing rows.
     return execute(connection, u"UPDATE accounts SET change_cursor = '' "
                                "WHERE account_id IN (SELECT account_id FROM invalid_records)"_s);

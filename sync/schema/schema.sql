@@ -15,10 +15,13 @@
 --   server_id        TEXT
 --   version          INTEGER  the server version; NULL before the first acknowledgment
 --   server_serial    INTEGER  the serial of the response that delivered the server state
---   server_deleted   INTEGER  1 if the server state is a tombstone
+--   server_deleted   INTEGER  flags: 1 if the server state is a tombstone, 2 if this device created the record
 --   server_fields    TEXT     the server state as JSON; NULL if it equals the local state
 --   extra_fields     TEXT     as JSON, the local fields that have no column; NULL if there are none
 --   ...              one typed column per described field, and a second column for the UTC offset of a time
+--
+-- Recovery can identify the columns of a damaged file only by position, so a new column must not precede or follow the
+-- fields in an existing table. For this reason, two flags share server_deleted.
 
 CREATE TABLE meta (
     key TEXT PRIMARY KEY,

@@ -674,13 +674,10 @@ Result<QList<IdState>> RecordStore::idStates(const QList<RecordId> &ids) const
 
 Result<bool> RecordStore::isCreatedHere(const RecordId &id) const
 {
-    TRY_ASSIGN(const RecordDetails record, details(id));
-    const auto hasCreated = [](const OperationDetails &candidate) {
-        const auto isCreation = [](const Attempt &attempt) { return attempt.httpStatus == 201; };
-        return candidate.operation.type == OperationType::Create &&
-               (!candidate.operation.mayExistOnServer || std::ranges::any_of(candidate.attempts, isCreation));
-    };
-    return account().isLocalOnly() || std::ranges::any_of(record.operations, hasCreated);
+    TRY_ASSIGN(const Record stored, record(id));
+    if (account().isLocalOnly())
+        return true;
+    return d->context->records.isCreatedHere(stored);
 }
 
 Result<void>

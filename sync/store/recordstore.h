@@ -216,8 +216,8 @@ public:
     /// Returns the state of each of \p ids, in all collections.
     Result<QList<IdState>> idStates(const QList<RecordId> &ids) const;
     /// Returns true if the record \p id is known to originate from this device, and not from another device
-    /// that used the same id. For a given id, this is known from the server's response until the finished
-    /// operation is purged.
+    /// that used the same id. For a given id, this is known once the server has acknowledged the creation.
+    /// The result is stored with the record, and is lost when a deletion of the record is acknowledged.
     Result<bool> isCreatedHere(const RecordId &id) const;
     /// Returns the changes from the server that were set aside because they are invalid.
     Result<QList<InvalidRecord>> invalidRecords() const;

@@ -43,6 +43,13 @@ struct Acknowledgment
     Lease lease;
     AttemptOutcome outcome;
     ServerState server; ///< the resulting server state
+
+    /// Returns true if the operation created the record, as opposed to finding it on the server.
+    bool isCreation() const
+    {
+        return lease.operation.type == OperationType::Create &&
+               outcome.receiptStatus.value_or(outcome.httpStatus) == 201;
+    }
 };
 
 /// The records that a write has changed and that views must reload. Empty if an outcome was ignored because

@@ -154,10 +154,22 @@ Result<qint64> RecordTable::serverSerial(const Record &record) const
                      readNumber, m_account, record.id);
 }
 
-Result<void> RecordTable::insert(Transaction &, const Record &record)
+Result<bool> RecordTable::isCreatedHere(const Record &record) const
+{
+    TRY_ASSIGN(const auto flags,
+               selectOne(m_connection,
+                         u"SELECT server_deleted FROM %1 WHERE account_id = ? AND local_id = ?"_s.arg(
+                             table(record.collection).name()),
+                         readNumber, m_account, record.id));
+    return (flags & CollectionTable::createdHereFlag) != 0;
+}
+
+Result<void> RecordTable::insert(Transaction &, const Record &record, bool isCreatedHere)
 {
     const CollectionTable &target = table(record.collection);
     const std::optional<ServerState> &server = record.server;
+    const int flags = (server && server->deleted ? CollectionTable::tombstoneFlag : 0) |
+                      (isCreatedHere ? CollectionTable::createdHereFlag : 0);
     const QVariantList values =
         QVariantList{toColumn(m_account),
                      toColumn(m_account),
@@ -168,10 +180,15 @@ Result<void> RecordTable::insert(Transaction &, const Record &record)
                      toColumn(record.sync.nextAttemptAt),
                      server && !server->serverId.isEmpty() ? server->serverId : QVariant(),
                      server ? server->version : QVariant(),
-                     server && server->deleted,
+                     flags,
                      serverFieldsColumn(server, record.fields)} +
         target.fieldValues(record.fields);
     return execute(m_connection, m_insertSql.value(record.collection.name), values);
+}
+
+Result<void> RecordTable::markCreatedHere(Transaction &, const RecordId &id)
+{
+    return update(id, u"server_deleted = server_deleted | 2"_s);
 }
 
 Result<bool> RecordTable::insertIfUnknown(Transaction &, const Collection &collection, const RecordId &id,
@@ -230,7 +247,7 @@ Result<bool> RecordTable::updateServerState(Transaction &transaction, const Reco
     TRY_ASSIGN(const bool isStored,
                updateOne(m_connection,
                          u"UPDATE %1 SET server_id = ifnull(nullif(?, ''), server_id), version = ?, "
-                         "server_fields = ?, server_deleted = ?, server_serial = %2 "
+                         "server_fields = ?, server_deleted = (server_deleted & 2) | ?, server_serial = %2 "
                          "WHERE account_id = ? AND local_id = ? "
                          "AND (ifnull(version, -1) < ? OR server_serial < %3 OR ?)"_s.arg(
                              table(record->collection).name(), responseSerialSql, repairSerialSql),
@@ -252,8 +269,8 @@ Result<QSet<RecordId>> RecordTable::markSynced(Transaction &, const QList<Acknow
     for (const CollectionTable &target : std::as_const(m_tables)) {
         const QString sql = u"UPDATE %1 AS record SET server_id = ifnull(nullif(?, ''), server_id), version "
                             u"= ?, server_serial = ?, "
-                            "server_fields = NULL, server_deleted = 0, sync_state = 0, sync_error = '', "
-                            "next_attempt_at = NULL "
+                            "server_fields = NULL, server_deleted = (server_deleted & 2) | ?, "
+                            "sync_state = 0, sync_error = '', next_attempt_at = NULL "
                             "WHERE account_id = ? AND local_id = ? AND deleted = 0 AND %2 IS NULL "
                             "AND (version IS NULL OR (version < ? AND server_serial < ?)) "
                             // The acknowledged attempt must match every unfinished operation of the record.
@@ -262,13 +279,16 @@ Result<QSet<RecordId>> RecordTable::markSynced(Transaction &, const QList<Acknow
                             "FROM offline_operations WHERE account_id = record.account_id AND "
                             "local_entity_id = record.local_id "
                             "AND state " SQL_IS_UNFINISHED ")"_s.arg(target.name(), invalidVersionSql);
-        for (const auto &[lease, outcome, server] : acknowledgments) {
+        for (const Acknowledgment &acknowledgment : acknowledgments) {
+            const auto &[lease, outcome, server] = acknowledgment;
             const Operation &operation = lease.operation;
             if (operation.collection.name != target.collection().name)
                 continue;
-            TRY_ASSIGN(const bool isSynced, updateOne(m_connection, sql, server.serverId, server.version,
-                                                      serial, m_account, operation.recordId, server.version,
-                                                      unverifiedSerial, operation.id, lease.attemptNumber));
+            const int flags = acknowledgment.isCreation() ? CollectionTable::createdHereFlag : 0;
+            TRY_ASSIGN(const bool isSynced,
+                       updateOne(m_connection, sql, server.serverId, server.version, serial, flags, m_account,
+                                 operation.recordId, server.version, unverifiedSerial, operation.id,
+                                 lease.attemptNumber));
             if (isSynced)
                 syncedIds.insert(operation.recordId);
         }
@@ -278,7 +298,8 @@ Result<QSet<RecordId>> RecordTable::markSynced(Transaction &, const QList<Acknow
 
 Result<void> RecordTable::clearServerState(Transaction &, const RecordId &id)
 {
-    return update(id, u"server_id = NULL, version = NULL, server_fields = NULL, server_deleted = 0"_s);
+    return update(
+        id, u"server_id = NULL, version = NULL, server_fields = NULL, server_deleted = server_deleted & 2"_s);
 }
 
 Result<void> RecordTable::setStatus(Transaction &, const RecordId &id, const SyncStatus &status)

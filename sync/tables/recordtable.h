@@ -47,8 +47,11 @@ public:
     Result<QList<RecordId>> idsInState(SyncState state, const std::optional<QString> &errorCode = {}) const;
     /// Returns the serial of the response that delivered the server state of \p record; see HistoryPosition.
     Result<qint64> serverSerial(const Record &record) const;
+    /// Returns true if this device is known to have created \p record.
+    Result<bool> isCreatedHere(const Record &record) const;
 
-    Result<void> insert(Transaction &, const Record &record);
+    Result<void> insert(Transaction &, const Record &record, bool isCreatedHere = false);
+    Result<void> markCreatedHere(Transaction &, const RecordId &id);
     /// Inserts a synced record with the state \p server, which must not be a tombstone. Takes one statement.
     /// \returns false, and inserts nothing, if \p id belongs to a record or a tombstone.
     Result<bool> insertIfUnknown(Transaction &, const Collection &collection, const RecordId &id,

@@ -194,11 +194,33 @@ private Q_SLOTS:
         const InsertPolicy adopt{.ifOnServer = InsertPolicy::IfOnServer::Adopt};
         unwrap(store().create(u"tasks"_s, id, {{u"title"_s, u"First"_s}}, adopt));
         unwrap(laptop->store->create(u"tasks"_s, id, {{u"title"_s, u"Second"_s}}, adopt));
+        const RecordId generated = unwrap(store().create(u"tasks"_s, {{u"title"_s, u"Other"_s}}));
+        QVERIFY(unwrap(store().isCreatedHere(generated)));
+        QVERIFY(!unwrap(store().isCreatedHere(id)));
         sync();
         sync(*laptop);
         QCOMPARE(unwrap(laptop->store->record(id)).value(u"title"_s), u"First"_s);
         QVERIFY(unwrap(store().isCreatedHere(id)));
         QVERIFY(!unwrap(laptop->store->isCreatedHere(id)));
+
+        setField(*laptop->store, id, "done", true);
+        sync(*laptop);
+        // The purge keeps the latest acknowledged operation.
+        SyncFixture &client = m_system->client;
+        client.clock.advance(1s);
+        unwrap(store().create(u"tasks"_s, {{u"title"_s, u"Latest"_s}}));
+        sync();
+        client.clock.advance(24h * 365);
+        const auto syncStore = unwrap(SyncStore::open(
+            {client.path(), schemaWithTypes(), store().account().id, &client.clock, &client.random},
+            u"purge"_s));
+        while (unwrap(syncStore->purge(100)))
+            continue;
+        for (const RecordId &created : {id, generated}) {
+            QVERIFY(unwrap(store().details(created)).operations.isEmpty());
+            QVERIFY(unwrap(store().isCreatedHere(created)));
+            QVERIFY(!unwrap(laptop->store->isCreatedHere(created)));
+        }
     }
 
     void invalidRecordBlocksNothing()
