@@ -899,6 +899,10 @@
         <source>the record is not in conflict</source>
         <translation>레코드가 충돌 상태가 아닙니다</translation>
     </message>
+    <message>
+        <source>the %1 was not changed, because its editor may be unable to show the stored value</source>
+        <translation>편집기가 저장된 값을 표시하지 못할 수 있어 %1 값을 변경하지 않았습니다</translation>
+    </message>
 </context>
 <context>
     <name>ErrorText</name>
