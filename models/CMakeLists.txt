@@ -3,7 +3,8 @@ add_library(daybook_entry STATIC
   entry/entry.cpp entry/entry.h
   entry/entryfilter.cpp entry/entryfilter.h
   entry/entryorder.cpp entry/entryorder.h
-  entry/fieldtext.cpp entry/fieldtext.h)
+  entry/fieldtext.cpp entry/fieldtext.h
+  entry/signedoutaccount.h)
 target_link_libraries(daybook_entry PUBLIC daybook_core PRIVATE daybook_protocol)
 
 # Trackers, account settings and statistics. Depends only on Qt Core.

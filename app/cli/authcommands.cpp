@@ -180,9 +180,9 @@ Result<ExitCode> authenticate(const CommandContext &context, const SignInArgumen
     // The user is now signed in, so the remaining steps must not fail the command.
     const auto profile = profileSummary(context.paths);
     const qint64 localEntryCount = profile ? profile->localEntryCount : 0;
-    QString hints = adoptionHint(localEntryCount);
+    QString hints = adoptionHint(localEntryCount, profile ? profile->localRecordCount : 0);
     if (profile) {
-        for (const SignedOutAccountSummary &summary : profile->signedOutAccounts) {
+        for (const SignedOutAccount &summary : profile->signedOutAccounts) {
             if (!summary.transferCommand.isEmpty())
                 hints += toText(summary);
         }
@@ -343,7 +343,7 @@ Result<ExitCode> removeAccountData(const CommandContext &context, const SignOutA
                    "Exports and backups, including automatic backups, were not changed.\n"_s.arg(
                        toSingleLine(account.username));
     TRY_ASSIGN(const ProfileSummary profile, profileSummary(context.paths));
-    for (const SignedOutAccountSummary &other : profile.signedOutAccounts) {
+    for (const SignedOutAccount &other : profile.signedOutAccounts) {
         if (!AccountSelector{account.username, {}, {}}.matches(other.account))
             continue;
         TRY_ASSIGN(const QString removal, removalCommandLine(context.paths, other.account));

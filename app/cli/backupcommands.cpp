@@ -80,7 +80,7 @@ Result<ExitCode> runBackup(const CommandContext &context, const QString &path)
     TRY_ASSIGN(const qint64 count, writeBackup(context.paths.database(account.id), path,
                                                backupProgressPrinter(context.console, u"Backing up"_s)));
     if (const auto profile = profileSummary(context.paths); profile && account.isLocalOnly()) {
-        for (const SignedOutAccountSummary &summary : profile->signedOutAccounts)
+        for (const SignedOutAccount &summary : profile->signedOutAccounts)
             context.console.printWarning(
                 u"The backup omits %1 of %2, because that account is signed out. Sign in and back up again, "
                 "or run '%3'."_s.arg(formatRecordCount(summary.recordCount),

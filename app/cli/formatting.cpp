@@ -560,11 +560,11 @@ QString formatRecordCount(qint64 count) { return (count == 1 ? u"%1 record"_s : 
 
 QString formatChangeCount(qint64 count) { return (count == 1 ? u"%1 change"_s : u"%1 changes"_s).arg(count); }
 
-QString toText(const SignedOutAccountSummary &summary)
+QString toText(const SignedOutAccount &summary)
 {
     QString text =
         u"on this computer: %1 of %2 at %3 (%4), %5 unsynced\n  export without signing in: %6\n"_s.arg(
-            formatEntryCount(summary.recordCount), toSingleLine(summary.account.username),
+            formatEntryCount(summary.entryCount), toSingleLine(summary.account.username),
             summary.account.serverOrigin,
             summary.isReplaced ? u"the account no longer exists"_s : u"signed out"_s,
             QString::number(summary.unsyncedCount), toSingleLine(summary.exportCommand));
@@ -580,10 +580,12 @@ QString removalHint(const QString &command)
         toSingleLine(command));
 }
 
-QString adoptionHint(qint64 localEntryCount)
+QString adoptionHint(qint64 localEntryCount, qint64 localRecordCount)
 {
-    if (localEntryCount == 0)
+    if (localRecordCount == 0)
         return {};
+    if (localEntryCount == 0)
+        return u"Local trackers or settings are not in this account. Run 'daybook-cli adopt' to move them.\n"_s;
     return (localEntryCount == 1
                 ? u"%1 local entry is not in this account. Run 'daybook-cli adopt' to move it.\n"_s
                 : u"%1 local entries are not in this account. Run 'daybook-cli adopt' to move them.\n"_s)

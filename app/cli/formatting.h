@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/entry/signedoutaccount.h"
 #include "models/tracker/trackerlist.h"
 
 #include <DaybookSync/Account>
@@ -55,11 +56,11 @@ QString formatEntryCount(qint64 count);
 QString formatRecordCount(qint64 count);
 /// Returns "1 change" or, for example, "2 changes".
 QString formatChangeCount(qint64 count);
-/// Returns a line that suggests the `adopt` command, or an empty string if \p localEntryCount is 0.
-QString adoptionHint(qint64 localEntryCount);
+/// Returns a line that suggests the `adopt` command, or an empty string if there are no local records.
+QString adoptionHint(qint64 localEntryCount, qint64 localRecordCount);
 /// Returns a line that offers the \p command from removalCommandLine() and names its consequence.
 QString removalHint(const QString &command);
 /// Describes the entries of a signed-out account, and the commands that give access to them.
-QString toText(const SignedOutAccountSummary &summary);
+QString toText(const SignedOutAccount &summary);
 
 } // namespace daybook

@@ -302,20 +302,20 @@ Result<ExitCode> runStatus(const CommandContext &context)
     text += describeQueue(queue) + describeLostDeletions(lostDeletionCount) + toText(invalidRecords);
     QJsonArray signedOutAccounts;
     QJsonArray unsyncedAccounts;
-    for (const SignedOutAccountSummary &summary : profile.signedOutAccounts) {
+    for (const SignedOutAccount &summary : profile.signedOutAccounts) {
         QJsonObject json = accountIdentityJson(summary.account);
         json[u"replaced"_s] = summary.isReplaced;
         json[u"entries"_s] = summary.unsyncedCount;
         if (summary.unsyncedCount > 0)
             unsyncedAccounts.append(json);
-        json[u"entries"_s] = summary.recordCount;
+        json[u"entries"_s] = summary.entryCount;
         json[u"unsynced"_s] = summary.unsyncedCount;
         signedOutAccounts.append(json);
         TRY_ASSIGN(const QString removal, removalCommandLine(context.paths, summary.account));
         text += toText(summary) + removalHint(removal);
     }
     if (!account.isLocalOnly())
-        text += adoptionHint(profile.localEntryCount);
+        text += adoptionHint(profile.localEntryCount, profile.localRecordCount);
     context.console.printResult({{u"account"_s, accountJson},
                                  {u"queue"_s, toJson(queue)},
                                  {u"invalidRecords"_s, toJson(invalidRecords)},

@@ -36,30 +36,36 @@ void AccountController::startMaintenance()
 
 void AccountController::reload()
 {
-    const AccountId previous = account().id;
+    const Account previous = account();
+    const int inputCount = m_window.unsavedInputCount();
     if (const auto reloaded = m_database.reload(); !reloaded)
         Q_EMIT failed(reloaded.error());
-    if (account().id != previous)
+    if (account().id != previous.id)
         promptAboutLocalData();
-    else if (m_localEntryCount > 0)
+    else if (hasLocalRecords())
         updateLocalEntryCount();
+    // The notice must not reveal the input or the name of the previous account.
+    if (account() != previous && m_window.unsavedInputCount() < inputCount)
+        m_window.showWarning(tr("Another program changed the account, so the unsaved input was discarded."));
 }
 
 void AccountController::updateLocalEntryCount()
 {
     m_localEntryCount = 0;
+    m_localRecordCount = 0;
     m_hasReplacedEntries = false;
     m_signedOutAccounts.clear();
     // Counting can be slow, and without an account there is nowhere to move the entries.
     if (!account().isLocalOnly()) {
         if (const auto summary = profileSummary(m_paths)) {
             m_localEntryCount = summary->localEntryCount;
+            m_localRecordCount = summary->localRecordCount;
             m_hasReplacedEntries = summary->hasReplacedEntries;
             m_signedOutAccounts = summary->signedOutAccounts;
             // Some entries that the user declined to move no longer exist. Lower the stored count, so that
             // new local entries cause a prompt.
-            if (m_localEntryCount < m_preferences.declinedLocalEntryCount())
-                m_preferences.setDeclinedLocalEntryCount(m_localEntryCount);
+            if (offeredCount() < m_preferences.declinedLocalEntryCount())
+                m_preferences.setDeclinedLocalEntryCount(offeredCount());
         }
     }
     Q_EMIT localEntryCountUpdated();
@@ -141,9 +147,9 @@ void AccountController::promptAboutLocalData(bool isNewAccount)
 {
     if (account().isLocalOnly())
         return;
-    if (m_localEntryCount > m_preferences.declinedLocalEntryCount())
+    if (offeredCount() > m_preferences.declinedLocalEntryCount())
         askAboutLocalEntries(isNewAccount);
-    for (const SignedOutAccountSummary &summary : std::as_const(m_signedOutAccounts)) {
+    for (const SignedOutAccount &summary : std::as_const(m_signedOutAccounts)) {
         if (summary.isReplaced && !summary.transferCommand.isEmpty())
             warnAboutOrphanedAccount(summary);
     }
@@ -154,8 +160,7 @@ void AccountController::askAboutLocalEntries(bool movesByDefault)
 {
     openLocalEntriesPrompt(
         &m_window, {account().username, m_localEntryCount, m_hasReplacedEntries, movesByDefault},
-        [this] { moveLocalEntries(); },
-        [this] { m_preferences.setDeclinedLocalEntryCount(m_localEntryCount); });
+        [this] { moveLocalEntries(); }, [this] { m_preferences.setDeclinedLocalEntryCount(offeredCount()); });
 }
 
 /// Handles accounts with the username of the new current account at other addresses, whose server may have
@@ -163,7 +168,7 @@ void AccountController::askAboutLocalEntries(bool movesByDefault)
 /// signed in, is offered for upload.
 void AccountController::offerToReplaceAccounts(AccountId previous)
 {
-    for (const SignedOutAccountSummary &summary : std::as_const(m_signedOutAccounts)) {
+    for (const SignedOutAccount &summary : std::as_const(m_signedOutAccounts)) {
         if (summary.transferCommand.isEmpty())
             continue;
         if (summary.account.id == previous)
@@ -174,7 +179,7 @@ void AccountController::offerToReplaceAccounts(AccountId previous)
 }
 
 /// Asks whether to upload the entries of the previous account, which the current account may replace.
-void AccountController::askAboutReplacedAccount(const SignedOutAccountSummary &summary)
+void AccountController::askAboutReplacedAccount(const SignedOutAccount &summary)
 {
     const auto replace = [this, source = summary.account.id] {
         if (const auto marked = m_database.accounts().markReplaced(source, account().id); !marked)
@@ -187,25 +192,25 @@ void AccountController::askAboutReplacedAccount(const SignedOutAccountSummary &s
                          .arg(summary.account.username, summary.account.serverOrigin),
                      tr("If that server lost its database, you can upload the %Ln entry(s) on this device "
                         "to %1. Otherwise, cancel to keep the accounts separate.",
-                        nullptr, static_cast<int>(summary.recordCount))
+                        nullptr, static_cast<int>(summary.entryCount))
                          .arg(account().serverOrigin),
                      tr("Upload Entries"), replace);
 }
 
 /// Warns that this device has entries of a signed-out account with the username of the current account.
-void AccountController::warnAboutOrphanedAccount(const SignedOutAccountSummary &summary)
+void AccountController::warnAboutOrphanedAccount(const SignedOutAccount &summary)
 {
     m_window.message().showError(
         tr("This device has %Ln entry(s) of an earlier account “%1” at %2. Choose Account > "
            "Switch Account to see how to upload or export them.",
-           nullptr, static_cast<int>(summary.recordCount))
+           nullptr, static_cast<int>(summary.entryCount))
             .arg(summary.account.username, summary.account.serverOrigin));
 }
 
 /// Warns about unsynced changes that an older release left behind when the user signed in at a new address.
 void AccountController::warnAboutPreviousAddress()
 {
-    for (const SignedOutAccountSummary &summary : std::as_const(m_signedOutAccounts)) {
+    for (const SignedOutAccount &summary : std::as_const(m_signedOutAccounts)) {
         if (summary.account.serverAccountId == account().serverAccountId && summary.unsyncedCount > 0)
             m_window.message().showError(
                 tr("This device has %Ln unsynced entry(s) for the address %1. If the server has "
@@ -221,6 +226,13 @@ void AccountController::moveLocalEntries(std::optional<AccountId> onlySource)
     // The move cannot be undone. Clear the undo history, or Undo would revert an earlier edit instead.
     m_database.store().takeUndoHistory();
     m_transfer.moveLocalEntries(account().id, onlySource);
+}
+
+/// Returns the count to compare with Preferences::declinedLocalEntryCount(). Trackers and settings count only
+/// if there are no entries, so that they are still offered.
+qint64 AccountController::offeredCount() const
+{
+    return m_localEntryCount > 0 ? m_localEntryCount : m_localRecordCount;
 }
 
 Account AccountController::account() const { return m_database.account(); }

@@ -3,6 +3,7 @@
 #include "app/controllers/dataremovalcontroller.h"
 #include "app/jobs/accounttransferjob.h"
 #include "app/profile/profilepaths.h"
+#include "models/entry/signedoutaccount.h"
 
 #include <DaybookSync/AccountManager>
 
@@ -32,7 +33,7 @@ public:
     /// Starts purging expired data and resuming interrupted account removals in the background.
     void startMaintenance();
     /// Updates the session and the local entry count after another process has signed in, signed out or moved
-    /// local entries.
+    /// local entries. Tells the user if that has discarded unsaved input.
     void reload();
     /// Offers to move the data of earlier accounts into the account of \p result, which has just signed in.
     void finishSignIn(const SignInResult &result, bool isSignUp);
@@ -51,6 +52,8 @@ public:
 
     /// Returns the number of local entries, or 0 if no user is signed in.
     qint64 localEntryCount() const { return m_localEntryCount; }
+    /// Returns true if a user is signed in and there are local entries, trackers or settings.
+    bool hasLocalRecords() const { return m_localRecordCount > 0; }
     /// Counts the local entries and emits localEntryCountUpdated().
     void updateLocalEntryCount();
     /// Asks whether to move the counted local entries, and warns about the data of signed-out accounts.
@@ -69,10 +72,11 @@ private:
     void handleSignOutError(const Error &error);
     void askAboutLocalEntries(bool movesByDefault);
     void offerToReplaceAccounts(AccountId previous);
-    void askAboutReplacedAccount(const SignedOutAccountSummary &summary);
-    void warnAboutOrphanedAccount(const SignedOutAccountSummary &summary);
+    void askAboutReplacedAccount(const SignedOutAccount &summary);
+    void warnAboutOrphanedAccount(const SignedOutAccount &summary);
     void warnAboutPreviousAddress();
     void moveLocalEntries(std::optional<AccountId> onlySource = {});
+    qint64 offeredCount() const;
     Account account() const;
 
     ProfilePaths m_paths;
@@ -82,8 +86,9 @@ private:
     AccountTransferJob m_transfer;
     DataRemovalController m_removal;
     qint64 m_localEntryCount = 0;
+    qint64 m_localRecordCount = 0;
     bool m_hasReplacedEntries = false;
-    QList<SignedOutAccountSummary> m_signedOutAccounts; ///< Updated together with the local entry count.
+    QList<SignedOutAccount> m_signedOutAccounts; ///< Updated together with the local entry count.
 };
 
 } // namespace daybook

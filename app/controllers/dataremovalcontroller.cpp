@@ -30,7 +30,8 @@ void DataRemovalController::remove(const Account &account)
     openDialog(account.username);
     connect(m_dialog, &RemoveDataDialog::removalConfirmed, this,
             [this, account] { scheduleRemoval(account, true); });
-    if (account.id != m_database.account().id)
+    // If another process has just signed in to the account, the user has not chosen to sign out.
+    if (!account.signedIn || account.id != m_database.account().id)
         m_dialog->warnAboutSignedOutAccount();
     else if (m_database.isWorkingOffline())
         m_dialog->warnAboutOfflineMode();

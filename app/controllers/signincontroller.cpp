@@ -71,6 +71,12 @@ void SignInController::openDialog(const Account &account)
         m_dialog->setSignedOutAccounts(summary->signedOutAccounts);
         m_dialog->setLastAccount(summary->lastAccount);
     }
+    // Another process can sign in or out while the dialog is open.
+    connect(
+        &m_database, &Database::accountChanged, m_dialog.get(), [paths = m_paths, dialog = m_dialog.get()] {
+            const auto summary = profileSummary(paths);
+            dialog->setSignedOutAccounts(summary ? summary->signedOutAccounts : QList<SignedOutAccount>());
+        });
     m_dialog->open();
     if (!current.isLocalOnly() && account.isLocalOnly())
         m_dialog->showSwitchHint(current.username);

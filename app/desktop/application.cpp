@@ -184,6 +184,7 @@ void Application::offerRecovery(const Error &error)
 void Application::showViewState(ViewState state)
 {
     state.localEntryCount = m_accounts.localEntryCount();
+    state.hasLocalRecords = m_accounts.hasLocalRecords();
     state.isTemporaryProfile = m_isTemporary;
     m_window.state().setStatus(state);
 }

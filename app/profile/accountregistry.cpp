@@ -70,24 +70,25 @@ Result<ProfileSummary> profileSummary(const ProfilePaths &paths)
     const AccountManager accounts(paths.database());
     TRY_ASSIGN(const auto knownAccounts, accounts.serverAccounts());
     TRY_ASSIGN(const auto current, accounts.current());
-    TRY_ASSIGN(auto signedOutAccounts, accounts.signedOutAccounts());
-    // Trackers and settings are counted only if there are no entries, so that they are still offered.
+    TRY_ASSIGN(const auto summaries, accounts.signedOutAccounts());
     const QStringList entriesOnly{entryCollection().name};
-    for (SignedOutAccountSummary &summary : signedOutAccounts) {
+    QList<SignedOutAccount> signedOutAccounts;
+    for (const SignedOutAccountSummary &summary : summaries) {
         TRY_ASSIGN(const qint64 entryCount, accounts.recordCount(summary.account.id, entriesOnly));
-        summary.recordCount = entryCount > 0 ? entryCount : summary.recordCount;
+        SignedOutAccount signedOut{summary, entryCount};
         const AccountSelector selector = selectorFor(summary.account, knownAccounts);
-        summary.exportCommand = cliCommandLine(paths, u"export entries.csv"_s, selector);
+        signedOut.exportCommand = cliCommandLine(paths, u"export entries.csv"_s, selector);
         if (summary.account.serverAccountId == current.serverAccountId)
-            summary.transferCommand = serverChangeCommandLine(paths, current);
+            signedOut.transferCommand = serverChangeCommandLine(paths, current);
         else if (AccountManager::canReplace(summary.account, current))
-            summary.transferCommand = cliCommandLine(paths, u"adopt"_s, selector);
+            signedOut.transferCommand = cliCommandLine(paths, u"adopt"_s, selector);
+        signedOutAccounts.append(signedOut);
     }
     TRY_ASSIGN(const auto localRecordCount, accounts.transferableCount());
     TRY_ASSIGN(const auto localEntryCount, accounts.transferableCount(entriesOnly));
     TRY_ASSIGN(const auto localOnly, accounts.localOnly());
     TRY_ASSIGN(const auto localOnlyCount, accounts.recordCount(localOnly.id));
-    return ProfileSummary{signedOutAccounts, localEntryCount > 0 ? localEntryCount : localRecordCount,
+    return ProfileSummary{signedOutAccounts, localEntryCount, localRecordCount,
                           knownAccounts.value(0, localOnly), localRecordCount > localOnlyCount};
 }
 

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "models/entry/signedoutaccount.h"
+
 #include <DaybookSync/AccountManager>
 
 namespace daybook {
@@ -21,10 +23,11 @@ Result<void> resumeRemovals(const ProfilePaths &paths);
 /// Describes the data in a folder that does not belong to the current account.
 struct ProfileSummary
 {
-    QList<SignedOutAccountSummary> signedOutAccounts; ///< signed-out accounts that have data
-    qint64 localEntryCount = 0;                       ///< number of entries that moveLocalEntries() can move
-    Account lastAccount;                              ///< the account that signed in most recently
-    bool hasReplacedEntries = false; ///< localEntryCount includes entries of a replaced account
+    QList<SignedOutAccount> signedOutAccounts; ///< signed-out accounts that have data
+    qint64 localEntryCount = 0;                ///< number of entries that moveLocalEntries() can move
+    qint64 localRecordCount = 0;               ///< like localEntryCount, but with trackers and settings
+    Account lastAccount;                       ///< the account that signed in most recently
+    bool hasReplacedEntries = false;           ///< localRecordCount includes records of a replaced account
 };
 Result<ProfileSummary> profileSummary(const ProfilePaths &paths);
 

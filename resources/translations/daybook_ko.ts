@@ -86,6 +86,10 @@
         <source>Decide Later</source>
         <translation>나중에 결정</translation>
     </message>
+    <message>
+        <source>Move the local trackers and settings to the account “%1”?</source>
+        <translation>로컬 트래커와 설정을 “%1” 계정으로 이동하시겠습니까?</translation>
+    </message>
 </context>
 <context>
     <name>AttemptText</name>
@@ -3284,6 +3288,10 @@
         <translation>
             <numerusform>이 기기에 %1 주소의 동기화되지 않은 기록 %Ln개가 있습니다. 서버가 그 주소에서 이전되었다면 계정 &gt; 서버 주소 변경을 선택하고 현재 주소를 확인하세요.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Another program changed the account, so the unsaved input was discarded.</source>
+        <translation>다른 프로그램에서 계정을 변경하여 저장하지 않은 입력이 사라졌습니다.</translation>
     </message>
 </context>
 <context>

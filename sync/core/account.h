@@ -40,10 +40,7 @@ struct SignedOutAccountSummary
     Account account;
     qint64 unsyncedCount = 0; ///< records with changes that the server has not acknowledged
     bool isReplaced = false; ///< the username now belongs to another server account, so sign-in is impossible
-    QString exportCommand{}; ///< shell command that exports all records of the account
     qint64 recordCount = 0;  ///< synced and unsynced records, without deleted records
-    /// Shell command that moves the records into the current account; empty if that is not allowed.
-    QString transferCommand{};
 
     bool operator==(const SignedOutAccountSummary &) const = default;
 };

@@ -1,4 +1,6 @@
+#include "app/profile/accountregistry.h"
 #include "tests/app/applicationfixture.h"
+#include "ui/account/removedatadialog.h"
 
 #include <QTcpServer>
 #include <QTcpSocket>
@@ -77,6 +79,79 @@ private Q_SLOTS:
         button->click();
         QCOMPARE(childNamed<QLineEdit>(*dialog, "serverEdit")->text(), u"https://sync.example"_s);
         QCOMPARE(childNamed<QLineEdit>(*dialog, "usernameEdit")->text(), u"ada"_s);
+    }
+
+    void signInByOtherProcessDoesNotSkipRemovalConfirmation()
+    {
+        driver().signOut();
+        driver().trigger("signInAction");
+        auto *dialog = driver().dialog<SignInDialog>();
+        QCOMPARE(visibleChildren<QPushButton>(*dialog, "removeAccountButton").size(), 1);
+        const Account listed =
+            unwrap(profileSummary(ProfilePaths(m_fixture->folder.path()))).signedOutAccounts.first().account;
+        m_fixture->signIn(listed.serverAccountId);
+        m_fixture->reload();
+        QCOMPARE(account().id, listed.id);
+        QVERIFY(visibleChildren<QPushButton>(*dialog, "removeAccountButton").isEmpty());
+
+        Q_EMIT dialog->removeDataRequested(listed); // A request from an outdated list.
+        const auto *removal = driver().dialog<RemoveDataDialog>();
+        QVERIFY(removal && childNamed<QLineEdit>(*removal, "confirmationEdit")->isVisible());
+        QCOMPARE(liveEntryCount(*m_fixture->store), 2);
+    }
+
+    void doesNotCountTrackersAsEntries()
+    {
+        const auto addTracker = [this] {
+            Tracker tracker = Tracker::forKey(u"Weight"_s);
+            tracker.name = u"Body weight"_s;
+            unwrap(m_fixture->application->session()->store().saveTracker(tracker));
+        };
+        driver().signOut();
+        addTracker();
+        m_fixture->switchAccount();
+        const auto *prompt = driver().dialog<QMessageBox>("localEntriesMessageBox");
+        QVERIFY(prompt && prompt->text().contains(u"trackers") && !prompt->text().contains(u"entr"));
+        driver().clickMessageBoxButton(QMessageBox::RejectRole);
+        QVERIFY(driver().action("moveLocalEntriesAction").isVisible());
+
+        addTracker();
+        driver().signOut();
+        driver().trigger("signInAction");
+        const auto buttons =
+            visibleChildren<QPushButton>(*driver().dialog<SignInDialog>(), "signedOutAccountButton");
+        QVERIFY(!buttons.isEmpty() && buttons.first()->text().contains(u": 0 entr"));
+    }
+
+    void reportsInputDiscardedByOtherProcess_data()
+    {
+        QTest::addColumn<QByteArray>("input");
+        QTest::addColumn<bool>("isSignedOut");
+        QTest::addColumn<bool>("isReported");
+        QTest::newRow("no input") << QByteArray() << false << false;
+        QTest::newRow("add row") << QByteArray("quickEntryValue") << false << true;
+        QTest::newRow("editor") << QByteArray("editorValue") << false << true;
+        QTest::newRow("add row is kept") << QByteArray("quickEntryValue") << true << false;
+    }
+
+    void reportsInputDiscardedByOtherProcess()
+    {
+        QFETCH(QByteArray, input);
+        QFETCH(bool, isSignedOut);
+        QFETCH(bool, isReported);
+        if (isSignedOut) {
+            driver().signOut();
+            driver().showAllEntries();
+        }
+        if (input == "editorValue") {
+            driver().selectEntry(allEntries(*m_fixture->store).first().id);
+            driver().trigger("editAction");
+        }
+        if (!input.isEmpty())
+            childNamed<QLineEdit>(window(), input.constData())->insert(u"4711"_s);
+        m_fixture->switchAccount();
+        QCOMPARE(window().message().text().contains(u"unsaved input was discarded"), isReported);
+        QVERIFY(!window().message().text().contains(u"4711"));
     }
 
     void syncNowAsksToSignInAfterSessionEnds()

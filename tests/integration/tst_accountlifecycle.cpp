@@ -31,6 +31,7 @@ private Q_SLOTS:
     void signInEndsPreviousSession();
     void adoptsLocalEntries();
     void usesSingularForms();
+    void doesNotCountTrackersAsEntries();
     void keepsEntriesOfRemovedAccount();
     void exportsEntriesOfReplacedAccount();
     void exportsUnsyncedEntriesWithoutServer();
@@ -453,6 +454,23 @@ void TestAccountLifecycle::adoptsLocalEntries()
     QCOMPARE(sorted(m_system->serverEntries().keys()), sorted(ids));
     QVERIFY(succeeded(run("sign-out")));
     QVERIFY(run("list").output.isEmpty());
+}
+
+void TestAccountLifecycle::doesNotCountTrackersAsEntries()
+{
+    const QStringList addTracker{QStringLiteral("add"), QStringLiteral("Weight")};
+    const auto status = [this] { return run("status", {QStringLiteral("--json")}).json(); };
+    QVERIFY(succeeded(run("tracker", addTracker)));
+    QVERIFY(succeeded(run("sign-out")));
+    QVERIFY(run("status").output.contains("0 entries of ana"));
+    const QJsonObject signedOut = status();
+    QCOMPARE(signedOut[QLatin1String("signedOutAccounts")][0][QLatin1String("entries")].toInt(-1), 0);
+
+    QVERIFY(succeeded(run("tracker", addTracker)));
+    const ProcessResult signInResult = m_system->signIn(ana, anaPassword);
+    QVERIFY2(signInResult.output.contains("Local trackers or settings are not in this account"),
+             signInResult.description());
+    QCOMPARE(status().value(QLatin1String("localEntries")).toInt(-1), 0);
 }
 
 void TestAccountLifecycle::usesSingularForms()

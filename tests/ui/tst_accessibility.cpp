@@ -290,9 +290,11 @@ private Q_SLOTS:
         add("sign in", SignInDialog::staticMetaObject, [](WindowFixture &f) { openSignIn(f); });
         add("sign in with a deleted account", SignInDialog::staticMetaObject, [](WindowFixture &f) {
             SignInDialog *dialog = openSignIn(f);
-            dialog->setSignedOutAccounts({{WindowFixture::signedInState().account, 3, true,
-                                           QStringLiteral("daybook-cli export entries.csv --account-id "
-                                                          "0190a4f2-7f2e-4c3a-9d1e-0123456789ab")}});
+            dialog->setSignedOutAccounts(
+                {SignedOutAccount{{WindowFixture::signedInState().account, 3, true},
+                                  3,
+                                  QStringLiteral("daybook-cli export entries.csv --account-id "
+                                                 "0190a4f2-7f2e-4c3a-9d1e-0123456789ab")}});
             childNamed<QPushButton>(*dialog, "signedOutAccountButton")->click();
         });
         add("sign up", SignInDialog::staticMetaObject, [](WindowFixture &f) {
@@ -428,7 +430,7 @@ private:
         account.serverOrigin = QStringLiteral("http://sync.example"); // Shows the plain HTTP warning.
         auto *dialog = new SignInDialog(account, true, &fixture.window);
         dialog->open();
-        dialog->setSignedOutAccounts({{account, 3}});
+        dialog->setSignedOutAccounts({SignedOutAccount{{account, 3}}});
         dialog->showError(QStringLiteral("Wrong"));
         return dialog;
     }

@@ -60,7 +60,7 @@ private Q_SLOTS:
     void signInDialogShowsUsernameLiterally()
     {
         SignInDialog dialog(Account(), false);
-        SignedOutAccountSummary summary;
+        SignedOutAccount summary;
         summary.account = m_state.account;
         summary.unsyncedCount = 1;
         dialog.setSignedOutAccounts({summary});

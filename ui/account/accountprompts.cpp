@@ -45,9 +45,12 @@ void openCertificatePrompt(QWidget *parent, const ServerCertificate &certificate
 void openLocalEntriesPrompt(QWidget *parent, const LocalEntriesOffer &offer,
                             const std::function<void()> &onMove, const std::function<void()> &onKeepSeparate)
 {
-    const QString text = AccountPrompts::tr("Move %Ln local entry(s) to the account “%1”?", nullptr,
-                                            static_cast<int>(offer.count))
-                             .arg(offer.username);
+    const QString text = offer.count == 0
+                             ? AccountPrompts::tr("Move the local trackers and settings to the account “%1”?")
+                                   .arg(offer.username)
+                             : AccountPrompts::tr("Move %Ln local entry(s) to the account “%1”?", nullptr,
+                                                  static_cast<int>(offer.count))
+                                   .arg(offer.username);
     auto *box = new QMessageBox(QMessageBox::Question, parent->windowTitle(), text, {}, parent);
     QString explanation =
         AccountPrompts::tr("Local entries stay on this device and are not synced. You can also move them "

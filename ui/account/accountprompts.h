@@ -18,7 +18,7 @@ void openCertificatePrompt(QWidget *parent, const ServerCertificate &certificate
 struct LocalEntriesOffer
 {
     QString username;
-    qint64 count = 0;
+    qint64 count = 0;                ///< 0 if there are only trackers and settings.
     bool hasReplacedEntries = false; ///< Some of the entries belong to an account that the server has lost.
     bool movesByDefault = false;     ///< Otherwise the default button postpones the decision.
 };

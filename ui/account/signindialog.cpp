@@ -165,7 +165,7 @@ void SignInDialog::showError(const QString &text, FormError::Field field)
     showFormError(*this, *ui->errorMessage, text, edit);
 }
 
-void SignInDialog::setSignedOutAccounts(const QList<SignedOutAccountSummary> &summaries)
+void SignInDialog::setSignedOutAccounts(const QList<SignedOutAccount> &summaries)
 {
     delete ui->signedOutAccounts->layout();
     qDeleteAll(ui->signedOutAccounts->findChildren<QWidget *>());
@@ -181,7 +181,7 @@ void SignInDialog::setSignedOutAccounts(const QList<SignedOutAccountSummary> &su
     };
     QStringList commands;
     QStringList transferCommands;
-    for (const SignedOutAccountSummary &summary : summaries) {
+    for (const SignedOutAccount &summary : summaries) {
         const Account &account = summary.account;
         QString text = signedOutAccountText(summary, summaries);
         if (summary.unsyncedCount > 0) //: %1 is an account and its number of entries.
@@ -225,15 +225,15 @@ void SignInDialog::setSignedOutAccounts(const QList<SignedOutAccountSummary> &su
 }
 
 /// Returns the button text for \p summary. It names the server only if the username is ambiguous.
-QString SignInDialog::signedOutAccountText(const SignedOutAccountSummary &summary,
-                                           const QList<SignedOutAccountSummary> &summaries) const
+QString SignInDialog::signedOutAccountText(const SignedOutAccount &summary,
+                                           const QList<SignedOutAccount> &summaries) const
 {
     const Account &account = summary.account;
-    const int count = static_cast<int>(summary.recordCount);
+    const int count = static_cast<int>(summary.entryCount);
     if (summary.isReplaced)
         return tr("%1 (deleted account): %Ln entry(s)", nullptr, count).arg(account.username);
     const auto sameNameCount =
-        std::count_if(summaries.begin(), summaries.end(), [&account](const SignedOutAccountSummary &other) {
+        std::count_if(summaries.begin(), summaries.end(), [&account](const SignedOutAccount &other) {
             return other.account.username == account.username;
         });
     if (sameNameCount > 1)

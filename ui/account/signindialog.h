@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/entry/signedoutaccount.h"
 #include "ui/account/formutils.h"
 
 #include <DaybookSync/Account>
@@ -34,9 +35,9 @@ public:
     void showSwitchHint(const QString &username);
     /// Ends the busy state and shows \p text below \p field.
     void showError(const QString &text, FormError::Field field = FormError::Field::None);
-    /// Lists the accounts that have entries on this device. Clicking an account prefills the form.
+    /// Lists the accounts that have data on this device. Clicking an account prefills the form.
     /// For an account that no longer exists, the dialog explains how to export the entries.
-    void setSignedOutAccounts(const QList<SignedOutAccountSummary> &summaries);
+    void setSignedOutAccounts(const QList<SignedOutAccount> &summaries);
     /// Prefills an empty form with the server of \p account, and with its username unless it is still signed
     /// in.
     void setLastAccount(const Account &account);
@@ -65,8 +66,8 @@ private:
     void updateMode();
     void updatePlainHttpWarning();
     void confirmPlainHttp(const QString &origin);
-    QString signedOutAccountText(const SignedOutAccountSummary &summary,
-                                 const QList<SignedOutAccountSummary> &summaries) const;
+    QString signedOutAccountText(const SignedOutAccount &summary,
+                                 const QList<SignedOutAccount> &summaries) const;
     void selectAccount(const Account &account);
     void showExportHint();
     void setBusy(bool busy);

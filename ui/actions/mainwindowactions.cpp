@@ -299,7 +299,7 @@ void MainWindowActions::updateForState(const ViewState &viewState)
     for (QAction *action : {signIn, signOut, switchAccount, changePassword, credentials, changeServer})
         action->setEnabled(!viewState.isTemporaryProfile);
     certificate->setVisible(viewState.service.untrustedCertificate.has_value());
-    moveLocalEntries->setVisible(hasServer && viewState.localEntryCount > 0);
+    moveLocalEntries->setVisible(hasServer && viewState.hasLocalRecords);
     undo->setEnabled(viewState.undo.undo.has_value());
     undo->setText(undoText(viewState.undo.undo, viewState.undo.undoCollection));
     redo->setEnabled(viewState.undo.redo.has_value());

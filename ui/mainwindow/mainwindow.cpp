@@ -382,6 +382,13 @@ QString MainWindow::pendingWorkWarning(bool discardsInput) const
     return warnings.join(QLatin1Char(' '));
 }
 
+int MainWindow::unsavedInputCount() const
+{
+    const bool hasUnsavedEdit = m_pendingWork && m_pendingWork().hasUnsavedEdit;
+    return int{m_pages->hasUnsavedChanges()} + int{hasUnsavedEdit} +
+           int{m_trackerActions->hasUnsavedChanges()};
+}
+
 void MainWindow::dismissOutdatedConfirmation()
 {
     if (m_leaveConfirmation && m_leaveConfirmation->isVisible() && m_isWarningOutdated())

@@ -98,6 +98,8 @@ public:
                       const std::function<void()> &onAccepted, bool discardsInput = true);
     /// Closes the prompt of confirmLeave() if its warning no longer matches the pending work.
     void dismissOutdatedConfirmation();
+    /// Returns how many of these have unsaved input: the pages, the entry editor and the tracker editor.
+    int unsavedInputCount() const;
 
 public Q_SLOTS:
     void showAndActivate(); ///< Also restores a minimized or hidden window.

@@ -22,7 +22,8 @@ struct ViewState
     bool hasPulled = true;             ///< False until the server's entries have been downloaded.
     RecordCounts entryCounts;          ///< The counts in the sidebar, including trackers and settings.
     QList<FailureGroup> failureGroups; ///< The errors of the entries that need attention.
-    qsizetype invalidRecordCount = 0;  ///< Records on the server that this client cannot read.
+    bool hasLocalRecords = false; ///< Entries, trackers or settings can be moved into the current account.
+    qsizetype invalidRecordCount = 0; ///< Records on the server that this client cannot read.
     UndoState undo;
     QList<Fault> faults;             ///< The active simulated faults.
     bool isSingleStepping = false;   ///< Syncing is paused in the Sync Inspector.

@@ -99,7 +99,7 @@ private Q_SLOTS:
         QVERIFY(unwrap(m_accounts->signedOutSummaries(daybookSchema()))
                     .isEmpty()); // The account is still signed in.
         signIn(account(QStringLiteral("b-2")));
-        QList<SignedOutAccountSummary> expected = {{unwrap(m_accounts->byId(ada.id)), 2, false, {}, 2}};
+        QList<SignedOutAccountSummary> expected = {{unwrap(m_accounts->byId(ada.id)), 2, false, 2}};
         QCOMPARE(unwrap(m_accounts->signedOutSummaries(daybookSchema())), expected);
         QCOMPARE(unwrap(m_accounts->serverAccounts()).size(), 2);
         Account onOtherServer = account(QStringLiteral("a-1"));

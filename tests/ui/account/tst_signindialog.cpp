@@ -143,7 +143,7 @@ private Q_SLOTS:
             Account account;
             account.username = QString::fromLatin1(username);
             account.serverOrigin = QString::fromLatin1(server);
-            return SignedOutAccountSummary{account, entries};
+            return SignedOutAccount{{account}, entries};
         };
         SignInDialog dialog({});
         dialog.setSignedOutAccounts({summary("ana", "https://one.example", 1),
@@ -165,7 +165,7 @@ private Q_SLOTS:
         QStringList buttonTexts;
         for (const bool isReplaced : {false, true}) {
             SignInDialog dialog({});
-            dialog.setSignedOutAccounts({{account, 2, isReplaced, command}});
+            dialog.setSignedOutAccounts({SignedOutAccount{{account, 2, isReplaced}, 0, command}});
             dialog.show();
             const auto isCommandVisible = [&dialog, &command] {
                 const QList<QLabel *> labels = dialog.findChildren<QLabel *>();
