@@ -130,6 +130,21 @@ std::optional<double> realOfVariant(const QVariant &value)
                                                               : std::nullopt;
 }
 
+/// Returns the nearest decimal of \p scale if \p value differs from it only by the rounding errors of binary
+/// arithmetic, as 0.1 + 0.2 does. Otherwise returns \p value.
+QVariant withoutRoundingError(const QVariant &value, int scale)
+{
+    if (value.typeId() != QMetaType::Double)
+        return value;
+    const double factor = std::pow(10.0, scale);
+    const double units = value.toDouble() * factor;
+    const double nearest = std::round(units);
+    // The lower limit covers a subtraction, whose error depends on its operands and not on its result.
+    const double tolerance =
+        std::clamp(4 * std::numeric_limits<double>::epsilon() * std::abs(units), 1e-9, 1e-3);
+    return std::abs(units - nearest) <= tolerance ? QVariant(nearest / factor) : value;
+}
+
 // --- Dates and JSON --------------------------------------------------------------------------------------
 
 /// Returns an invalid date unless \p value has the form YYYY-MM-DD.
@@ -298,7 +313,8 @@ Result<FieldValue> Field::fromVariant(const QVariant &value) const
 {
     if (value.isNull())
         return FieldValue();
-    const std::optional<FieldValue> converted = convertVariant(type, value);
+    const std::optional<FieldValue> converted =
+        convertVariant(type, type == Decimal ? withoutRoundingError(value, scale) : value);
     if (!converted || !(std::holds_alternative<std::monostate>(*converted) || accepts(*converted)))
         return typeError(*this);
     return *converted;
