@@ -51,8 +51,41 @@ Result<Collection> readLayout(const Statement &row)
     return layout;
 }
 
-/// Returns the stored layouts after checking that \p schema has all of their collections, and that its other
-/// collections can be created.
+/// Returns true if \p collection has a field with the name, type and scale of \p field, and thus the same
+/// columns.
+bool hasColumnsOf(const Collection &collection, const Field &field)
+{
+    const Field *other = collection.field(field.name);
+    return other != nullptr && other->type == field.type && other->scale == field.scale;
+}
+
+/// Fails if \p descriptor changes the type or scale of a field so that a stored value would become invisible.
+Result<void> checkChangedTypes(Connection &connection, const Collection &stored, const Collection &descriptor)
+{
+    for (const Field &field : stored.fields) {
+        const Field *changed = descriptor.field(field.name);
+        if (changed == nullptr || hasColumnsOf(descriptor, field))
+            continue;
+        const CollectionTable table(stored);
+        const auto isHidden = [&](const Statement &row) -> Result<bool> {
+            TRY_ASSIGN(const auto fields, table.readFields(row, 0));
+            TRY_ASSIGN(const auto converted, decodeFields(descriptor, encodeFields(fields)));
+            return field.accepts(fields.value(field.name)) && !changed->accepts(converted.value(field.name));
+        };
+        const QString sql =
+            u"SELECT %1 FROM %2 WHERE deleted = 0"_s.arg(table.fieldColumns().join(u','), table.name());
+        TRY_ASSIGN(const auto hidden, selectAll(connection, sql, isHidden));
+        if (hidden.contains(true))
+            return Error{ErrorKind::InvalidArgument,
+                         u"collection \"%1\", field \"%2\": stored values do not fit the new type or scale; "
+                         "restore the earlier descriptor, and add a field with another name"_s.arg(
+                             stored.name, field.name)};
+    }
+    return {};
+}
+
+/// Returns the stored layouts after checking that \p schema has all of their collections and can represent
+/// their values, and that its other collections can be created.
 Result<Schema> readKnownLayouts(Connection &connection, const Schema &schema)
 {
     Schema stored;
@@ -64,18 +97,11 @@ Result<Schema> readKnownLayouts(Connection &connection, const Schema &schema)
                 u"the database contains the unknown collection %1; update the application. To retire a "
                 "collection, keep it in the schema without fields, so that its unsent changes are still sent"_s
                     .arg(layout.name)};
-    for (const Collection &descriptor : schema.collections)
-        if (stored.find(descriptor.name) == nullptr)
-            TRY(checkNewCollection(descriptor));
+    for (const Collection &descriptor : schema.collections) {
+        const Collection *layout = stored.find(descriptor.name);
+        TRY(layout ? checkChangedTypes(connection, *layout, descriptor) : checkNewCollection(descriptor));
+    }
     return stored;
-}
-
-/// Returns true if \p collection has a field with the name, type and scale of \p field, and thus the same
-/// columns.
-bool hasColumnsOf(const Collection &collection, const Field &field)
-{
-    const Field *other = collection.field(field.name);
-    return other != nullptr && other->type == field.type && other->scale == field.scale;
 }
 
 /// Returns the layout that a table with the layout \p stored has after it is adapted to \p descriptor.

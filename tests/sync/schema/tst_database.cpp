@@ -53,7 +53,7 @@ private Q_SLOTS:
             QTest::addRow("without %s", qPrintable(field.name)) << withoutFields(tasks, {field.name});
         QTest::newRow("without several") << olderEntryAndTaskSchema().collections.last();
         QTest::newRow("indexed time as text") << withType(tasks, u"doneAt"_s, Field::Text);
-        QTest::newRow("decimal as boolean") << withType(tasks, u"minHours"_s, Field::Boolean);
+        QTest::newRow("decimal as real") << withType(tasks, u"minHours"_s, Field::Real);
         Collection changed = tasks;
         changed.indexes = {{u"done"_s, u"title"_s}};
         QTest::newRow("other index") << changed;
@@ -83,6 +83,24 @@ private Q_SLOTS:
         QCOMPARE(unwrap(selectAll(*open(taskCollection()),
                                   u"SELECT extra_fields FROM tasks WHERE extra_fields NOTNULL"_s, readText)),
                  QStringList(uR"({"unknown":true})"_s));
+    }
+
+    void rejectsTypeThatHidesStoredValue()
+    {
+        const auto withPrice = [](Field::Type type, int scale) {
+            return Collection{u"tasks"_s, {{.name = u"price"_s, .type = type, .scale = scale}}};
+        };
+        const Collection cents = withPrice(Field::Decimal, 2);
+        insertTasks(*open(cents), {unwrap(cents.toFields({{u"price"_s, 1.25}}))}, cents);
+        for (const Collection &changed :
+             {withPrice(Field::Decimal, 1), withPrice(Field::Text, 2), withPrice(Field::Boolean, 2)}) {
+            const auto opened = openDatabase(m_path, {{changed}});
+            QVERIFY(!opened);
+            QCOMPARE(opened.error().kind, ErrorKind::InvalidArgument);
+            QVERIFY(opened.error().detail.contains(u"\"price\""_s));
+        }
+        const Collection wider = withPrice(Field::Decimal, 4);
+        QCOMPARE(storedRecords(*open(wider), wider, localAccount).value(0).value(u"price"_s), QVariant(1.25));
     }
 
     void rewritesOnlyAffectedRows()
