@@ -907,6 +907,14 @@
         <source>the %1 was not changed, because its editor may be unable to show the stored value</source>
         <translation>편집기가 저장된 값을 표시하지 못할 수 있어 %1 값을 변경하지 않았습니다</translation>
     </message>
+    <message>
+        <source>the record belongs to another account</source>
+        <translation>레코드가 다른 계정에 속해 있습니다</translation>
+    </message>
+    <message>
+        <source>the record has a newer version that this application cannot read; update the application first</source>
+        <translation>이 애플리케이션이 읽을 수 없는 새 버전의 레코드가 있습니다. 먼저 애플리케이션을 업데이트하세요</translation>
+    </message>
 </context>
 <context>
     <name>ErrorText</name>

@@ -64,6 +64,8 @@ public:
     Result<void> resolveConflict(Transaction &transaction, const ConflictResolution &resolution,
                                  const RecordId &copyId);
 
+    /// Returns the record \p id. Fails with NotFound if it is missing or deleted.
+    Result<Record> visibleRecord(const RecordId &id) const;
     Result<PendingOperations> pendingOperations(const RecordId &id) const;
     /// Applies \p mutation to the record \p before, which may be locally deleted, and queues the resulting
     /// operation.
@@ -77,7 +79,6 @@ public:
     Result<void> requestCancel(Transaction &transaction, const Operation &head);
 
 private:
-    Result<Record> visibleRecord(const RecordId &id) const;
     Result<bool> restore(Transaction &transaction, const Collection &collection, const NewRecord &record,
                          std::optional<Record> deleted, bool isOwnDeletionRequired);
     Result<void> saveRevisions(Transaction &transaction, const Record &before, const Mutation &mutation);

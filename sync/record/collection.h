@@ -124,7 +124,8 @@ struct DAYBOOKSYNC_EXPORT Field
     /// Checks the presence, type and length of \p value. The error names the field.
     Result<void> check(const FieldValue &value) const;
 
-    /// Converts \p value to the form in which it is stored and synced. Never rounds, and never parses text.
+    /// Converts \p value to the form in which it is stored and synced. Never parses text. Rounds only the
+    /// binary error of a Decimal, so that 0.1 + 0.2 is stored as 0.3.
     ///
     /// Fails and names the field if \p value has another type or cannot be stored exactly. Does not apply
     /// `isRequired` and `maximumCodePoints`; see check().
@@ -166,7 +167,12 @@ struct FlatEndpoint
 /// Copying is cheap, because all members are implicitly shared.
 struct DAYBOOKSYNC_EXPORT Collection
 {
-    QString name; ///< the name in URLs and of the SQLite table; see isValidCollectionName()
+    /// The name in URLs and of the SQLite table; see isValidCollectionName().
+    ///
+    /// These names are reserved: `accounts`, `collections`, `entries`, `history_of_record`,
+    /// `invalid_records`, `meta`, `offline_operations`, `operation_attempts`, `record_history`,
+    /// `record_tombstones`, `server_checkpoints`, and all that start with `operations_` or `sqlite_`.
+    QString name;
     QList<Field> fields = {};
     /// Lists of field names for which the local database keeps an index. An index starts with the account and
     /// omits deleted records.

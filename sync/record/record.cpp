@@ -17,6 +17,13 @@ QVariantMap Record::serverValues() const
     return server && !server->deleted ? collection.toValues(server->fields) : QVariantMap();
 }
 
+bool Record::operator==(const Record &other) const
+{
+    return collection == other.collection && id == other.id && fields == other.fields &&
+           deleted == other.deleted && server == other.server && sync == other.sync &&
+           conflictingFields == other.conflictingFields;
+}
+
 QDebug operator<<(QDebug debug, const Record &record)
 {
     const QDebugStateSaver saver(debug);

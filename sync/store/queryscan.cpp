@@ -235,7 +235,7 @@ Result<bool> QueryScan::next(const Progress &progress)
 Result<Record> QueryScan::record() const
 {
     TRY_ASSIGN(Record record, m_table.readRecord(m_row));
-    return m_context.withConflictingFields(std::move(record));
+    return m_context.completeRecord(std::move(record));
 }
 
 bool QueryScan::matchesSearch()

@@ -149,7 +149,7 @@ Result<QList<Record>> RecordReader::recordsById(const QString &collection, const
     for (const RecordId &id : ids) {
         TRY_ASSIGN(auto record, selectFirst(*d->context->connection, sql, read, d->context->account.id, id));
         if (record) {
-            TRY_ASSIGN(found.emplaceBack(), d->context->withConflictingFields(std::move(*record)));
+            TRY_ASSIGN(found.emplaceBack(), d->context->completeRecord(std::move(*record)));
         }
     }
     return found;

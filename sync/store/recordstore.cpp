@@ -6,6 +6,7 @@
 #include "sync/mutations/failedoperations.h"
 #include "sync/mutations/undowriter.h"
 #include "sync/protocol/fieldcodec.h"
+#include "sync/record/merge.h"
 #include "sync/sql/connection.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
@@ -17,6 +18,7 @@
 #include <QScopeGuard>
 
 #include <algorithm>
+#include <limits>
 #include <utility>
 
 namespace daybook {
@@ -30,6 +32,80 @@ Result<const Collection *> findCollection(const Schema &schema, const QString &n
     if (const Collection *collection = schema.find(name))
         return collection;
     return Error{ErrorKind::InvalidArgument, u"the schema has no collection \"%1\""_s.arg(name)};
+}
+
+/// Two accounts can have records with the same id.
+Result<void> checkOwner(const Account &account, const Record &record)
+{
+    if (record.account == account.id || record.account == AccountId())
+        return {};
+    return Error{ErrorKind::InvalidArgument,
+                 errorDetail(QT_TRANSLATE_NOOP("Error", "the record belongs to another account"))};
+}
+
+Error outdatedRecordError()
+{
+    return {ErrorKind::InvalidArgument,
+            errorDetail(QT_TRANSLATE_NOOP("Error", "the record has a newer version that this application "
+                                                   "cannot read; update the application first"))};
+}
+
+Error unseenChangeError()
+{
+    return {ErrorKind::Stale, errorDetail(QT_TRANSLATE_NOOP(
+                                  "Error", "the record has changed on the server since it was displayed"))};
+}
+
+/// Returns true if only edits on this device have changed the field \p name from \p seen to \p current.
+/// \p revisions are ordered newest first.
+bool isEditedOnlyHere(const QString &name, const Fields &seen, Fields current,
+                      const QList<Revision> &revisions)
+{
+    for (const Revision &revision : revisions) {
+        if (!differingFields(revision.fields, current).contains(name))
+            continue;
+        if (revision.reason != RevisionReason::Edited)
+            return false;
+        if (!differingFields(revision.fields, seen).contains(name))
+            return true;
+        current = revision.fields;
+    }
+    return false;
+}
+
+/// Returns the fields of \p seen with the edits that this device has saved since. The result differs from the
+/// fields of \p current only by changes that the user has not seen.
+Result<Fields> withOwnEdits(const StoreContext &context, const Record &seen, const Record &current)
+{
+    Fields fields = seen.fields;
+    const QStringList changed = differingFields(seen.fields, current.fields);
+    if (changed.isEmpty())
+        return fields;
+    TRY_ASSIGN(const auto revisions, context.revisions.revisionsOf(seen.id, std::numeric_limits<int>::max()));
+    for (const QString &name : changed)
+        if (context.account.isLocalOnly() || isEditedOnlyHere(name, seen.fields, current.fields, revisions))
+            fields.set(name, current.fields.value(name));
+    return fields;
+}
+
+/// Returns both sides of \p conflict merged, if only the descriptor of an older application has prevented the
+/// automatic merge. Fails if the descriptor still rejects the server's change, which the local side would
+/// revert.
+Result<std::optional<Fields>> postponedMerge(const StoreContext &context, const RecordConflict &conflict)
+{
+    if (!conflict.base || !conflict.isBaseReliable || !conflict.local || !conflict.remote)
+        return std::optional<Fields>();
+    const Collection &collection = conflict.collection;
+    const MergeResult merged = mergeFields(collection, *conflict.base, *conflict.local, *conflict.remote);
+    const bool isValid = prepareFields(collection, merged.fields).has_value();
+    if (!isValid && !collection.check(*conflict.remote))
+        return outdatedRecordError();
+    // A real conflict also looks mergeable after the user has restored the base value.
+    TRY_ASSIGN(const auto head, context.queue.head(conflict.id));
+    const bool wasMergeable =
+        head && head->fields &&
+        mergeFields(collection, *conflict.base, *head->fields, *conflict.remote).isConflictFree();
+    return isValid && wasMergeable && merged.isConflictFree() ? std::optional(merged.fields) : std::nullopt;
 }
 
 /// Runs \p work and emits undoStateChanged() if it changed the undo state.
@@ -363,8 +439,19 @@ Result<void> RecordStore::Private::edit(Transaction &transaction, WriteEffects &
 Result<void> RecordStore::update(const Record &record, const QVariantMap &changes)
 {
     return d->write([&](Transaction &transaction, WriteEffects &effects) -> Result<void> {
-        TRY_ASSIGN(const Fields fields, record.collection.toFields(changes, record.fields));
-        return d->edit(transaction, effects, {record.id, record.fields, serverVersion(record), fields});
+        TRY(checkOwner(account(), record));
+        TRY_ASSIGN(const Record current, d->writer.visibleRecord(record.id));
+        // The merge with the server state would be invalid, so the edit could only end in a conflict.
+        if (current.sync.errorCode == clientcode::outdated)
+            return outdatedRecordError();
+        TRY_ASSIGN(const Fields base, withOwnEdits(*d->context, record, current));
+        TRY_ASSIGN(const Fields fields, record.collection.toFields(changes, base));
+        // A merge would treat a value that equals its base as no change, and drop it.
+        const QStringList edited = differingFields(base, fields);
+        for (const QStringList unseen = differingFields(base, current.fields); const QString &name : unseen)
+            if (changes.contains(name) && !edited.contains(name))
+                return unseenChangeError();
+        return d->edit(transaction, effects, {record.id, base, serverVersion(record), fields});
     });
 }
 
@@ -380,6 +467,18 @@ Result<void> RecordStore::replayEdit(const RecordId &id, const Fields &fields, q
         TRY_ASSIGN(const auto change, d->writer.replayEdit(transaction, id, fields, baseVersion));
         effects.add(id, MutationKind::Edit, change);
         return {};
+    });
+}
+
+Result<void> RecordStore::removeRecord(const Record &record)
+{
+    return d->write([&](Transaction &, WriteEffects &) -> Result<void> {
+        TRY(checkOwner(account(), record));
+        TRY_ASSIGN(const Record current, d->writer.visibleRecord(record.id));
+        TRY_ASSIGN(const Fields seen, withOwnEdits(*d->context, record, current));
+        if (!differingFields(seen, current.fields).isEmpty())
+            return unseenChangeError();
+        return remove(QList<RecordId>{record.id});
     });
 }
 
@@ -453,6 +552,7 @@ Result<void> RecordStore::Private::resolve(Transaction &transaction, WriteEffect
 Result<void> RecordStore::resolve(const Record &record, KeptVersion kept)
 {
     return d->write([&](Transaction &transaction, WriteEffects &effects) -> Result<void> {
+        TRY(checkOwner(account(), record));
         TRY_ASSIGN(const auto conflict, d->conflictOf(record.id));
         if (!conflict)
             return Error{ErrorKind::Stale,
@@ -460,6 +560,11 @@ Result<void> RecordStore::resolve(const Record &record, KeptVersion kept)
         auto resolution = makeResolution(*conflict, kept);
         if (!resolution)
             return Error{ErrorKind::InvalidArgument, u"a record with a natural key cannot exist twice"_s};
+        if (kept == KeptVersion::Local) {
+            TRY_ASSIGN(const auto merged, postponedMerge(*d->context, *conflict));
+            if (merged)
+                resolution->fields = merged;
+        }
         resolution->serverVersion = serverVersion(record);
         return d->resolve(transaction, effects, *resolution);
     });
@@ -656,7 +761,7 @@ Result<Record> RecordStore::record(const RecordId &id) const
     if (!stored)
         return Error{ErrorKind::NotFound,
                      errorDetail(QT_TRANSLATE_NOOP("Error", "the record no longer exists"))};
-    return d->context->withConflictingFields(*stored);
+    return d->context->completeRecord(*stored);
 }
 
 Result<QList<IdState>> RecordStore::idStates(const QList<RecordId> &ids) const

@@ -85,7 +85,12 @@ public:
     /// Sets the fields in \p changes, and keeps all others. A null QVariant removes a value.
     ///
     /// \p record is the merge base: pass the state that the user has edited. If another device has changed
-    /// one of the same fields since, the record gets a conflict. Fails like create() and the other overload.
+    /// one of the same fields since, the record gets a conflict. Earlier saves of this device are
+    /// overwritten, so the same \p record can be passed again.
+    ///
+    /// Fails with Stale if \p changes repeats a value of \p record that another device has replaced, and with
+    /// InvalidArgument if \p record is from another account or has the error code `OUTDATED`. Also fails like
+    /// create() and the other overload.
     Result<void> update(const Record &record, const QVariantMap &changes);
     /// Applies \p edit. If the record's last operation is unsent, the edit is coalesced with it; otherwise a
     /// new operation is queued. An edit that changes nothing queues nothing. If the record is in conflict,
@@ -99,12 +104,14 @@ public:
     /// If the record is synced and has another version than \p baseVersion, the edit becomes a conflict. If
     /// the record is in conflict already, \p fields is only saved as a revision. Undo ignores both cases.
     Result<void> replayEdit(const RecordId &id, const Fields &fields, qint64 baseVersion);
-    /// Deletes \p record. Fails with NotFound if it has been deleted. A template for the same reason as
-    /// create().
+    /// Deletes \p record. A template for the same reason as create().
+    ///
+    /// Fails with Stale if a change of another device has arrived since \p record was read, with NotFound if
+    /// it has been deleted, and with InvalidArgument if it is from another account.
     template<std::same_as<Record> Snapshot>
     Result<void> remove(const Snapshot &record)
     {
-        return remove({record.id});
+        return removeRecord(record);
     }
     /// Deletes the records \p ids. Deleting a record whose create is unsent sends nothing to the server.
     ///
@@ -133,7 +140,9 @@ public:
     Result<void> flush(); ///< writes all commits to disk
 
     /// Resolves the conflict of \p record in favor of \p kept; see makeResolution() and resolveConflict().
-    /// Fails with InvalidArgument if the collection does not allow KeptVersion::Both.
+    /// Fails with InvalidArgument if the collection does not allow KeptVersion::Both, if \p record is from
+    /// another account, or if KeptVersion::Local would revert a change that needs a newer version of the
+    /// application.
     Result<void> resolve(const Record &record, KeptVersion kept);
     /// Resolves a conflict in one transaction and clears the undo history.
     ///
@@ -255,6 +264,7 @@ private:
     struct Private;
     Result<void> runTransaction(const std::function<Result<void>()> &work);
     Result<RecordId> createExact(const QString &collection, const Fields &fields);
+    Result<void> removeRecord(const Record &record);
     Result<void> revert(UndoHistory::Direction direction);
 
     std::unique_ptr<Private> d;

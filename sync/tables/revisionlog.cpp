@@ -82,7 +82,8 @@ Result<void> RevisionLog::forEach(const CollectionTable &table,
         TRY_ASSIGN(const bool hasRow, row.next());
         if (!hasRow)
             return {};
-        TRY_ASSIGN(const Record record, table.readRecord(row));
+        TRY_ASSIGN(Record record, table.readRecord(row));
+        record.account = m_account;
         TRY_ASSIGN(const Revision revision, readRevision(m_schema, row, table.recordColumnCount()));
         visit(record, revision);
     }

@@ -126,8 +126,9 @@ Result<std::optional<RecordConflict>> StoreContext::conflictOf(const Record &rec
     return head ? findConflict({record, {OperationDetails{*head, {}}}}) : std::nullopt;
 }
 
-Result<Record> StoreContext::withConflictingFields(Record record) const
+Result<Record> StoreContext::completeRecord(Record record) const
 {
+    record.account = account.id;
     if (record.sync.state != SyncState::Conflict)
         return record;
     TRY_ASSIGN(const auto conflict, conflictOf(record));
@@ -145,7 +146,7 @@ Result<RecordDetails> StoreContext::details(const RecordId &id) const
                      errorDetail(QT_TRANSLATE_NOOP("Error", "the record no longer exists"))};
     TRY_ASSIGN(const auto operations, queue.operationsOf(id));
     RecordDetails details;
-    TRY_ASSIGN(details.record, withConflictingFields(*record));
+    TRY_ASSIGN(details.record, completeRecord(*record));
     for (const Operation &operation : operations) {
         TRY_ASSIGN(const auto operationAttempts, attempts.attemptsOf(operation));
         details.operations.append({operation, operationAttempts});

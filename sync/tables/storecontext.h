@@ -53,8 +53,8 @@ struct StoreContext
 
     /// Returns the conflict of \p record, or no value if it has none.
     Result<std::optional<RecordConflict>> conflictOf(const Record &record) const;
-    /// Returns \p record with Record::conflictingFields, which its row does not contain.
-    Result<Record> withConflictingFields(Record record) const;
+    /// Returns \p record with Record::conflictingFields and Record::account, which readRecord() omits.
+    Result<Record> completeRecord(Record record) const;
 
     /// Returns a consistent snapshot of a record with its operations, attempts and revisions. Fails with
     /// NotFound if the record does not exist.

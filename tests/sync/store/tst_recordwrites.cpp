@@ -42,6 +42,8 @@ private Q_SLOTS:
         row("whole double", "integer", 7.0, qint64(7));
         row("integer as real", "real", 7, 7.0);
         row("Decimal", "micros", QVariant::fromValue(unwrap(Decimal::fromThousandths(82'500))), 82.5);
+        row("binary error of a sum", "cents", 0.1 + 0.2, 0.3);
+        row("binary error of a difference", "decimal", 100.1 - 100, 0.1);
         row("unsorted set", "set", QVariantList{u"b"_s, u"a"_s, u"b"_s}, QStringList{u"a"_s, u"b"_s});
         row("empty set", "set", QStringList(), {});
         row("object as map", "map", QJsonObject{{u"a"_s, true}}, QVariantMap{{u"a"_s, true}});
@@ -79,6 +81,7 @@ private Q_SLOTS:
         row("empty text as number", "decimal", u""_s);
         row("four digits", "decimal", 0.0001);
         row("three digits", "cents", 0.001);
+        row("distant digit", "cents", 0.3000000001);
         row("out of range", "micros", 1e9);
         row("invalid date", "date", QDate(2027, 2, 30));
         row("year 10000", "date", QDate(10000, 1, 1));
@@ -134,6 +137,84 @@ private Q_SLOTS:
     {
         const Fields fields{{u"real"_s, JsonText{"1.0E-9"}}};
         QCOMPARE(unwrap(store().record(unwrap(store().create(m_types, fields)))).fields, fields);
+    }
+
+    void lastUpdateOfSameRecordWins_data()
+    {
+        QTest::addColumn<int>("number");
+        QTest::addColumn<bool>("isSynced");
+        QTest::newRow("initial value, unsent") << 1 << false;
+        QTest::newRow("initial value, synced") << 1 << true;
+        QTest::newRow("third value, synced") << 3 << true;
+    }
+    void lastUpdateOfSameRecordWins()
+    {
+        QFETCH(const int, number);
+        QFETCH(const bool, isSynced);
+        const Record held = addSynced(1);
+        unwrap(store().update(held, {{u"integer"_s, 2}}));
+        if (isSynced)
+            acknowledge(2);
+        unwrap(store().update(held, {{u"integer"_s, number}}));
+        QCOMPARE(numbers(store()), QList{number});
+        if (isSynced)
+            QCOMPARE(m_fixture->lastOperation(held.id).baseVersion.value_or(-1), 2);
+        QVERIFY(store().remove(held));
+    }
+
+    void unseenChangeIsNeitherDeletedNorKeptSilently()
+    {
+        const Record held = addSynced(1);
+        pull({typeCollection(), held.id,
+              makeServerState(2, unwrap(held.collection.toFields({{u"integer"_s, 2}})))});
+        QCOMPARE(store().remove(held).error().kind, ErrorKind::Stale);
+        QCOMPARE(store().update(held, {{u"integer"_s, 1}}).error().kind, ErrorKind::Stale);
+        unwrap(store().update(held, {{u"text"_s, u"a"_s}}));
+        QCOMPARE(numbers(store()), QList{2});
+        QVERIFY(store().remove(unwrap(store().record(held.id))));
+    }
+
+    void rejectsUpdateOfOutdatedRecord()
+    {
+        const Record held = addSynced(1);
+        pull({typeCollection(), held.id, makeServerState(2, {}), u"invalid"_s});
+        QVERIFY(store().update(held, {{u"integer"_s, 2}}).error().detail.contains(u"update the application"));
+        QCOMPARE(numbers(store()), QList{1});
+    }
+
+    /// The edit is saved before the device knows the text, which is too long for its descriptor.
+    void resolutionKeepsChangeOfNewerApplication()
+    {
+        const Record held = addSynced(1);
+        const QString text(2001, u'a');
+        unwrap(store().update(held, {{u"integer"_s, 2}}));
+        unwrap(
+            m_fixture->syncStore->recordConflict(m_fixture->lease(), attemptOutcome(AttemptResult::Conflict),
+                                                 makeServerState(2, withField(held.fields, "text", text))));
+        const auto resolved = store().resolve(unwrap(store().record(held.id)), KeptVersion::Local);
+        QVERIFY(!resolved && resolved.error().detail.contains(u"update the application"));
+
+        m_fixture->schema.collections.last().fields.first().maximumCodePoints = 3000;
+        const auto updated = unwrap(RecordStore::open(m_fixture->handle()));
+        unwrap(updated->resolve(unwrap(updated->record(held.id)), KeptVersion::Local));
+        QCOMPARE(unwrap(updated->record(held.id)).values(),
+                 QVariantMap({{u"integer"_s, 2}, {u"text"_s, text}}));
+    }
+
+    void rejectsRecordOfAnotherAccount()
+    {
+        const RecordId id = RecordId::derived({}, "id");
+        DatabaseHandle local = m_fixture->handle();
+        local.account = AccountId(1);
+        const auto other = unwrap(RecordStore::open(local));
+        unwrap(other->create(m_types, id, {{u"integer"_s, 1}}));
+        unwrap(store().create(m_types, id, {{u"integer"_s, 1}}));
+        for (const Record &held : {unwrap(other->record(id)), unwrap(other->records(m_types)).constFirst()}) {
+            QCOMPARE(store().update(held, {{u"integer"_s, 2}}).error().kind, ErrorKind::InvalidArgument);
+            QCOMPARE(store().remove(held).error().kind, ErrorKind::InvalidArgument);
+            QCOMPARE(store().resolve(held, KeptVersion::Local).error().kind, ErrorKind::InvalidArgument);
+        }
+        QCOMPARE(numbers(store()), QList{1});
     }
 
     void transactionIsOneUndoStepAndSignalsAfterCommit()
@@ -256,6 +337,25 @@ private Q_SLOTS:
 private:
     RecordStore &store() { return *m_fixture->store; }
     RecordId add(int number) { return unwrap(store().create(m_types, {{u"integer"_s, number}})); }
+
+    Record addSynced(int number)
+    {
+        const RecordId id = add(number);
+        acknowledge(1);
+        return unwrap(store().record(id));
+    }
+
+    void acknowledge(qint64 version)
+    {
+        const Lease lease = m_fixture->lease();
+        m_fixture->acknowledge(lease, makeServerState(version, lease.operation.fields.value()));
+    }
+
+    void pull(const RemoteRecord &remote)
+    {
+        SyncStore &syncStore = *m_fixture->syncStore;
+        unwrap(syncStore.applyChanges(unwrap(syncStore.pullPosition()), {remote}, u"next"_s, true));
+    }
 
     /// Returns the field `integer` of all records that are not deleted, in ascending order.
     QList<int> numbers(const RecordStore &source) const
