@@ -915,6 +915,22 @@
         <source>the record has a newer version that this application cannot read; update the application first</source>
         <translation>이 애플리케이션이 읽을 수 없는 새 버전의 레코드가 있습니다. 먼저 애플리케이션을 업데이트하세요</translation>
     </message>
+    <message>
+        <source>the %1 must be a number such as %2</source>
+        <translation>%1 값은 숫자여야 합니다(예: %2)</translation>
+    </message>
+    <message>
+        <source>the %1 is ambiguous; omit the thousands separator, as in %2</source>
+        <translation>%1 값이 모호합니다. 천 단위 구분 기호 없이 입력하세요(예: %2)</translation>
+    </message>
+    <message>
+        <source>the %1 must be a date with a four-digit year and no time, such as %2</source>
+        <translation>%1 값은 연도가 네 자리이고 시각이 없는 날짜여야 합니다(예: %2)</translation>
+    </message>
+    <message>
+        <source>the %1 must be a date with a four-digit year and a time, such as %2</source>
+        <translation>%1 값은 연도가 네 자리인 날짜와 시각이어야 합니다(예: %2)</translation>
+    </message>
 </context>
 <context>
     <name>ErrorText</name>
@@ -5887,6 +5903,10 @@ Last error: %2 %3</source>
     <message>
         <source>Sync</source>
         <translation>동기화</translation>
+    </message>
+    <message>
+        <source>Deleted</source>
+        <translation>삭제됨</translation>
     </message>
 </context>
 <context>

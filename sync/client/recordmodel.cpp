@@ -8,6 +8,7 @@
 
 #include <QPointer>
 #include <QScopedValueRollback>
+#include <QSharedPointer>
 #include <QTimer>
 
 #include <algorithm>
@@ -60,6 +61,30 @@ QString inputDateFormat()
     return format.count(u'y') == 2 ? format.replace(u'y', "yy"_L1) : format;
 }
 
+/// Separates \p elements with commas. A backslash precedes each comma and backslash in an element.
+QString joinedElements(QStringList elements)
+{
+    return elements.replaceInStrings(u"\\"_s, u"\\\\"_s).replaceInStrings(u","_s, u"\\,"_s).join(", "_L1);
+}
+
+/// Reverses joinedElements(), and ignores empty elements and the spaces around an element.
+QStringList splitElements(const QString &text)
+{
+    QStringList elements{QString()};
+    for (qsizetype i = 0; i < text.size(); ++i) {
+        const bool isEscape =
+            text[i] == u'\\' && i + 1 < text.size() && (text[i + 1] == u',' || text[i + 1] == u'\\');
+        if (text[i] == u',')
+            elements.append(QString());
+        else
+            elements.last() += text[isEscape ? ++i : i];
+    }
+    for (QString &element : elements)
+        element = element.trimmed();
+    elements.removeAll(QString());
+    return elements;
+}
+
 /// Returns the text that typedInput() converts to exactly \p value.
 QString inputText(const QVariant &value)
 {
@@ -70,14 +95,22 @@ QString inputText(const QVariant &value)
     case QMetaType::Double: return locale.toString(value.toDouble(), 'f', QLocale::FloatingPointShortest);
     case QMetaType::QDate: return locale.toString(value.toDate(), inputDateFormat());
     case QMetaType::QDateTime: return value.toDateTime().toString(Qt::ISODateWithMs).remove(".000"_L1);
+    case QMetaType::QStringList: return joinedElements(value.toStringList());
     default: return value.toString();
     }
 }
 
-/// Returns \p text as a number of the default locale or of the C locale. Returns the text itself if it is
-/// neither, or if it is ambiguous, like `1.234` in German.
+/// Returns an error for the text in \p field. \p message has placeholders for the name and for \p example.
+Error inputTextError(const char *message, const Field &field, const QVariant &example)
+{
+    return {ErrorKind::InvalidArgument, errorDetail(message).arg(field.name, inputText(example))};
+}
+
+/// Returns \p text as a number of the default locale or of the C locale. Fails if it is neither, or if it is
+/// ambiguous, like `1.234` in German.
 template<typename Number>
-QVariant parsedNumber(const QString &text, Number (QLocale::*parse)(const QString &, bool *) const)
+Result<QVariant> parsedNumber(const Field &field, const QString &text,
+                              Number (QLocale::*parse)(const QString &, bool *) const)
 {
     QLocale plain = QLocale::c();
     plain.setNumberOptions(QLocale::RejectGroupSeparator);
@@ -85,29 +118,71 @@ QVariant parsedNumber(const QString &text, Number (QLocale::*parse)(const QStrin
     bool isPlain = false;
     const Number local = (QLocale().*parse)(text, &isLocal);
     const Number other = (plain.*parse)(text, &isPlain);
-    if (isLocal == isPlain && (!isLocal || local != other))
-        return text;
-    return isLocal ? local : other;
+    const QVariant example = field.type == Field::Integer ? QVariant(1234LL) : QVariant(1234.5);
+    if (!isLocal && !isPlain)
+        return inputTextError(QT_TRANSLATE_NOOP("Error", "the %1 must be a number such as %2"), field,
+                              example);
+    if (isLocal && isPlain && local != other)
+        return inputTextError(
+            QT_TRANSLATE_NOOP("Error", "the %1 is ambiguous; omit the thousands separator, as in %2"), field,
+            example);
+    return QVariant(isLocal ? local : other);
 }
 
-/// Converts the text of a line edit to the type of \p field. Returns \p value itself if that is impossible,
-/// so that Field::fromVariant() reports the error.
-QVariant typedInput(const Field &field, const QVariant &value)
+/// Returns \p text as a date or time in ISO 8601 or the default locale. The century is never guessed.
+Result<QVariant> parsedDate(const Field &field, const QString &text)
 {
-    if (value.typeId() != QMetaType::QString || field.type == Field::Text || field.type == Field::Boolean ||
-        isContainerField(field))
+    const QLocale locale;
+    const QString shortFormat = inputDateFormat().replace("dd"_L1, "d"_L1).replace("MM"_L1, "M"_L1);
+    const QDate example(2026, 12, 31);
+    QDate date = QDate::fromString(text, Qt::ISODate);
+    QDateTime time = QDateTime::fromString(text, Qt::ISODate);
+    for (const QString &format : {inputDateFormat(), shortFormat}) {
+        if (!date.isValid())
+            date = locale.toDate(text, format);
+        if (!time.isValid())
+            time = locale.toDateTime(text, format + u' ' + locale.timeFormat(QLocale::ShortFormat));
+    }
+    if (field.type == Field::Date && !date.isValid())
+        return inputTextError(
+            QT_TRANSLATE_NOOP("Error",
+                              "the %1 must be a date with a four-digit year and no time, such as %2"),
+            field, example);
+    if (field.type == Field::DateTime && !time.isValid())
+        return inputTextError(
+            QT_TRANSLATE_NOOP("Error", "the %1 must be a date with a four-digit year and a time, such as %2"),
+            field, QString(inputText(example) + u' ' + locale.toString(QTime(14, 30), QLocale::ShortFormat)));
+    return field.type == Field::Date ? QVariant(date) : QVariant(time);
+}
+
+/// Converts the text of a line edit to the type of \p field. Returns any other \p value unchanged.
+Result<QVariant> typedInput(const Field &field, const QVariant &value, int role)
+{
+    if (value.typeId() != QMetaType::QString)
         return value;
     const QString text = value.toString().trimmed();
+    // A line edit cannot show the list of another role, so its text would replace unseen elements.
+    if (field.type == Field::TextSet &&
+        (role == RecordModel::InputRole || role == RecordModel::StagedInputRole))
+        return QVariant(splitElements(text));
+    if (field.type == Field::Text || field.type == Field::Boolean || isContainerField(field))
+        return value;
     if (text.isEmpty())
-        return {};
+        return QVariant();
     if (field.type == Field::Integer)
-        return parsedNumber<qlonglong>(text, &QLocale::toLongLong);
+        return parsedNumber<qlonglong>(field, text, &QLocale::toLongLong);
     if (field.type == Field::Real || field.type == Field::Decimal)
-        return parsedNumber<double>(text, &QLocale::toDouble);
-    if (field.type == Field::DateTime)
-        return QDateTime::fromString(text, Qt::ISODate);
-    const QDate date = QLocale().toDate(text, inputDateFormat());
-    return date.isValid() ? date : QDate::fromString(text, Qt::ISODate);
+        return parsedNumber<double>(field, text, &QLocale::toDouble);
+    return parsedDate(field, text);
+}
+
+/// Returns the Qt::EditRole that empties an editor of \p field. A date editor ignores a null value.
+QVariant blankValue(const Field &field)
+{
+    const QDate initialDate(2000, 1, 1);
+    if (field.type == Field::Date)
+        return initialDate;
+    return field.type == Field::DateTime ? QVariant(initialDate.startOfDay()) : QVariant();
 }
 
 /// Returns true if an editor that has read \p field of \p base returns \p value without any user input.
@@ -163,6 +238,13 @@ struct RecordModel::Private
     Query sortedQuery() const;
     const Field *fieldAt(const QModelIndex &index, int role) const;
     QVariant startEdit(const Record &record, const QString &field);
+    void keepForPlainEditor(const RecordId &id);
+    QVariant editToken(const RecordId &id);
+    void clearEditors();
+    void removeLocalDeletions(const QList<RecordId> &ids);
+    void rejectInput(const Error &error);
+    void saveStaged(const RecordId &id, const QVariantMap &values);
+    void updateOutdatedEditor(const RecordId &id, const QString &field);
     bool rejectSubstitute(const Record &base, const QString &field, const QVariant &value);
     Result<void> save(const Record &base, const QString &field, const QVariant &value);
     void followChanges(const QList<RecordId> &ids, bool isReload);
@@ -180,9 +262,20 @@ struct RecordModel::Private
     bool isNotifying = false;       ///< set while the model reports a change
     bool isReloading = false;
     std::optional<Rejection> rejection = {};
-    std::optional<Error> substituteError = {}; ///< Unlike a Rejection, a substitute is never tried again.
+    std::optional<Error> inputError = {}; ///< Unlike a Rejection, this input is never tried again.
+    QHash<RecordId, QVariantMap> stagedValues = {};
     /// The last present value that an editor has read, by field. Mapped widgets keep it after a reset.
     QVariantMap lastEditorValues = {};
+
+    QHash<RecordId, QWeakPointer<QObject>> editTokens = {};
+    QSet<RecordId> plainEditIds = {}; ///< records whose Qt::EditRole was read
+    RecordId lastPlainEditId = {};
+    QSet<RecordId> missingIds = {}; ///< edited records that no longer exist
+    QSet<RecordId> removedIds = {}; ///< edited records that this Database has deleted
+    QMetaObject::Connection localWrites = {};
+    bool isReplacingQuery = false;
+    bool isRemovingRows = false;
+    bool isClearingEditors = false;
 };
 
 RecordModel::RecordModel(Database *database, const Query &query, QObject *parent)
@@ -200,10 +293,13 @@ RecordModel::RecordModel(Database *database, const Query &query, QObject *parent
         refresh();
     });
     connect(this, &AbstractRecordModel::loaded, this, [this] {
+        d->isReplacingQuery = false;
         // An edit may have started from the cache before the scan has cleared it.
         if (std::exchange(d->isReloading, false) && !d->edited.isEmpty())
             d->followChanges(d->edited.keys(), true);
     });
+    connect(this, &RecordModel::rowsAboutToBeRemoved, this, [this] { d->isRemovingRows = true; });
+    connect(this, &RecordModel::rowsRemoved, this, [this] { d->isRemovingRows = false; });
     d->reset(false);
 }
 
@@ -214,6 +310,7 @@ Query RecordModel::query() const { return d->query; }
 void RecordModel::setQuery(const Query &query)
 {
     if (std::exchange(d->query, query).collection() == query.collection()) {
+        d->isReplacingQuery = true;
         applyQuery(d->sortedQuery());
     } else {
         d->sortColumn = -1;
@@ -248,21 +345,28 @@ QVariant RecordModel::data(const QModelIndex &index, int role) const
     const std::optional<Record> shown = hasData ? record(index.row()) : std::nullopt;
     if (!shown)
         return {};
+    const bool isMissing = d->missingIds.contains(shown->id);
     switch (role) {
     case RecordIdRole: return shown->id.toString();
     case SyncStateRole: return int(shown->sync.state);
     case SyncErrorRole: return shown->sync.errorCode;
     case SyncStatusRole:
-        return index.column() == syncStateColumn() ? QVariant::fromValue(shown->sync) : QVariant();
-    case IsDeletedRole: return shown->deleted;
+        return index.column() == syncStateColumn() && !isMissing ? QVariant::fromValue(shown->sync)
+                                                                 : QVariant();
+    case IsDeletedRole: return shown->deleted || isMissing;
+    case EditTokenRole: return d->editToken(shown->id);
     default: break;
     }
     const Field *field = d->fieldAt(index, role);
+    if (d->isClearingEditors && isEditorRole(role))
+        return field && role == Qt::EditRole ? blankValue(*field) : QVariant();
+    if (!field && (role == Qt::DisplayRole || isEditorRole(role)))
+        return isMissing ? tr("Deleted") : syncStateLabel(shown->sync.state);
     if (!field)
-        return role == Qt::DisplayRole || isEditorRole(role) ? syncStateLabel(shown->sync.state) : QVariant();
+        return {};
     switch (role) {
     case Qt::DisplayRole: return displayedValue(*field, *shown);
-    case Qt::EditRole: return d->startEdit(*shown, field->name);
+    case Qt::EditRole: d->keepForPlainEditor(shown->id); return d->startEdit(*shown, field->name);
     case InputRole: return inputText(d->startEdit(*shown, field->name));
     case Qt::CheckStateRole:
         if (field->type != Field::Boolean)
@@ -308,8 +412,9 @@ bool RecordModel::setData(const QModelIndex &index, const QVariant &value, int r
 {
     const Field *target = d->fieldAt(index, role);
     const std::optional<Record> shown = target ? record(index.row()) : std::nullopt;
-    if (!shown || !(isEditorRole(role) || role >= FirstFieldRole ||
-                    (role == Qt::CheckStateRole && target->type == Field::Boolean)))
+    if (!shown || d->isClearingEditors ||
+        !(isEditorRole(role) || role == StagedInputRole || role >= FirstFieldRole ||
+          (role == Qt::CheckStateRole && target->type == Field::Boolean)))
         return false;
     const Field field = *target; // A receiver of the signals can reset the model.
     const QVariant input = role == Qt::CheckStateRole ? value.toInt() == Qt::Checked : value;
@@ -323,26 +428,60 @@ bool RecordModel::setData(const QModelIndex &index, const QVariant &value, int r
     if (!mayBeUnchanged || !isUnchangedInput(field, base, input)) {
         if (mayBeUnchanged && d->rejectSubstitute(base, field.name, input))
             return false;
-        if (!d->save(base, field.name, typedInput(field, input)))
+        const Result<QVariant> typed = typedInput(field, input, role);
+        if (!typed) {
+            d->rejectInput(typed.error());
+            return false;
+        }
+        if (role == StagedInputRole) {
+            if (!d->edited.contains(base.id))
+                d->edited.insert(base.id, EditedRecord(base));
+            d->stagedValues[base.id].insert(field.name, *typed);
+            return true;
+        }
+        if (!d->save(base, field.name, *typed))
             return false;
     }
-    if (const auto entry = d->edited.find(shown->id);
-        entry != d->edited.end() && entry->isOutdated(field.name)) {
-        entry->close(field.name);
-        emitRowsChanged(index.row(), index.row());
-    }
+    d->updateOutdatedEditor(shown->id, field.name);
     return true;
 }
 
 bool RecordModel::submit()
 {
+    const auto stagedValues = std::exchange(d->stagedValues, {});
+    for (const auto &[id, values] : stagedValues.asKeyValueRange()) {
+        if (!d->inputError)
+            d->saveStaged(id, values);
+    }
     const auto rejection = std::exchange(d->rejection, std::nullopt);
-    const auto substituteError = std::exchange(d->substituteError, std::nullopt);
-    if (substituteError)
-        Q_EMIT saveFailed(*substituteError);
+    const auto inputError = std::exchange(d->inputError, std::nullopt);
+    if (inputError)
+        Q_EMIT saveFailed(*inputError);
     if (rejection)
         Q_EMIT saveFailed(rejection->error);
-    return !rejection && !substituteError;
+    return !rejection && !inputError;
+}
+
+/// If the row of an editor were removed, a form would move to a neighbor and store the next keys there.
+QHash<RecordId, Record> RecordModel::keptRecords() const
+{
+    if (d->isReplacingQuery)
+        return {};
+    QSet<RecordId> keptIds{d->lastPlainEditId};
+    for (const auto &[id, token] : std::as_const(d->editTokens).asKeyValueRange()) {
+        if (!token.isNull())
+            keptIds += id;
+    }
+    for (const QModelIndexList indexes = persistentIndexList(); const QModelIndex &index : indexes) {
+        if (const RecordId id = ids().value(index.row()); d->plainEditIds.contains(id))
+            keptIds += id;
+    }
+    QHash<RecordId, Record> records;
+    for (const RecordId &id : std::as_const(keptIds)) {
+        if (d->edited.contains(id) && !d->removedIds.contains(id))
+            records.insert(id, d->edited.value(id).latest());
+    }
+    return records;
 }
 
 /// Omits the cells that may be in an editor.
@@ -372,14 +511,38 @@ void RecordModel::emitRowsChanged(int first, int last)
 void RecordModel::Private::reset(bool isEmpty)
 {
     const RecordStore *store = !isEmpty && database && database->isOpen() ? &database->store() : nullptr;
+    isReplacingQuery = false;
+    if (database) // Otherwise, the rows cannot be read any more.
+        clearEditors();
     q.beginResetModel();
+    QObject::disconnect(localWrites);
     if (store) {
+        // This follows Database::recordsChanged(), which does not tell where a change comes from.
+        localWrites = QObject::connect(store, &RecordStore::recordsChanged, &q,
+                                       [this](const QList<RecordId> &ids) { removeLocalDeletions(ids); });
         const Collection *described = store->schema().find(query.collection());
         collection = described ? *described : Collection();
     }
     edited.clear();
+    editTokens.clear();
+    plainEditIds.clear();
+    lastPlainEditId = {};
+    missingIds.clear();
+    removedIds.clear();
+    stagedValues.clear();
+    if (rejection)
+        rejection->values.clear(); // The next account may use the same id.
     q.load(store, sortedQuery());
     q.endResetModel();
+}
+
+/// QDataWidgetMapper ignores a reset, so it would continue to show the previous record.
+void RecordModel::Private::clearEditors()
+{
+    const QScopedValueRollback clearing(isClearingEditors, true);
+    const QList<RecordId> keptIds = q.keptRecords().keys();
+    for (const QList<int> rows = q.rowsOf({keptIds.begin(), keptIds.end()}); const int row : rows)
+        q.AbstractRecordModel::emitRowsChanged(row, row);
 }
 
 Query RecordModel::Private::sortedQuery() const
@@ -413,18 +576,90 @@ QVariant RecordModel::Private::startEdit(const Record &record, const QString &fi
     return value;
 }
 
+void RecordModel::Private::keepForPlainEditor(const RecordId &id)
+{
+    plainEditIds += id;
+    // A proxy model reads in response to a change. After a removal, the reader is a form that has moved.
+    const bool mayBeProxy = (isNotifying || q.isApplyingScan()) && !isRemovingRows;
+    if (!mayBeProxy && std::exchange(lastPlainEditId, id) != id)
+        q.releaseKeptRows();
+}
+
+QVariant RecordModel::Private::editToken(const RecordId &id)
+{
+    QSharedPointer<QObject> token = editTokens.value(id).toStrongRef();
+    if (!token) {
+        token = QSharedPointer<QObject>::create();
+        editTokens.insert(id, token);
+        QObject::connect(token.data(), &QObject::destroyed, &q, [this, id] {
+            if (editTokens.value(id).isNull()) // After a reset, the id can have a newer token.
+                editTokens.remove(id);
+            q.releaseKeptRows();
+        });
+    }
+    return QVariant::fromValue(token);
+}
+
+/// Removes the kept rows of those \p ids that the user has deleted on this device.
+void RecordModel::Private::removeLocalDeletions(const QList<RecordId> &ids)
+{
+    QList<RecordId> deletedIds = ids;
+    deletedIds.removeIf([this](const RecordId &id) { return !edited.contains(id); });
+    if (deletedIds.isEmpty())
+        return;
+    const auto records = database->store().recordsById(collection.name, deletedIds);
+    if (!records)
+        return;
+    for (const Record &record : *records) {
+        if (!record.deleted)
+            deletedIds.removeAll(record.id);
+    }
+    if (deletedIds.isEmpty())
+        return;
+    removedIds += QSet<RecordId>(deletedIds.begin(), deletedIds.end());
+    const QScopedValueRollback notifying(isNotifying, true);
+    q.recordsChanged(deletedIds);
+}
+
+void RecordModel::Private::rejectInput(const Error &error)
+{
+    inputError = error;
+    QTimer::singleShot(0, &q, &RecordModel::submit);
+}
+
+void RecordModel::Private::saveStaged(const RecordId &id, const QVariantMap &values)
+{
+    const QStringList fields = values.keys();
+    const QScopedValueRollback saving(savedFields, fields);
+    if (const auto saved = database->store().update(edited.value(id).mergeBase(), values); !saved) {
+        inputError = saved.error();
+        return;
+    }
+    for (const QString &field : fields)
+        updateOutdatedEditor(id, field);
+}
+
+/// Makes the editors of \p field show the stored value if they have missed a change.
+void RecordModel::Private::updateOutdatedEditor(const RecordId &id, const QString &field)
+{
+    if (const auto entry = edited.find(id); entry != edited.end() && entry->isOutdated(field)) {
+        entry->close(field);
+        if (const int row = q.rowOf(id); row >= 0)
+            q.emitRowsChanged(row, row);
+    }
+}
+
 /// Returns true and schedules an error if an editor may show \p value instead of the value in \p base.
 bool RecordModel::Private::rejectSubstitute(const Record &base, const QString &field, const QVariant &value)
 {
     if (!isSubstitute(value, base.value(field), lastEditorValues.value(field)))
         return false;
-    substituteError = Error{
-        ErrorKind::InvalidArgument,
-        errorDetail(
-            QT_TRANSLATE_NOOP(
-                "Error", "the %1 was not changed, because its editor may be unable to show the stored value"))
-            .arg(field)};
-    QTimer::singleShot(0, &q, &RecordModel::submit);
+    rejectInput(
+        {ErrorKind::InvalidArgument,
+         errorDetail(QT_TRANSLATE_NOOP(
+                         "Error",
+                         "the %1 was not changed, because its editor may be unable to show the stored value"))
+             .arg(field)});
     return true;
 }
 
@@ -458,7 +693,12 @@ void RecordModel::Private::followChanges(const QList<RecordId> &ids, bool isRelo
     const auto records =
         editedIds.isEmpty() ? QList<Record>() : database->store().recordsById(collection.name, editedIds);
     QList<std::pair<RecordId, QString>> outdatedCells;
+    if (records)
+        missingIds += QSet<RecordId>(editedIds.begin(), editedIds.end());
     for (const Record &record : records ? *records : QList<Record>()) {
+        missingIds.remove(record.id);
+        if (!record.deleted)
+            removedIds.remove(record.id);
         EditedRecord &editors = edited[record.id];
         const bool isExternal = isReload || editors.latest().server != record.server;
         for (const QStringList fields = editors.update(record); const QString &field : fields) {

@@ -22,6 +22,12 @@ class Database;
 ///   therefore emits layoutChanged() and changedWhileEditing() instead. Views show the new value, and editors
 ///   keep their content. If the user saves another value, the record gets a conflict.
 /// - If an editor writes back the value that it has read, nothing is saved, and the editor is updated.
+/// - An edited record keeps its row if it stops matching the query, or if another device or process deletes
+///   it. Saving a deleted record emits saveFailed(). The row is removed when the edit moves to another
+///   record, by setQuery(), and by a deletion through the Database. The model cannot see Qt's own editors
+///   close, so the last record whose Qt::EditRole was read counts as edited, and so does an earlier one while
+///   it has a persistent index.
+/// - Mapped widgets are emptied before the account changes. A combo box needs RecordDelegate for this.
 /// - A spin box or date editor shows a substitute for a value that it cannot represent: a rounded number, the
 ///   limit of its default range, or its previous date. The model cannot distinguish a substitute from user
 ///   input, so it keeps the stored value and emits saveFailed().
@@ -41,8 +47,14 @@ public:
         IsDeletedRole,               ///< `isDeleted`: true for a deletion; see Query::including()
         SyncStatusRole,              ///< the SyncStatus in syncStateColumn(), for SyncBadgeDelegate
         /// Replaces Qt::EditRole for a delegate that writes only the values that the user has changed. data()
-        /// returns the exact value as text: numbers and dates in the default locale, and times in ISO 8601.
+        /// returns the exact value as text: numbers and dates in the default locale, times in ISO 8601, and
+        /// sets with commas between their elements.
         InputRole,
+        /// Works like InputRole in setData(), but submit() saves all such values of a record, or none.
+        StagedInputRole,
+        /// An opaque value for a delegate. A record whose InputRole was read keeps its row while a copy
+        /// exists.
+        EditTokenRole,
         /// `FirstFieldRole + n` has the name and the value of the field in column n. QML delegates use these
         /// roles.
         FirstFieldRole,
@@ -81,7 +93,8 @@ public:
     bool setData(const QModelIndex &index, const QVariant &value, int role = Qt::EditRole) override;
 
 public Q_SLOTS:
-    /// Emits saveFailed() and returns false if a value of the preceding setData() calls has not been saved.
+    /// Saves the values of StagedInputRole. Emits saveFailed() and returns false if a value of the preceding
+    /// setData() calls has not been saved.
     bool submit() override;
 
 Q_SIGNALS:
@@ -93,6 +106,7 @@ Q_SIGNALS:
 
 protected:
     void emitRowsChanged(int first, int last) override;
+    QHash<RecordId, Record> keptRecords() const override;
 
 private:
     struct Private;

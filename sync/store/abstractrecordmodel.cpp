@@ -50,6 +50,7 @@ struct AbstractRecordModel::Private
     void scheduleScan();
     void startScan();
     void finishScan();
+    RowUpdate withKeptRows(const RowUpdate &update);
     void applyUpdate(const RowUpdate &update);
 
     AbstractRecordModel &q;
@@ -60,7 +61,8 @@ struct AbstractRecordModel::Private
     int blankRowCount = 0; ///< rows after rowIds, which exist only during applyUpdate()
     /// An empty value marks a record that could not be read, so that painting does not query it repeatedly.
     QCache<RecordId, std::optional<Record>> cache{maxCachedRows};
-    bool hasEvicted = false; ///< a proxy model may depend on a record that has left the cache
+    bool hasEvicted = false;  ///< a proxy model may depend on a record that has left the cache
+    bool hasKeptRows = false; ///< a row exists only because of keptRecords()
     bool isCacheStale = false;
     bool needsScan = false;
     bool isScanning = false;
@@ -165,6 +167,14 @@ void AbstractRecordModel::emitRowsChanged(int first, int last)
         Q_EMIT dataChanged(index(first, 0), index(last, columnCount() - 1));
 }
 
+QHash<RecordId, Record> AbstractRecordModel::keptRecords() const { return {}; }
+
+void AbstractRecordModel::releaseKeptRows()
+{
+    if (d->hasKeptRows)
+        d->scheduleScan();
+}
+
 void AbstractRecordModel::recordsChanged(const QList<RecordId> &ids)
 {
     // With a limit, only a scan finds the record that replaces a removed row.
@@ -224,9 +234,16 @@ void AbstractRecordModel::Private::loadPage(int row)
     for (const RecordId &id : ids)
         cache.insert(id, new std::optional<Record>);
     const auto records = updateCache(ids);
-    if (records &&
-        records->size() < ids.size()) // A record was deleted, and the change has not been reported.
-        q.refresh();
+    if (!records || records->size() == ids.size())
+        return;
+    const QHash<RecordId, Record> kept = q.keptRecords();
+    for (const RecordId &id : std::as_const(ids)) {
+        std::optional<Record> &cached = *cache.object(id);
+        if (!cached && kept.contains(id))
+            cached = kept.value(id);
+        else if (!cached) // The record was deleted, and the change has not been reported.
+            q.refresh();
+    }
 }
 
 /// Reads and returns the records \p ids, and replaces those that are cached. Reports an error.
@@ -264,7 +281,11 @@ void AbstractRecordModel::Private::reportError(const Error &error)
 void AbstractRecordModel::Private::updateRow(const RecordId &id, const std::optional<Record> &record)
 {
     const int from = q.rowOf(id);
-    const int to = record && query.matches(*record) ? sortedRow(*record, from) : -1;
+    int to = record && query.matches(*record) ? sortedRow(*record, from) : -1;
+    if (from >= 0 && to < 0 && q.keptRecords().contains(id)) {
+        to = from;
+        hasKeptRows = true;
+    }
     if (from != to && isScanning) {
         // The scan would compute its update for the previous rows.
         scanWatcher.cancel();
@@ -354,13 +375,26 @@ void AbstractRecordModel::Private::finishScan()
     }
     rowOrder = query;
     isApplyingScan = true;
-    applyUpdate(*update);
+    applyUpdate(withKeptRows(*update));
     if (std::exchange(isCacheStale, false)) {
         cache.clear();
         q.emitRowsChanged(0, q.rowCount() - 1);
     }
     isApplyingScan = false;
     Q_EMIT q.loaded();
+}
+
+/// Returns \p update without the removal of keptRecords(). An edit may have started during the scan.
+RowUpdate AbstractRecordModel::Private::withKeptRows(const RowUpdate &update)
+{
+    const QList<RecordId> keptIds = update.removedCount > 0 ? q.keptRecords().keys() : QList<RecordId>();
+    QList<RecordId> ids = update.ids;
+    for (const QList<int> rows = q.rowsOf({keptIds.begin(), keptIds.end()}); const int row : rows) {
+        if (!ids.contains(rowIds.at(row)))
+            ids.insert(std::min<qsizetype>(row, ids.size()), rowIds.at(row));
+    }
+    hasKeptRows = ids.size() > update.ids.size();
+    return hasKeptRows ? RowUpdate::between(rowIds, ids) : update;
 }
 
 void AbstractRecordModel::Private::applyUpdate(const RowUpdate &update)

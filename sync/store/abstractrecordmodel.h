@@ -3,6 +3,7 @@
 #include <DaybookSync/Query>
 
 #include <QAbstractTableModel>
+#include <QHash>
 #include <QSet>
 
 #include <memory>
@@ -74,6 +75,11 @@ protected:
     bool isApplyingScan() const;
     /// Emits dataChanged() for the rows from \p first to \p last. Does nothing if the range is empty.
     virtual void emitRowsChanged(int first, int last);
+    /// Returns the last known state of the records that keep their rows even if the query no longer selects
+    /// them.
+    virtual QHash<RecordId, Record> keptRecords() const;
+    /// Schedules the removal of unneeded rows. Call this if keptRecords() may have lost a record.
+    void releaseKeptRows();
 
 private:
     struct Private;

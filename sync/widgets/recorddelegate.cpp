@@ -3,6 +3,7 @@
 #include "sync/client/recordmodel.h"
 
 #include <QComboBox>
+#include <QDataWidgetMapper>
 #include <QDateTimeEdit>
 #include <QItemEditorFactory>
 #include <QKeyEvent>
@@ -18,6 +19,10 @@ namespace {
 // Dynamic properties of an editor: the text of its cell, and its own value, when it was filled.
 constexpr char cellTextProperty[] = "daybookCellText";
 constexpr char initialValueProperty[] = "daybookInitialValue";
+constexpr char editTokenProperty[] = "daybookEditToken"; // see RecordModel::EditTokenRole
+constexpr char followsResetProperty[] = "daybookFollowsReset";
+
+bool isEmptySpinBox(const QObject &editor) { return editor.property("cleanText") == QVariant(u""_s); }
 
 bool showsAbsentDate(const QDateTimeEdit &edit)
 {
@@ -28,7 +33,7 @@ bool showsAbsentDate(const QDateTimeEdit &edit)
 QVariant editorValue(QWidget *editor)
 {
     if (auto *spinBox = qobject_cast<QAbstractSpinBox *>(editor)) {
-        if (spinBox->property("cleanText") == QVariant(u""_s))
+        if (isEmptySpinBox(*spinBox))
             return {};
         if (!spinBox->keyboardTracking())
             spinBox->interpretText();
@@ -47,25 +52,16 @@ bool startsDateInput(const QEvent &event)
            press.key() == Qt::Key_PageUp;
 }
 
-} // namespace
-
-RecordDelegate::RecordDelegate(QObject *parent) : SyncBadgeDelegate(parent) {}
-
-QString RecordDelegate::displayText(const QVariant &value, const QLocale &locale) const
+bool endsInput(const QEvent &event)
 {
-    return value.typeId() == QMetaType::Double
-               ? locale.toString(value.toDouble(), 'f', QLocale::FloatingPointShortest)
-               : SyncBadgeDelegate::displayText(value, locale);
+    if (event.type() != QEvent::KeyPress)
+        return event.type() == QEvent::FocusOut;
+    const int key = static_cast<const QKeyEvent &>(event).key();
+    return key == Qt::Key_Return || key == Qt::Key_Enter;
 }
 
-QWidget *RecordDelegate::createEditor(QWidget *parent, const QStyleOptionViewItem &,
-                                      const QModelIndex &) const
-{
-    // Only text can represent every value, including an absent one.
-    return QItemEditorFactory::defaultFactory()->createEditor(QMetaType::QString, parent);
-}
-
-void RecordDelegate::setEditorData(QWidget *editor, const QModelIndex &index) const
+/// Shows the value of \p index in \p editor, or empties it if \p index is invalid.
+void fillEditor(QWidget *editor, const QModelIndex &index)
 {
     const QString text = index.data(RecordModel::InputRole).toString();
     // These widgets ignore a value that they cannot show, and would keep the value of the previous row.
@@ -79,15 +75,65 @@ void RecordDelegate::setEditorData(QWidget *editor, const QModelIndex &index) co
     }
 
     const QMetaProperty property = editor->metaObject()->userProperty();
-    if (property.typeId() == QMetaType::QString)
+    if (property.typeId() == QMetaType::QString) {
         property.write(editor, text);
-    else
-        SyncBadgeDelegate::setEditorData(editor, index);
+    } else if (!text.isEmpty() || !qobject_cast<QDateTimeEdit *>(editor)) {
+        const QVariant value = index.data(Qt::EditRole);
+        property.write(editor, value.isValid() ? value : QVariant(property.metaType()));
+    }
     if (text.isEmpty() && (qobject_cast<QSpinBox *>(editor) || qobject_cast<QDoubleSpinBox *>(editor)))
         static_cast<QAbstractSpinBox *>(editor)->clear();
 
+    editor->setProperty(editTokenProperty, index.data(RecordModel::EditTokenRole));
     editor->setProperty(cellTextProperty, text);
     editor->setProperty(initialValueProperty, editorValue(editor));
+}
+
+QString fullDateText(QDate date, const QLocale &locale)
+{
+    QString format = locale.dateFormat(QLocale::ShortFormat);
+    return locale.toString(date, format.count(u'y') == 2 ? format.replace(u'y', "yy"_L1) : format);
+}
+
+/// Includes the UTC offset of \p time unless it is the local one.
+QString fullTimeText(const QDateTime &time, const QLocale &locale)
+{
+    QString text =
+        fullDateText(time.date(), locale) + u' ' + locale.toString(time.time(), QLocale::ShortFormat);
+    if (time.offsetFromUtc() != time.toLocalTime().offsetFromUtc())
+        text += u' ' + time.toOffsetFromUtc(time.offsetFromUtc()).timeZoneAbbreviation();
+    return text;
+}
+
+} // namespace
+
+RecordDelegate::RecordDelegate(QObject *parent) : SyncBadgeDelegate(parent) {}
+
+QString RecordDelegate::displayText(const QVariant &value, const QLocale &locale) const
+{
+    switch (value.typeId()) {
+    case QMetaType::Double: return locale.toString(value.toDouble(), 'f', QLocale::FloatingPointShortest);
+    case QMetaType::QDate: return fullDateText(value.toDate(), locale);
+    case QMetaType::QDateTime: return fullTimeText(value.toDateTime(), locale);
+    default: return SyncBadgeDelegate::displayText(value, locale);
+    }
+}
+
+QWidget *RecordDelegate::createEditor(QWidget *parent, const QStyleOptionViewItem &,
+                                      const QModelIndex &) const
+{
+    // Only text can represent every value, including an absent one.
+    return QItemEditorFactory::defaultFactory()->createEditor(QMetaType::QString, parent);
+}
+
+void RecordDelegate::setEditorData(QWidget *editor, const QModelIndex &index) const
+{
+    fillEditor(editor, index);
+    // QDataWidgetMapper ignores a reset, and would continue to show a record of the previous account.
+    if (index.isValid() && !editor->property(followsResetProperty).toBool()) {
+        editor->setProperty(followsResetProperty, true);
+        connect(index.model(), &QAbstractItemModel::modelReset, editor, [editor] { fillEditor(editor, {}); });
+    }
 }
 
 void RecordDelegate::setModelData(QWidget *editor, QAbstractItemModel *model, const QModelIndex &index) const
@@ -96,7 +142,10 @@ void RecordDelegate::setModelData(QWidget *editor, QAbstractItemModel *model, co
     const QVariant initial = editor->property(initialValueProperty);
     // QVariant compares doubles only approximately.
     if (value != initial || value.toString() != initial.toString()) {
-        if (model->setData(index, value, RecordModel::InputRole))
+        const auto *mapper = qobject_cast<QDataWidgetMapper *>(parent());
+        if (mapper && mapper->submitPolicy() == QDataWidgetMapper::ManualSubmit)
+            model->setData(index, value, RecordModel::StagedInputRole); // Saving fills the editor again.
+        else if (model->setData(index, value, RecordModel::InputRole))
             editor->setProperty(initialValueProperty, editorValue(editor));
     } else if (index.data(RecordModel::InputRole) != editor->property(cellTextProperty)) {
         setEditorData(editor, index); // Another device has changed the cell.
@@ -105,6 +154,10 @@ void RecordDelegate::setModelData(QWidget *editor, QAbstractItemModel *model, co
 
 bool RecordDelegate::eventFilter(QObject *editor, QEvent *event)
 {
+    // A spin box restores its previous value at the end of the input, unless clear() has emptied it.
+    if (auto *spinBox = endsInput(*event) ? qobject_cast<QAbstractSpinBox *>(editor) : nullptr;
+        spinBox && isEmptySpinBox(*spinBox))
+        spinBox->clear();
     // An empty date editor accepts no typing, and would step from its minimum, which is in 1752 by default.
     auto *dateEdit = startsDateInput(*event) ? qobject_cast<QDateTimeEdit *>(editor) : nullptr;
     if (dateEdit && dateEdit->isEnabled() && !dateEdit->isReadOnly() && showsAbsentDate(*dateEdit)) {

@@ -257,7 +257,9 @@ private Q_SLOTS:
         row("decimal as QVariant shows it", Price, u"82.5"_s, 82.5);
         row("typed zero", Count, u"0"_s, 0);
         row("date in German", Due, u"01.03.2027"_s, march);
+        row("date without zeros", Due, u"1.3.2027"_s, march);
         row("time", Start, time, time);
+        row("time in German", Start, u"1.3.2027 10:00"_s, QDateTime(march, QTime(10, 0)));
         row("set", Tags, QStringList{u"b"_s, u"a"_s}, QStringList{u"a"_s, u"b"_s});
         row("list as JSON", Extra, QStringList{u"b"_s}, QJsonValue(QJsonArray{u"b"_s}));
     }
@@ -287,6 +289,7 @@ private Q_SLOTS:
         QTest::newRow("ambiguous number") << int(Price) << QVariant(u"1.234"_s);
         QTest::newRow("NaN") << int(Price) << QVariant(qQNaN());
         QTest::newRow("not a date") << int(Due) << QVariant(u"soon"_s);
+        QTest::newRow("no century") << int(Due) << QVariant(u"01.02.26"_s);
         QTest::newRow("not a time") << int(Start) << QVariant(u"soon"_s);
         QTest::newRow("not JSON") << int(Extra) << QVariant(QPoint(1, 2));
         QTest::newRow("empty text as JSON") << int(Extra) << QVariant(u""_s);
@@ -359,6 +362,7 @@ private Q_SLOTS:
         QCOMPARE(
             stored(id).values(),
             QVariantMap({{u"title"_s, u"b"_s}, {u"price"_s, 82.5}, {u"done"_s, true}, {u"due"_s, march}}));
+        model.setQuery(model.query());
         WAIT_COMPARE(model.rowCount(), 0);
         QCOMPARE(failures.size(), 0);
     }
@@ -557,6 +561,9 @@ private Q_SLOTS:
     {
         add(u"a"_s);
         QCOMPARE(RecordDelegate().displayText(1234.520008, QLocale()), u"1.234,520008");
+        QCOMPARE(RecordDelegate().displayText(QDate(1926, 5, 1), QLocale()), u"01.05.1926");
+        QCOMPARE(RecordDelegate().displayText(tokyoTime.toOffsetFromUtc(15 * 60), QLocale()),
+                 u"28.02.2026 23:45 UTC+00:15");
         QVERIFY(!m_model->index(0, Title).data(RecordModel::SyncStatusRole).isValid());
         QVERIFY(m_model->index(0, Sync).data(RecordModel::SyncStatusRole).isValid());
     }
@@ -660,6 +667,132 @@ private Q_SLOTS:
         QTest::keyClick(editor.data(), Qt::Key_Return);
         WAIT_COMPARE(stored(id).sync.state, SyncState::Conflict);
         QCOMPARE(stored(id).value(u"title"_s), u"mine"_s);
+    }
+
+    void editedRowStays_data()
+    {
+        QTest::addColumn<bool>("hasDelegate");
+        QTest::addColumn<bool>("isDeleted");
+        QTest::newRow("filtered, plain") << false << false;
+        QTest::newRow("filtered, delegate") << true << false;
+        QTest::newRow("deleted, plain") << false << true;
+        QTest::newRow("deleted, delegate") << true << true;
+    }
+
+    void editedRowStays()
+    {
+        QFETCH(bool, hasDelegate);
+        QFETCH(bool, isDeleted);
+        signUp();
+        const RecordId id = add(u"a"_s);
+        const RecordId neighbor = add(u"m"_s);
+        WAIT_COMPARE(stored(id).sync.state, SyncState::Synced);
+        RecordModel model(m_database.get(), m_model->query().where(u"due"_s, Query::Equal, march));
+        const QSignalSpy failures(&model, &RecordModel::saveFailed);
+        QLineEdit title;
+        QDataWidgetMapper mapper;
+        mapper.setModel(&model);
+        mapper.setSubmitPolicy(QDataWidgetMapper::ManualSubmit);
+        if (hasDelegate)
+            mapper.setItemDelegate(new RecordDelegate(&mapper));
+        mapper.addMapping(&title, Title);
+        QItemSelectionModel selection(&model);
+        connect(&selection, &QItemSelectionModel::currentRowChanged, &mapper,
+                &QDataWidgetMapper::setCurrentModelIndex);
+        selection.setCurrentIndex(model.index(0, Title), QItemSelectionModel::NoUpdate);
+        QTest::keyClicks(&title, u"b"_s);
+
+        if (isDeleted) {
+            const auto phone = openDatabase(u"phone"_s);
+            phone->signIn(m_server.url().toString(), m_username, m_password);
+            WAIT_VERIFY(phone->record(id).has_value());
+            QVERIFY(phone->remove(*phone->record(id)));
+            WAIT_COMPARE(texts(*m_model), u"m");
+        } else {
+            changeOnPhone(id, {{u"due"_s, march.addDays(1)}});
+        }
+        m_database->reloadRecords();
+        WAIT_VERIFY(!model.isLoading());
+        QCOMPARE(texts(model), u"a m");
+        QCOMPARE(model.index(0, Title).data(RecordModel::IsDeletedRole).toBool(), isDeleted);
+
+        QTest::keyClicks(&title, u"c"_s);
+        QCOMPARE(mapper.submit(), !isDeleted);
+        QCOMPARE(failures.size(), isDeleted ? 1 : 0);
+        QCOMPARE(title.text(), u"abc");
+        if (!isDeleted)
+            QCOMPARE(stored(id).value(u"title"_s), u"abc"_s);
+        QCOMPARE(stored(neighbor).value(u"title"_s), u"m"_s);
+
+        selection.setCurrentIndex(model.index(1, Title), QItemSelectionModel::NoUpdate);
+        WAIT_COMPARE(texts(model), u"m");
+        QVERIFY(m_database->remove(stored(neighbor)));
+        QCOMPARE(model.rowCount(), 0);
+    }
+
+    void formContinuesAfterItsOwnChangeLeavesQuery()
+    {
+        const RecordId id = add(u"q1"_s);
+        add(u"q2"_s);
+        RecordModel model(m_database.get(), m_model->query().search(u"q"_s));
+        Form form(model, QDataWidgetMapper::AutoSubmit);
+        form.title.setText(u"b"_s);
+        QVERIFY(form.save());
+        WAIT_VERIFY(!model.isLoading());
+        form.price.setValue(55);
+        QVERIFY(form.save());
+        QCOMPARE(stored(id).value(u"price"_s), 55.0);
+        form.mapper.toNext();
+        WAIT_COMPARE(texts(model), u"q2");
+    }
+
+    /// The tutorial shows the setup of this mapper.
+    void delegateSubmitsAllFieldsOrNone()
+    {
+        const RecordId id = add(u"a"_s, {{u"count"_s, 5}, {u"tags"_s, QStringList{u"x,y"_s, u"z"_s}}});
+        const Record before = stored(id);
+        RecordModel &model = *m_model;
+        QLineEdit title;
+        QLineEdit tags;
+        QSpinBox count;
+        QDataWidgetMapper mapper;
+        mapper.setModel(&model);
+        mapper.setItemDelegate(new RecordDelegate(&mapper));
+        mapper.setSubmitPolicy(QDataWidgetMapper::ManualSubmit);
+        mapper.addMapping(&title, model.columnOf(u"title"_s));
+        mapper.addMapping(&tags, Tags);
+        mapper.addMapping(&count, Count);
+        mapper.toFirst();
+        title.setText(u"12345678901"_s);
+        QTest::keyClicks(&tags, u", new"_s);
+        count.selectAll();
+        QTest::keyClick(&count, Qt::Key_Delete);
+        QFocusEvent focusOut(QEvent::FocusOut);
+        QCoreApplication::sendEvent(&count, &focusOut);
+        QVERIFY(!mapper.submit());
+        QCOMPARE(stored(id), before);
+
+        title.setText(u"b"_s);
+        QVERIFY(mapper.submit());
+        QCOMPARE(stored(id).values(),
+                 QVariantMap({{u"title"_s, u"b"_s}, {u"tags"_s, QStringList{u"new"_s, u"x,y"_s, u"z"_s}}}));
+    }
+
+    void formsBecomeEmptyWithAccountChange()
+    {
+        signUp();
+        add(u"a"_s, {{u"price"_s, 7}, {u"due"_s, march}, {u"done"_s, true}});
+        Form plain(*m_model, QDataWidgetMapper::AutoSubmit);
+        Form delegated(*m_model, QDataWidgetMapper::AutoSubmit);
+        delegated.mapper.setItemDelegate(new RecordDelegate(&delegated.mapper));
+        delegated.mapper.revert();
+        QVERIFY(m_database->signOut());
+        for (const Form *form : {&plain, &delegated}) {
+            QCOMPARE(form->title.text(), u"");
+            QCOMPARE(form->price.value(), 0.0);
+            QVERIFY(!form->done.isChecked());
+            QVERIFY(form->due.date() != march);
+        }
     }
 
     void becomesEmptyBeforeAccountChanges()

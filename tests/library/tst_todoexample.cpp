@@ -63,7 +63,7 @@ struct Device
         for (int row = 0; row < list().model()->rowCount(); ++row) {
             const QModelIndex done = list().model()->index(row, 0);
             const auto state = SyncState(done.data(RecordModel::SyncStateRole).toInt());
-            rows += (done.data(Qt::EditRole).toBool() ? u"[x] %1 (%2)"_s : u"%1 (%2)"_s)
+            rows += (done.data(Qt::CheckStateRole).toBool() ? u"[x] %1 (%2)"_s : u"%1 (%2)"_s)
                         .arg(done.siblingAtColumn(1).data().toString(), badges.value(state, u"pending"_s));
         }
         return rows.join(u", ");
