@@ -22,26 +22,26 @@ endif()
 
 # The desktop application without main(), so that tests can link it.
 add_library(daybook_application STATIC
-  controllers/accountcontroller.cpp controllers/accountcontroller.h
-  controllers/accounterrortext.cpp controllers/accounterrortext.h
   controllers/accountsession.cpp controllers/accountsession.h
   controllers/backupcontroller.cpp controllers/backupcontroller.h
   controllers/backupscheduler.cpp controllers/backupscheduler.h
-  controllers/comparisoncontroller.cpp controllers/comparisoncontroller.h
-  controllers/credentialcontroller.cpp controllers/credentialcontroller.h
-  controllers/dataremovalcontroller.cpp controllers/dataremovalcontroller.h
-  controllers/diagnosticrows.cpp controllers/diagnosticrows.h
-  controllers/diagnostics.cpp controllers/diagnostics.h
   controllers/entrycontroller.cpp controllers/entrycontroller.h
   controllers/importexportcontroller.cpp controllers/importexportcontroller.h
-  controllers/inspectorcontroller.cpp controllers/inspectorcontroller.h
   controllers/preferences.cpp controllers/preferences.h
   controllers/reminderscheduler.cpp controllers/reminderscheduler.h
   controllers/reportcontroller.cpp controllers/reportcontroller.h
   controllers/settingscontroller.cpp controllers/settingscontroller.h
-  controllers/signincontroller.cpp controllers/signincontroller.h
-  controllers/signoutcontroller.cpp controllers/signoutcontroller.h
   controllers/trackercontroller.cpp controllers/trackercontroller.h
+  controllers/account/accountcontroller.cpp controllers/account/accountcontroller.h
+  controllers/account/accounterrortext.cpp controllers/account/accounterrortext.h
+  controllers/account/credentialcontroller.cpp controllers/account/credentialcontroller.h
+  controllers/account/dataremovalcontroller.cpp controllers/account/dataremovalcontroller.h
+  controllers/account/signincontroller.cpp controllers/account/signincontroller.h
+  controllers/account/signoutcontroller.cpp controllers/account/signoutcontroller.h
+  controllers/diagnostics/comparisoncontroller.cpp controllers/diagnostics/comparisoncontroller.h
+  controllers/diagnostics/diagnosticrows.cpp controllers/diagnostics/diagnosticrows.h
+  controllers/diagnostics/diagnostics.cpp controllers/diagnostics/diagnostics.h
+  controllers/diagnostics/inspectorcontroller.cpp controllers/diagnostics/inspectorcontroller.h
   desktop/application.cpp desktop/application.h
   desktop/recoveryflow.cpp desktop/recoveryflow.h
   desktop/scenariolauncher.cpp desktop/scenariolauncher.h

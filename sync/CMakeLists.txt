@@ -84,6 +84,17 @@ add_library(daybook_store STATIC
   mutations/reconciler.cpp mutations/reconciler.h
   mutations/rollbackrepair.cpp mutations/rollbackrepair.h
   mutations/undowriter.cpp mutations/undowriter.h
+  queue/attemptlog.cpp queue/attemptlog.h
+  queue/backoffstate.h
+  queue/coalescing.cpp queue/coalescing.h
+  queue/historyposition.h
+  queue/lease.h
+  queue/operationqueue.cpp queue/operationqueue.h
+  queue/payload.cpp queue/payload.h
+  queue/queuelisting.cpp queue/queuelisting.h
+  queue/queuemetrics.cpp queue/queuemetrics.h
+  queue/queuewatcher.cpp queue/queuewatcher.h
+  queue/statesql.h
   record/databasehandle.h
   schema/collectionlayout.cpp schema/collectionlayout.h
   schema/collectiontable.cpp schema/collectiontable.h
@@ -106,23 +117,12 @@ add_library(daybook_store STATIC
   store/rowupdate.cpp store/rowupdate.h
   store/syncstore.cpp store/syncstore.h
   tables/accountrepository.cpp tables/accountrepository.h
-  tables/attemptlog.cpp tables/attemptlog.h
-  tables/backoffstate.h
   tables/checkpointlog.cpp tables/checkpointlog.h
-  tables/coalescing.cpp tables/coalescing.h
   tables/daysofuse.cpp tables/daysofuse.h
-  tables/historyposition.h
-  tables/lease.h
   tables/localownership.cpp tables/localownership.h
-  tables/operationqueue.cpp tables/operationqueue.h
-  tables/payload.cpp tables/payload.h
   tables/pulltypes.h
-  tables/queuelisting.cpp tables/queuelisting.h
-  tables/queuemetrics.cpp tables/queuemetrics.h
-  tables/queuewatcher.cpp tables/queuewatcher.h
   tables/recordtable.cpp tables/recordtable.h
   tables/revisionlog.cpp tables/revisionlog.h
-  tables/statesql.h
   tables/storecontext.cpp tables/storecontext.h)
 target_link_libraries(daybook_store PUBLIC daybook_core Qt6::Sql PRIVATE daybook_protocol)
 # Embeds schema.sql in the library.

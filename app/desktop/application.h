@@ -1,9 +1,9 @@
 #pragma once
 
-#include "app/controllers/accountcontroller.h"
+#include "app/controllers/account/accountcontroller.h"
+#include "app/controllers/account/signincontroller.h"
 #include "app/controllers/backupscheduler.h"
 #include "app/controllers/preferences.h"
-#include "app/controllers/signincontroller.h"
 #include "app/desktop/scenariolauncher.h"
 #include "app/desktop/workspace.h"
 #include "app/platform/notifier.h"

@@ -1,6 +1,6 @@
 #include "app/desktop/workspace.h"
 
-#include "app/controllers/accountcontroller.h"
+#include "app/controllers/account/accountcontroller.h"
 #include "ui/mainwindow/mainwindow.h"
 
 #include <QFileInfo>

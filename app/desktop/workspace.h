@@ -1,15 +1,15 @@
 #pragma once
 
+#include "app/controllers/account/credentialcontroller.h"
+#include "app/controllers/account/signoutcontroller.h"
 #include "app/controllers/accountsession.h"
 #include "app/controllers/backupcontroller.h"
-#include "app/controllers/comparisoncontroller.h"
-#include "app/controllers/credentialcontroller.h"
+#include "app/controllers/diagnostics/comparisoncontroller.h"
+#include "app/controllers/diagnostics/inspectorcontroller.h"
 #include "app/controllers/entrycontroller.h"
 #include "app/controllers/importexportcontroller.h"
-#include "app/controllers/inspectorcontroller.h"
 #include "app/controllers/reportcontroller.h"
 #include "app/controllers/settingscontroller.h"
-#include "app/controllers/signoutcontroller.h"
 #include "app/controllers/trackercontroller.h"
 #include "app/desktop/seconddevice.h"
 

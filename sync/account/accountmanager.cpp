@@ -12,10 +12,10 @@
 #include "sync/network/faultinjector.h"
 #include "sync/network/networktransport.h"
 #include "sync/protocol/problem.h"
+#include "sync/queue/backoffstate.h"
 #include "sync/schema/opendatabase.h"
 #include "sync/sql/transaction.h"
 #include "sync/tables/accountrepository.h"
-#include "sync/tables/backoffstate.h"
 #include "sync/testhooks/failpoint.h"
 
 #include <QCoreApplication>

@@ -3,7 +3,7 @@
 #include "sync/client/syncphase.h"
 #include "sync/core/clock.h"
 #include "sync/network/responseclassifier.h"
-#include "sync/tables/backoffstate.h"
+#include "sync/queue/backoffstate.h"
 
 #include <QSet>
 

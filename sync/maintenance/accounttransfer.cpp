@@ -1,13 +1,13 @@
 #include "sync/maintenance/accounttransfer.h"
 
 #include "sync/mutations/rollbackrepair.h"
+#include "sync/queue/payload.h"
+#include "sync/queue/statesql.h"
 #include "sync/sql/connection.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
 #include "sync/tables/accountrepository.h"
 #include "sync/tables/localownership.h"
-#include "sync/tables/payload.h"
-#include "sync/tables/statesql.h"
 #include "sync/tables/storecontext.h"
 #include "sync/testhooks/failpoint.h"
 

@@ -1,8 +1,8 @@
 #include "sync/maintenance/maintenance.h"
 
+#include "sync/queue/attemptlog.h"
 #include "sync/schema/opendatabase.h"
 #include "sync/sql/statement.h"
-#include "sync/tables/attemptlog.h"
 
 namespace daybook {
 

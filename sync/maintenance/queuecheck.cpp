@@ -2,12 +2,12 @@
 
 #include "sync/protocol/flatformat.h"
 #include "sync/protocol/messages.h"
+#include "sync/queue/attemptlog.h"
+#include "sync/queue/operationqueue.h"
+#include "sync/queue/payload.h"
+#include "sync/queue/statesql.h"
 #include "sync/sql/statement.h"
-#include "sync/tables/attemptlog.h"
-#include "sync/tables/operationqueue.h"
-#include "sync/tables/payload.h"
 #include "sync/tables/recordtable.h"
-#include "sync/tables/statesql.h"
 
 namespace daybook {
 

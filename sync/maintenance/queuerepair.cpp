@@ -1,10 +1,10 @@
 #include "sync/maintenance/queuerepair.h"
 
+#include "sync/queue/coalescing.h"
+#include "sync/queue/payload.h"
 #include "sync/schema/opendatabase.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
-#include "sync/tables/coalescing.h"
-#include "sync/tables/payload.h"
 #include "sync/tables/storecontext.h"
 
 namespace daybook {

@@ -3,11 +3,11 @@
 #include "sync/maintenance/snapshots.h"
 #include "sync/mutations/failedoperations.h"
 #include "sync/protocol/fieldcodec.h"
+#include "sync/queue/statesql.h"
 #include "sync/record/merge.h"
 #include "sync/sql/connection.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
-#include "sync/tables/statesql.h"
 #include "sync/tables/storecontext.h"
 
 #include <QDeadlineTimer>

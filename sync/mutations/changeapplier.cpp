@@ -4,11 +4,11 @@
 #include "sync/mutations/failedoperations.h"
 #include "sync/mutations/rollbackrepair.h"
 #include "sync/protocol/fieldcodec.h"
+#include "sync/queue/coalescing.h"
 #include "sync/sql/connection.h"
 #include "sync/sql/sqlerror.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
-#include "sync/tables/coalescing.h"
 #include "sync/testhooks/failpoint.h"
 
 #include <algorithm>

@@ -1,10 +1,10 @@
 #include "sync/mutations/failedoperations.h"
 
+#include "sync/queue/lease.h"
+#include "sync/queue/payload.h"
 #include "sync/record/merge.h"
 #include "sync/sql/sqlerror.h"
 #include "sync/sql/transaction.h"
-#include "sync/tables/lease.h"
-#include "sync/tables/payload.h"
 
 namespace daybook {
 

@@ -2,9 +2,9 @@
 
 #include "sync/core/errordetail.h"
 #include "sync/protocol/fieldcodec.h"
+#include "sync/queue/payload.h"
 #include "sync/sql/sqlerror.h"
 #include "sync/sql/transaction.h"
-#include "sync/tables/payload.h"
 #include "sync/testhooks/failpoint.h"
 
 #include <algorithm>

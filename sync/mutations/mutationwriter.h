@@ -1,8 +1,8 @@
 #pragma once
 
+#include "sync/queue/coalescing.h"
 #include "sync/record/record.h"
 #include "sync/record/recorddetails.h"
-#include "sync/tables/coalescing.h"
 #include "sync/tables/storecontext.h"
 
 namespace daybook {

@@ -1,12 +1,12 @@
 #include "sync/mutations/operationleases.h"
 
+#include "sync/queue/backoffstate.h"
+#include "sync/queue/payload.h"
+#include "sync/queue/queuemetrics.h"
 #include "sync/record/record.h"
 #include "sync/sql/connection.h"
 #include "sync/sql/transaction.h"
 #include "sync/tables/accountrepository.h"
-#include "sync/tables/backoffstate.h"
-#include "sync/tables/payload.h"
-#include "sync/tables/queuemetrics.h"
 #include "sync/testhooks/failpoint.h"
 
 #include <algorithm>

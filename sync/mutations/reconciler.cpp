@@ -3,12 +3,12 @@
 #include "sync/mutations/operationleases.h"
 #include "sync/protocol/fieldcodec.h"
 #include "sync/protocol/flatformat.h"
+#include "sync/queue/coalescing.h"
+#include "sync/queue/lease.h"
+#include "sync/queue/payload.h"
 #include "sync/record/merge.h"
 #include "sync/sql/sqlerror.h"
 #include "sync/sql/transaction.h"
-#include "sync/tables/coalescing.h"
-#include "sync/tables/lease.h"
-#include "sync/tables/payload.h"
 #include "sync/testhooks/failpoint.h"
 
 #include <algorithm>

@@ -2,9 +2,9 @@
 
 #include "sync/mutations/operationleases.h"
 #include "sync/protocol/fieldcodec.h"
+#include "sync/queue/coalescing.h"
+#include "sync/queue/payload.h"
 #include "sync/record/merge.h"
-#include "sync/tables/coalescing.h"
-#include "sync/tables/payload.h"
 
 #include <algorithm>
 

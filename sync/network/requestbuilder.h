@@ -3,7 +3,7 @@
 #include "sync/core/account.h"
 #include "sync/network/transport.h"
 #include "sync/protocol/changemessages.h"
-#include "sync/tables/lease.h"
+#include "sync/queue/lease.h"
 
 namespace daybook {
 

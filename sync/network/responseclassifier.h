@@ -3,7 +3,7 @@
 #include "sync/network/transport.h"
 #include "sync/protocol/changemessages.h"
 #include "sync/protocol/problem.h"
-#include "sync/tables/lease.h"
+#include "sync/queue/lease.h"
 
 #include <optional>
 

@@ -1,9 +1,9 @@
 #include "sync/store/recordreader.h"
 
+#include "sync/queue/queuelisting.h"
+#include "sync/queue/queuemetrics.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/queryscan.h"
-#include "sync/tables/queuelisting.h"
-#include "sync/tables/queuemetrics.h"
 #include "sync/tables/storecontext.h"
 
 #include <algorithm>

@@ -1,9 +1,9 @@
 #include "sync/store/retention.h"
 
+#include "sync/queue/statesql.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
 #include "sync/tables/daysofuse.h"
-#include "sync/tables/statesql.h"
 #include "sync/testhooks/failpoint.h"
 
 namespace daybook {

@@ -8,12 +8,12 @@
 #include "sync/protocol/flatformat.h"
 #include "sync/protocol/messages.h"
 #include "sync/protocol/problem.h"
+#include "sync/queue/queuemetrics.h"
 #include "sync/sql/connection.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
 #include "sync/store/retention.h"
 #include "sync/tables/accountrepository.h"
-#include "sync/tables/queuemetrics.h"
 #include "sync/tables/storecontext.h"
 #include "sync/testhooks/failpoint.h"
 

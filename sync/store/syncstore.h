@@ -2,9 +2,9 @@
 
 #include "sync/core/account.h"
 #include "sync/core/result.h"
+#include "sync/queue/backoffstate.h"
+#include "sync/queue/lease.h"
 #include "sync/record/databasehandle.h"
-#include "sync/tables/backoffstate.h"
-#include "sync/tables/lease.h"
 #include "sync/tables/pulltypes.h"
 
 #include <QList>

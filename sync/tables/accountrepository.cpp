@@ -1,9 +1,9 @@
 #include "sync/tables/accountrepository.h"
 
+#include "sync/queue/backoffstate.h"
+#include "sync/queue/statesql.h"
 #include "sync/schema/collectiontable.h"
 #include "sync/sql/statement.h"
-#include "sync/tables/backoffstate.h"
-#include "sync/tables/statesql.h"
 
 namespace daybook {
 

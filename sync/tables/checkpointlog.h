@@ -2,7 +2,7 @@
 
 #include "sync/core/ids.h"
 #include "sync/core/result.h"
-#include "sync/tables/historyposition.h"
+#include "sync/queue/historyposition.h"
 
 namespace daybook {
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/tables/lease.h"
+#include "sync/queue/lease.h"
 
 namespace daybook {
 

@@ -2,11 +2,11 @@
 
 #include "sync/protocol/fieldcodec.h"
 #include "sync/protocol/flatformat.h"
+#include "sync/queue/lease.h"
+#include "sync/queue/operationqueue.h"
+#include "sync/queue/statesql.h"
 #include "sync/record/merge.h"
 #include "sync/sql/statement.h"
-#include "sync/tables/lease.h"
-#include "sync/tables/operationqueue.h"
-#include "sync/tables/statesql.h"
 
 #include <algorithm>
 

@@ -1,11 +1,11 @@
 #include "sync/tables/storecontext.h"
 
 #include "sync/core/errordetail.h"
+#include "sync/queue/coalescing.h"
 #include "sync/schema/opendatabase.h"
 #include "sync/sql/connection.h"
 #include "sync/sql/transaction.h"
 #include "sync/tables/accountrepository.h"
-#include "sync/tables/coalescing.h"
 #include "sync/testhooks/failpoint.h"
 
 #include <span>

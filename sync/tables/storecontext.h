@@ -1,10 +1,10 @@
 #pragma once
 
+#include "sync/queue/attemptlog.h"
+#include "sync/queue/operationqueue.h"
 #include "sync/record/databasehandle.h"
 #include "sync/record/recorddetails.h"
-#include "sync/tables/attemptlog.h"
 #include "sync/tables/checkpointlog.h"
-#include "sync/tables/operationqueue.h"
 #include "sync/tables/recordtable.h"
 #include "sync/tables/revisionlog.h"
 

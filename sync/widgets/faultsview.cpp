@@ -1,10 +1,10 @@
 #include "sync/widgets/faultsview.h"
 
-#include "sync/widgets/support/faulttext.h"
 #include "sync/widgets/support/flowlayout.h"
 #include "sync/widgets/support/inlinemessage.h"
 #include "sync/widgets/support/placeholderlabel.h"
 #include "sync/widgets/support/secondarytextdelegate.h"
+#include "sync/widgets/support/text/faulttext.h"
 #include "sync/widgets/support/treerows.h"
 #include "sync/widgets/support/widgetutils.h"
 

@@ -1,7 +1,7 @@
 #include "sync/widgets/queueview.h"
 
 #include "sync/widgets/inspectortable.h"
-#include "sync/widgets/support/attempttext.h"
+#include "sync/widgets/support/text/attempttext.h"
 #include "sync/widgets/support/widgetutils.h"
 
 #include <QAction>

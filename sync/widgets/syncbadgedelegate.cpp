@@ -2,9 +2,9 @@
 
 #include "sync/client/recordmodel.h"
 #include "sync/record/operation.h"
-#include "sync/widgets/support/problemtext.h"
+#include "sync/widgets/support/text/problemtext.h"
+#include "sync/widgets/support/text/timetext.h"
 #include "sync/widgets/support/themedicon.h"
-#include "sync/widgets/support/timetext.h"
 
 #include <QAbstractItemView>
 #include <QCoreApplication>

@@ -1,4 +1,4 @@
-#include "app/controllers/accounterrortext.h"
+#include "app/controllers/account/accounterrortext.h"
 #include "app/desktop/application.h"
 #include "sync/record/operation.h"
 #include "sync/widgets/support/inlinemessage.h"

@@ -2,11 +2,11 @@
 
 #include "models/store/daybookschema.h"
 #include "sync/network/networktransport.h"
+#include "sync/queue/queuemetrics.h"
 #include "sync/schema/opendatabase.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
 #include "sync/tables/accountrepository.h"
-#include "sync/tables/queuemetrics.h"
 #include "tests/bench/report.h"
 #include "tests/bench/storesetup.h"
 #include "tests/support/memorytokenstore.h"

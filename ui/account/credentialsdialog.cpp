@@ -1,7 +1,7 @@
 #include "ui/account/credentialsdialog.h"
 
 #include "sync/widgets/support/inlinemessage.h"
-#include "sync/widgets/support/timetext.h"
+#include "sync/widgets/support/text/timetext.h"
 #include "sync/widgets/support/treerows.h"
 #include "sync/widgets/support/widgetutils.h"
 

@@ -1,7 +1,7 @@
 #include "ui/account/signoutdialog.h"
 
-#include "sync/widgets/support/problemtext.h"
 #include "sync/widgets/support/savefiledialog.h"
+#include "sync/widgets/support/text/problemtext.h"
 #include "ui/presentation/syncblocker.h"
 #include "ui/widgets/dialogsize.h"
 #include "ui_signoutdialog.h"

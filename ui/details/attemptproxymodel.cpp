@@ -1,7 +1,7 @@
 #include "ui/details/attemptproxymodel.h"
 
 #include "models/items/attemptmodel.h"
-#include "sync/widgets/support/attempttext.h"
+#include "sync/widgets/support/text/attempttext.h"
 #include "sync/widgets/support/widgetutils.h"
 
 namespace daybook {

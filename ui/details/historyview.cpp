@@ -1,8 +1,8 @@
 #include "ui/details/historyview.h"
 
 #include "sync/widgets/support/flowlayout.h"
+#include "sync/widgets/support/text/timetext.h"
 #include "sync/widgets/support/themedicon.h"
-#include "sync/widgets/support/timetext.h"
 #include "sync/widgets/support/widgetutils.h"
 #include "ui/presentation/entrytext.h"
 #include "ui/widgets/wrappingtreeview.h"

@@ -1,7 +1,7 @@
 #include "ui/entries/failuresummary.h"
 
 #include "sync/widgets/support/iconlabel.h"
-#include "sync/widgets/support/problemtext.h"
+#include "sync/widgets/support/text/problemtext.h"
 #include "sync/widgets/support/themedicon.h"
 
 #include <QEvent>

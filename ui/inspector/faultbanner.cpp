@@ -1,6 +1,6 @@
 #include "ui/inspector/faultbanner.h"
 
-#include "sync/widgets/support/faulttext.h"
+#include "sync/widgets/support/text/faulttext.h"
 #include "sync/widgets/support/widgetutils.h"
 #include "ui/presentation/viewstate.h"
 

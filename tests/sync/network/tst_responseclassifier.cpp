@@ -2,7 +2,7 @@
 
 #include "models/entry/entry.h"
 #include "sync/protocol/messages.h"
-#include "sync/tables/payload.h"
+#include "sync/queue/payload.h"
 #include "tests/support/faketransport.h"
 #include "tests/support/testing.h"
 

@@ -1,7 +1,7 @@
 #include "sync/network/requestbuilder.h"
 #include "sync/network/responseclassifier.h"
 #include "sync/protocol/messages.h"
-#include "sync/tables/payload.h"
+#include "sync/queue/payload.h"
 #include "tests/support/batchreply.h"
 #include "tests/support/testcollections.h"
 #include "tests/support/testing.h"

@@ -1,5 +1,5 @@
 #include "sync/mutations/changeapplier.h"
-#include "sync/tables/payload.h"
+#include "sync/queue/payload.h"
 #include "tests/support/storefixture.h"
 #include "tests/support/testcollections.h"
 #include "tests/support/testing.h"

@@ -1,6 +1,6 @@
 #include "sync/store/retention.h"
 
-#include "sync/tables/payload.h"
+#include "sync/queue/payload.h"
 #include "tests/support/storescenario.h"
 #include "tests/support/testcollections.h"
 #include "tests/support/testing.h"

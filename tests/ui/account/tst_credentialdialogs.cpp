@@ -1,5 +1,5 @@
 #include "sync/widgets/support/inlinemessage.h"
-#include "sync/widgets/support/timetext.h"
+#include "sync/widgets/support/text/timetext.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
 #include "tests/ui/textchecks.h"

@@ -1,7 +1,7 @@
-#include "sync/widgets/support/attempttext.h"
+#include "sync/widgets/support/text/attempttext.h"
 
-#include "sync/widgets/support/problemtext.h"
-#include "sync/widgets/support/timetext.h"
+#include "sync/widgets/support/text/problemtext.h"
+#include "sync/widgets/support/text/timetext.h"
 #include "tests/support/testing.h"
 #include "tests/ui/textchecks.h"
 #include "ui/details/attemptreport.h"

@@ -1,14 +1,13 @@
 #include "models/entry/fieldtext.h"
-#include "ui/details/syncdetailspanel.h"
-
-#include "sync/widgets/support/attempttext.h"
-#include "sync/widgets/support/timetext.h"
+#include "sync/widgets/support/text/attempttext.h"
+#include "sync/widgets/support/text/timetext.h"
 #include "sync/widgets/syncbadgedelegate.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
 #include "tests/support/testtrackers.h"
 #include "tests/ui/textchecks.h"
 #include "tests/ui/widgetlookup.h"
+#include "ui/details/syncdetailspanel.h"
 
 #include <QAbstractButton>
 #include <QAccessible>

@@ -1,7 +1,7 @@
 #include "ui/entries/entrybrowser.h"
 
 #include "sync/widgets/support/inlinemessage.h"
-#include "sync/widgets/support/timetext.h"
+#include "sync/widgets/support/text/timetext.h"
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/details/syncdetailspanel.h"

@@ -1,7 +1,7 @@
-#include "app/controllers/signincontroller.h"
+#include "app/controllers/account/signincontroller.h"
 
-#include "app/controllers/accountcontroller.h"
-#include "app/controllers/accounterrortext.h"
+#include "app/controllers/account/accountcontroller.h"
+#include "app/controllers/account/accounterrortext.h"
 #include "app/jobs/whenfinished.h"
 #include "app/profile/accountregistry.h"
 #include "sync/widgets/support/inlinemessage.h"

@@ -1,4 +1,4 @@
-#include "app/controllers/inspectorcontroller.h"
+#include "app/controllers/diagnostics/inspectorcontroller.h"
 
 #include "app/controllers/accountsession.h"
 #include "app/controllers/entrycontroller.h"

@@ -1,9 +1,9 @@
-#include "sync/tables/operationqueue.h"
+#include "sync/queue/operationqueue.h"
 
+#include "sync/queue/lease.h"
+#include "sync/queue/payload.h"
+#include "sync/queue/statesql.h"
 #include "sync/sql/statement.h"
-#include "sync/tables/lease.h"
-#include "sync/tables/payload.h"
-#include "sync/tables/statesql.h"
 
 namespace daybook {
 

@@ -1,4 +1,4 @@
-#include "sync/widgets/support/timetext.h"
+#include "sync/widgets/support/text/timetext.h"
 
 #include "sync/core/dateformat.h"
 

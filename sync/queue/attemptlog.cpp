@@ -1,9 +1,9 @@
-#include "sync/tables/attemptlog.h"
+#include "sync/queue/attemptlog.h"
 
 #include "sync/protocol/problem.h"
+#include "sync/queue/lease.h"
+#include "sync/queue/operationqueue.h"
 #include "sync/sql/statement.h"
-#include "sync/tables/lease.h"
-#include "sync/tables/operationqueue.h"
 #include "sync/testhooks/failpoint.h"
 
 #include <map>

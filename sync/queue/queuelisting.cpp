@@ -1,8 +1,8 @@
-#include "sync/tables/queuelisting.h"
+#include "sync/queue/queuelisting.h"
 
+#include "sync/queue/operationqueue.h"
+#include "sync/queue/statesql.h"
 #include "sync/sql/statement.h"
-#include "sync/tables/operationqueue.h"
-#include "sync/tables/statesql.h"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "app/controllers/diagnostics.h"
+#include "app/controllers/diagnostics/diagnostics.h"
 
 #include <DaybookSync/Inspection>
 #include <DaybookSync/SyncInspector>

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "sync/core/clock.h"
+#include "sync/queue/historyposition.h"
 #include "sync/record/operation.h"
-#include "sync/tables/historyposition.h"
 
 #include <QList>
 

@@ -1,4 +1,4 @@
-#include "sync/widgets/support/problemtext.h"
+#include "sync/widgets/support/text/problemtext.h"
 
 #include <QGuiApplication>
 

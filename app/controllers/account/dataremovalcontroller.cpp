@@ -1,4 +1,4 @@
-#include "app/controllers/dataremovalcontroller.h"
+#include "app/controllers/account/dataremovalcontroller.h"
 
 #include "app/profile/accountregistry.h"
 #include "ui/account/removedatadialog.h"

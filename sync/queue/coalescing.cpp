@@ -1,6 +1,6 @@
-#include "sync/tables/coalescing.h"
+#include "sync/queue/coalescing.h"
 
-#include "sync/tables/payload.h"
+#include "sync/queue/payload.h"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "app/controllers/comparisoncontroller.h"
+#include "app/controllers/diagnostics/comparisoncontroller.h"
 
 #include "app/controllers/accountsession.h"
 #include "ui/diagnostics/comparisondialog.h"

@@ -1,7 +1,7 @@
-#include "sync/tables/queuewatcher.h"
+#include "sync/queue/queuewatcher.h"
 
+#include "sync/queue/attemptlog.h"
 #include "sync/sql/transaction.h"
-#include "sync/tables/attemptlog.h"
 
 namespace daybook {
 

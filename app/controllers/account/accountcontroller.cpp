@@ -1,4 +1,4 @@
-#include "app/controllers/accountcontroller.h"
+#include "app/controllers/account/accountcontroller.h"
 
 #include "app/controllers/preferences.h"
 #include "app/profile/accountregistry.h"

@@ -1,8 +1,8 @@
-#include "sync/widgets/support/attempttext.h"
+#include "sync/widgets/support/text/attempttext.h"
 
-#include "sync/widgets/support/problemtext.h"
+#include "sync/widgets/support/text/problemtext.h"
+#include "sync/widgets/support/text/timetext.h"
 #include "sync/widgets/support/themedicon.h"
-#include "sync/widgets/support/timetext.h"
 
 #include <QCoreApplication>
 

@@ -1,6 +1,6 @@
-#include "app/controllers/signoutcontroller.h"
+#include "app/controllers/account/signoutcontroller.h"
 
-#include "app/controllers/accountcontroller.h"
+#include "app/controllers/account/accountcontroller.h"
 #include "app/controllers/accountsession.h"
 #include "sync/widgets/support/inlinemessage.h"
 #include "ui/account/signoutdialog.h"

@@ -1,8 +1,8 @@
-#include "sync/tables/queuemetrics.h"
+#include "sync/queue/queuemetrics.h"
 
+#include "sync/queue/lease.h"
+#include "sync/queue/statesql.h"
 #include "sync/sql/statement.h"
-#include "sync/tables/lease.h"
-#include "sync/tables/statesql.h"
 
 #include <QFileInfo>
 

@@ -1,7 +1,7 @@
-#include "sync/tables/coalescing.h"
+#include "sync/queue/coalescing.h"
 
 #include "models/entry/entry.h"
-#include "sync/tables/payload.h"
+#include "sync/queue/payload.h"
 #include "tests/support/testing.h"
 
 namespace daybook::tst_coalescing {

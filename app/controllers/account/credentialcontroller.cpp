@@ -1,6 +1,6 @@
-#include "app/controllers/credentialcontroller.h"
+#include "app/controllers/account/credentialcontroller.h"
 
-#include "app/controllers/accounterrortext.h"
+#include "app/controllers/account/accounterrortext.h"
 #include "app/jobs/whenfinished.h"
 #include "app/profile/accountselector.h"
 #include "ui/account/changepassworddialog.h"

@@ -1,4 +1,4 @@
-#include "sync/tables/payload.h"
+#include "sync/queue/payload.h"
 
 #include "sync/protocol/fingerprint.h"
 #include "sync/protocol/flatformat.h"

@@ -1,6 +1,6 @@
-#include "app/controllers/diagnostics.h"
+#include "app/controllers/diagnostics/diagnostics.h"
 
-#include "app/controllers/diagnosticrows.h"
+#include "app/controllers/diagnostics/diagnosticrows.h"
 #include "app/profile/supportreport.h"
 #include "models/store/daybookschema.h"
 

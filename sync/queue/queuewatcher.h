@@ -1,7 +1,7 @@
 #pragma once
 
+#include "sync/queue/queuelisting.h"
 #include "sync/record/operation.h"
-#include "sync/tables/queuelisting.h"
 
 #include <functional>
 #include <map>

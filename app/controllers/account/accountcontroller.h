@@ -1,6 +1,6 @@
 #pragma once
 
-#include "app/controllers/dataremovalcontroller.h"
+#include "app/controllers/account/dataremovalcontroller.h"
 #include "app/jobs/accounttransferjob.h"
 #include "app/profile/profilepaths.h"
 #include "models/entry/signedoutaccount.h"

@@ -1,8 +1,8 @@
-#include "app/controllers/diagnosticrows.h"
+#include "app/controllers/diagnostics/diagnosticrows.h"
 
-#include "sync/widgets/support/attempttext.h"
-#include "sync/widgets/support/problemtext.h"
-#include "sync/widgets/support/timetext.h"
+#include "sync/widgets/support/text/attempttext.h"
+#include "sync/widgets/support/text/problemtext.h"
+#include "sync/widgets/support/text/timetext.h"
 
 #include <DaybookSync/Operation>
 #include <DaybookSync/Record>

@@ -1,4 +1,4 @@
-#include "sync/widgets/support/faulttext.h"
+#include "sync/widgets/support/text/faulttext.h"
 
 #include "sync/widgets/support/themedicon.h"
 

@@ -1,6 +1,6 @@
-#include "app/controllers/accounterrortext.h"
+#include "app/controllers/account/accounterrortext.h"
 
-#include "sync/widgets/support/timetext.h"
+#include "sync/widgets/support/text/timetext.h"
 #include "ui/presentation/errortext.h"
 
 #include <DaybookSync/Operation>
