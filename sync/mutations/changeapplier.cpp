@@ -2,6 +2,7 @@
 
 #include "sync/core/logging.h"
 #include "sync/mutations/failedoperations.h"
+#include "sync/mutations/reconciler.h"
 #include "sync/mutations/rollbackrepair.h"
 #include "sync/protocol/fieldcodec.h"
 #include "sync/queue/coalescing.h"
@@ -303,6 +304,8 @@ Result<void> ChangeApplier::updateLocalState(Transaction &transaction, const Rec
             return RollbackRepair(m_context).hideForLostDeletion(transaction, *record);
         return m_context.updateSyncStatus(transaction, id, RevisionReason::ChangedRemotely);
     }
+    if (isMergePostponed(operations.first()))
+        return Reconciler(m_context).retryPostponedMerge(transaction, operations.first());
     const Operation &last = operations.last();
     if (!last.cancelRequested)
         return {};

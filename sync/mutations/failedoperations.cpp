@@ -1,5 +1,6 @@
 #include "sync/mutations/failedoperations.h"
 
+#include "sync/mutations/reconciler.h"
 #include "sync/queue/lease.h"
 #include "sync/queue/payload.h"
 #include "sync/record/merge.h"
@@ -116,6 +117,8 @@ Result<void> FailedOperations::sendAsNew(Transaction &transaction, const RecordI
     if (!stored)
         return corruptRowError(u"an operation refers to a missing record"_s);
     const Record &record = *stored;
+    if (!record.deleted)
+        TRY(checkResolvable(*pending.head()));
     Mutation mutation{record.deleted ? std::nullopt : std::optional(fieldsToResend(record, pending)),
                       record.fields, serverVersion(record), false, pending.hasConflict()};
     // If the server already has an inserted record, edits queued behind its create need a merge base.
@@ -180,8 +183,9 @@ Result<void> FailedOperations::recheckBlocked()
 {
     TRY_ASSIGN(const auto quarantined, m_context.queue.quarantined());
     TRY_ASSIGN(const auto blockers, m_context.queue.deletionBlockers());
+    TRY_ASSIGN(const auto postponed, m_context.queue.postponedMerges());
     QList<RecordId> ids;
-    for (const Operation &operation : blockers)
+    for (const QList<Operation> operations = blockers + postponed; const Operation &operation : operations)
         ids.append(operation.recordId);
     for (const Operation &operation : quarantined)
         if (isReadable(operation))
@@ -198,6 +202,8 @@ Result<void> FailedOperations::recheck(Transaction &transaction, const RecordId 
 {
     // Read again under the write lock, because another process may be starting at the same time.
     TRY_ASSIGN(const auto head, m_context.queue.head(id));
+    if (head && isMergePostponed(*head))
+        return Reconciler(m_context).retryPostponedMerge(transaction, *head);
     if (!head || head->state != OperationState::Quarantined || !isReadable(*head))
         return unblockDeletion(transaction, id);
     TRY(m_writer.requeue(transaction, *head));

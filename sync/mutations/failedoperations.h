@@ -35,7 +35,8 @@ public:
     Result<void> cancelAgain(Transaction &transaction, Operation create);
     /// Cancels the failed first operation of a record if a deletion is queued behind it. See queue.md.
     Result<void> unblockDeletion(Transaction &transaction, const RecordId &id);
-    /// Requeues quarantined operations that have become readable, and unblocks deletions.
+    /// Requeues quarantined operations that have become readable, retries postponed merges, and unblocks
+    /// deletions.
     /// Runs its own transactions, and takes the write lock only if it finds such operations.
     Result<void> recheckBlocked();
 

@@ -24,6 +24,16 @@ Result<void> checkDescribed(const Collection &collection, const Fields &fields, 
     return {};
 }
 
+Result<void> checkResolvable(const Operation &head)
+{
+    if (!isMergePostponed(head))
+        return {};
+    return Error{
+        ErrorKind::InvalidArgument,
+        errorDetail(QT_TRANSLATE_NOOP("Error", "the record has a newer version that this application "
+                                               "cannot read; update the application first"))};
+}
+
 std::optional<qint64> serverVersion(const Record &record)
 {
     return record.server ? std::optional(record.server->version) : std::nullopt;
@@ -247,6 +257,8 @@ Result<void> MutationWriter::resolveConflict(Transaction &transaction, const Con
     if (serverVersion(before) != resolution.serverVersion)
         return staleError(errorDetail(
             QT_TRANSLATE_NOOP("Error", "the record has changed on the server since it was displayed")));
+    if (resolution.fields)
+        TRY(checkResolvable(*pending.head()));
     const Fields base = existsOnServer(before.server) ? before.server->fields : before.fields;
     const auto prepare = [&before](const Fields &chosen) -> Result<Fields> {
         return prepareFields(before.collection, before.collection.withUnknownFields(chosen, before.fields));

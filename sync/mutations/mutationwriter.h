@@ -16,6 +16,8 @@ IdState stateOfUsedId(const std::optional<Record> &stored);
 /// Fails with InvalidArgument if \p fields has a field that \p collection does not describe, unless it comes
 /// from \p source.
 Result<void> checkDescribed(const Collection &collection, const Fields &fields, const Fields &source = {});
+/// Fails with InvalidArgument if isMergePostponed() is true for \p head.
+Result<void> checkResolvable(const Operation &head);
 
 /// Describes whether another device can have a record with the same id.
 enum class RecordOrigin {

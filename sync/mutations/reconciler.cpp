@@ -3,6 +3,7 @@
 #include "sync/mutations/operationleases.h"
 #include "sync/protocol/fieldcodec.h"
 #include "sync/protocol/flatformat.h"
+#include "sync/protocol/problem.h"
 #include "sync/queue/coalescing.h"
 #include "sync/queue/lease.h"
 #include "sync/queue/payload.h"
@@ -229,6 +230,25 @@ Result<void> Reconciler::handleConflict(Transaction &transaction, const Operatio
     return m_context.updateSyncStatus(transaction, operation.recordId, RevisionReason::Merged);
 }
 
+Result<void> Reconciler::retryPostponedMerge(Transaction &transaction, const Operation &head)
+{
+    TRY_ASSIGN(const auto record, m_context.records.find(head.recordId));
+    if (!record)
+        return corruptRowError(u"an operation refers to a missing record"_s);
+    TRY(setErrorCode(transaction, head, problemInfo(ProblemCode::VersionConflict).name));
+    TRY(merge(transaction, head, *record));
+    return m_context.updateSyncStatus(transaction, head.recordId, RevisionReason::Merged);
+}
+
+Result<void> Reconciler::setErrorCode(Transaction &transaction, const Operation &operation,
+                                      const QString &code)
+{
+    Operation changed = operation;
+    changed.lastErrorCode = code;
+    TRY(m_context.queue.transition(transaction, operation, changed));
+    return {};
+}
+
 Result<void> Reconciler::updateServerState(Transaction &transaction, const RecordId &id,
                                            const std::optional<ServerState> &server)
 {
@@ -331,6 +351,9 @@ Result<void> Reconciler::merge(Transaction &transaction, const Operation &confli
         return m_context.replaceOperations(transaction, record.id, &combined);
     }
     const MergeResult mergeResult = mergeFields(record.collection, *conflicting.base, record.fields, remote);
+    // Every resolution that this application can save would revert a change of a newer application.
+    if (!record.collection.check(remote) && !record.collection.check(mergeResult.fields))
+        return setErrorCode(transaction, conflicting, clientcode::outdated);
     return mergeResult.isConflictFree() ? applyMerge(transaction, record, mergeResult.fields)
                                         : Result<void>();
 }

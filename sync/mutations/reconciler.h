@@ -29,6 +29,9 @@ public:
     /// desired state.
     Result<void> handleConflict(Transaction &transaction, const Operation &operation,
                                 const AttemptOutcome &outcome, const std::optional<ServerState> &server);
+    /// Merges the conflict of \p head, for which isMergePostponed() is true, if the descriptor accepts the
+    /// result now. Call this after the descriptor or the server state may have changed.
+    Result<void> retryPostponedMerge(Transaction &transaction, const Operation &head);
     /// Makes the operation pending again and returns true if a parallel request has delivered another state
     /// than \p server. A failover between the two requests would make their versions incomparable. The next
     /// attempt carries both checkpoints, and the server replays its response.
@@ -44,6 +47,7 @@ private:
     Result<void> updateServerState(Transaction &transaction, const RecordId &id,
                                    const std::optional<ServerState> &server);
     Result<bool> transition(Transaction &transaction, Operation &operation, OperationState state);
+    Result<void> setErrorCode(Transaction &transaction, const Operation &operation, const QString &code);
     Result<void> markDone(Transaction &transaction, Operation operation, qint64 version);
     Result<void> compensate(Transaction &transaction, const Record &local, const ServerState &acknowledged);
     Result<void> merge(Transaction &transaction, const Operation &conflicting, const Record &record);

@@ -146,6 +146,11 @@ bool matchesServerState(const Record &record)
                                          : record.deleted;
 }
 
+bool isMergePostponed(const Operation &head)
+{
+    return head.state == OperationState::Conflict && head.lastErrorCode == clientcode::outdated;
+}
+
 bool isUnsent(const Operation &operation)
 {
     return operation.state == OperationState::Pending && !operation.firstAttemptAt;

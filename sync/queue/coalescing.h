@@ -45,6 +45,9 @@ struct PendingOperations
     }
 };
 
+/// Returns true if \p head is in conflict until an update of the application accepts the server state.
+bool isMergePostponed(const Operation &head);
+
 /// Describes how a mutation changes the queued operations of its record.
 struct CoalescingPlan
 {

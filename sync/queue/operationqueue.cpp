@@ -347,6 +347,14 @@ Result<QList<Operation>> OperationQueue::quarantined() const
         reader(), m_account);
 }
 
+Result<QList<Operation>> OperationQueue::postponedMerges() const
+{
+    return selectAll(
+        m_connection,
+        selectOperationsSql(QLatin1StringView("state " SQL_IS_FAILED " AND last_error_code = ?")), reader(),
+        m_account, QString(clientcode::outdated));
+}
+
 Result<QList<Operation>> OperationQueue::deletionBlockers() const
 {
     const QLatin1StringView condition(

@@ -91,6 +91,7 @@ public:
     /// Returns up to \p limit operations whose backoff ends after \p now, in any order.
     Result<QList<Operation>> backingOff(Instant now, int limit) const;
     Result<QList<Operation>> quarantined() const;
+    Result<QList<Operation>> postponedMerges() const; ///< see isMergePostponed()
     /// Returns the rejected operations, and the conflicting or quarantined creates, that precede a deletion.
     Result<QList<Operation>> deletionBlockers() const;
 

@@ -58,7 +58,7 @@ inline constexpr QLatin1StringView cancelRequested{
 inline constexpr QLatin1StringView lostByServer{
     "LOST_BY_SERVER"}; ///< a deletion that a server rollback has undone, or a conflict that it has caused
 inline constexpr QLatin1StringView outdated{
-    "OUTDATED"}; ///< the record has no unsent change, but its newer server state is an InvalidRecord
+    "OUTDATED"}; ///< the newer server state is invalid, so it can be neither applied nor merged
 inline constexpr QLatin1StringView serverTooOld{
     "SERVER_TOO_OLD"}; ///< the server does not support the collection or the schema version yet
 } // namespace clientcode

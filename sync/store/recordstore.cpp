@@ -43,13 +43,6 @@ Result<void> checkOwner(const Account &account, const Record &record)
                  errorDetail(QT_TRANSLATE_NOOP("Error", "the record belongs to another account"))};
 }
 
-Error outdatedRecordError()
-{
-    return {ErrorKind::InvalidArgument,
-            errorDetail(QT_TRANSLATE_NOOP("Error", "the record has a newer version that this application "
-                                                   "cannot read; update the application first"))};
-}
-
 Error unseenChangeError()
 {
     return {ErrorKind::Stale, errorDetail(QT_TRANSLATE_NOOP(
@@ -86,26 +79,6 @@ Result<Fields> withOwnEdits(const StoreContext &context, const Record &seen, con
         if (context.account.isLocalOnly() || isEditedOnlyHere(name, seen.fields, current.fields, revisions))
             fields.set(name, current.fields.value(name));
     return fields;
-}
-
-/// Returns both sides of \p conflict merged, if only the descriptor of an older application has prevented the
-/// automatic merge. Fails if the descriptor still rejects the server's change, which the local side would
-/// revert.
-Result<std::optional<Fields>> postponedMerge(const StoreContext &context, const RecordConflict &conflict)
-{
-    if (!conflict.base || !conflict.isBaseReliable || !conflict.local || !conflict.remote)
-        return std::optional<Fields>();
-    const Collection &collection = conflict.collection;
-    const MergeResult merged = mergeFields(collection, *conflict.base, *conflict.local, *conflict.remote);
-    const bool isValid = prepareFields(collection, merged.fields).has_value();
-    if (!isValid && !collection.check(*conflict.remote))
-        return outdatedRecordError();
-    // A real conflict also looks mergeable after the user has restored the base value.
-    TRY_ASSIGN(const auto head, context.queue.head(conflict.id));
-    const bool wasMergeable =
-        head && head->fields &&
-        mergeFields(collection, *conflict.base, *head->fields, *conflict.remote).isConflictFree();
-    return isValid && wasMergeable && merged.isConflictFree() ? std::optional(merged.fields) : std::nullopt;
 }
 
 /// Runs \p work and emits undoStateChanged() if it changed the undo state.
@@ -441,9 +414,6 @@ Result<void> RecordStore::update(const Record &record, const QVariantMap &change
     return d->write([&](Transaction &transaction, WriteEffects &effects) -> Result<void> {
         TRY(checkOwner(account(), record));
         TRY_ASSIGN(const Record current, d->writer.visibleRecord(record.id));
-        // The merge with the server state would be invalid, so the edit could only end in a conflict.
-        if (current.sync.errorCode == clientcode::outdated)
-            return outdatedRecordError();
         TRY_ASSIGN(const Fields base, withOwnEdits(*d->context, record, current));
         TRY_ASSIGN(const Fields fields, record.collection.toFields(changes, base));
         // A merge would treat a value that equals its base as no change, and drop it.
@@ -560,11 +530,6 @@ Result<void> RecordStore::resolve(const Record &record, KeptVersion kept)
         auto resolution = makeResolution(*conflict, kept);
         if (!resolution)
             return Error{ErrorKind::InvalidArgument, u"a record with a natural key cannot exist twice"_s};
-        if (kept == KeptVersion::Local) {
-            TRY_ASSIGN(const auto merged, postponedMerge(*d->context, *conflict));
-            if (merged)
-                resolution->fields = merged;
-        }
         resolution->serverVersion = serverVersion(record);
         return d->resolve(transaction, effects, *resolution);
     });
@@ -584,8 +549,9 @@ Result<qint64> RecordStore::resolveAllConflicts(KeptVersion kept)
     TRY(d->writeInBatches(
         ids, [&](Transaction &transaction, WriteEffects &effects, const RecordId &id) -> Result<void> {
             TRY_ASSIGN(const auto conflict, d->conflictOf(id));
+            TRY_ASSIGN(const auto head, d->context->queue.head(id));
             const auto resolution = conflict ? makeResolution(*conflict, kept) : std::nullopt;
-            if (!resolution)
+            if (!resolution || isMergePostponed(*head))
                 return {};
             ++count;
             return d->resolve(transaction, effects, *resolution);

@@ -89,8 +89,7 @@ public:
     /// overwritten, so the same \p record can be passed again.
     ///
     /// Fails with Stale if \p changes repeats a value of \p record that another device has replaced, and with
-    /// InvalidArgument if \p record is from another account or has the error code `OUTDATED`. Also fails like
-    /// create() and the other overload.
+    /// InvalidArgument if \p record is from another account. Also fails like create() and the other overload.
     Result<void> update(const Record &record, const QVariantMap &changes);
     /// Applies \p edit. If the record's last operation is unsent, the edit is coalesced with it; otherwise a
     /// new operation is queued. An edit that changes nothing queues nothing. If the record is in conflict,
@@ -140,9 +139,8 @@ public:
     Result<void> flush(); ///< writes all commits to disk
 
     /// Resolves the conflict of \p record in favor of \p kept; see makeResolution() and resolveConflict().
-    /// Fails with InvalidArgument if the collection does not allow KeptVersion::Both, if \p record is from
-    /// another account, or if KeptVersion::Local would revert a change that needs a newer version of the
-    /// application.
+    /// Fails with InvalidArgument if the collection does not allow KeptVersion::Both, or if \p record is from
+    /// another account.
     Result<void> resolve(const Record &record, KeptVersion kept);
     /// Resolves a conflict in one transaction and clears the undo history.
     ///
@@ -150,10 +148,11 @@ public:
     /// already has the chosen state. The values that were not chosen are saved as revisions.
     ///
     /// Fails with Stale if the conflict no longer exists or the server version has changed since it was
-    /// displayed.
+    /// displayed. Fails with InvalidArgument if the record has the error code `OUTDATED`, because only a
+    /// newer version of the application can keep the server's change.
     Result<void> resolveConflict(const ConflictResolution &resolution);
     /// Resolves the conflicts of all collections like resolveConflict(), and returns their number. Skips a
-    /// conflict if makeResolution() has no resolution for \p kept.
+    /// conflict if makeResolution() has no resolution for \p kept, or if its error code is `OUTDATED`.
     ///
     /// Works in batches, so some conflicts may have been resolved when an error is returned.
     Result<qint64> resolveAllConflicts(KeptVersion kept);
@@ -173,7 +172,8 @@ public:
     /// Supersedes the record's rejected or conflicting operation and all later operations with one new
     /// operation that sends the local state. No operation is queued if the server already has that state.
     ///
-    /// Fails with Stale if the record is neither rejected nor in conflict.
+    /// Fails with Stale if the record is neither rejected nor in conflict, and like resolveConflict() if it
+    /// is outdated.
     Result<void> sendAsNew(const RecordId &id);
     /// Calls retryChange() for every record that needs attention because of \p errorCode, and returns their
     /// number.

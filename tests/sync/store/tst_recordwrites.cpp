@@ -174,31 +174,54 @@ private Q_SLOTS:
         QVERIFY(store().remove(unwrap(store().record(held.id))));
     }
 
-    void rejectsUpdateOfOutdatedRecord()
+    void mergeWaitsForNewerApplication_data()
     {
-        const Record held = addSynced(1);
-        pull({typeCollection(), held.id, makeServerState(2, {}), u"invalid"_s});
-        QVERIFY(store().update(held, {{u"integer"_s, 2}}).error().detail.contains(u"update the application"));
-        QCOMPARE(numbers(store()), QList{1});
+        QTest::addColumn<bool>("isUpdated");
+        QTest::addColumn<int>("remoteNumber");
+        QTest::newRow("application is updated") << true << 1;
+        QTest::newRow("text is shortened") << false << 1;
+        QTest::newRow("real conflict remains") << true << 3;
     }
 
-    /// The edit is saved before the device knows the text, which is too long for its descriptor.
-    void resolutionKeepsChangeOfNewerApplication()
+    /// Another device has saved a text that is too long for the descriptor of this device.
+    void mergeWaitsForNewerApplication()
     {
+        QFETCH(const bool, isUpdated);
+        QFETCH(const int, remoteNumber);
         const Record held = addSynced(1);
-        const QString text(2001, u'a');
+        const auto remote = [&](qint64 version, const QString &text) {
+            return makeServerState(
+                version, withField(withField(held.fields, "text", text), "integer", qint64(remoteNumber)));
+        };
+        QString text(2001, u'a');
+        pull({typeCollection(), held.id, remote(2, text), u"too long"_s});
         unwrap(store().update(held, {{u"integer"_s, 2}}));
-        unwrap(
-            m_fixture->syncStore->recordConflict(m_fixture->lease(), attemptOutcome(AttemptResult::Conflict),
-                                                 makeServerState(2, withField(held.fields, "text", text))));
-        const auto resolved = store().resolve(unwrap(store().record(held.id)), KeptVersion::Local);
-        QVERIFY(!resolved && resolved.error().detail.contains(u"update the application"));
+        unwrap(m_fixture->syncStore->recordConflict(
+            m_fixture->lease(), attemptOutcome(AttemptResult::Conflict), remote(2, text)));
 
-        m_fixture->schema.collections.last().fields.first().maximumCodePoints = 3000;
-        const auto updated = unwrap(RecordStore::open(m_fixture->handle()));
-        unwrap(updated->resolve(unwrap(updated->record(held.id)), KeptVersion::Local));
-        QCOMPARE(unwrap(updated->record(held.id)).values(),
-                 QVariantMap({{u"integer"_s, 2}, {u"text"_s, text}}));
+        const Record blocked = unwrap(RecordStore::open(m_fixture->handle()))->record(held.id).value();
+        QCOMPARE(blocked.sync.errorCode, clientcode::outdated);
+        for (const Result<void> &result :
+             {store().resolve(blocked, KeptVersion::Local), store().resolve(blocked, KeptVersion::Remote),
+              store().resolveConflict({held.id, 2, blocked.fields, {}}), store().sendAsNew(held.id)})
+            QVERIFY(!result && result.error().detail.contains(u"update the application"));
+        QCOMPARE(unwrap(store().resolveAllConflicts(KeptVersion::Local)), 0);
+
+        std::unique_ptr<RecordStore> updated;
+        if (isUpdated) {
+            m_fixture->schema.collections.last().fields.first().maximumCodePoints = 3000;
+            updated = unwrap(RecordStore::open(m_fixture->handle()));
+        } else {
+            text = u"short"_s;
+            pull({typeCollection(), held.id, remote(3, text)});
+        }
+        if (remoteNumber != 1) {
+            QCOMPARE(unwrap(updated->record(held.id)).conflictingFields, QStringList{u"integer"_s});
+            QCOMPARE(unwrap(updated->resolveAllConflicts(KeptVersion::Local)), 1);
+        }
+        const Record merged = unwrap(store().record(held.id));
+        QCOMPARE(merged.sync, SyncStatus({SyncState::Pending, {}, {}}));
+        QCOMPARE(merged.values(), QVariantMap({{u"integer"_s, 2}, {u"text"_s, text}}));
     }
 
     void rejectsRecordOfAnotherAccount()
