@@ -162,6 +162,12 @@ class DAYBOOKSYNC_EXPORT UndoHistory
 {
 public:
     enum class Direction { Undo, Redo };
+    /// Specifies how the changes of a mutation depend on each other.
+    enum class Dependency {
+        None,
+        Sequence,    ///< A record has several changes, so they are reverted in reverse order.
+        Transaction, ///< Like Sequence, but all changes are reverted or none.
+    };
 
     // The oldest mutations are dropped beyond these limits.
     static constexpr qsizetype maxMutations = 100;
@@ -169,15 +175,16 @@ public:
 
     const UndoState &state() const { return m_state; }
 
-    /// Pushes a new mutation and clears the redo stack. Set \p isSequence if a record has several \p changes,
-    /// so that they are reverted in reverse order.
-    void record(MutationKind kind, const QList<RecordChange> &changes, bool isSequence = false);
+    /// Pushes a new mutation and clears the redo stack.
+    void record(MutationKind kind, const QList<RecordChange> &changes,
+                Dependency dependency = Dependency::None);
 
     /// Appends the mutations of \p later, which were made after all mutations in this history.
     void append(const UndoHistory &later);
 
     /// Returns the changes to revert next, or an empty list if the stack is empty.
     QList<RecordChange> next(Direction direction) const;
+    Dependency nextDependency(Direction direction) const; ///< next() must not be empty
     /// Records that next() was reverted by \p inverse, which is pushed on the opposite stack. The
     /// \p remaining changes stay on the original stack.
     void markReverted(Direction direction, const QList<RecordChange> &inverse,
@@ -188,7 +195,7 @@ private:
     {
         MutationKind kind;
         QList<RecordChange> changes; ///< in the order in which they are reverted
-        bool isSequence = false;
+        Dependency dependency = Dependency::None;
     };
     using MutationStack = QList<RecordedMutation>;
 

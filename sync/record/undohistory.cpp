@@ -4,16 +4,18 @@ namespace daybook {
 
 namespace {
 
-QList<RecordChange> inRevertOrder(const QList<RecordChange> &changes, bool isSequence)
+QList<RecordChange> inRevertOrder(const QList<RecordChange> &changes, UndoHistory::Dependency dependency)
 {
-    return isSequence ? QList<RecordChange>(changes.rbegin(), changes.rend()) : changes;
+    return dependency == UndoHistory::Dependency::None
+               ? changes
+               : QList<RecordChange>(changes.rbegin(), changes.rend());
 }
 
 } // namespace
 
-void UndoHistory::record(MutationKind kind, const QList<RecordChange> &changes, bool isSequence)
+void UndoHistory::record(MutationKind kind, const QList<RecordChange> &changes, Dependency dependency)
 {
-    m_undo.append({kind, inRevertOrder(changes, isSequence), isSequence});
+    m_undo.append({kind, inRevertOrder(changes, dependency), dependency});
     m_redo.clear();
     trim();
     updateState();
@@ -34,19 +36,24 @@ QList<RecordChange> UndoHistory::next(Direction direction) const
     return mutations.isEmpty() ? QList<RecordChange>() : mutations.last().changes;
 }
 
+UndoHistory::Dependency UndoHistory::nextDependency(Direction direction) const
+{
+    return (direction == Direction::Undo ? m_undo : m_redo).last().dependency;
+}
+
 void UndoHistory::markReverted(Direction direction, const QList<RecordChange> &inverse,
                                const QList<RecordChange> &remaining)
 {
     MutationStack &from = stack(direction);
     const MutationKind kind = from.last().kind;
-    const bool isSequence = from.last().isSequence;
+    const Dependency dependency = from.last().dependency;
     if (remaining.isEmpty())
         from.removeLast();
     else
         from.last().changes = remaining;
     if (!inverse.isEmpty())
         stack(direction == Direction::Undo ? Direction::Redo : Direction::Undo)
-            .append({kind, inRevertOrder(inverse, isSequence), isSequence});
+            .append({kind, inRevertOrder(inverse, dependency), dependency});
     updateState();
 }
 

@@ -79,11 +79,12 @@ inline constexpr qsizetype recordsPerTransaction = 50;
 /// error. Reports to \p progress before each batch.
 template<typename Item, typename Work, typename OnCommitted>
 Result<void> inBatches(Connection &connection, const QList<Item> &items, const Work &work,
-                       const OnCommitted &onCommitted, const Progress &progress = {})
+                       const OnCommitted &onCommitted, const Progress &progress = {},
+                       qsizetype batchSize = recordsPerTransaction)
 {
-    for (qsizetype offset = 0; offset < items.size(); offset += recordsPerTransaction) {
+    for (qsizetype offset = 0; offset < items.size(); offset += batchSize) {
         TRY(progress.report({}));
-        const QList<Item> batch = items.mid(offset, recordsPerTransaction);
+        const QList<Item> batch = items.mid(offset, batchSize);
         TRY_ASSIGN(const auto outcome, runInTransaction(connection, [&](Transaction &transaction) {
                        return work(transaction, batch);
                    }));

@@ -98,6 +98,16 @@ struct WriteEffects
     QList<RecordChange> undoable;
     std::optional<MutationKind> kind; ///< Edit if the changes have different kinds
     bool clearsHistory = false;       ///< a change cannot be undone, and Undo must not skip to an earlier one
+    bool isTransaction = false;       ///< the changes come from RecordStore::transaction()
+
+    UndoHistory::Dependency dependency() const
+    {
+        if (isTransaction)
+            return UndoHistory::Dependency::Transaction;
+        const bool repeatsIds =
+            undoable.size() > 1 && QSet<RecordId>(ids.begin(), ids.end()).size() < ids.size();
+        return repeatsIds ? UndoHistory::Dependency::Sequence : UndoHistory::Dependency::None;
+    }
 
     void add(const RecordId &id, MutationKind changeKind, const std::optional<RecordChange> &change)
     {
@@ -114,6 +124,7 @@ struct WriteEffects
         undoable += later.undoable;
         kind = later.kind ? later.kind : kind;
         clearsHistory = clearsHistory || later.clearsHistory;
+        isTransaction = isTransaction || later.isTransaction;
     }
 };
 
@@ -247,13 +258,10 @@ void RecordStore::Private::publish(const WriteEffects &effects)
 {
     if (effects.ids.isEmpty())
         return;
-    const bool repeatsIds =
-        effects.undoable.size() > 1 &&
-        QSet<RecordId>(effects.ids.begin(), effects.ids.end()).size() < effects.ids.size();
     if (effects.clearsHistory)
         q.takeUndoHistory();
     else if (effects.kind)
-        modifyUndoHistory(q, [&] { history.record(*effects.kind, effects.undoable, repeatsIds); });
+        modifyUndoHistory(q, [&] { history.record(*effects.kind, effects.undoable, effects.dependency()); });
     failpoint(Failpoint::SaveCommitted);
     Q_EMIT q.recordsChanged(effects.ids);
     if (!context->account.isLocalOnly())
@@ -292,7 +300,10 @@ Result<void> RecordStore::Private::writeInBatches(const QList<Item> &items, cons
 
 Result<void> RecordStore::runTransaction(const std::function<Result<void>()> &work)
 {
-    return d->write([&work](Transaction &, WriteEffects &) { return work(); });
+    return d->write([&work](Transaction &, WriteEffects &effects) {
+        effects.isTransaction = true;
+        return work();
+    });
 }
 
 Result<void> RecordStore::setFlushesEachCommit(bool enabled)
@@ -675,12 +686,17 @@ Result<void> RecordStore::revert(UndoHistory::Direction direction)
         return Error{ErrorKind::Stale, u"there is nothing to undo or redo"_s};
     const MutationKind kind =
         *(direction == UndoHistory::Direction::Undo ? undoState().undo : undoState().redo);
+    const bool isAtomic = d->history.nextDependency(direction) == UndoHistory::Dependency::Transaction;
     UndoResult total;
     qsizetype processed = 0;
     const auto result = inBatches(
         *d->context->connection, changes,
-        [this, kind](Transaction &transaction, const QList<RecordChange> &batch) {
-            return d->undoWriter.revert(transaction, kind, batch);
+        [&](Transaction &transaction, const QList<RecordChange> &batch) -> Result<UndoResult> {
+            TRY_ASSIGN(const UndoResult reverted, d->undoWriter.revert(transaction, kind, batch));
+            if (!isAtomic || reverted.changes.size() == batch.size())
+                return reverted;
+            processed = batch.size(); // The error rolls the batch back, and the history drops it.
+            return total.toResult(batch.size()).error();
         },
         [&](const QList<RecordChange> &batch, const UndoResult &batchResult) {
             total += batchResult;
@@ -688,7 +704,7 @@ Result<void> RecordStore::revert(UndoHistory::Direction direction)
             if (processed < changes.size())
                 d->context->connection->yieldWriteLock();
         },
-        d->progress);
+        d->progress, isAtomic ? changes.size() : recordsPerTransaction);
 
     WriteEffects effects;
     for (const RecordChange &change : std::as_const(total.changes))

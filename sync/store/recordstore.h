@@ -193,8 +193,9 @@ public:
     /// if it came from the server. Otherwise the function fails with Stale and drops the mutation from the
     /// history, because undo never overwrites the change of another process.
     ///
-    /// If the mutation affected several records, as many as possible are reverted. After a database error,
-    /// the remaining records stay in the history. See "Undo and redo" in queue.md.
+    /// A transaction() is reverted completely or not at all. Of any other mutation, as many records as
+    /// possible are reverted; after a database error, the remaining records stay in the history. See "Undo
+    /// and redo" in queue.md.
     Result<void> undo();
     Result<void> redo(); ///< reverts the last undo() by the same rules
     const UndoState &undoState() const;

@@ -265,6 +265,27 @@ private Q_SLOTS:
         }
     }
 
+    void undoRevertsWholeTransactionOrNothing()
+    {
+        const int count = 60;
+        RecordId first;
+        unwrap(store().transaction([&] {
+            first = add(1);
+            for (int i = 1; i < count; ++i)
+                add(1);
+        }));
+        unwrap(store().undo());
+        QVERIFY(numbers(store()).isEmpty());
+        unwrap(store().redo());
+
+        // Undo reaches the first record last, and never overwrites the change of another process.
+        const auto other = unwrap(RecordStore::open(m_fixture->handle()));
+        unwrap(other->update(unwrap(other->record(first)), {{u"integer"_s, 2}}));
+        QCOMPARE(store().undo().error().kind, ErrorKind::Stale);
+        QCOMPARE(numbers(store()).size(), count);
+        QVERIFY(!store().undoState().undo);
+    }
+
     void ignoredErrorFailsTransaction_data()
     {
         QTest::addColumn<int>("step");
