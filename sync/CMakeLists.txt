@@ -147,6 +147,7 @@ add_library(daybook_client STATIC
   client/connectionmonitor.cpp client/connectionmonitor.h
   client/database.cpp client/database.h
   client/editedrecord.cpp client/editedrecord.h
+  client/edittoken.h
   client/idlepurge.cpp client/idlepurge.h
   client/leaseowner.cpp client/leaseowner.h
   client/ownchanges.cpp client/ownchanges.h

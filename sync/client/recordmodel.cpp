@@ -2,6 +2,7 @@
 
 #include "sync/client/database.h"
 #include "sync/client/editedrecord.h"
+#include "sync/client/edittoken.h"
 #include "sync/core/errordetail.h"
 #include "sync/record/merge.h"
 #include "sync/record/querydata.h"
@@ -267,7 +268,7 @@ struct RecordModel::Private
     /// The last present value that an editor has read, by field. Mapped widgets keep it after a reset.
     QVariantMap lastEditorValues = {};
 
-    QHash<RecordId, QWeakPointer<QObject>> editTokens = {};
+    QHash<RecordId, QWeakPointer<EditToken>> editTokens = {};
     QSet<RecordId> plainEditIds = {}; ///< records whose Qt::EditRole was read
     RecordId lastPlainEditId = {};
     QSet<RecordId> missingIds = {}; ///< edited records that no longer exist
@@ -465,16 +466,18 @@ bool RecordModel::submit()
 /// If the row of an editor were removed, a form would move to a neighbor and store the next keys there.
 QHash<RecordId, Record> RecordModel::keptRecords() const
 {
-    if (d->isReplacingQuery)
-        return {};
-    QSet<RecordId> keptIds{d->lastPlainEditId};
-    for (const auto &[id, token] : std::as_const(d->editTokens).asKeyValueRange()) {
-        if (!token.isNull())
+    QSet<RecordId> keptIds;
+    for (const auto &[id, weakToken] : std::as_const(d->editTokens).asKeyValueRange()) {
+        const QSharedPointer<EditToken> token = weakToken.toStrongRef();
+        if (token && (!d->isReplacingQuery || token->hasUnsavedInput()))
             keptIds += id;
     }
-    for (const QModelIndexList indexes = persistentIndexList(); const QModelIndex &index : indexes) {
-        if (const RecordId id = ids().value(index.row()); d->plainEditIds.contains(id))
-            keptIds += id;
+    if (!d->isReplacingQuery) {
+        keptIds += d->lastPlainEditId;
+        for (const QModelIndexList indexes = persistentIndexList(); const QModelIndex &index : indexes) {
+            if (const RecordId id = ids().value(index.row()); d->plainEditIds.contains(id))
+                keptIds += id;
+        }
     }
     QHash<RecordId, Record> records;
     for (const RecordId &id : std::as_const(keptIds)) {
@@ -587,9 +590,9 @@ void RecordModel::Private::keepForPlainEditor(const RecordId &id)
 
 QVariant RecordModel::Private::editToken(const RecordId &id)
 {
-    QSharedPointer<QObject> token = editTokens.value(id).toStrongRef();
+    QSharedPointer<EditToken> token = editTokens.value(id).toStrongRef();
     if (!token) {
-        token = QSharedPointer<QObject>::create();
+        token = QSharedPointer<EditToken>::create();
         editTokens.insert(id, token);
         QObject::connect(token.data(), &QObject::destroyed, &q, [this, id] {
             if (editTokens.value(id).isNull()) // After a reset, the id can have a newer token.

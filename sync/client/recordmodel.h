@@ -24,9 +24,9 @@ class Database;
 /// - If an editor writes back the value that it has read, nothing is saved, and the editor is updated.
 /// - An edited record keeps its row if it stops matching the query, or if another device or process deletes
 ///   it. Saving a deleted record emits saveFailed(). The row is removed when the edit moves to another
-///   record, by setQuery(), and by a deletion through the Database. The model cannot see Qt's own editors
-///   close, so the last record whose Qt::EditRole was read counts as edited, and so does an earlier one while
-///   it has a persistent index.
+///   record, and by a deletion through the Database. setQuery() removes it unless an editor of a
+///   RecordDelegate has unsaved input. The model cannot see Qt's own editors close, so the last record whose
+///   Qt::EditRole was read counts as edited, and so does an earlier one while it has a persistent index.
 /// - Mapped widgets are emptied before the account changes. A combo box needs RecordDelegate for this.
 /// - A spin box or date editor shows a substitute for a value that it cannot represent: a rounded number, the
 ///   limit of its default range, or its previous date. The model cannot distinguish a substitute from user

@@ -1,5 +1,6 @@
 #include "sync/widgets/recorddelegate.h"
 
+#include "sync/client/edittoken.h"
 #include "sync/client/recordmodel.h"
 
 #include <QComboBox>
@@ -8,6 +9,8 @@
 #include <QItemEditorFactory>
 #include <QKeyEvent>
 #include <QMetaProperty>
+#include <QPointer>
+#include <QSharedPointer>
 #include <QSpinBox>
 
 namespace daybook {
@@ -41,6 +44,25 @@ QVariant editorValue(QWidget *editor)
     if (const auto *dateEdit = qobject_cast<QDateTimeEdit *>(editor); dateEdit && showsAbsentDate(*dateEdit))
         return {};
     return editor->metaObject()->userProperty().read(editor);
+}
+
+bool isModified(QWidget *editor)
+{
+    const QVariant value = editorValue(editor);
+    const QVariant initial = editor->property(initialValueProperty);
+    // QVariant compares doubles only approximately.
+    return value != initial || value.toString() != initial.toString();
+}
+
+/// Makes \p editor keep the row of \p index instead of its previous row.
+void keepRow(QWidget *editor, const QModelIndex &index)
+{
+    if (const auto previous = editor->property(editTokenProperty).value<QSharedPointer<EditToken>>())
+        previous->inputChecks.remove(editor);
+    const auto token = index.data(RecordModel::EditTokenRole).value<QSharedPointer<EditToken>>();
+    if (token)
+        token->inputChecks.insert(editor, [guard = QPointer(editor)] { return guard && isModified(guard); });
+    editor->setProperty(editTokenProperty, QVariant::fromValue(token));
 }
 
 bool startsDateInput(const QEvent &event)
@@ -84,7 +106,7 @@ void fillEditor(QWidget *editor, const QModelIndex &index)
     if (text.isEmpty() && (qobject_cast<QSpinBox *>(editor) || qobject_cast<QDoubleSpinBox *>(editor)))
         static_cast<QAbstractSpinBox *>(editor)->clear();
 
-    editor->setProperty(editTokenProperty, index.data(RecordModel::EditTokenRole));
+    keepRow(editor, index);
     editor->setProperty(cellTextProperty, text);
     editor->setProperty(initialValueProperty, editorValue(editor));
 }
@@ -138,10 +160,8 @@ void RecordDelegate::setEditorData(QWidget *editor, const QModelIndex &index) co
 
 void RecordDelegate::setModelData(QWidget *editor, QAbstractItemModel *model, const QModelIndex &index) const
 {
-    const QVariant value = editorValue(editor);
-    const QVariant initial = editor->property(initialValueProperty);
-    // QVariant compares doubles only approximately.
-    if (value != initial || value.toString() != initial.toString()) {
+    if (isModified(editor)) {
+        const QVariant value = editorValue(editor);
         const auto *mapper = qobject_cast<QDataWidgetMapper *>(parent());
         if (mapper && mapper->submitPolicy() == QDataWidgetMapper::ManualSubmit)
             model->setData(index, value, RecordModel::StagedInputRole); // Saving fills the editor again.

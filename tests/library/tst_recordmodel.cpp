@@ -730,6 +730,26 @@ private Q_SLOTS:
         QCOMPARE(model.rowCount(), 0);
     }
 
+    void newQueryKeepsOnlyRowWithUnsavedInput()
+    {
+        const RecordId id = add(u"a"_s);
+        add(u"m"_s);
+        add(u"z"_s);
+        const Query all = m_model->query();
+        Form form(*m_model, QDataWidgetMapper::ManualSubmit);
+        form.mapper.setItemDelegate(new RecordDelegate(&form.mapper));
+        form.mapper.revert();
+        QTest::keyClicks(&form.title, u"b"_s);
+        m_model->setQuery(all.search(u"m"_s));
+        WAIT_VERIFY(!m_model->isLoading());
+        QCOMPARE(texts(*m_model), u"a m");
+        QVERIFY(form.save());
+        QCOMPARE(stored(id).value(u"title"_s), u"ab"_s);
+
+        m_model->setQuery(all.search(u"z"_s));
+        WAIT_COMPARE(texts(*m_model), u"z");
+    }
+
     void formContinuesAfterItsOwnChangeLeavesQuery()
     {
         const RecordId id = add(u"q1"_s);
