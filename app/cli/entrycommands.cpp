@@ -298,7 +298,7 @@ const Collection &collectionOf(const Revision &revision)
     return Tracker::from(revision.fields) ? trackerCollection() : settingCollection();
 }
 
-/// Warns if a user has signed out. A user who has never signed in does not expect entries to sync.
+/// Warns if a user has signed out. Without an earlier sign-in, the user does not expect entries to sync.
 void warnIfSignedOut(const CommandContext &context, const Account &account)
 {
     if (!account.isLocalOnly())

@@ -83,7 +83,7 @@ QString describeReason(SkippedRow::Reason reason)
     return {};
 }
 
-/// Returns the sentence that tells the user which option answers \p question.
+/// Returns the sentence that names the option for \p question.
 QString describeAnswer(const ImportQuestion &question, const CsvFormat &format)
 {
     const QString table = question.column.table > 0 ? u"%1."_s.arg(question.column.table + 1) : QString();

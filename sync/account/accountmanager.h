@@ -18,7 +18,7 @@ namespace daybook {
 
 class AccountManagerPrivate;
 
-/// Tells AccountManager where to keep sessions, and how to connect to servers.
+/// Specifies where AccountManager keeps sessions, and how it connects to servers.
 struct AccountOptions
 {
     /// Selects the location of the session tokens if the system keychain is unavailable.
@@ -70,7 +70,7 @@ struct SignInResult
 
     Outcome outcome = Outcome::SignedIn;
     Account account;    ///< has no local id unless isSignedIn() is true
-    Account previous;   ///< the account that was current, unless the outcome says otherwise
+    Account previous;   ///< the account that was current, unless Outcome describes another
     bool isNew = false; ///< the account has not signed in to this database before
     /// For ServerChanged: a second account that version 1.0 of the library created for the new address. Pass
     /// it to AccountManager::transferRecords().

@@ -33,7 +33,7 @@ public:
     /// Starts purging expired data and resuming interrupted account removals in the background.
     void startMaintenance();
     /// Updates the session and the local entry count after another process has signed in, signed out or moved
-    /// local entries. Tells the user if that has discarded unsaved input.
+    /// local entries. Shows a warning if that has discarded unsaved input.
     void reload();
     /// Offers to move the data of earlier accounts into the account of \p result, which has just signed in.
     void finishSignIn(const SignInResult &result, bool isSignUp);
