@@ -70,10 +70,11 @@ Result<qint64> ImportWriter::add(const QList<ImportedEntry> &entries)
         return insertDerivedRecords();
     }));
     // The undo step is named after its first change, which should be an entry.
-    for (const auto changes = m_store->takeUndoHistory().next(UndoHistory::Direction::Undo);
-         const RecordChange &change : changes) {
+    auto changes = m_store->takeUndoHistory().next(UndoHistory::Direction::Undo);
+    std::ranges::reverse(changes); // Redo must add the entries in the order of the file.
+    for (const RecordChange &change : std::as_const(changes)) {
         if (change.collection != entryCollection().name)
-            m_undoableTrackerChanges += change;
+            m_undoableTrackerChanges.prepend(change);
         else if (m_undoableChanges.size() <= UndoHistory::maxChanges)
             m_undoableChanges += change;
     }

@@ -190,8 +190,8 @@ private Q_SLOTS:
         QFETCH(const int, remoteNumber);
         const Record held = addSynced(1);
         const auto remote = [&](qint64 version, const QString &text) {
-            return makeServerState(
-                version, withField(withField(held.fields, "text", text), "integer", qint64(remoteNumber)));
+            const Fields fields = unwrap(typeCollection().toFields({{u"integer"_s, remoteNumber}}));
+            return makeServerState(version, withField(fields, "text", text));
         };
         QString text(2001, u'a');
         pull({typeCollection(), held.id, remote(2, text), u"too long"_s});
