@@ -374,7 +374,7 @@ bool MainWindow::confirmLeave(const QString &question, const QString &acceptText
 QString MainWindow::pendingWorkWarning(bool discardsInput) const
 {
     auto [warnings, hasUnsavedEdit] = m_pendingWork ? m_pendingWork() : PendingWork();
-    if (discardsInput && (hasUnsavedEdit || m_pages->hasUnsavedChanges()))
+    if (discardsInput && (hasUnsavedEdit || m_pages->unsavedInputCount() > 0))
         warnings << tr("The entry that you are adding or editing has not been saved.");
     if (discardsInput && m_trackerActions->hasUnsavedChanges())
         warnings << tr("The tracker that you are editing has not been saved.");
@@ -385,8 +385,7 @@ QString MainWindow::pendingWorkWarning(bool discardsInput) const
 int MainWindow::unsavedInputCount() const
 {
     const bool hasUnsavedEdit = m_pendingWork && m_pendingWork().hasUnsavedEdit;
-    return int{m_pages->hasUnsavedChanges()} + int{hasUnsavedEdit} +
-           int{m_trackerActions->hasUnsavedChanges()};
+    return m_pages->unsavedInputCount() + int{hasUnsavedEdit} + int{m_trackerActions->hasUnsavedChanges()};
 }
 
 void MainWindow::dismissOutdatedConfirmation()

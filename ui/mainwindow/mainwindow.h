@@ -98,7 +98,7 @@ public:
                       const std::function<void()> &onAccepted, bool discardsInput = true);
     /// Closes the prompt of confirmLeave() if its warning no longer matches the pending work.
     void dismissOutdatedConfirmation();
-    /// Returns how many of these have unsaved input: the pages, the entry editor and the tracker editor.
+    /// Returns how many of these have unsaved input: each page, the entry editor and the tracker editor.
     int unsavedInputCount() const;
 
 public Q_SLOTS:

@@ -156,9 +156,10 @@ void PageArea::setLookup(const EntryLookup *lookup)
         m_overviewPage->setLookup(lookup);
 }
 
-bool PageArea::hasUnsavedChanges() const
+int PageArea::unsavedInputCount() const
 {
-    return m_entryPage->form().hasUnsavedChanges() || (m_overviewPage && m_overviewPage->hasUnsavedChanges());
+    return int{m_entryPage->form().hasUnsavedChanges()} +
+           int{m_overviewPage && m_overviewPage->hasUnsavedChanges()};
 }
 
 void PageArea::saveState(QVariantMap &state) const

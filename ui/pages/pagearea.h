@@ -39,8 +39,8 @@ public:
     void reset();
     /// Sets the source of labels and earlier values for the forms. \p lookup may be null and is not owned.
     void setLookup(const EntryLookup *lookup);
-    /// Returns true if a form on any page has unsaved input.
-    bool hasUnsavedChanges() const;
+    /// Returns the number of pages with unsaved input.
+    int unsavedInputCount() const;
 
     Sidebar &sidebar() { return *m_sidebar; }
     EntryPage &entryPage() { return *m_entryPage; }
