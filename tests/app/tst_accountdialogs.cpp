@@ -154,6 +154,21 @@ private Q_SLOTS:
         QVERIFY(!window().message().text().contains(u"4711"));
     }
 
+    void reportsDiscardedCardInputAlthoughAddRowIsKept()
+    {
+        driver().signOut();
+        Tracker tracker = Tracker::forKey(u"Weight"_s);
+        tracker.name = u"Body weight"_s;
+        unwrap(m_fixture->application->session()->store().saveTracker(tracker));
+        driver().showAllEntries();
+        childNamed<QLineEdit>(window(), "quickEntryValue")->insert(u"4711"_s);
+        driver().trigger("overviewAction");
+        WAIT_VERIFY(window().findChild<QLineEdit *>(u"cardInput"_s));
+        childNamed<QLineEdit>(window(), "cardInput")->insert(u"71"_s);
+        m_fixture->switchAccount();
+        QVERIFY(window().message().text().contains(u"unsaved input was discarded"));
+    }
+
     void syncNowAsksToSignInAfterSessionEnds()
     {
         endSession();
