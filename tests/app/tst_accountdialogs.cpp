@@ -1,3 +1,4 @@
+#include "app/controllers/account/accountcontroller.h"
 #include "app/profile/accountregistry.h"
 #include "tests/app/applicationfixture.h"
 #include "ui/account/removedatadialog.h"
@@ -13,6 +14,13 @@ using namespace Qt::StringLiterals;
 class TestAccountDialogs : public QObject
 {
     Q_OBJECT
+
+    bool reportsDiscardedInput()
+    {
+        return window().message().text() ==
+               AccountController::tr(
+                   "Another program changed the account, so the unsaved input was discarded.");
+    }
 
 private Q_SLOTS:
     void init()
@@ -111,7 +119,9 @@ private Q_SLOTS:
         addTracker();
         m_fixture->switchAccount();
         const auto *prompt = driver().dialog<QMessageBox>("localEntriesMessageBox");
-        QVERIFY(prompt && prompt->text().contains(u"trackers") && !prompt->text().contains(u"entr"));
+        const QString question = QCoreApplication::translate(
+            "AccountPrompts", "Move the local trackers and settings to the account “%1”?");
+        QVERIFY(prompt && prompt->text().startsWith(question.section(u'%', 0, 0)));
         driver().clickMessageBoxButton(QMessageBox::RejectRole);
         QVERIFY(driver().action("moveLocalEntriesAction").isVisible());
 
@@ -120,7 +130,7 @@ private Q_SLOTS:
         driver().trigger("signInAction");
         const auto buttons =
             visibleChildren<QPushButton>(*driver().dialog<SignInDialog>(), "signedOutAccountButton");
-        QVERIFY(!buttons.isEmpty() && buttons.first()->text().contains(u": 0 entr"));
+        QVERIFY(!buttons.isEmpty() && buttons.first()->text().contains(u": 0 "));
     }
 
     void reportsInputDiscardedByOtherProcess_data()
@@ -150,7 +160,7 @@ private Q_SLOTS:
         if (!input.isEmpty())
             childNamed<QLineEdit>(window(), input.constData())->insert(u"4711"_s);
         m_fixture->switchAccount();
-        QCOMPARE(window().message().text().contains(u"unsaved input was discarded"), isReported);
+        QCOMPARE(reportsDiscardedInput(), isReported);
         QVERIFY(!window().message().text().contains(u"4711"));
     }
 
@@ -166,7 +176,7 @@ private Q_SLOTS:
         WAIT_VERIFY(window().findChild<QLineEdit *>(u"cardInput"_s));
         childNamed<QLineEdit>(window(), "cardInput")->insert(u"71"_s);
         m_fixture->switchAccount();
-        QVERIFY(window().message().text().contains(u"unsaved input was discarded"));
+        QVERIFY(reportsDiscardedInput());
     }
 
     void syncNowAsksToSignInAfterSessionEnds()
@@ -214,7 +224,10 @@ private Q_SLOTS:
         for (const auto role : {QMessageBox::RejectRole, QMessageBox::AcceptRole}) {
             driver().trigger(action.constData());
             const auto *box = driver().dialog<QMessageBox>();
-            QVERIFY(box && box->text().contains(hasJob ? u"A job is running."_s : u"has not been saved"_s));
+            QVERIFY(box && box->text().contains(
+                               hasJob ? u"A job is running."_s
+                                      : MainWindow::tr(
+                                            "The entry that you are adding or editing has not been saved.")));
             driver().clickMessageBoxButton(role);
             QCOMPARE(driver().dialog<SignInDialog>() || driver().dialog<SignOutDialog>(),
                      role == QMessageBox::AcceptRole);

@@ -1,3 +1,4 @@
+#include "app/controllers/entrycontroller.h"
 #include "tests/app/applicationfixture.h"
 #include "tests/support/files.h"
 #include "tests/support/fulldisk.h"
@@ -52,7 +53,8 @@ private Q_SLOTS:
     {
         QTest::keyClicks(childNamed<QLineEdit>(window(), "searchEdit"), u"xylophone\r"_s);
         driver().addEntry(u"1"_s);
-        QCOMPARE(window().message().text(), u"The entry was saved, but the current filter hides it."_s);
+        QCOMPARE(window().message().text(),
+                 EntryController::tr("The entry was saved, but the current filter hides it."));
     }
 
     void editorKeepsInputUntilSaved_data()

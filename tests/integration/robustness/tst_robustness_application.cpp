@@ -286,7 +286,9 @@ void TestRobustnessApplication::explainsDatabaseFromBeforeVersion1()
     QVERIFY(openDatabase(path, daybookSchema()).value()->setUserVersion(8));
     const MessageBoxResponder messageBoxes({QMessageBox::RejectRole});
     QVERIFY(!handleDatabaseError(openDatabase(path, daybookSchema()).error(), paths()));
-    QVERIFY(messageBoxes.texts().first().contains(QLatin1String("open it with Daybook 1.0 first")));
+    QVERIFY(messageBoxes.texts().first().contains(QCoreApplication::translate(
+        "ErrorText", "The data is from a version of Daybook before 1.0, and was not modified. To upgrade "
+                     "it, open it with Daybook 1.0 first.")));
 }
 
 void TestRobustnessApplication::quitNeverHangs_data()
