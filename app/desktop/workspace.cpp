@@ -32,9 +32,9 @@ Workspace::Workspace(const Services &services, QObject *parent)
     connect(&m_reports, &ReportController::storeFailed, this, &Workspace::storeFailed);
     connect(&m_settings, &SettingsController::accountSettingsSaved, &m_trackers,
             &TrackerController::readTrackers);
-    connect(&m_backups, &BackupController::localRecordsRestored, this, [&accounts = services.accounts] {
-        accounts.updateLocalEntryCount();
-        accounts.promptAboutLocalData();
+    connect(&m_backups, &BackupController::localRecordsRestored, this, [accounts = &services.accounts] {
+        accounts->updateLocalEntryCount();
+        accounts->promptAboutLocalData();
     });
     connect(&m_inspector, &InspectorController::secondDeviceRequested, this, &Workspace::openSecondDevice);
     connect(&m_secondDevice, &SecondDevice::stateChanged, &m_window,

@@ -25,7 +25,6 @@ AccountError::Field fieldAtPointer(const QString &pointer)
 
 AccountError errorFromReply(const QString &origin, const TransportReply &reply)
 {
-    using Field = AccountError::Field;
     using Reason = AccountError::Reason;
     using Kind = ClassifiedResponse::Kind;
     const ClassifiedResponse response = classifyFailure(reply, SystemClock().now());
@@ -53,11 +52,11 @@ AccountError errorFromReply(const QString &origin, const TransportReply &reply)
         error.detail = errorDetail(QT_TRANSLATE_NOOP("Error", "no valid response from %1: %2"))
                            .arg(origin, error.detail);
     } else if (hasCode(ProblemCode::UsernameTaken)) {
-        error.field = Field::Username;
+        error.field = AccountError::Field::Username;
     } else if (problem && !problem->errors.isEmpty()) {
         error.field = fieldAtPointer(problem->errors.first().pointer);
     }
-    if (error.field != Field::None)
+    if (error.field != AccountError::Field::None)
         error.reason = Reason::InvalidField;
     return error;
 }

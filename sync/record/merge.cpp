@@ -58,7 +58,8 @@ void mergeMembers(const Field &field, const Fields &base, const Fields &remote, 
     const Members remoteMembers = splitMembers(remote.value(field.name));
     Members members = splitMembers(result.fields.value(field.name));
     bool hasConflict = false;
-    for (const QStringList keys = baseMembers.keys() + remoteMembers.keys(); const QString &key : keys) {
+    const QStringList keys = baseMembers.keys() + remoteMembers.keys();
+    for (const QString &key : keys) {
         const QByteArray theirs = remoteMembers.value(key);
         if (theirs == baseMembers.value(key) || theirs == members.value(key))
             continue;
@@ -69,7 +70,7 @@ void mergeMembers(const Field &field, const Fields &base, const Fields &remote, 
         else
             members.insert(key, theirs);
     }
-    const QByteArray content = members.values().join(',');
+    const QByteArray content = QByteArrayList(members.cbegin(), members.cend()).join(',');
     const JsonText merged{field.type == Field::Map ? '{' + content + '}' : '[' + content + ']'};
     result.fields.set(field.name, members.isEmpty() ? FieldValue() : merged);
     if (hasConflict)
