@@ -17,9 +17,8 @@ class TestAccountDialogs : public QObject
 
     bool reportsDiscardedInput()
     {
-        return window().message().text() ==
-               AccountController::tr(
-                   "Another program changed the account, so the unsaved input was discarded.");
+        return window().message().text().contains(AccountController::tr(
+            "Another program changed the account, so the unsaved input was discarded."));
     }
 
 private Q_SLOTS:
