@@ -9,6 +9,7 @@
 
 #include <QDialogButtonBox>
 #include <QEvent>
+#include <QHideEvent>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
@@ -78,6 +79,14 @@ void EntryEditDialog::addAdditionalEditors()
 }
 
 void EntryEditDialog::showError(const QString &text) { m_inputs->message().showError(text); }
+
+/// A dismissed dialog can outlive its lookup, and still receives the events that were already queued.
+void EntryEditDialog::hideEvent(QHideEvent *event)
+{
+    if (!event->spontaneous())
+        m_inputs->setLookup(nullptr);
+    QDialog::hideEvent(event);
+}
 
 bool EntryEditDialog::hasUnsavedChanges() const
 {

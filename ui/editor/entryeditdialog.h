@@ -21,7 +21,7 @@ class EntryEditDialog final : public QDialog
     Q_OBJECT
 
 public:
-    /// \p lookup may be null. It and \p clock must outlive the dialog.
+    /// \p lookup may be null, and must exist until the dialog is hidden. \p clock must outlive the dialog.
     EntryEditDialog(const Entry &entry, const TrackerList &trackers, const EntryLookup *lookup,
                     const Clock &clock, QWidget *parent = nullptr);
 
@@ -34,6 +34,7 @@ Q_SIGNALS:
     void saveRequested(const daybook::RecordEdit &edit);
 
 protected:
+    void hideEvent(QHideEvent *event) override;
     bool event(QEvent *event) override;
 
 private:
