@@ -11,6 +11,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 /// Quotes \p word for a POSIX shell. Usernames come from the server and may contain metacharacters.
@@ -108,7 +110,6 @@ Result<QString> removalCommandLine(const ProfilePaths &paths, const Account &acc
 
 QStringList exampleCurlCommand(const QString &serverOrigin, AccessScope scope, const QString &secret)
 {
-    using namespace Qt::StringLiterals;
     const QString authorization = secret.isEmpty()
                                       ? uR"(-H "Authorization: Bearer $TOKEN")"_s
                                       : u"-H "_s + shellQuoted(u"Authorization: Bearer "_s + secret);

@@ -6,6 +6,7 @@
 #include "sync/protocol/messages.h"
 
 #include <QNetworkInformation>
+#include <QPromise>
 
 #include <utility>
 
@@ -288,8 +289,14 @@ AccountFuture<SignInResult> Database::signUp(const QString &server, const QStrin
 {
     // The server checks the same rules, but its error message is written for developers.
     for (const Result<void> &checked : {checkUsername(username), checkNewPassword(password)}) {
-        if (!checked)
-            return QtFuture::makeReadyFuture(AccountResult<SignInResult>(checked.error()));
+        if (!checked) {
+            // Qt 6.4 lacks makeReadyValueFuture(), and Qt 6.8 warns about makeReadyFuture().
+            QPromise<AccountResult<SignInResult>> promise;
+            promise.start();
+            promise.addResult(AccountResult<SignInResult>(checked.error()));
+            promise.finish();
+            return promise.future();
+        }
     }
     return d->accounts.signUp({server, username, password});
 }
