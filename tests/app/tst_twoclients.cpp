@@ -90,7 +90,11 @@ public:
     {
         driver().trigger("conflictsAction");
         auto &table = *window().findChild<EntryTableView *>();
-        if (!QTest::qWaitFor([&] { return table.model()->rowCount() == count; }, longTimeoutMs))
+        // The rows of the previous page remain until the scan has finished, and their number may be equal.
+        const auto showsConflicts = [&] {
+            return !m_application.session()->model().isLoading() && table.model()->rowCount() == count;
+        };
+        if (!QTest::qWaitFor(showsConflicts, longTimeoutMs))
             return nullptr;
         table.selectRowInPlace(0);
         if (!QTest::qWaitFor([this] { return driver().action("resolveConflictAction").isEnabled(); },

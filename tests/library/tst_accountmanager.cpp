@@ -189,7 +189,8 @@ private Q_SLOTS:
         };
         AccountManager manager(m_database->handle(), {.prepareRequest = prepare});
         QVERIFY(!awaitResult(manager.signIn({server.url({}).toString(), u"ann"_s, password})));
-        QVERIFY2(received.contains("X-Gateway-Key: secret"), received);
+        // Header names are case-insensitive (RFC 9110, section 5.1), and Qt 6.8 sends them in lowercase.
+        QVERIFY2(received.toLower().contains("x-gateway-key: secret"), received);
     }
 
     void failsBeforeOpen()
