@@ -58,8 +58,9 @@ void mergeMembers(const Field &field, const Fields &base, const Fields &remote, 
     const Members remoteMembers = splitMembers(remote.value(field.name));
     Members members = splitMembers(result.fields.value(field.name));
     bool hasConflict = false;
-    const QStringList keys = baseMembers.keys() + remoteMembers.keys();
-    for (const QString &key : keys) {
+    QStringList keys = baseMembers.keys();
+    keys += remoteMembers.keys();
+    for (const QString &key : std::as_const(keys)) {
         const QByteArray theirs = remoteMembers.value(key);
         if (theirs == baseMembers.value(key) || theirs == members.value(key))
             continue;
