@@ -395,7 +395,7 @@ void TestAccountLifecycle::signOutCompletesIfServerHangs()
 {
     const auto app = m_system->client.startApp();
     const QString first = m_system->addEntry(QStringLiteral("1"));
-    QTRY_VERIFY_WITH_TIMEOUT(m_system->serverEntries().contains(first), timeoutMs);
+    QTRY_COMPARE_WITH_TIMEOUT(m_system->syncState(first), QStringLiteral("synced"), timeoutMs);
     m_system->server.suspend();
     const QString stuck = m_system->addEntry(QStringLiteral("2"));
     QTRY_COMPARE_WITH_TIMEOUT(m_system->syncState(stuck), QStringLiteral("sending"), timeoutMs);
