@@ -150,6 +150,7 @@ add_library(daybook_client STATIC
   client/edittoken.h
   client/idlepurge.cpp client/idlepurge.h
   client/leaseowner.cpp client/leaseowner.h
+  client/mappedforms.cpp client/mappedforms.h
   client/ownchanges.cpp client/ownchanges.h
   client/puller.cpp client/puller.h
   client/pusher.cpp client/pusher.h

@@ -3,6 +3,7 @@
 #include "sync/client/database.h"
 #include "sync/client/editedrecord.h"
 #include "sync/client/edittoken.h"
+#include "sync/client/mappedforms.h"
 #include "sync/core/errordetail.h"
 #include "sync/record/merge.h"
 #include "sync/record/querydata.h"
@@ -199,25 +200,20 @@ bool isUnchangedInput(const Field &field, const Record &base, const QVariant &va
            differingFields(base.fields, Fields(base.fields).set(field.name, *converted)).isEmpty();
 }
 
-/// Returns true if one of Qt's editors may show \p value because it cannot show \p stored. The type of
-/// \p value identifies the editor, and the constants are its defaults. The editor has shown \p previous
-/// before.
-bool isSubstitute(const QVariant &value, const QVariant &stored, const QVariant &previous)
+/// Returns true if the editor of a view may show \p value because it cannot show \p stored. The type of
+/// \p value identifies the editor.
+bool isSubstituteInView(const QVariant &value, const QVariant &stored)
 {
     switch (value.typeId()) {
-    case QMetaType::Int: // QSpinBox
-        return value.toInt() == stored.toInt() || value.toInt() == std::clamp(stored.toInt(), 0, 99);
+    case QMetaType::Int: return value.toInt() == stored.toInt(); // QSpinBox
     case QMetaType::Double: // QDoubleSpinBox. Rounding to fewer decimals than its default is a usual edit.
         for (int decimals = 2; decimals <= std::numeric_limits<double>::digits10; ++decimals) {
-            const double rounded = QString::number(stored.toDouble(), 'f', decimals).toDouble();
-            if (value.toDouble() == rounded || value.toDouble() == std::clamp(rounded, 0.0, 99.99))
+            if (value.toDouble() == QString::number(stored.toDouble(), 'f', decimals).toDouble())
                 return true;
         }
         return false;
     case QMetaType::QDate:
     case QMetaType::QDateTime: // QDateTimeEdit
-        if (stored.isNull())
-            return value == previous || value.toDate() == QDate(2000, 1, 1);
         return value.toDate() == QDate(1752, 9, 14) && stored.toDate() < value.toDate();
     default: return false;
     }
@@ -265,14 +261,14 @@ struct RecordModel::Private
     std::optional<Rejection> rejection = {};
     std::optional<Error> inputError = {}; ///< Unlike a Rejection, this input is never tried again.
     QHash<RecordId, QVariantMap> stagedValues = {};
-    /// The last present value that an editor has read, by field. Mapped widgets keep it after a reset.
-    QVariantMap lastEditorValues = {};
+    MappedForms forms = {};
 
     QHash<RecordId, QWeakPointer<EditToken>> editTokens = {};
     QSet<RecordId> plainEditIds = {}; ///< records whose Qt::EditRole was read
     RecordId lastPlainEditId = {};
-    QSet<RecordId> missingIds = {}; ///< edited records that no longer exist
-    QSet<RecordId> removedIds = {}; ///< edited records that this Database has deleted
+    QSet<RecordId> modifiedFormIds = {}; ///< MappedForms::modifiedIds() at the last setQuery()
+    QSet<RecordId> missingIds = {};      ///< edited records that no longer exist
+    QSet<RecordId> removedIds = {};      ///< edited records that this Database has deleted
     QMetaObject::Connection localWrites = {};
     bool isReplacingQuery = false;
     bool isRemovingRows = false;
@@ -301,6 +297,7 @@ RecordModel::RecordModel(Database *database, const Query &query, QObject *parent
     });
     connect(this, &RecordModel::rowsAboutToBeRemoved, this, [this] { d->isRemovingRows = true; });
     connect(this, &RecordModel::rowsRemoved, this, [this] { d->isRemovingRows = false; });
+    connect(&d->forms, &MappedForms::recordReleased, this, [this] { releaseKeptRows(); });
     d->reset(false);
 }
 
@@ -312,6 +309,7 @@ void RecordModel::setQuery(const Query &query)
 {
     if (std::exchange(d->query, query).collection() == query.collection()) {
         d->isReplacingQuery = true;
+        d->modifiedFormIds = d->forms.modifiedIds();
         applyQuery(d->sortedQuery());
     } else {
         d->sortColumn = -1;
@@ -417,6 +415,11 @@ bool RecordModel::setData(const QModelIndex &index, const QVariant &value, int r
         !(isEditorRole(role) || role == StagedInputRole || role >= FirstFieldRole ||
           (role == Qt::CheckStateRole && target->type == Field::Boolean)))
         return false;
+    if (MappedForms::isCapturing()) {
+        if (role == Qt::EditRole)
+            MappedForms::capture({shown->id, target->name}, value);
+        return role == Qt::EditRole;
+    }
     const Field field = *target; // A receiver of the signals can reset the model.
     const QVariant input = role == Qt::CheckStateRole ? value.toInt() == Qt::Checked : value;
 
@@ -449,6 +452,8 @@ bool RecordModel::setData(const QModelIndex &index, const QVariant &value, int r
 
 bool RecordModel::submit()
 {
+    if (MappedForms::isCapturing())
+        return true;
     const auto stagedValues = std::exchange(d->stagedValues, {});
     for (const auto &[id, values] : stagedValues.asKeyValueRange()) {
         if (!d->inputError)
@@ -466,7 +471,7 @@ bool RecordModel::submit()
 /// If the row of an editor were removed, a form would move to a neighbor and store the next keys there.
 QHash<RecordId, Record> RecordModel::keptRecords() const
 {
-    QSet<RecordId> keptIds;
+    QSet<RecordId> keptIds = d->isReplacingQuery ? d->modifiedFormIds : d->forms.ids();
     for (const auto &[id, weakToken] : std::as_const(d->editTokens).asKeyValueRange()) {
         const QSharedPointer<EditToken> token = weakToken.toStrongRef();
         if (token && (!d->isReplacingQuery || token->hasUnsavedInput()))
@@ -509,6 +514,7 @@ void RecordModel::emitRowsChanged(int first, int last)
         for (const QList<int> rows = rowsOf({d->closedIds.begin(), d->closedIds.end()}); const int row : rows)
             emitRowsChanged(row, row);
     }
+    d->forms.update();
 }
 
 void RecordModel::Private::reset(bool isEmpty)
@@ -527,6 +533,7 @@ void RecordModel::Private::reset(bool isEmpty)
         collection = described ? *described : Collection();
     }
     edited.clear();
+    forms.clear();
     editTokens.clear();
     plainEditIds.clear();
     lastPlainEditId = {};
@@ -571,11 +578,11 @@ QVariant RecordModel::Private::startEdit(const Record &record, const QString &fi
         editors = edited.insert(record.id, EditedRecord(record));
     // The editors of an outdated cell are not notified. A reader that reacts to a notification is therefore
     // something else, such as a proxy model, and must not move the merge base.
-    if (!editors->isOutdated(field) || !(isNotifying || q.isApplyingScan()))
-        editors->open(field);
     QVariant value = editors->latest().value(field);
-    if (!value.isNull())
-        lastEditorValues.insert(field, value);
+    if (!editors->isOutdated(field) || !(isNotifying || q.isApplyingScan())) {
+        editors->open(field);
+        forms.cellRead({record.id, field}, value);
+    }
     return value;
 }
 
@@ -655,7 +662,11 @@ void RecordModel::Private::updateOutdatedEditor(const RecordId &id, const QStrin
 /// Returns true and schedules an error if an editor may show \p value instead of the value in \p base.
 bool RecordModel::Private::rejectSubstitute(const Record &base, const QString &field, const QVariant &value)
 {
-    if (!isSubstitute(value, base.value(field), lastEditorValues.value(field)))
+    const QVariant stored = base.value(field);
+    // In a new record, the user accepts the preselected item of a combo box by leaving it unchanged.
+    const bool isDefaultItem = stored.isNull() && value.typeId() == QMetaType::QString;
+    if (isDefaultItem ||
+        !(forms.isInitialValue({base.id, field}, value) || isSubstituteInView(value, stored)))
         return false;
     rejectInput(
         {ErrorKind::InvalidArgument,

@@ -24,16 +24,20 @@ class Database;
 /// - If an editor writes back the value that it has read, nothing is saved, and the editor is updated.
 /// - An edited record keeps its row if it stops matching the query, or if another device or process deletes
 ///   it. Saving a deleted record emits saveFailed(). The row is removed when the edit moves to another
-///   record, and by a deletion through the Database. setQuery() removes it unless an editor of a
-///   RecordDelegate has unsaved input. The model cannot see Qt's own editors close, so the last record whose
-///   Qt::EditRole was read counts as edited, and so does an earlier one while it has a persistent index.
+///   record, and by a deletion through the Database. setQuery() removes it unless a mapped widget or an
+///   editor of a RecordDelegate has unsaved input. The model cannot see Qt's own editors close, so the last
+///   record whose Qt::EditRole was read counts as edited, and so does an earlier one while it has a
+///   persistent index.
 /// - Mapped widgets are emptied before the account changes. A combo box needs RecordDelegate for this.
-/// - A spin box or date editor shows a substitute for a value that it cannot represent: a rounded number, the
-///   limit of its default range, or its previous date. The model cannot distinguish a substitute from user
-///   input, so it keeps the stored value and emits saveFailed().
+/// - A widget shows a substitute for a value that it cannot represent: a rounded number, the limit of its
+///   range, or its previous item or date. If Qt's own delegate writes a substitute back, the model keeps the
+///   stored value and emits saveFailed(). The item of a combo box is accepted for an absent value.
+///
+/// To recognize substitutes, the model calls QDataWidgetMapper::revert() after any mapper has moved. If that
+/// mapper reads from the model, the model also calls its submit(), without saving anything.
 ///
 /// Set a RecordDelegate for each view and mapper. It knows whether the user has changed an editor, so it
-/// needs no such rejection, and also supports combo boxes and spin boxes with any range and precision.
+/// needs no such rejection, and it shows an absent value or an unknown item as an empty widget.
 class DAYBOOKSYNC_EXPORT RecordModel : public AbstractRecordModel
 {
     Q_OBJECT

@@ -14,6 +14,7 @@
 #include <QLineEdit>
 #include <QSignalSpy>
 #include <QSortFilterProxyModel>
+#include <QStandardItemModel>
 #include <QTableView>
 #include <QTemporaryDir>
 
@@ -422,7 +423,7 @@ private Q_SLOTS:
         rows("time of the previous row", Start, tokyoTime, {});
         rows("default time", Start, {}, {});
         rows("offset and milliseconds", Start, {}, tokyoTime, false);
-        QTest::newRow("not an item, delegate") << true << int(Title) << QVariant() << QVariant() << false;
+        rows("not an item", Title, {}, {});
     }
 
     void untouchedWidgetKeepsValue()
@@ -461,6 +462,127 @@ private Q_SLOTS:
         QCOMPARE(failures.size(), isReported ? 1 : 0);
         if (isReported)
             QVERIFY(failures.first().first().value<Error>().detail.contains(tasks.fields[column].name));
+    }
+
+    void narrowWidgetKeepsValue_data()
+    {
+        QTest::addColumn<QVariant>("value");
+        QTest::addColumn<QString>("source");
+        for (const char *source : {"move", "named property", "this device", "other process"}) {
+            const auto row = [source](const char *name, const QVariant &value) {
+                QTest::addRow("%s, %s", name, source) << value << QString::fromLatin1(source);
+            };
+            row("rounded", 82.4);
+            row("above the range", 412.0);
+            row("below the range", 3.0);
+            row("absent", {});
+        }
+    }
+
+    /// The mapper is older than its model, has no parent, and reads through a proxy model.
+    void narrowWidgetKeepsValue()
+    {
+        QFETCH(QVariant, value);
+        QFETCH(QString, source);
+        QDoubleSpinBox price;
+        price.setRange(30, 300);
+        price.setDecimals(0);
+        QLineEdit title;
+        QDataWidgetMapper mapper;
+        const bool isInitial = source == u"move" || source == u"named property";
+        const RecordId id = add(u"a"_s, {{u"price"_s, isInitial ? value : 50}});
+        RecordModel model(m_database.get(), m_model->query());
+        QSortFilterProxyModel proxy;
+        proxy.setSourceModel(&model);
+        mapper.setModel(&proxy);
+        mapper.setSubmitPolicy(QDataWidgetMapper::ManualSubmit);
+        mapper.addMapping(&price, Price, source == u"named property" ? "value" : "");
+        mapper.addMapping(&title, Title);
+        const Record before = stored(id);
+        mapper.toFirst();
+        QCOMPARE(stored(id), before);
+        if (source == u"this device") {
+            QVERIFY(m_database->update(before, {{u"price"_s, value}}));
+        } else if (source == u"other process") {
+            connect(&model, &RecordModel::changedWhileEditing, &mapper, &QDataWidgetMapper::revert);
+            QVERIFY(RecordStore::open(m_database->handle()).value()->update(before, {{u"price"_s, value}}));
+            m_database->reloadRecords();
+            WAIT_VERIFY(price.value() != 50 && !model.isLoading());
+        }
+
+        const QSignalSpy failures(&model, &RecordModel::saveFailed);
+        QVERIFY(!mapper.submit());
+        QCOMPARE(stored(id).value(u"price"_s), value);
+        WAIT_COMPARE(failures.size(), 1);
+
+        price.setValue(99);
+        QVERIFY(mapper.submit());
+        QCOMPARE(stored(id).value(u"price"_s), 99.0);
+    }
+
+    void comboBoxSavesChosenOrDefaultItem()
+    {
+        const RecordId id = add(u"b"_s);
+        const RecordId note = m_database->create(u"notes"_s, QVariantMap()).value();
+        RecordModel notes(m_database.get(), Query(u"notes"_s));
+        const auto comboBox = createWidget(Title);
+        QDataWidgetMapper mapper;
+        for (RecordModel *model : {m_model.get(), &notes}) {
+            mapper.setModel(model);
+            mapper.addMapping(comboBox.get(), Title);
+            mapper.toFirst();
+            QTest::keyClicks(comboBox.get(), u"c"_s);
+            QVERIFY(mapper.submit());
+        }
+        QCOMPARE(stored(id).value(u"title"_s), u"c"_s);
+        QCOMPARE(stored(note).value(u"title"_s), u"c"_s);
+    }
+
+    void formOfAnotherModelIsNotSubmitted()
+    {
+        add(u"a"_s);
+        Form own(*m_model, QDataWidgetMapper::ManualSubmit);
+        QStandardItemModel other(1, Sync);
+        other.setData(other.index(0, Price), 1234.5);
+        Form foreign(other, QDataWidgetMapper::ManualSubmit);
+        m_model->setQuery(m_model->query());
+        WAIT_VERIFY(!m_model->isLoading());
+        QCOMPARE(other.index(0, Price).data(), 1234.5);
+    }
+
+    /// An editable combo box reads Qt::EditRole from the model of its items.
+    void formWithSecondModelSavesNothingOnMove()
+    {
+        QVERIFY(m_database->create(u"notes"_s, QVariantMap{{u"title"_s, u"x"_s}}));
+        const Record before = stored(add(u"a"_s, {{u"count"_s, 0}, {u"price"_s, 412}}));
+        RecordModel notes(m_database.get(), Query(u"notes"_s));
+        RecordModel model(m_database.get(), m_model->query());
+        QComboBox note;
+        note.setEditable(true);
+        note.setModel(&notes);
+        Form form(model, QDataWidgetMapper::ManualSubmit);
+        form.mapper.addMapping(&note, Count, "currentIndex");
+        add(u"0"_s);
+        form.mapper.toFirst();
+        form.mapper.toNext();
+        QCOMPARE(stored(before.id), before);
+    }
+
+    void formKeepsRowBehindProxy()
+    {
+        const RecordId id = add(u"a"_s);
+        add(u"m"_s);
+        RecordModel model(m_database.get(), m_model->query().where(u"due"_s, Query::Equal, march));
+        QSortFilterProxyModel proxy;
+        proxy.setSourceModel(&model);
+        Form form(proxy, QDataWidgetMapper::ManualSubmit);
+        QTest::keyClicks(&form.title, u"b"_s);
+        QCOMPARE(proxy.index(1, Title).data(Qt::EditRole), u"m"_s); // another reader, such as a view
+        QVERIFY(m_database->update(stored(id), {{u"due"_s, march.addDays(1)}}));
+        QVERIFY(form.save());
+        QCOMPARE(stored(id).value(u"title"_s), u"ab"_s);
+        form.mapper.toNext();
+        WAIT_COMPARE(texts(proxy), u"m");
     }
 
     void delegateSavesChangedWidget_data()
@@ -730,14 +852,23 @@ private Q_SLOTS:
         QCOMPARE(model.rowCount(), 0);
     }
 
+    void newQueryKeepsOnlyRowWithUnsavedInput_data()
+    {
+        QTest::addColumn<bool>("hasDelegate");
+        QTest::newRow("plain") << false;
+        QTest::newRow("delegate") << true;
+    }
+
     void newQueryKeepsOnlyRowWithUnsavedInput()
     {
+        QFETCH(bool, hasDelegate);
         const RecordId id = add(u"a"_s);
         add(u"m"_s);
         add(u"z"_s);
         const Query all = m_model->query();
         Form form(*m_model, QDataWidgetMapper::ManualSubmit);
-        form.mapper.setItemDelegate(new RecordDelegate(&form.mapper));
+        if (hasDelegate)
+            form.mapper.setItemDelegate(new RecordDelegate(&form.mapper));
         form.mapper.revert();
         QTest::keyClicks(&form.title, u"b"_s);
         m_model->setQuery(all.search(u"m"_s));
