@@ -106,13 +106,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>This device has %Ln entry(s) of an earlier account “%1” at %2. Choose Account &gt; Switch Account to see how to upload or export them.</source>
-        <translation>
-            <numerusform>This device has %Ln entry of an earlier account “%1” at %2. Choose Account &gt; Switch Account to see how to upload or export it.</numerusform>
-            <numerusform>This device has %Ln entries of an earlier account “%1” at %2. Choose Account &gt; Switch Account to see how to upload or export them.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>This device has %Ln unsynced entry(s) for the address %1. If the server has moved from there, choose Account &gt; Change Server Address and confirm the current address.</source>
         <translation>
             <numerusform>This device has %Ln unsynced entry for the address %1. If the server has moved from there, choose Account &gt; Change Server Address and confirm the current address.</numerusform>

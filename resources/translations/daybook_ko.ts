@@ -3302,12 +3302,6 @@
         <translation>기록 업로드</translation>
     </message>
     <message numerus="yes">
-        <source>This device has %Ln entry(s) of an earlier account “%1” at %2. Choose Account &gt; Switch Account to see how to upload or export them.</source>
-        <translation>
-            <numerusform>이 기기에 %2의 이전 계정 “%1”의 기록 %Ln개가 있습니다. 업로드하거나 내보내는 방법을 보려면 계정 &gt; 계정 전환을 선택하세요.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>This device has %Ln unsynced entry(s) for the address %1. If the server has moved from there, choose Account &gt; Change Server Address and confirm the current address.</source>
         <translation>
             <numerusform>이 기기에 %1 주소의 동기화되지 않은 기록 %Ln개가 있습니다. 서버가 그 주소에서 이전되었다면 계정 &gt; 서버 주소 변경을 선택하고 현재 주소를 확인하세요.</numerusform>
@@ -3316,6 +3310,10 @@
     <message>
         <source>Another program changed the account, so the unsaved input was discarded.</source>
         <translation>다른 프로그램에서 계정을 변경하여 저장하지 않은 입력이 사라졌습니다.</translation>
+    </message>
+    <message>
+        <source>This device has data of an earlier account “%1” at %2. Choose Account &gt; Switch Account to see how to upload or export it.</source>
+        <translation>이 기기에 %2의 이전 계정 “%1”의 데이터가 있습니다. 업로드하거나 내보내는 방법을 보려면 계정 &gt; 계정 전환을 선택하세요.</translation>
     </message>
 </context>
 <context>

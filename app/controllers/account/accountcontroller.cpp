@@ -197,14 +197,12 @@ void AccountController::askAboutReplacedAccount(const SignedOutAccount &summary)
                      tr("Upload Entries"), replace);
 }
 
-/// Warns that this device has entries of a signed-out account with the username of the current account.
+/// Warns that this device has entries or trackers of a signed-out account with the current username.
 void AccountController::warnAboutOrphanedAccount(const SignedOutAccount &summary)
 {
-    m_window.message().showError(
-        tr("This device has %Ln entry(s) of an earlier account “%1” at %2. Choose Account > "
-           "Switch Account to see how to upload or export them.",
-           nullptr, static_cast<int>(summary.entryCount))
-            .arg(summary.account.username, summary.account.serverOrigin));
+    m_window.message().showError(tr("This device has data of an earlier account “%1” at %2. Choose Account > "
+                                    "Switch Account to see how to upload or export it.")
+                                     .arg(summary.account.username, summary.account.serverOrigin));
 }
 
 /// Warns about unsynced changes that an older release left behind when the user signed in at a new address.

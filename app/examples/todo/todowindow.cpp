@@ -45,7 +45,7 @@ TodoWindow::TodoWindow(Database &database, const QString &server)
     problem->hide();
     connect(&database, &Database::statusChanged, problem, [this, problem] {
         const QString detail = m_database.status().lastErrorDetail;
-        problem->setText(u"The last sync attempt failed: %1"_s.arg(detail));
+        problem->setText(u"Sync problem: %1"_s.arg(detail));
         problem->setVisible(!detail.isEmpty());
     });
 
