@@ -6,7 +6,7 @@
 
 namespace daybook {
 
-/// Tracks what the widgets of each QDataWidgetMapper of one RecordModel show before the user changes them.
+/// Tracks the initial values of the widgets in each QDataWidgetMapper of one RecordModel.
 ///
 /// Qt's own delegate writes back every widget, also a spin box that has rounded its value, or a combo box
 /// that has ignored it. Such a write looks like user input, and a model has no access to the widget. This
