@@ -113,8 +113,9 @@ daybook_test_group(app WIDGETS
 daybook_test_group(library WIDGETS
   SOURCES ${PROJECT_SOURCE_DIR}/app/examples/todo/todowindow.cpp
   LINK daybook_widgets daybook_minimal daybook_server_process
-  PROGRAMS daybook-minimal daybook-server daybook-todo)
-if(NOT DAYBOOK_SANITIZE) # A separate project could not link the instrumented libraries.
+  PROGRAMS daybook-minimal daybook-server daybook-todo
+  LABELS asan_long)
+if(NOT DAYBOOK_SANITIZE) # A separate project may use a compiler with another sanitizer runtime.
   add_test(NAME library_install COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/library/install ${CMAKE_BINARY_DIR})
   set_tests_properties(library_install PROPERTIES ENVIRONMENT "CXX=${CMAKE_CXX_COMPILER};CXXFLAGS=" PROCESSORS 2)
 endif()
