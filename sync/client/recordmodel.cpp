@@ -662,6 +662,7 @@ void RecordModel::Private::updateOutdatedEditor(const RecordId &id, const QStrin
 /// Returns true and schedules an error if an editor may show \p value instead of the value in \p base.
 bool RecordModel::Private::rejectSubstitute(const Record &base, const QString &field, const QVariant &value)
 {
+    forms.update(); // A form can be submitted before the event loop runs after its revert().
     const QVariant stored = base.value(field);
     // In a new record, the user accepts the preselected item of a combo box by leaving it unchanged.
     const bool isDefaultItem = stored.isNull() && value.typeId() == QMetaType::QString;
@@ -740,6 +741,7 @@ void RecordModel::Private::followChanges(const QList<RecordId> &ids, bool isRelo
         if (const QModelIndex cell = q.index(q.rowOf(id), q.columnOf(field)); cell.isValid())
             Q_EMIT q.changedWhileEditing(cell);
     }
+    forms.update(); // A receiver may have filled its form again.
 }
 
 /// Makes views and proxy models read all cells again. Unlike dataChanged(), this does not affect editors.

@@ -468,7 +468,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QVariant>("value");
         QTest::addColumn<QString>("source");
-        for (const char *source : {"move", "named property", "this device", "other process"}) {
+        for (const char *source : {"move", "named property", "this device", "other process", "revert"}) {
             const auto row = [source](const char *name, const QVariant &value) {
                 QTest::addRow("%s, %s", name, source) << value << QString::fromLatin1(source);
             };
@@ -503,11 +503,15 @@ private Q_SLOTS:
         QCOMPARE(stored(id), before);
         if (source == u"this device") {
             QVERIFY(m_database->update(before, {{u"price"_s, value}}));
-        } else if (source == u"other process") {
-            connect(&model, &RecordModel::changedWhileEditing, &mapper, &QDataWidgetMapper::revert);
+        } else if (!isInitial) {
+            const QSignalSpy changes(&model, &RecordModel::changedWhileEditing);
+            if (source != u"revert")
+                connect(&model, &RecordModel::changedWhileEditing, &mapper, &QDataWidgetMapper::revert);
             QVERIFY(RecordStore::open(m_database->handle()).value()->update(before, {{u"price"_s, value}}));
             m_database->reloadRecords();
-            WAIT_VERIFY(price.value() != 50 && !model.isLoading());
+            WAIT_VERIFY(!changes.isEmpty() && !model.isLoading());
+            if (source == u"revert")
+                mapper.revert();
         }
 
         const QSignalSpy failures(&model, &RecordModel::saveFailed);
