@@ -146,20 +146,20 @@ add_library(daybook_client STATIC
   client/adaptivelimit.cpp client/adaptivelimit.h
   client/connectionmonitor.cpp client/connectionmonitor.h
   client/database.cpp client/database.h
-  client/editedrecord.cpp client/editedrecord.h
-  client/edittoken.h
   client/idlepurge.cpp client/idlepurge.h
   client/leaseowner.cpp client/leaseowner.h
-  client/mappedforms.cpp client/mappedforms.h
   client/ownchanges.cpp client/ownchanges.h
   client/puller.cpp client/puller.h
   client/pusher.cpp client/pusher.h
-  client/recordmodel.cpp client/recordmodel.h
   client/requestoutcome.h
   client/syncphase.cpp client/syncphase.h
   client/syncservice.cpp client/syncservice.h
   client/syncstatemachine.cpp client/syncstatemachine.h
   client/syncworker.cpp client/syncworker.h
+  model/editedrecord.cpp model/editedrecord.h
+  model/edittoken.h
+  model/mappedforms.cpp model/mappedforms.h
+  model/recordmodel.cpp model/recordmodel.h
   network/abstracttimer.h
   network/eventlooptimer.cpp network/eventlooptimer.h
   network/faultinjector.cpp network/faultinjector.h

@@ -1,7 +1,7 @@
 #include "sync/widgets/recorddelegate.h"
 
-#include "sync/client/edittoken.h"
-#include "sync/client/recordmodel.h"
+#include "sync/model/edittoken.h"
+#include "sync/model/recordmodel.h"
 
 #include <QComboBox>
 #include <QDataWidgetMapper>

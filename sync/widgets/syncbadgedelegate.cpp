@@ -1,6 +1,6 @@
 #include "sync/widgets/syncbadgedelegate.h"
 
-#include "sync/client/recordmodel.h"
+#include "sync/model/recordmodel.h"
 #include "sync/record/operation.h"
 #include "sync/widgets/support/text/problemtext.h"
 #include "sync/widgets/support/text/timetext.h"

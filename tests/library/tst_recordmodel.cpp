@@ -1,5 +1,5 @@
 #include "sync/client/database.h"
-#include "sync/client/recordmodel.h"
+#include "sync/model/recordmodel.h"
 #include "sync/widgets/recorddelegate.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"

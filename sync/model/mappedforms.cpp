@@ -1,4 +1,4 @@
-#include "sync/client/mappedforms.h"
+#include "sync/model/mappedforms.h"
 
 #include <QCoreApplication>
 #include <QEvent>

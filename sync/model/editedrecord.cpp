@@ -1,4 +1,4 @@
-#include "sync/client/editedrecord.h"
+#include "sync/model/editedrecord.h"
 
 #include "sync/record/merge.h"
 

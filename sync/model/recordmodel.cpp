@@ -1,10 +1,10 @@
-#include "sync/client/recordmodel.h"
+#include "sync/model/recordmodel.h"
 
 #include "sync/client/database.h"
-#include "sync/client/editedrecord.h"
-#include "sync/client/edittoken.h"
-#include "sync/client/mappedforms.h"
 #include "sync/core/errordetail.h"
+#include "sync/model/editedrecord.h"
+#include "sync/model/edittoken.h"
+#include "sync/model/mappedforms.h"
 #include "sync/record/merge.h"
 #include "sync/record/querydata.h"
 
