@@ -1,5 +1,6 @@
 #include "tests/simulation/expectations.h"
 #include "tests/simulation/simulation.h"
+#include "tests/simulation/trackersimulation.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>
@@ -21,6 +22,7 @@ struct RunOptions
     bool printsTrace = false; ///< If false, only failing seeds print their trace.
     bool withLifecycle = false;
     bool onlyRollbacks = false; ///< If true, the odd seeds are skipped.
+ bool withTrackers = false; ///< If true, runs TrackerSimulation instead of Simulation.
 };
 
 void print(const QString &line)
@@ -43,15 +45,20 @@ int runSeeds(const ServerSnapshot &snapshot, const RunOptions &options, Coverage
     for (quint64 seed = options.firstSeed; seed < options.firstSeed + options.seedCount; ++seed) {
         if (options.onlyRollbacks && seed % 2 != 0)
             continue;
-        Simulation simulation(snapshot, seed, coverage, options.withLifecycle);
+        const auto run = [&](auto &&simulation) {
         simulation.run();
         const Trace &trace = simulation.trace();
         if (options.printsTrace || !trace.isPassing())
             print(trace.lines().join(QLatin1Char('\n')));
         if (trace.isPassing())
-            continue;
+            return;
         print(QStringLiteral("seed %1: %2").arg(seed).arg(trace.failure()));
         ++failureCount;
+        };
+        if (options.withTrackers)
+        run(TrackerSimulation(snapshot, seed, coverage));
+        else
+        run(Simulation(snapshot, seed, coverage, options.withLifecycle));
     }
     return failureCount;
 }
@@ -93,17 +100,19 @@ int main(int argc, char **argv)
     const QCommandLineOption rollbacks(
         QStringLiteral("only-rollbacks"),
         QStringLiteral("Skip the odd seeds, which never roll the server back."));
-    parser.addOptions({first, count, trace, fullCoverage, lifecycle, rollbacks});
+    const QCommandLineOption trackers(QStringLiteral("trackers"), QStringLiteral("Simulate tracker actions, and check the meaning of each value."));
+parser.addOptions({first, count, trace, fullCoverage, lifecycle, rollbacks, trackers});
     parser.addHelpOption();
     parser.process(application);
 
     const RunOptions options{parser.value(first).toULongLong(), parser.value(count).toULongLong(),
-                             parser.isSet(trace), parser.isSet(lifecycle), parser.isSet(rollbacks)};
+                             parser.isSet(trace), parser.isSet(lifecycle), parser.isSet(rollbacks), parser.isSet(trackers)};
     const ServerSnapshot snapshot;
     QElapsedTimer timer;
     timer.start();
     Coverage coverage;
-    addCoverageGoals(coverage);
+    if (!options.withTrackers)
+addCoverageGoals(coverage);
     const int failureCount = runSeeds(snapshot, options, coverage);
     const int uncoveredCount = reportCoverage(coverage, parser.isSet(fullCoverage));
     print(QStringLiteral("%1 seeds in %2 s, %3 failed")

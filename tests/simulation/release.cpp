@@ -1,6 +1,7 @@
 #include "tests/simulation/release.h"
 
 #include "models/entry/entry.h"
+#include "models/store/daybookschema.h"
 #include "sync/protocol/fieldcodec.h"
 #include "tests/support/storefixture.h"
 
@@ -31,7 +32,7 @@ const Schema &schemaOf(Release release)
     static const Collection oldEntries = withoutField(entryCollection(), u"label"_s);
     static const std::array schemas = {Schema{{oldEntries}},
                                        Schema{{oldEntries, withoutField(goals, u"dueAt"_s)}},
-                                       Schema{{entryCollection(), goals}}};
+                                       Schema{{entryCollection(), goals}}, daybookSchema()};
     return schemas[static_cast<size_t>(release)];
 }
 
@@ -39,6 +40,8 @@ const Collection &latestCollection(const QString &name)
 {
     const Collection *collection = schemaOf(Release::Latest).find(name);
     if (collection == nullptr)
+ collection = daybookSchema().find(name);
+ if (collection == nullptr)
         qFatal("Unknown collection: %s", qUtf8Printable(name));
     return *collection;
 }

@@ -12,6 +12,7 @@ enum class Release {
     EntriesOnly, ///< has only entries, without the field `label`
     WithGoals,   ///< adds goals, without the field `dueAt`
     Latest,      ///< adds `label` and `dueAt`
+    Daybook,     ///< the schema of the real application, for TrackerSimulation
 };
 
 const Schema &schemaOf(Release release);
